@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 
-interface Bootstrapping {
+interface BootstrapOptions {
   readonly bootstrap: boolean
   readonly bootstrapDelayMs: Milliseconds
 }
@@ -10,9 +10,9 @@ interface Bootstrapping {
  * sends nothing until one of its nodes asks for votes.
  */
 export function withElection(
-  { bootstrap, bootstrapDelayMs }: Bootstrapping,
+  { bootstrap, bootstrapDelayMs }: BootstrapOptions,
   electionTimeoutMaxMs: Milliseconds,
-): Bootstrapping {
+): BootstrapOptions {
   return {
     bootstrap,
     bootstrapDelayMs: bootstrapDelayMs === 0 ? 0 : bootstrapDelayMs + electionTimeoutMaxMs,

@@ -7,22 +7,22 @@ import { type RaftClientOptions, TryRaftClient } from './core/client/try-client.
 import { StoreMethods } from './deprecated.ts'
 
 /**
- * A client of a replicated state machine. It finds the leader, and repeats a command until its
- * outcome is known.
+ * A client of a replicated state machine. It finds the leader, and retries a command until its outcome is
+ * known.
  *
- * A retry repeats the command's session and number, so every command is applied once, even if the
- * leader changes. Commands that are open at the same time are applied in any order. For a fixed
- * order, wait for the first command before you propose the second. If a session expires while no
- * command is open, the client opens a new one.
+ * A retry reuses the command's session and sequence number, so every command is applied once, even if the
+ * leader changes. Concurrent commands are applied in any order. For a fixed order, wait for the first command
+ * before you propose the second. If a session expires while no command is in flight, the client opens a new
+ * one.
  *
- * A call that does not succeed rejects with a `RaftError`. Give each client its own port: a node
- * takes the second request for a session from the same port for a retry of the first.
+ * A call that does not succeed rejects with a `RaftError`. Give each client its own port: a node treats a
+ * second session request from the same port as a retry of the first.
  */
 export class RaftClient<Command = unknown, Result = unknown, Query = unknown> extends StoreMethods {
-  /** The same calls with their outcomes as values. They never reject. */
+  /** The same calls, returning outcomes instead of rejecting. */
   readonly try: TryRaftClient<Command, Result, Query>
 
-  /** `format` is that of the machine, if it has one. */
+  /** `format` is the state machine's serialization format, if it has one. */
   constructor(
     port: Port,
     options: RaftClientOptions,
@@ -32,25 +32,25 @@ export class RaftClient<Command = unknown, Result = unknown, Query = unknown> ex
     this.try = new TryRaftClient(port, options, format)
   }
 
-  /** Proposes a command, once there is room for it. Returns the machine's answer. */
+  /** Proposes a command, waiting for a free in-flight slot if necessary. Returns the state machine's result. */
   async propose(command: Command, options?: CallOptions): Promise<Result> {
     return orThrow(await this.try.propose(command, options))
   }
 
-  /** Asks a question about the state. Any node may answer, and the answer is linearizable. */
+  /** Runs a read-only query. Any node may serve it, and the result is linearizable. */
   async query(query: Query, options?: ReadOptions): Promise<Result> {
     return orThrow(await this.try.query(query, options))
   }
 
   /**
-   * Asks the leader to transfer leadership to another voter. Resolves once the transfer began. The
-   * leader gives it up after an election timeout.
+   * Asks the leader to transfer leadership to another voter. Resolves once the transfer has begun. The leader
+   * aborts it after an election timeout.
    */
   async transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
     orThrow(await this.try.transferLeadership(to, options))
   }
 
-  /** Changes the members of the cluster, all steps at once. Returns the committed configuration. */
+  /** Applies all steps of a membership change together. Returns the committed configuration. */
   async changeMembership(
     change: MembershipChange,
     options?: ChangeOptions,

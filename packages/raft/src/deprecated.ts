@@ -1,12 +1,12 @@
-/** Names of an earlier release, so that its programs keep working. New code needs none of them. */
+/** Names of an earlier release, so that existing applications keep working. New code needs none of them. */
 import type { Milliseconds, NodeId, Port, Shapes, Signal } from '@lockstep/process'
 import type { ReadFrom } from './core/messages.ts'
 import type { RaftNode as MachineNode } from './core/node.ts'
 import { paper as paperRules, type Rules as CoreRules } from './core/rules.ts'
 import { StoreConnection, type StoreClientOptions } from './store/client/connection.ts'
-import type { StoreOutcome } from './store/client/refused.ts'
+import type { StoreOutcome } from './store/client/outcome.ts'
 import { type Grant, TryStoreClient } from './store/client/try-client.ts'
-import type { WatchAnswer, Watching as Watcher, WatchOptions } from './store/client/watching.ts'
+import type { WatchAnswer, WatchPoller, WatchOptions } from './store/client/watch-poller.ts'
 import { completeStoreConfig, type StoreOptions } from './store/config.ts'
 import type { KeyValue, Revision } from './store/key-value.ts'
 import { type StoreContext, StoreNode } from './store/node.ts'
@@ -30,18 +30,18 @@ export type Rules = CoreRules
 export const paper: Rules = paperRules
 
 /**
- * What ends a watch from outside.
+ * A signal that cancels a watch.
  *
  * @deprecated Use `Signal` of `@lockstep/process`.
  */
 export type Abort = Signal
 
 /**
- * A watcher that asks only when it is called.
+ * A watcher that polls only when it is called.
  *
  * @deprecated Use `StoreClient.watch`.
  */
-export type Watching = Watcher
+export type Watching = WatchPoller
 
 /**
  * The shapes of the store's messages.

@@ -1,27 +1,24 @@
-/**
- * Which messages of other nodes a node reads at all. What is refused here changes neither the term nor a
- * timer.
- */
+/** Filters incoming peer messages. A rejected message changes neither the term nor a timer. */
 import type { Context, NodeId } from '@lockstep/process'
 import { Leaps } from '@lockstep/process/replication'
 import { isMember } from './configuration.ts'
-import type { Founding } from './founding.ts'
-import type { Marking } from './marks.ts'
+import type { ClusterIdentity } from './cluster-identity.ts'
+import type { MarkContext } from './marks.ts'
 import type { Members, PeerMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Refusal } from './refusals.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
-import { SecondCluster } from './second-cluster.ts'
+import { SplitBrainGuard } from './split-brain-guard.ts'
 import { isIntact } from './snapshot.ts'
 import { noIndex } from './term.ts'
 
-/** The most nodes of other clusters that are noted. A stranger can use any number of names. */
-const notedMax = 100
+/** Bounds the set of reported foreign nodes, since an attacker can use any number of names. */
+const reportedMax = 100
 
-/** The messages that only a member sends: answers, and the questions of followers. */
-const ofMembers: ReadonlySet<string> = new Set<PeerMessage['type']>([
+/** The messages that only a member sends: responses, and followers' requests. */
+const memberOnlyTypes: ReadonlySet<string> = new Set<PeerMessage['type']>([
   'PreVote',
   'Vote',
   'AppendResult',
@@ -30,84 +27,84 @@ const ofMembers: ReadonlySet<string> = new Set<PeerMessage['type']>([
   'ReadIndex',
 ])
 
-type Out = Pick<Context<Members>, 'id' | 'elapsed' | 'send'> & Marking
+type Runtime = Pick<Context<Members>, 'id' | 'elapsed' | 'send'> & MarkContext
 
-/** The gate of one node. */
+/** One node's filter for peer messages. */
 export class Admission {
-  readonly secondCluster: SecondCluster
-  readonly #context: Out
+  readonly secondCluster: SplitBrainGuard
+  readonly #context: Runtime
   readonly #rules: Rules
-  readonly #founding: Founding
+  readonly #identity: ClusterIdentity
   readonly #replication: Replication
   readonly #state: NodeState
-  /** The nodes of other clusters that were noted already. */
-  readonly #noted = new Set<NodeId>()
-  readonly #leaps: Leaps
+  /** The nodes of other clusters that were already reported. */
+  readonly #reported = new Set<NodeId>()
+  readonly #termJumps: Leaps
 
   constructor(
-    context: Out,
+    context: Runtime,
     rules: Rules,
     parts: {
       readonly persistent: PersistentState
-      readonly founding: Founding
+      readonly identity: ClusterIdentity
       readonly replication: Replication
       readonly state: NodeState
     },
   ) {
     this.#context = context
     this.#rules = rules
-    this.#founding = parts.founding
+    this.#identity = parts.identity
     this.#replication = parts.replication
     this.#state = parts.state
-    this.#leaps = new Leaps(context, rules)
-    this.secondCluster = new SecondCluster(context, parts.persistent, parts.founding, parts.state)
+    this.#termJumps = new Leaps(context, rules)
+    this.secondCluster = new SplitBrainGuard(context, parts.persistent, parts.identity, parts.state)
   }
 
-  /** Why a message is refused; `undefined` if it is not. */
+  /** Why a message is rejected; `undefined` if it is admitted. */
   refusalOf(from: NodeId, message: PeerMessage): Refusal | undefined {
-    if (this.#isUsual(from, message)) return undefined
+    if (this.#isLeaderAppend(from, message)) return undefined
     this.secondCluster.heard(from, message)
-    if (!this.#mayHear(from, message)) return 'not a member'
+    if (!this.#isAllowedSender(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
-    if (!this.#leaps.believes(message.term, this.#state.term)) return 'a leap in terms'
+    if (!this.#termJumps.believes(message.term, this.#state.term)) return 'a leap in terms'
     if (message.type === 'InstallSnapshot' && !isIntact(message)) return 'a damaged snapshot'
     return undefined
   }
 
-  /** Whether a leader goes on to speak to its follower, as nearly every message does. */
-  #isUsual(from: NodeId, message: PeerMessage): boolean {
+  /** The fast path: an append from the current leader, which nearly every message is. */
+  #isLeaderAppend(from: NodeId, message: PeerMessage): boolean {
     const { term, leader } = this.#state
     const isLeader = from === leader && from !== this.#context.id && message.term === term
-    return isLeader && message.type === 'AppendEntries' && message.founding === this.#founding.id
+    return isLeader && message.type === 'AppendEntries' && message.founding === this.#identity.id
   }
 
   /**
-   * Whether this node listens to the sender. A question may come from an unknown node, because that node
-   * may know a newer configuration. But it must name the same cluster.
+   * A request may come from an unknown node, which may know a newer configuration. But it must carry the same
+   * cluster ID.
    */
-  #mayHear(from: NodeId, message: PeerMessage): boolean {
+  #isAllowedSender(from: NodeId, message: PeerMessage): boolean {
     if (from === this.#context.id) return false
     const { configuration } = this.#state.log
     const isKnown = isMember(configuration, from) || this.#replication.follower(from) !== undefined
-    if (isKnown || ofMembers.has(message.type)) return isKnown
-    const { id } = this.#founding
+    if (isKnown || memberOnlyTypes.has(message.type)) return isKnown
+    const { id } = this.#identity
     return id === undefined || id === clusterOf(message)
   }
 
-  /** Whether the sender belongs to another cluster, or would found one with other nodes. */
+  /** Whether the sender belongs to another cluster, or would bootstrap one with other nodes. */
   #isForeign(from: NodeId, message: PeerMessage): boolean {
-    const { id } = this.#founding
+    const { id } = this.#identity
     const claimed = clusterOf(message)
-    const isSame = this.#rules.isSameCluster(id, claimed) && !this.#hasOtherFounders(message)
+    const isSame = this.#rules.isSameCluster(id, claimed) && !this.#hasOtherInitialVoters(message)
     if (isSame) return false
-    if (!this.#noted.has(from) && this.#noted.size < notedMax) {
-      this.#noted.add(from)
+    if (!this.#reported.has(from) && this.#reported.size < reportedMax) {
+      this.#reported.add(from)
       this.#context.mark('met another cluster', { from, founding: claimed, own: id })
     }
     return true
   }
 
-  #hasOtherFounders(message: PeerMessage): boolean {
+  #hasOtherInitialVoters(message: PeerMessage): boolean {
     const isCandidate = message.type === 'RequestPreVote' || message.type === 'RequestVote'
     if (!isCandidate || message.founders === undefined) return false
     const { last, configuration } = this.#state.log
@@ -116,7 +113,7 @@ export class Admission {
   }
 }
 
-/** The cluster that a message names. */
+/** The cluster ID in a message. */
 function clusterOf(message: PeerMessage): number | undefined {
   if (message.type === 'InstallSnapshot') return message.configuration.founding
   if (!('founding' in message)) return undefined

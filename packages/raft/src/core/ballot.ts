@@ -4,20 +4,18 @@ import type { Rules } from './rules.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
 /** Decides whether votes elect a leader. */
-export type Electing = Pick<Rules, 'isElected'>
+export type ElectionRules = Pick<Rules, 'isElected'>
 
-/**
- * The votes of one election. Each voter counts once in each of its groups. No other node counts.
- */
+/** Tallies one election. Each voter counts once in each half of a joint configuration; other nodes do not count. */
 export class Ballot {
-  /** The voters that granted their vote, each with what its disk holds. */
+  /** The voters that granted their vote, each with the state of its disk. */
   readonly granted: Map<NodeId, VoterDisk> = new Map()
   readonly refused: Set<NodeId> = new Set()
   readonly #groups: Groups
-  readonly #rules: Electing
+  readonly #rules: ElectionRules
   readonly #isIrreplaceable: boolean
 
-  constructor(groups: Groups, rules: Electing, isIrreplaceable: boolean = false) {
+  constructor(groups: Groups, rules: ElectionRules, isIrreplaceable: boolean = false) {
     this.#isIrreplaceable = isIrreplaceable
     this.#groups = groups
     this.#rules = rules
@@ -32,17 +30,17 @@ export class Ballot {
     return this.#rules.isElected(this.#groups, this.granted, this.#isIrreplaceable)
   }
 
-  /** Whether a majority granted its vote, and it does not count because of its disks. */
+  /** Whether a majority granted its vote, but the state of their disks disqualifies it. */
   get lacksDisks(): boolean {
     return !this.isWon && hasQuorum(this.#groups, (id) => this.granted.has(id))
   }
 
-  /** Whether so many voters have blank disks that the others are no quorum. */
+  /** Whether so many voters have empty disks that the rest cannot form a quorum. */
   get hasLostQuorum(): boolean {
     return !hasQuorum(this.#groups, (id) => this.granted.get(id) !== 'blank')
   }
 
-  /** Whether too many voters refused: the others are no longer enough. */
+  /** Whether so many voters refused that the rest cannot form a quorum. */
   get isLost(): boolean {
     return !hasQuorum(this.#groups, (id) => !this.refused.has(id))
   }

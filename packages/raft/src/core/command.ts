@@ -3,13 +3,13 @@ import type { Configuration } from './configuration.ts'
 import type { ReplicaLimits } from './limits.ts'
 import type { LogIndex, Term } from './term.ts'
 
-/** The session and number of an operation. A retry repeats both. */
+/** The session ID and sequence number of an operation. A retry reuses both. */
 export interface Session {
-  /** The session's name: the index of the entry that opened it. */
+  /** The session ID: the index of the entry that opened it. */
   readonly client: LogIndex
-  /** 1 for the session's first operation, one more for each that follows. */
+  /** The sequence number, from 1. */
   readonly seq: number
-  /** The client has the answers to all operations up to this one, and never repeats them. */
+  /** The client has the responses to all operations up to this one, and will not retry them. */
   readonly received: number
 }
 
@@ -33,7 +33,7 @@ export type Command<Operation = unknown> =
   | { readonly type: 'limits'; readonly limits: ReplicaLimits }
   /** Moves the time of the log forward, so that deadlines pass. */
   | { readonly type: 'tick' }
-  /** Opens a session, named by this entry's index. */
+  /** Opens a session whose ID is this entry's index. */
   | { readonly type: 'open' }
   | { readonly type: 'operate'; readonly session: Session; readonly op: Operation }
 

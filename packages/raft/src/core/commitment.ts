@@ -11,17 +11,17 @@ import type { Chunk, SavedSnapshot, Snapshot } from './snapshot.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 import { currentState } from './versions.ts'
 
-/** An applied entry with the answer for its client. */
+/** An applied entry with the response for its client. */
 export interface Applied {
   readonly entry: Entry
   readonly result: ClientResult | undefined
 }
 
 /**
- * How far one node has committed and applied its log (§5.3). After enough applied entries it takes
- * a snapshot, which replaces them (§7).
+ * How far one node has committed and applied its log (§5.3). After enough applied entries it takes a
+ * snapshot, which replaces them (§7).
  *
- * Invariant: `0 <= applied <= commit <= last`, and neither index ever falls.
+ * Invariant: `0 <= applied <= commit <= last`, and neither index ever decreases.
  */
 export class Commitment {
   readonly #persistent: PersistentState
@@ -89,7 +89,7 @@ export class Commitment {
     return this.#compaction.snapshot
   }
 
-  /** Continues from the snapshot and the log on the disk. */
+  /** Restores the snapshot and replays the log from disk. */
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     const { snapshot } = saved
     if (snapshot !== undefined) {
@@ -105,8 +105,8 @@ export class Commitment {
   }
 
   /**
-   * Takes a part of a leader's snapshot, and installs the snapshot once it is complete. Returns how
-   * much of it this node has; `undefined` once it is installed.
+   * Adds a chunk of the leader's snapshot, and installs the snapshot once it is complete. Returns the offset
+   * received so far; `undefined` once installed.
    */
   install(from: NodeId, chunk: Chunk): number | undefined {
     const received = this.#compaction.install(from, chunk)

@@ -1,9 +1,9 @@
 /**
- * Log compaction (§7): a snapshot replaces the log up to an index. A node takes its own snapshots.
- * A follower that needs entries which no log has gets a snapshot from its leader, part by part.
+ * Log compaction (§7): a snapshot replaces the log up to an index. A node takes its own snapshots. A follower
+ * that needs entries which were compacted gets a snapshot from its leader, in chunks.
  *
- * A snapshot in memory costs little, so nodes take one often, and the log stays short. A snapshot
- * on disk costs as much as the state is large, so nodes write one seldom:
+ * A snapshot in memory costs little, so nodes take one often, and the log stays short. A snapshot on disk
+ * costs as much as the state is large, so nodes write one seldom:
  *
  * ```
  * entries    1  2  3  4  5  6  7  8  9 10 11 12
@@ -16,7 +16,7 @@
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { type RaftConfig, logBytesMaxOf } from './config.ts'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { RaftMessage } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState, WalEntry } from './persistent-state.ts'
@@ -32,17 +32,17 @@ import {
 import { SnapshotAssembly } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
-/** The part of the world that writes snapshots. */
+/** The part of the runtime that writes snapshots. */
 export type SnapshotDisk = Pick<
   Context<RaftMessage, WalEntry, SavedSnapshot>,
   'saveSnapshot' | 'compact' | 'savesIterators'
 > &
-  Marking
+  MarkContext
 
-/** The log on disk may take this share of a large state. A restart reads all of it into memory. */
+/** The log on disk may grow to this fraction of a large state. A restart reads all of it into memory. */
 const logShareOfState = 0.25
 
-/** The newest snapshot of one node, and the one that it is being sent. */
+/** A node's newest snapshot, and the one that it is receiving. */
 export class Compaction {
   readonly #context: SnapshotDisk
   readonly #config: RaftConfig
@@ -51,7 +51,7 @@ export class Compaction {
   readonly #persistent: PersistentState
   #snapshot: Snapshot | undefined
   /** How many entries must be applied before the next snapshot. */
-  #pause: number
+  #interval: number
   /** The last index of the snapshot that was written last, and how many pieces it has. */
   #written = { index: noIndex, pieces: 0 }
   /** The bytes of the entries that were applied since the last snapshot, and since the last written one. */
@@ -72,7 +72,7 @@ export class Compaction {
     this.#state = parts.state
     this.#replica = parts.replica
     this.#persistent = parts.persistent
-    this.#pause = config.snapshotEntries
+    this.#interval = config.snapshotEntries
   }
 
   /** The newest snapshot that was taken or installed here. */
@@ -80,7 +80,7 @@ export class Compaction {
     return this.#snapshot
   }
 
-  /** Entries of so many bytes were applied. */
+  /** Counts the bytes of newly applied entries. */
   applied(bytes: number): void {
     this.#appliedBytes.sinceTaken += bytes
     this.#appliedBytes.sinceWritten += bytes
@@ -89,12 +89,12 @@ export class Compaction {
   /** Whether enough entries were applied for another snapshot. */
   get isDue(): boolean {
     if (this.#appliedBytes.sinceTaken >= logBytesMaxOf(this.#config) / 2) return true
-    return this.#state.applied - (this.#snapshot?.index ?? noIndex) >= this.#pause
+    return this.#state.applied - (this.#snapshot?.index ?? noIndex) >= this.#interval
   }
 
   /**
-   * Whether a newcomer would first get entries of the cluster from which this one was recovered. It would
-   * take them for its own cluster and refuse its leader, so a snapshot must replace them.
+   * Whether a new member would first get entries of the cluster from which this one was recovered. It would
+   * adopt their cluster ID and reject its leader, so a snapshot must replace them.
    */
   get isOfFormerCluster(): boolean {
     const { log, applied } = this.#state
@@ -106,10 +106,10 @@ export class Compaction {
   }
 
   /**
-   * Takes a snapshot, and removes the log up to `base`. Writes the snapshot to the disk if enough
-   * entries came since the last one, or if it `mustLast`.
+   * Takes a snapshot, and compacts the log up to `base`. Writes the snapshot to the disk if enough entries
+   * came since the last one, or with `mustPersist`.
    */
-  take(base: LogIndex, mustLast: boolean = false): void {
+  take(base: LogIndex, mustPersist: boolean = false): void {
     const { log, applied: index } = this.#state
     const state = this.#replica.save()
     const configuration = log.configurationAt(index)
@@ -117,12 +117,12 @@ export class Compaction {
     this.#hold(snapshot)
     log.compact(base)
     this.#context.mark('took a snapshot', { index, base: log.base })
-    if (!mustLast && !this.#isWriteDue) return
+    if (!mustPersist && !this.#isWriteDue) return
     this.#wrote(snapshot)
     this.#context.compact(...this.#toSave(snapshot))
   }
 
-  /** Goes on from a snapshot, whether it comes from the disk or from a leader. */
+  /** Restores a snapshot from disk or from the leader. */
   resume(saved: SavedSnapshot): void {
     const { index, term, configuration, base, baseTerm } = saved
     const state = stateOfSaved(saved, this.#replica.format)
@@ -134,9 +134,9 @@ export class Compaction {
   }
 
   /**
-   * Takes a part of a leader's snapshot. Once the snapshot is complete, it replaces the log.
-   * Messages that rely on the snapshot wait until it is on disk (figure 13). Returns how much of
-   * the snapshot is here; `undefined` once it is installed.
+   * Adds a chunk of the leader's snapshot. Once the snapshot is complete, it replaces the log. Messages that
+   * rely on the snapshot wait until it is on disk (figure 13). Returns the offset received so far;
+   * `undefined` once it is installed.
    */
   install(from: NodeId, chunk: Chunk): number | undefined {
     if (!this.#assembly?.isOf(chunk)) {
@@ -154,8 +154,8 @@ export class Compaction {
   }
 
   /**
-   * A snapshot for the place of the log before its base, and the position from which the disk keeps
-   * the log. Term and vote may stand before that position, so they are written again (figure 2).
+   * The snapshot to store, and the WAL position from which to keep the log. The term and vote may precede
+   * that position, so they are written again (figure 2).
    */
   #toSave(snapshot: Snapshot): readonly [saved: SavedSnapshot, keepFrom: number] {
     const { base, baseTerm } = this.#state.log
@@ -184,6 +184,6 @@ export class Compaction {
     this.#appliedBytes.sinceTaken = 0
     const { machine } = this.#replica
     const between = machine.entriesBetweenSaves?.(snapshot.state.machine) ?? 0
-    this.#pause = Math.max(this.#config.snapshotEntries, between)
+    this.#interval = Math.max(this.#config.snapshotEntries, between)
   }
 }

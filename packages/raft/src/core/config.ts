@@ -5,80 +5,72 @@ import { withDefaults } from '@lockstep/process/replication'
 /**
  * Settings of a Raft node. All nodes of a cluster should have the same.
  *
- * The four settings of sessions are limits, which change what an entry does. The leader writes its own
- * into the log, and all nodes apply those. So they may differ between nodes, and change at a restart.
+ * The four session settings are replicated limits, because they change what an entry does. The leader writes
+ * its own into the log, and all nodes apply those. So they may differ between nodes, and change at a restart.
  */
 export interface RaftConfig {
-  /**
-   * The shortest election timeout. Each node draws its own, evenly, between this and the longest.
-   */
+  /** The minimum election timeout. Each node picks its own uniformly between the minimum and the maximum. */
   readonly electionTimeoutMinMs: Milliseconds
-  /** The longest election timeout. The span between the two breaks ties (§5.2). */
+  /** The maximum election timeout. The randomization resolves split votes (§5.2). */
   readonly electionTimeoutMaxMs: Milliseconds
   /**
-   * A node asks whether it could win before it starts an election (thesis §9.6). So a node that
-   * comes back from a partition does not depose a leader that the others hear.
+   * A node checks that it could win before it starts an election (thesis §9.6), so that a node that rejoins
+   * after a partition does not depose a healthy leader.
    */
   readonly preVote: boolean
   /**
-   * A leader that hears no majority for an election timeout steps down (thesis §6.2). A node that
-   * hears its leader ignores candidates (thesis §4.2.3). Without this, a leader that sends but
-   * receives nothing can block a cluster.
+   * A leader that has no contact with a majority for an election timeout steps down (thesis §6.2). A node
+   * with an active leader ignores candidates (thesis §4.2.3). Without this, a leader that sends but receives
+   * nothing can block a cluster.
    */
   readonly checkQuorum: boolean
   /**
-   * How a linearizable read is answered. With `index` the leader reads its own state, once a
-   * majority confirmed that it still leads (thesis §6.4). With `lease` one confirmation serves
-   * until another leader could be elected (thesis §6.4.1). With `log` a read is an entry of the
-   * log, like a write.
+   * How a linearizable read is served. With `index` (ReadIndex) the leader reads its own state, once a
+   * majority confirmed that it still leads (thesis §6.4). With `lease` one confirmation serves until another
+   * leader could be elected (thesis §6.4.1). With `log` a read is an entry of the log, like a write.
    *
-   * A lease needs `checkQuorum`. It also assumes that no clock is off by more than `clockDriftMax`,
-   * which no protocol can check. A machine that was suspended may break that, and then reads old
-   * values.
+   * A lease needs `checkQuorum`. It also assumes that no clock is off by more than `clockDriftMax`, which no
+   * protocol can check. A machine that was suspended may break that, and then reads stale values.
    */
   readonly reads: 'index' | 'lease' | 'log'
-  /** For leases: how far a clock may run fast or slow, as a share from 0 to below 1. */
+  /** For leases: the maximum clock drift, as a fraction in [0, 1). */
   readonly clockDriftMax: number
   /**
    * A leader whose own disk wrote nothing for an election timeout transfers leadership to a
    * follower.
    */
   readonly handOverOnStall: boolean
-  /** The longest time in which a leader sends a follower nothing. */
+  /** The leader's heartbeat interval. */
   readonly heartbeatMs: Milliseconds
-  /** The most entries of one append. */
+  /** The maximum number of entries per append. */
   readonly batchEntriesMax: number
-  /** About the most bytes of one append. A larger entry travels alone. */
+  /** The approximate size limit of an append. A larger entry is sent alone. */
   readonly batchBytesMax: number
-  /** About the most bytes of an entry. A larger command is refused and does not reach the log. */
+  /** The approximate size limit of an entry. A larger command is rejected before it reaches the log. */
   readonly entryBytesMax: number
-  /** The most appends with entries that a follower has not answered yet. */
+  /** The maximum number of unacknowledged, non-empty appends per follower. */
   readonly inFlightMessagesMax: number
   /**
-   * While a follower has not answered an append, only a full one follows at once. All other entries
-   * wait for the answer and leave together, as Nagle's algorithm does for TCP. So messages per
-   * entry fall as the load grows. Without this, each entry leaves at once.
+   * While an append is in flight to a follower, only full batches follow it. Other entries wait for the
+   * response and are sent together, as in Nagle's algorithm, so messages per entry fall as the load grows.
+   * Without this, each entry is sent immediately.
    */
   readonly coalesceAppends: boolean
-  /**
-   * About the most bytes of entries that a follower has not answered yet. A larger append travels
-   * alone.
-   */
+  /** The approximate limit on unacknowledged entry bytes per follower. A larger append is sent alone. */
   readonly inFlightBytesMax: number
   /**
-   * About the most bytes of entries that a leader has appended and not committed. It refuses more
-   * as `overloaded`. A larger entry is taken when there are none.
+   * The approximate limit on a leader's uncommitted entry bytes. Further proposals are rejected as
+   * `overloaded`. A larger entry is accepted if nothing is uncommitted.
    */
   readonly uncommittedBytesMax: number
   /**
-   * How long a leader waits for entries that can carry the news of a commit, before it tells its
-   * followers alone. 0 means not at all. Watchers on followers wait as long; linearizable reads do
-   * not.
+   * How long a leader waits to piggyback a new commit index on entries, before sending it alone; 0 disables
+   * the wait. Watches on followers see this delay; linearizable reads do not.
    */
   readonly commitDelayMs: Milliseconds
   /**
-   * To confirm that it leads, a leader first asks just enough voters for a majority. After this
-   * time it asks all. 0 means to ask all at once. Choose less than a heartbeat interval.
+   * To confirm its leadership, a leader first contacts only a majority, and all voters after this delay. 0
+   * contacts all immediately. Keep it below the heartbeat interval.
    */
   readonly confirmDelayMs: Milliseconds
   /**
@@ -87,46 +79,35 @@ export interface RaftConfig {
    * entries as the last written one had pieces.
    */
   readonly snapshotEntries: number
-  /**
-   * How many entries the log keeps of those that the newest snapshot covers, for slow followers.
-   */
+  /** How many entries before the newest snapshot are retained for slow followers. */
   readonly keepEntries: number
   /**
-   * About the most bytes of applied entries in memory, whatever their number. The disk holds twice as
+   * The approximate size limit of applied entries in memory, whatever their number. The disk holds twice as
    * many, or a quarter of a large state. A follower that catches up from a snapshot may hold back more.
    */
   readonly logBytesMax?: number
-  /**
-   * About the most bytes of one part of a snapshot on its way to a follower. A larger piece travels
-   * alone.
-   */
+  /** The approximate size limit of a snapshot chunk. A larger piece is sent alone. */
   readonly snapshotChunkBytes: number
-  /**
-   * The most entries that a learner may lack when it is promoted. `force` ignores this (thesis
-   * §4.2.1).
-   */
+  /** The maximum lag of a learner at promotion, in entries. `force` ignores this (thesis §4.2.1). */
   readonly learnerLagMax: number
   /**
-   * While an append is under way, a leader holds requests back so that more of them share the next
-   * one. This is the longest wait; 0 means none. Choose less than a round trip where that is long.
+   * While an append is in flight, a leader batches requests for the next one. This is the maximum delay; 0
+   * disables it. On slow networks, keep it below the round-trip time.
    */
   readonly lingerMs: Milliseconds
   /**
-   * The most requests that a leader keeps open; it refuses more as `overloaded`. As many places again are
-   * reserved for clients that would otherwise starve.
+   * The maximum number of pending requests on a leader, which rejects more as `overloaded`. As many slots
+   * again are reserved for clients that would otherwise starve.
    */
   readonly pendingMax: number
-  /** The most client sessions. When there are more, the one that was idle longest ends. */
+  /** The maximum number of client sessions. Beyond it, the least recently used one is evicted. */
   readonly sessionsMax: number
-  /**
-   * A client session ends when it was idle this long, by the time of the log. That time stands
-   * still while nothing is written.
-   */
+  /** The idle timeout of a client session, in log time, which does not advance while nothing is written. */
   readonly sessionTimeoutMs: Milliseconds
-  /** How many commands of one session may be open at a time. */
+  /** The maximum number of in-flight commands per session. */
   readonly sessionWindow: number
   /**
-   * While a session keeps results of more bytes than this, its further commands are refused as
+   * While a session caches more than this many bytes of results, its further commands are rejected as
    * `overloaded`. With one more result, it must fit into a message.
    */
   readonly sessionBytesMax: number
@@ -143,14 +124,13 @@ export interface RaftConfig {
 /** The options of a node that takes part in a cluster. */
 export interface RaftOptions extends Partial<RaftConfig> {
   /**
-   * The voters that found a fresh cluster. The first leader writes them into the log, and from then
-   * on the log says who the members are. A node that is not among them waits until a leader adds
-   * it.
+   * The initial voters of a new cluster. The first leader writes them into the log, and from then on the log
+   * says who the members are. A node that is not among them waits until a leader adds it.
    */
   readonly nodes: readonly NodeId[]
   /**
    * With `false`, this node never takes part in bootstrapping a cluster, even if its disk is empty. By
-   * default it does, so founders that all lost their disks can create a second cluster.
+   * default it does, so initial voters that all lost their disks can create a second cluster.
    */
   readonly bootstrap?: boolean
   /**
@@ -166,7 +146,7 @@ export function logBytesMaxOf(config: RaftConfig): number {
   return config.logBytesMax ?? logBytesMax
 }
 
-/** Defaults for a cluster in one place, with disks that sync in a few milliseconds. */
+/** Defaults for a cluster in one data centre, with disks that sync in a few milliseconds. */
 export const raftDefaults: RaftConfig = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 300,
@@ -202,7 +182,7 @@ export const raftDefaults: RaftConfig = {
 /**
  * Fills in the defaults, and those of a machine's own settings.
  *
- * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function completeConfig<Options extends RaftOptions, More extends object = object>(
   options: Options,

@@ -10,27 +10,22 @@ import { type NodeId, unreachable } from '@lockstep/process'
 
 /** The members of a cluster. No node is both in `voters` and in `learners`. */
 export interface Configuration {
-  /** The nodes that elect and commit. */
+  /** The nodes that count in election and commit quorums. */
   readonly voters: readonly NodeId[]
-  /**
-   * In a joint configuration, the voters before: their majority must agree too. Empty otherwise.
-   */
+  /** In a joint configuration, the old voters: their majority must agree too. Empty otherwise. */
   readonly outgoing: readonly NodeId[]
   /**
-   * The nodes that get the log, and neither elect nor commit. An outgoing voter may be among them:
-   * it votes until the joint configuration is left.
+   * The nodes that replicate the log but count in no quorum. An outgoing voter may be among them: it votes
+   * until the joint configuration is left.
    */
   readonly learners: readonly NodeId[]
-  /** Where members are found. The host defines the notation. */
+  /** The members' addresses, in the host's notation. */
   readonly addresses: readonly Address[]
-  /**
-   * Which founding of a cluster this is. The first leader drew the number. A fresh cluster has none
-   * until its first entry.
-   */
+  /** The cluster ID, a random number chosen by the first leader. A new cluster has none until its first entry. */
   readonly founding?: number
 }
 
-/** Where one member is found. */
+/** The network address of one member. */
 export interface Address {
   readonly id: NodeId
   readonly address: string
@@ -46,7 +41,7 @@ export type MembershipStep =
   | { readonly type: 'demote'; readonly id: NodeId }
   | { readonly type: 'remove'; readonly id: NodeId }
 
-/** A change of the membership: all of its steps take effect, or none. */
+/** An atomic membership change: all of its steps take effect, or none. */
 export interface MembershipChange {
   readonly steps: readonly MembershipStep[]
   /**
@@ -55,15 +50,15 @@ export interface MembershipChange {
    */
   readonly mode?: 'auto' | 'simple' | 'joint'
   /**
-   * Also accepts voters that the leader does not hear, or that are far behind. The cluster may stop
-   * working. A change whose quorum needs a new node takes effect once that node has caught up.
+   * Also accepts voters that are unreachable or lag far behind. The cluster may stop working. A change whose
+   * quorum needs a new node takes effect once that node has caught up.
    */
   readonly force?: boolean
 }
 
 /** Why a change was refused. */
 export type ChangeRefusalCode =
-  /** The change before this one is not committed, or its joint configuration is not left. */
+  /** The previous change is uncommitted, or still in its joint configuration. */
   | 'change-under-way'
   /** The leader has not committed an entry of its own term yet. */
   | 'own-term-not-committed'
@@ -74,7 +69,7 @@ export type ChangeRefusalCode =
   | 'no-voters'
   /** More than one voter changes, and the mode is `simple`. */
   | 'several-voters'
-  /** The leader does not hear a majority of the future voters. */
+  /** The leader cannot reach a majority of the future voters. */
   | 'unreachable-quorum'
   /** A learner that is to be promoted lacks too much of the log. */
   | 'not-caught-up'
@@ -86,7 +81,7 @@ export interface ChangeRefusal {
   readonly text: string
 }
 
-/** A configuration without members: a new node has it until a leader tells it more. */
+/** A configuration without members: a new node has it until a leader sends it one. */
 export const noConfiguration: Configuration = configurationOf([])
 
 /** The configuration of these voters and no other members. */
@@ -99,12 +94,12 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0
 }
 
-/** Whether two configurations have the same members in the same places. */
+/** Whether two configurations have the same members with the same roles and addresses. */
 export function isSame(one: Configuration, other: Configuration): boolean {
-  return JSON.stringify(placesOf(one)) === JSON.stringify(placesOf(other))
+  return JSON.stringify(rolesOf(one)) === JSON.stringify(rolesOf(other))
 }
 
-function placesOf({ voters, outgoing, learners, addresses }: Configuration): readonly unknown[] {
+function rolesOf({ voters, outgoing, learners, addresses }: Configuration): readonly unknown[] {
   return [voters, outgoing, learners, addresses]
 }
 
@@ -116,40 +111,37 @@ export function groupsOf({ voters, outgoing }: Configuration): readonly (readonl
   return [voters, outgoing].filter((group) => group.length > 0)
 }
 
-/** Whether a node elects and commits. */
+/** Whether a node votes, in either half of a joint configuration. */
 export function isVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || outgoing.includes(id)
 }
 
-/** All nodes that elect and commit, each once. */
+/** All voters, including outgoing ones, without duplicates. */
 export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])]
 }
 
-/** Whether a node gets the log. */
+/** Whether a node is a voter or a learner. */
 export function isMember(configuration: Configuration, id: NodeId): boolean {
   return isVoter(configuration, id) || configuration.learners.includes(id)
 }
 
-/** All nodes that get the log, each once, voters first. */
+/** All voters, then all learners, without duplicates. */
 export function membersOf(configuration: Configuration): readonly NodeId[] {
   return [...new Set([...votersOf(configuration), ...configuration.learners])]
 }
 
 /** The configuration that follows a joint one. */
 export function leave(joint: Configuration): Configuration {
-  return known({ ...joint, outgoing: [] })
+  return pruneAddresses({ ...joint, outgoing: [] })
 }
 
-/**
- * The configuration that a change leads to, joint if it must be; a refusal if the change makes no
- * sense.
- */
+/** The configuration that results from a change, joint if necessary; a refusal if the change is invalid. */
 export function changed(
   from: Configuration,
   { steps, mode = 'auto' }: MembershipChange,
 ): Configuration | ChangeRefusal {
-  if (isJoint(from)) return changeUnderWay
+  if (isJoint(from)) return changeInProgress
   if (steps.length === 0) return refusal('no-steps', 'the change has no steps; name at least one')
   let to = from
   const named = new Set<NodeId>()
@@ -157,7 +149,7 @@ export function changed(
     const { id } = step
     if (named.has(id)) return refusal('named-twice', `${id} stands in two steps; one is enough`)
     named.add(id)
-    const next = taken(to, step)
+    const next = applyStep(to, step)
     if ('code' in next) return next
     to = next
   }
@@ -170,16 +162,14 @@ export function changed(
     return refusal('several-voters', text)
   }
   const isDirect = isSimple && mode !== 'joint'
-  return known(isDirect ? to : { ...to, outgoing: from.voters })
+  return pruneAddresses(isDirect ? to : { ...to, outgoing: from.voters })
 }
 
-/** A change that must wait for the one before. */
-export const changeUnderWay: ChangeRefusal = refusal(
+/** The refusal while the previous change is in progress. */
+export const changeInProgress: ChangeRefusal = refusal(
   'change-under-way',
   'another change is not done yet; ask again once it is',
 )
-
-/** A refusal and its sentence. */
 export function refusal(code: ChangeRefusalCode, text: string): ChangeRefusal {
   return { code, text }
 }
@@ -190,7 +180,7 @@ function votersBetween(from: Configuration, to: Configuration): number {
   return gone + to.voters.filter((id) => !from.voters.includes(id)).length
 }
 
-function taken(from: Configuration, step: MembershipStep): Configuration | ChangeRefusal {
+function applyStep(from: Configuration, step: MembershipStep): Configuration | ChangeRefusal {
   const { id } = step
   const votes = from.voters.includes(id)
   const learns = from.learners.includes(id)
@@ -234,7 +224,7 @@ function without(from: Configuration, id: NodeId): Configuration {
 }
 
 /** Drops the addresses of nodes that are not members. */
-function known(configuration: Configuration): Configuration {
+function pruneAddresses(configuration: Configuration): Configuration {
   const members = membersOf(configuration)
   const addresses = configuration.addresses.filter(({ id }) => members.includes(id))
   return { ...configuration, addresses }

@@ -2,73 +2,66 @@ import type { Context, Milliseconds, NodeId } from '@lockstep/process'
 import { type Groups, quorumIndex } from '@lockstep/process/replication'
 
 /**
- * When other nodes were heard last, by this node's own clock: a follower notes its leader, a leader
- * its followers.
+ * Tracks the last contact with other nodes, on this node's clock: a follower's with its leader, and a
+ * leader's with its followers.
  *
- * So a candidate cannot depose a leader that others hear (thesis §4.2.3, §9.6), and a leader that
- * no majority hears finds that out (thesis §6.2).
+ * This keeps a candidate from deposing an active leader (thesis §4.2.3, §9.6), and lets a leader detect that
+ * it has lost its quorum (thesis §6.2).
  */
-export class Contact {
+export class ContactTracker {
   readonly #context: Pick<Context, 'id' | 'elapsed'>
-  readonly #leastMs: Milliseconds
-  /** A start counts as a message of the leader, because the node may have heard one just before. */
-  #leader: Milliseconds = 0
-  readonly #answered = new Map<NodeId, Milliseconds>()
+  readonly #timeoutMinMs: Milliseconds
+  /** Startup counts as contact with the leader, because there may have been some just before the restart. */
+  #leaderSeenAt: Milliseconds = 0
+  readonly #respondedAt = new Map<NodeId, Milliseconds>()
   /** When this leader first waited for each follower. */
-  readonly #awaited = new Map<NodeId, Milliseconds>()
+  readonly #trackedSince = new Map<NodeId, Milliseconds>()
 
-  /**
-   * `leastMs` is the shortest election timeout. Before it is over, no node has a reason to start an
-   * election.
-   */
-  constructor(context: Pick<Context, 'id' | 'elapsed'>, leastMs: Milliseconds) {
+  /** `timeoutMinMs` is the minimum election timeout, before which no node has a reason to campaign. */
+  constructor(context: Pick<Context, 'id' | 'elapsed'>, timeoutMinMs: Milliseconds) {
     this.#context = context
-    this.#leastMs = leastMs
+    this.#timeoutMinMs = timeoutMinMs
+  }
+  onLeaderMessage(): void {
+    this.#leaderSeenAt = this.#context.elapsed()
   }
 
-  /** The leader spoke. */
-  heardLeader(): void {
-    this.#leader = this.#context.elapsed()
+  /** Whether a message from the leader arrived within the minimum election timeout. */
+  get isLeaderActive(): boolean {
+    return this.#context.elapsed() - this.#leaderSeenAt < this.#timeoutMinMs
   }
 
-  /** Whether the leader spoke within the shortest election timeout. */
-  get hearsLeader(): boolean {
-    return this.#context.elapsed() - this.#leader < this.#leastMs
-  }
-
-  /** This node leads from now on. */
+  /** Called on becoming leader. */
   lead(): void {
-    this.#answered.clear()
-    this.#awaited.clear()
+    this.#respondedAt.clear()
+    this.#trackedSince.clear()
   }
 
-  /** This leader waits for a new follower, which has time to answer before it counts as silent. */
-  awaits(follower: NodeId): void {
-    this.#awaited.set(follower, this.#context.elapsed())
-    this.#answered.delete(follower)
+  /** Starts tracking a new follower, which gets a grace period before it counts as inactive. */
+  track(follower: NodeId): void {
+    this.#trackedSince.set(follower, this.#context.elapsed())
+    this.#respondedAt.delete(follower)
+  }
+  onResponse(follower: NodeId): void {
+    this.#respondedAt.set(follower, this.#context.elapsed())
   }
 
-  /** A follower answered this leader. */
-  answered(follower: NodeId): void {
-    this.#answered.set(follower, this.#context.elapsed())
+  /** Whether a follower responded within the minimum election timeout. */
+  isActive(follower: NodeId): boolean {
+    const at = this.#respondedAt.get(follower)
+    return at !== undefined && this.#context.elapsed() - at < this.#timeoutMinMs
   }
 
-  /** Whether a follower answered this leader within the shortest election timeout. */
-  hears(follower: NodeId): boolean {
-    const at = this.#answered.get(follower)
-    return at !== undefined && this.#context.elapsed() - at < this.#leastMs
+  /** When a follower last responded; 0 for never. */
+  respondedAt(follower: NodeId): Milliseconds {
+    return this.#respondedAt.get(follower) ?? 0
   }
 
-  /** When a follower answered this leader last; 0 for never. */
-  answeredAt(follower: NodeId): Milliseconds {
-    return this.#answered.get(follower) ?? 0
-  }
-
-  /** How long this leader has not heard a majority of every group. It always hears itself. */
+  /** The time since this leader last had contact with a majority of every group, counting itself. */
   silence(groups: Groups): Milliseconds {
     const now = this.#context.elapsed()
     const heard = (id: NodeId): Milliseconds =>
-      id === this.#context.id ? now : (this.#answered.get(id) ?? this.#awaited.get(id) ?? 0)
+      id === this.#context.id ? now : (this.#respondedAt.get(id) ?? this.#trackedSince.get(id) ?? 0)
     return now - quorumIndex(groups, heard, 0)
   }
 }

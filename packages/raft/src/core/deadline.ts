@@ -1,27 +1,26 @@
 import type { Context, Milliseconds } from '@lockstep/process'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { Raft } from './raft.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { LogIndex, Term } from './term.ts'
 
-/** The timer that ends the wait for a deadline. */
+/** The timer for the state machine's next deadline. */
 export const deadlineTimer = 'deadline'
 
-/** After this time the leader looks whether its entry has let the deadline pass, or another one is needed. */
-const againMs = 100
+/** After this delay the leader checks whether its tick has expired the deadline, or another one is needed. */
+const retryMs = 100
 
-/** The timer is set again after this time at the latest; some worlds cannot wait for months. */
+/** The timer is rearmed at least this often, because some runtimes cannot wait for months. */
 const waitMaxMs = 60_000
 
 /**
- * The deadlines of the state machine, which its leader watches.
+ * Makes the state machine's deadlines expire, on the leader.
  *
- * The time of the log stands still while no command is proposed. So when a deadline is due, the
- * leader proposes an entry that only moves the time. With that entry the deadline passes on every
- * node.
+ * Log time advances only with new entries. So when a deadline is due, the leader proposes a `tick` entry, and
+ * the deadline expires on every node that applies it.
  */
 export class Deadline {
-  readonly #context: Pick<Context, 'setTimer' | 'clearTimer'> & Marking
+  readonly #context: Pick<Context, 'setTimer' | 'clearTimer'> & MarkContext
   readonly #machine: StateMachine
   readonly #raft: Raft
   /** The next deadline, in the time of the log. */
@@ -30,7 +29,7 @@ export class Deadline {
   #tick: { readonly index: LogIndex; readonly term: Term } | undefined
 
   constructor(
-    context: Pick<Context, 'setTimer' | 'clearTimer'> & Marking,
+    context: Pick<Context, 'setTimer' | 'clearTimer'> & MarkContext,
     machine: StateMachine,
     raft: Raft,
   ) {
@@ -48,21 +47,21 @@ export class Deadline {
     else this.#setTimer(due)
   }
 
-  /** The wait has ended, or a part of it. */
+  /** The timer fired, possibly before the deadline. */
   timedOut(): void {
     const due = this.#awaited
     if (due === undefined) return
     const raft = this.#raft
     // More entries would only lengthen the queue of a cluster that is slow to commit the last one.
     if (this.#tick?.term === raft.term && this.#tick.index > raft.commit) {
-      return this.#context.setTimer(deadlineTimer, againMs)
+      return this.#context.setTimer(deadlineTimer, retryMs)
     }
     const index = due > raft.time ? undefined : raft.propose({ type: 'tick' })
     if (index === undefined) return this.#setTimer(due)
     this.#tick = { index, term: raft.term }
     this.#context.mark('let time go on for a deadline', { due })
     // The machine may need several entries for all that is due.
-    this.#context.setTimer(deadlineTimer, againMs)
+    this.#context.setTimer(deadlineTimer, retryMs)
   }
 
   #setTimer(due: Milliseconds): void {

@@ -1,20 +1,20 @@
 /**
  * Elections (§5.2, §5.4.1), with the pre-vote before them (thesis §9.6).
  *
- * Each node waits a random time for its leader. The node whose timer ends first asks the others
- * whether they would vote for it. If a majority would, it starts an election in the next term, and
- * leads once a majority's votes are on their disks.
+ * Each node waits a random time for its leader. The node whose timer fires first asks the others whether they
+ * would vote for it. If a majority would, it starts an election in the next term, and leads once a majority's
+ * votes are on their disks.
  *
- * `Raft` keeps the term, the vote and the role. This file asks, answers and counts.
+ * `Raft` keeps the term, the vote and the role. This file requests, grants and counts votes.
  */
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
 import type { RaftConfig } from './config.ts'
 import { isMember, isVoter, votersOf } from './configuration.ts'
-import type { Contact } from './contact.ts'
-import type { Founding } from './founding.ts'
+import type { ContactTracker } from './contact.ts'
+import type { ClusterIdentity } from './cluster-identity.ts'
 import type { LastLeader } from './last-leader.ts'
 import { markLostQuorum } from './lost-quorum.ts'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { PreVote, RequestPreVote, RequestVote, TimeoutNow, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import { Ballot } from './ballot.ts'
@@ -22,35 +22,35 @@ import type { Rules } from './rules.ts'
 import { asTerm, noIndex, type Term } from './term.ts'
 import { logVersion } from './versions.ts'
 
-/** The timer after which a node that heard no leader asks for votes. */
+/** The election timeout's timer. */
 export const electionTimer = 'election'
-/** The timer after which a node asks for an early election, because the connection to its leader closed. */
+/** The timer for an early election after the connection to the leader has closed. */
 export const earlyTimer = 'early election'
 /**
- * The longest delay before an early election, as a share of the least election timeout. An election
- * is much shorter than this delay.
+ * The longest delay before an early election, as a fraction of the minimum election timeout. An election is
+ * much shorter than this delay.
  */
 const earlyShare = 0.1
 
 /** The result of an election; `undefined` while votes are missing. */
 export type ElectionResult = 'won' | 'lost' | undefined
 
-type Out = Pick<
+type Runtime = Pick<
   Context<RequestPreVote | PreVote | RequestVote>,
   'id' | 'send' | 'sendOnceSynced' | 'setTimer' | 'random'
 > &
-  Marking
+  MarkContext
 
 /** The elections of one node, as a candidate and as a voter. */
 export class Elections {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #config: RaftConfig
   readonly #rules: Rules
-  readonly #contact: Contact
-  readonly #founding: Founding
+  readonly #contact: ContactTracker
+  readonly #identity: ClusterIdentity
   readonly #lastLeader: LastLeader
   readonly #state: NodeState
-  /** How long this node waits for a leader in its term; drawn anew for each term (§5.2). */
+  /** The randomized election timeout, chosen anew for each term (§5.2). */
   #timeout: Milliseconds = 0
   /** The position of the candidate's own vote on disk. */
   #votePosition = -1
@@ -61,12 +61,12 @@ export class Elections {
   #closedIn: Term | undefined
 
   constructor(
-    context: Out,
+    context: Runtime,
     config: RaftConfig,
     rules: Rules,
     parts: {
-      readonly contact: Contact
-      readonly founding: Founding
+      readonly contact: ContactTracker
+      readonly identity: ClusterIdentity
       readonly lastLeader: LastLeader
       readonly state: NodeState
     },
@@ -75,7 +75,7 @@ export class Elections {
     this.#config = config
     this.#rules = rules
     this.#contact = parts.contact
-    this.#founding = parts.founding
+    this.#identity = parts.identity
     this.#lastLeader = parts.lastLeader
     this.#state = parts.state
   }
@@ -84,14 +84,14 @@ export class Elections {
     return this.#timeout
   }
 
-  /** A term begins. */
+  /** Called when a term begins. */
   drawTimeout(): void {
     const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max } = this.#config
     this.#timeout = min + (max - min) * this.#context.random('election')
   }
 
   /** Restarts the timeout: the leader sent a message, or this node voted for a candidate. */
-  awaitLeader(): void {
+  resetTimer(): void {
     this.#context.setTimer(electionTimer, this.#timeout)
   }
 
@@ -101,30 +101,30 @@ export class Elections {
   }
 
   /**
-   * Whether this node may ask for votes. A blank disk may not. Nor may a node without a vote, once that is
-   * settled.
+   * Whether this node may campaign. It may not with a blank disk, or once its removal from the voters is
+   * committed.
    *
-   * Until then it may be the only node that can win: it has the entry that takes its vote away, and
-   * nodes that vote by that entry may lack it (thesis §4.2.2).
+   * Until then it may be the only node that can win: it has the entry that removes it, and the remaining
+   * voters may lack that entry (thesis §4.2.2).
    */
-  get mayStand(): boolean {
+  get mayCampaign(): boolean {
     const { log, commit } = this.#state
-    if (this.#founding.ownDisk === 'blank') return false
+    if (this.#identity.ownDisk === 'blank') return false
     if (isVoter(log.configuration, this.#context.id)) return true
     const before = log.configurationIndex > commit ? log.configurationBefore : undefined
     return before !== undefined && isVoter(before, this.#context.id)
   }
 
-  /**
-   * Whether the connection to the leader closed, and this follower has heard no other leader since.
-   */
+  /** Whether the connection to the leader closed, and this follower has heard from no other leader since. */
   get isEarlyWanted(): boolean {
     const { role, leader, term } = this.#state
-    return role === 'follower' && leader === undefined && term === this.#closedIn && this.mayStand
+    return (
+      role === 'follower' && leader === undefined && term === this.#closedIn && this.mayCampaign
+    )
   }
 
   /** The connection to the leader closed. The delay is random, so that one follower asks first. */
-  awaitEarly(leader: NodeId): void {
+  scheduleEarly(leader: NodeId): void {
     const { term } = this.#state
     this.#closedIn = term
     this.#context.mark('missed its leader', { leader, term })
@@ -132,33 +132,27 @@ export class Elections {
     this.#context.setTimer(earlyTimer, most * this.#context.random(earlyTimer))
   }
 
-  /**
-   * As a pre-candidate, asks the others whether they would vote for this node. The question
-   * promises nothing, so it does not wait for the disk.
-   */
-  askForPreVotes(isEarly: boolean): ElectionResult {
-    this.awaitLeader()
+  /** As a pre-candidate, requests pre-votes. They promise nothing, so the request does not wait for the disk. */
+  requestPreVotes(isEarly: boolean): ElectionResult {
+    this.resetTimer()
     this.#isEarly = isEarly
     this.#ballot = this.#newBallot()
     const term = asTerm(this.#state.term + 1)
     this.#context.mark('asked for pre-votes', { term })
-    const request: RequestPreVote = { type: 'RequestPreVote', term, ...this.#standing }
+    const request: RequestPreVote = { type: 'RequestPreVote', term, ...this.#candidacy }
     for (const id of this.#voters()) this.#context.send(id, request)
-    return this.count(this.#context.id, { granted: true, disk: this.#founding.ownDisk })
+    return this.count(this.#context.id, { granted: true, disk: this.#identity.ownDisk })
   }
 
-  /**
-   * As a candidate, asks for votes. The node's own vote counts once the disk has written up to its
-   * position.
-   */
-  askForVotes(votePosition: number, isTransfer: boolean): void {
-    this.awaitLeader()
+  /** As a candidate, requests votes. Its own vote counts once `votePosition` is durable. */
+  requestVotes(votePosition: number, isTransfer: boolean): void {
+    this.resetTimer()
     this.#votePosition = votePosition
     this.#ballot = this.#newBallot()
     const { term } = this.#state
     this.#context.mark('started an election', { term })
-    const asked: RequestVote = { type: 'RequestVote', term, ...this.#standing }
-    const request = isTransfer || asked.lastIndex === noIndex ? { ...asked, isTransfer } : asked
+    const base: RequestVote = { type: 'RequestVote', term, ...this.#candidacy }
+    const request = isTransfer || base.lastIndex === noIndex ? { ...base, isTransfer } : base
     for (const id of this.#voters()) this.#context.sendOnceSynced(id, request)
   }
 
@@ -166,7 +160,7 @@ export class Elections {
     return new Ballot(this.#state.log.groups, this.#rules, this.#lastLeader.isIrreplaceable)
   }
 
-  /** The votes did not come in time, or were not enough although they were a majority. */
+  /** Reports an election that timed out, or whose majority did not count because of blank disks. */
   timedOut(): void {
     const { role, term, log } = this.#state
     if (role === 'candidate') this.#context.mark('ran out of votes in time', { term })
@@ -175,27 +169,27 @@ export class Elections {
     const voters = votersOf(log.configuration)
     const lost = voters.filter((id) => ballot.granted.get(id) === 'blank')
     if (ballot.hasLostQuorum && log.last > noIndex) return markLostQuorum(this.#context, lost)
-    // A bootstrap needs every voter, so a blank vote is missing there too.
+    // A bootstrap needs every voter, so a blank disk's vote counts as missing.
     const isMissing = (id: NodeId): boolean =>
       !ballot.granted.has(id) || (log.last === noIndex && lost.includes(id))
     this.#context.mark('needs all votes', { missing: voters.filter(isMissing) })
   }
 
-  /** As a pre-candidate, counts an answer to the question that it asked in its term. */
-  onPreVote(from: NodeId, answer: PreVote): ElectionResult {
+  /** As a pre-candidate, counts a response to the pre-vote of its current term. */
+  onPreVote(from: NodeId, response: PreVote): ElectionResult {
     const { role, term: own } = this.#state
-    const isAnswer = !answer.granted || answer.term === own + 1
-    return role === 'pre-candidate' && isAnswer ? this.count(from, answer) : undefined
+    const isAnswer = !response.granted || response.term === own + 1
+    return role === 'pre-candidate' && isAnswer ? this.count(from, response) : undefined
   }
 
-  /** A voter answered, or this node's own vote is on disk. */
+  /** Counts a voter's response, or this node's own vote once it is durable. */
   count(
     voter: NodeId,
     { granted, disk }: Pick<Vote | PreVote, 'granted' | 'disk'>,
   ): ElectionResult {
     const ballot = this.#ballot
     if (ballot === undefined) return undefined
-    // The first version names no disk. Whoever votes for a candidate without a log has none either.
+    // Version 1 does not report `disk`. A node that votes for a candidate without a log has none either.
     if (granted)
       ballot.granted.set(voter, disk ?? (this.#state.log.last > noIndex ? 'log' : 'founder'))
     else ballot.refused.add(voter)
@@ -208,10 +202,10 @@ export class Elections {
     return 'lost'
   }
 
-  /** The disk is done up to `position`. */
+  /** The WAL is durable up to `position`. */
   synced(position: number): ElectionResult {
     if (this.#state.role !== 'candidate' || position < this.#votePosition) return undefined
-    return this.count(this.#context.id, { granted: true, disk: this.#founding.ownDisk })
+    return this.count(this.#context.id, { granted: true, disk: this.#identity.ownDisk })
   }
 
   /** This node is not a candidate and not a leader any more. */
@@ -220,16 +214,16 @@ export class Elections {
   }
 
   /**
-   * Answers a pre-vote, and changes neither term nor vote nor timer. A grant names the term of the
-   * question. A refusal names the term of this node, which may be later. A node that hears a leader
-   * does not answer.
+   * Responds to a pre-vote without changing the term, vote or timer. A grant carries the request's term, and
+   * a rejection this node's, which may be later. A node with an active leader does not respond.
    *
-   * When a leader dies, all followers ask at once and could split the vote. So a node that asks too
-   * refuses rivals whose id sorts after its own. A pre-vote may be refused for any reason.
+   * When a leader dies, all followers campaign at once and could split the vote. So a pre-candidate rejects
+   * rivals whose ID sorts after its own. Rejecting a pre-vote is always safe.
    */
   onRequestPreVote(from: NodeId, request: RequestPreVote): void {
-    if (this.#founding.defers(request)) return
-    if (this.#hearsLeader()) return this.#context.mark('ignored a candidate', { candidate: from })
+    if (this.#identity.defers(request)) return
+    if (this.#hasActiveLeader())
+      return this.#context.mark('ignored a candidate', { candidate: from })
     const own = this.#state.term
     const isUpToDate = this.#isUpToDate(request)
     const isRival = isUpToDate && this.#comesBefore(from, request)
@@ -237,11 +231,11 @@ export class Elections {
     if (!isUpToDate)
       this.#context.mark('refused a stale log', { candidate: from, term: request.term })
     else if (isRival) this.#context.mark('refused a rival', { candidate: from, term: request.term })
-    const answer: PreVote = { type: 'PreVote', term: granted ? request.term : own, granted }
-    this.#context.send(from, granted ? this.#withDisk(answer, request) : answer)
+    const response: PreVote = { type: 'PreVote', term: granted ? request.term : own, granted }
+    this.#context.send(from, granted ? this.#withDisk(response, request) : response)
   }
 
-  /** The answer to a candidate, in this node's term. */
+  /** The response to a candidate, in this node's term. */
   voteFor(request: RequestVote, granted: boolean): Vote {
     const vote: Vote = { type: 'Vote', term: this.#state.term, granted }
     if (!granted) return vote
@@ -249,25 +243,25 @@ export class Elections {
     return this.#withDisk(asksVersion ? { ...vote, version: logVersion } : vote, request)
   }
 
-  /** Counts the answer to this candidate's `RequestVote`. */
+  /** Counts a response to this candidate's `RequestVote`. */
   onVote(voter: NodeId, vote: Vote): ElectionResult {
-    if (vote.granted) this.#founding.voted(vote)
+    if (vote.granted) this.#identity.voted(vote)
     return this.count(voter, vote)
   }
 
-  /** A vote says what the voter's disk holds, if that is not a log. */
-  #withDisk<Answer extends Vote | PreVote>(
-    answer: Answer,
+  /** Adds the voter's disk state to a vote, unless it has a complete log. */
+  #withDisk<Response extends Vote | PreVote>(
+    response: Response,
     request: RequestVote | RequestPreVote,
-  ): Answer {
-    const disk = this.#founding.diskFor(request)
-    return disk === 'log' ? answer : { ...answer, disk }
+  ): Response {
+    const disk = this.#identity.diskFor(request)
+    return disk === 'log' ? response : { ...response, disk }
   }
 
-  /** What a candidate says of itself. */
-  get #standing(): Pick<RequestVote, 'lastIndex' | 'lastTerm' | 'founding' | 'founders'> {
+  /** The fields that describe this candidate in its requests. */
+  get #candidacy(): Pick<RequestVote, 'lastIndex' | 'lastTerm' | 'founding' | 'founders'> {
     const { last: lastIndex, lastTerm, configuration } = this.#state.log
-    const { asked: founding } = this.#founding
+    const { campaignId: founding } = this.#identity
     return {
       lastIndex,
       lastTerm,
@@ -277,17 +271,17 @@ export class Elections {
   }
 
   /**
-   * Whether this node votes for a candidate; `undefined` if the candidate gets no answer. The
-   * candidate's term is not earlier than this node's.
+   * Whether this node votes for a candidate; `undefined` if the candidate gets no response. The candidate's
+   * term is not earlier than this node's.
    */
   votesFor(candidate: NodeId, request: RequestVote): boolean | undefined {
     const { term, votedFor } = this.#state
     const isNewTerm = request.term > term
-    if (this.#founding.defers(request)) return undefined
+    if (this.#identity.defers(request)) return undefined
     // A late response can raise the term of a node that has confirmed a lease.
     const isUnwanted =
       (isNewTerm || (this.#hasLeases && votedFor === undefined)) && request.isTransfer !== true
-    if (isUnwanted && this.#keepsToLeader(candidate) && this.#hearsLeader()) {
+    if (isUnwanted && this.#isSticky(candidate) && this.#hasActiveLeader()) {
       this.#context.mark('ignored a candidate', { candidate })
       return undefined
     }
@@ -306,13 +300,10 @@ export class Elections {
    */
   isTransferredBy(from: NodeId, { term }: TimeoutNow): boolean {
     const { role, leader, term: own } = this.#state
-    return term === own && role === 'follower' && leader === from && this.mayStand
+    return term === own && role === 'follower' && leader === from && this.mayCampaign
   }
 
-  /**
-   * Whether this node asks early about the same term as a rival, with an equal log and an id that
-   * sorts first.
-   */
+  /** Whether this node is an early pre-candidate for the rival's term, with an equal log and a lower ID. */
   #comesBefore(rival: NodeId, { term, lastIndex, lastTerm }: RequestPreVote): boolean {
     const { role, term: own, log } = this.#state
     const isRival = this.#isEarly && role === 'pre-candidate' && term === own + 1
@@ -326,23 +317,24 @@ export class Elections {
   }
 
   /**
-   * Whether this node ignores a candidate, because it hears a leader. A removed node may not know
-   * of its removal. It never hears a leader again, and would depose one leader after another. So a
-   * node ignores such a candidate even if it would listen to others (thesis §4.2.3). Without a
-   * leader, this node listens to every candidate: the candidate may know a newer configuration.
+   * Whether leader stickiness applies to a candidate. A node that missed its own removal gets no more
+   * heartbeats, and would depose one leader after another. So non-members are ignored even without
+   * `checkQuorum` (thesis §4.2.3). Without an active leader every candidate is considered, since it may know
+   * a newer configuration.
    */
-  #keepsToLeader(candidate: NodeId): boolean {
+  #isSticky(candidate: NodeId): boolean {
     return this.#config.checkQuorum || !isMember(this.#state.log.configuration, candidate)
   }
 
   /**
-   * Whether this node must assume that its leader is well. A lease holds even if the node has forgotten who
-   * leads, by a restart or a new term. A node without a log has confirmed none that its vote could break.
+   * Whether this node must assume that its leader is alive. A lease holds even if the node has forgotten who
+   * leads, through a restart or a new term. A node without a log has confirmed none that its vote could
+   * break.
    */
-  #hearsLeader(): boolean {
+  #hasActiveLeader(): boolean {
     const { role, leader, log } = this.#state
     const hasLeader = leader !== undefined || (this.#hasLeases && log.last > noIndex)
-    return role === 'leader' || (hasLeader && this.#contact.hearsLeader)
+    return role === 'leader' || (hasLeader && this.#contact.isLeaderActive)
   }
 
   get #hasLeases(): boolean {

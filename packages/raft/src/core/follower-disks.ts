@@ -1,25 +1,26 @@
 /**
- * The leader's side of the rule for lost disks (`mayTeach` in `rules.ts`). The follower enforces the rule: a
- * blank disk refuses every append until the leader admits it. So the leader replicates to all followers alike.
+ * The leader's side of the rule for lost disks (`mayTeach` in `rules.ts`). The follower enforces the rule:
+ * with a blank (new or wiped) disk, it rejects every append until the leader admits it. So the leader
+ * replicates to all followers alike.
  *
  * ```
  * leader                                  follower with an empty disk
- * AppendEntries                       ->  refuses, and names its disk
+ * AppendEntries                       ->  rejects, and sends its disk ID
  * appends entry 8, which others commit
- * AppendEntries, until 8, that disk   ->  takes the log, and votes again once it has entry 8
+ * AppendEntries, until 8, that disk   ->  accepts the log, and votes again once it has entry 8
  * ```
  */
 import type { NodeId } from '@lockstep/process'
 import type { AppendEntries, AppendResult } from './messages.ts'
 import { type LogIndex, noIndex } from './term.ts'
 
-/** What a leader heard of a follower that refuses its log. */
-export interface Refused {
+/** What a leader knows about a follower that rejects an append. */
+export interface AppendRejection {
   /** Whether the follower has a blank disk that this leader has not seen before. */
   readonly isBlank: boolean
-  /** Whether this leader added the follower, and has had no answer with entries since. */
+  /** Whether this leader added the follower, which has acknowledged no entry since. */
   readonly isNew: boolean
-  /** For how many heartbeats in a row the follower has refused an entry that it had acknowledged. */
+  /** For how many heartbeats in a row the follower has rejected an entry that it had acknowledged. */
   readonly denials: number
 }
 
@@ -45,24 +46,24 @@ export class FollowerDisks {
   /** The end of the log when each follower was added. No earlier admission names a later entry. */
   readonly #addedAt = new Map<NodeId, LogIndex>()
   readonly #blank = new Map<NodeId, BlankDisk>()
-  /** The followers that refuse what they had acknowledged, since how many heartbeats. */
+  /** For how many heartbeats each follower has rejected entries that it had acknowledged. */
   readonly #denials = new Map<NodeId, number>()
-  /** The followers whose refusal was counted since the last heartbeat. */
+  /** The followers whose rejection was counted since the last heartbeat. */
   readonly #counted = new Set<NodeId>()
 
-  /** This node no longer leads. */
+  /** Called on stepping down. */
   clear(): void {
-    for (const notes of this.#notes) notes.clear()
+    for (const table of this.#tables) table.clear()
   }
 
-  /** A node is a follower from now on. `last` ends the leader's log. A newcomer's disk may well be empty. */
+  /** Starts tracking a follower. `last` is the leader's last index. A new member's disk is probably empty. */
   add(follower: NodeId, last: LogIndex, isNew: boolean): void {
-    for (const notes of this.#notes) notes.delete(follower)
+    for (const table of this.#tables) table.delete(follower)
     this.#addedAt.set(follower, last)
     if (isNew) this.#new.add(follower)
   }
 
-  get #notes(): readonly (Set<NodeId> | Map<NodeId, unknown>)[] {
+  get #tables(): readonly (Set<NodeId> | Map<NodeId, unknown>)[] {
     return [this.#new, this.#addedAt, this.#blank, this.#denials, this.#counted]
   }
 
@@ -79,7 +80,10 @@ export class FollowerDisks {
     return disk?.state === 'waiting' ? disk.until : undefined
   }
 
-  /** Whether a follower with this match has the entry that its disk was admitted until, by whomever. */
+  /**
+   * Whether a follower with this match index has the entry that its admission requires, whichever leader
+   * admitted it.
+   */
   hasCaughtUp(follower: NodeId, match: LogIndex): boolean {
     const addedAt = this.#addedAt.get(follower) ?? noIndex
     return match > noIndex && match >= addedAt && !this.#isCatchingUp(follower)
@@ -94,20 +98,20 @@ export class FollowerDisks {
     return this.#new.has(follower)
   }
 
-  /** The disk that waits may take the log from now on. */
+  /** Lets a waiting blank disk accept the log. */
   admit(follower: NodeId): void {
     const disk = this.#blank.get(follower)
     if (disk !== undefined) disk.state = 'admitted'
   }
 
-  /** What messages to a follower say about its disk. Older versions refuse the field `disk`. */
+  /** The admission fields for messages to a follower. Older versions reject the field `disk`. */
   admissionOf(follower: NodeId): DiskAdmission {
     const disk = this.#blank.size === 0 ? undefined : this.#blank.get(follower)
     if (disk?.state !== 'admitted') return noAdmission
     return disk.id === undefined ? { until: disk.until } : { until: disk.until, disk: disk.id }
   }
 
-  /** A heartbeat interval went by. */
+  /** Called on each heartbeat. */
   beat(): void {
     this.#counted.clear()
   }
@@ -120,8 +124,8 @@ export class FollowerDisks {
     if (disk !== undefined && match >= disk.until) disk.state = 'caught up'
   }
 
-  /** A follower refused an append. Copies of one refusal count once. */
-  refused(follower: NodeId, match: LogIndex, result: Failure): Refused {
+  /** Records a rejected append. Duplicates count once. */
+  refused(follower: NodeId, match: LogIndex, result: Failure): AppendRejection {
     let denials = this.#denials.get(follower) ?? 0
     if (match > 0 && result.rejected <= match && !this.#counted.has(follower)) {
       this.#counted.add(follower)
@@ -131,7 +135,7 @@ export class FollowerDisks {
     return { isBlank, isNew: this.#new.has(follower), denials }
   }
 
-  /** A refusal can arrive after its disk has caught up. Without an id, only its indexes tell. */
+  /** A rejection can arrive after its disk has caught up. Without a disk ID, only its indexes show that. */
   #isUnseen(follower: NodeId, match: LogIndex, result: Failure): boolean {
     const id = diskIn(result)
     if (id !== undefined) return id !== this.#blank.get(follower)?.id
@@ -140,7 +144,7 @@ export class FollowerDisks {
   }
 }
 
-/** The id of the blank disk that refuses (see `hintTerm` in `messages.ts`). */
+/** The ID of the blank disk in a rejection (see `hintTerm` in `messages.ts`). */
 function diskIn({ isBlank, hintIndex, hintTerm }: Failure): number | undefined {
   return isBlank === true && hintIndex === noIndex && hintTerm > 0 ? hintTerm : undefined
 }

@@ -1,52 +1,49 @@
 import { textBytes } from '@lockstep/process/validation'
 
 /**
- * How the core handles commands, results and states, which it does not understand.
+ * Validates, measures and splits commands, results and states, which are opaque to Raft.
  *
- * All of them are plain data: JSON can say them whole, and they are at most 100 levels deep. The
- * core sees to that first, and then asks the format. `isCommand`, `isQuery`, `isResult` and
- * `isPiece` should refuse unknown fields, because everything that they accept is kept and sent on.
- * If they also look at every field of each value, the format is strict.
+ * All of them are plain data: fully representable in JSON, and at most 100 levels deep. The core checks that
+ * first, and then calls the format. `isCommand`, `isQuery`, `isResult` and `isPiece` should reject unknown
+ * fields, because everything that they accept is stored and replicated. If they also check every field of
+ * each value, the format is strict.
  */
 export interface Format<Command = unknown, Result = unknown, State = unknown, Query = unknown> {
-  /** Whether a value from a client or a peer is a command. Any plain data if not given. */
+  /** Whether a value from a client or a peer is a command. By default any plain data is. */
   isCommand(value: unknown): boolean
-  /** Whether a value from a client is a question. Any plain data if not given. */
+  /** Whether a value from a client is a query. By default any plain data is. */
   isQuery(value: unknown): boolean
-  /** Whether a value from a node is a result. Any plain data if not given. */
+  /** Whether a value from a node is a result. By default any plain data is. */
   isResult(value: unknown): boolean
   /**
-   * Whether the questions above accept only plain data, so that the core need not look at each value
-   * a second time. `false` if not given.
+   * Whether the predicates above accept only plain data, so that the core can skip its own check. `false` by
+   * default.
    */
   readonly isStrict: boolean
   /**
-   * What is wrong with a value that is not a command or not a question, as the end of a sentence:
-   * ' must be a number'. The client that sent the value gets this text.
+   * Explains why a value is not a valid command or query, as the end of a sentence: ' must be a number'. The
+   * client receives this message.
    */
   explain(value: unknown): string
-  /**
-   * The question in a command that only reads, and so needs no entry in the log. There is none if
-   * not given.
-   */
+  /** The query in a read-only command, which then needs no log entry. None by default. */
   queryIn(command: Command): Query | undefined
   /**
-   * Whether a command is a small sign of life, such as the renewal of a lease. It overtakes the commands
-   * that wait in its client, and a busy leader has room for it. None is if not given.
+   * Whether a command is a small keep-alive, such as a lease renewal. It skips the client's queue, and an
+   * overloaded leader reserves capacity for it. None is by default.
    */
   isUrgent?(command: Command): boolean
-  /** About how many bytes a command takes in a message. The length of its JSON if not given. */
+  /** The approximate wire size of a command; its JSON length by default. */
   commandBytes(command: Command): number
-  /** About how many bytes a result takes. The length of its JSON if not given. */
+  /** The approximate size of a result; its JSON length by default. */
   resultBytes(result: Result): number
   /**
-   * How a state is cut into pieces for a follower. If not given, the leader writes a large state as
-   * JSON in one step, and sends slices of that.
+   * How a state is split for a snapshot transfer. By default the leader serializes a large state to JSON in
+   * one step, and sends slices of that.
    */
   readonly pieces: Pieces<State>
 }
 
-/** How a large state travels: in pieces, each small enough for a message. */
+/** Splits a large state into pieces that each fit into a message. */
 export interface Pieces<State = unknown, Piece = unknown> {
   /** How many pieces a state has; at least one. */
   count(state: State): number
@@ -57,15 +54,15 @@ export interface Pieces<State = unknown, Piece = unknown> {
    * by one in place of the state, and sent once the log has version 4. `assemble` takes both forms.
    */
   packedFrom?(state: State, skip: number): Iterable<Piece>
-  /** About how many bytes a piece takes. */
+  /** The approximate size of a piece. */
   bytes(piece: Piece): number
   /** Whether a value from a peer is a piece. */
   isPiece(value: unknown): boolean
-  /** Begins to put a state together. */
+  /** Starts reassembling a state. */
   assemble(): Assembly<State, Piece>
 }
 
-/** A state that is being put together from its pieces, which come in their order. */
+/** Reassembles a state from its pieces, which arrive in order. */
 export interface Assembly<State = unknown, Piece = unknown> {
   add(piece: Piece): void
   /** The state of all pieces that were added. */
@@ -85,7 +82,7 @@ const whole: Pieces = {
   },
 }
 
-/** The format of plain data about which nothing else is known. */
+/** The default format, for arbitrary plain data. */
 export const plainFormat: Format = {
   isCommand: () => true,
   isQuery: () => true,

@@ -1,75 +1,74 @@
 import { assert, type Context, type NodeId } from '@lockstep/process'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { ReadIndex, ReadIndexResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { Reader } from './reads.ts'
 import type { Rules } from './rules.ts'
 import type { LogIndex } from './term.ts'
 
-type Out = Pick<
+type Runtime = Pick<
   Context<ReadIndex>,
   'id' | 'incarnation' | 'random' | 'send' | 'setTimer' | 'clearTimer'
 > &
-  Marking
+  MarkContext
 
-interface Waiting {
-  /** The last entry that this node must apply before it answers. */
+interface PendingRead {
+  /** The last entry that this node must apply before it serves these reads. */
   readonly index: LogIndex
   readonly readers: readonly Reader[]
 }
 
-/** The timer after which a follower asks its leader again. */
+/** The timer that resends a `ReadIndex` request. */
 export const readIndexTimer = 'read index'
 
-/** The numbers of one incarnation's questions begin below this. */
+/** The upper bound of an incarnation's random first batch number. */
 const firstBatchMax = 2 ** 40
 
 /**
- * Reads that a follower answers itself (thesis §6.4). The follower asks its leader for the commit
- * index, applies all entries up to it, and reads its own state. So a read costs the leader a single
- * number.
+ * Follower reads (thesis §6.4). The follower gets the commit index from its leader, applies all entries up to
+ * it, and reads its own state. So a read costs the leader a single number.
  *
- * There is one open question at a time, for all reads that came before it left. Later reads wait
- * for the next question, because the current answer may be older than they are.
+ * One `ReadIndex` request is in flight at a time, for all reads that arrived before it was sent. Later reads
+ * wait for the next request, because the current response may predate them.
  */
 export class ForwardedReads {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #rules: Rules
   readonly #state: NodeState
-  readonly #againMs: number
-  /** The number of the last question, or 0 before the first. */
+  readonly #retryMs: number
+  /** The number of the last request, or 0 before the first. */
   #batch = 0
-  /** The leader that got the open question. */
+  /** The recipient of the in-flight request. */
   #leader: NodeId | undefined
-  /** The reads that the open question serves; empty without a question. */
-  #asked: Reader[] = []
-  /** The reads that came after the question. */
+  /** The reads that the in-flight request serves, if any. */
+  #inFlight: Reader[] = []
+  /** The reads that arrived after it was sent. */
   #next: Reader[] = []
   /** The reads that only wait for entries to be applied, in the order of the indices. */
-  #waiting: Waiting[] = []
+  #waiting: PendingRead[] = []
 
-  /** `againMs`: how long an answer may take before the leader is asked again. */
-  constructor(context: Out, rules: Rules, state: NodeState, againMs: number) {
+  /** `retryMs` is the timeout after which a request is resent. */
+  constructor(context: Runtime, rules: Rules, state: NodeState, retryMs: number) {
     this.#context = context
     this.#rules = rules
     this.#state = state
-    this.#againMs = againMs
+    this.#retryMs = retryMs
   }
 
   /** Adds a read. Returns `false` when no leader is known. */
-  ask(reader: Reader): boolean {
+  add(reader: Reader): boolean {
     if (this.#state.leader === undefined) return false
     this.#next.push(reader)
-    if (this.#asked.length === 0) this.#begin()
+    if (this.#inFlight.length === 0) this.#begin()
     return true
   }
 
   /** The leader sent its commit index. */
-  answered({ term, incarnation, batch, index }: ReadIndexResult): void {
+  onResponse({ term, incarnation, batch, index }: ReadIndexResult): void {
     if (term !== this.#state.term || incarnation !== this.#context.incarnation) return
-    if (batch !== this.#batch || this.#asked.length === 0) return
-    const readers = this.#asked
-    this.#asked = []
+    if (batch !== this.#batch || this.#inFlight.length === 0) return
+    const readers = this.#inFlight
+    this.#inFlight = []
     this.#context.clearTimer(readIndexTimer)
     this.#waiting.push({ index, readers })
     const { applied } = this.#state
@@ -77,12 +76,9 @@ export class ForwardedReads {
     if (this.#next.length > 0) this.#begin()
   }
 
-  /**
-   * Answers the reads for which this node has applied enough, and those whose leader is no longer
-   * followed.
-   */
+  /** Serves the reads whose index is applied, and fails those whose leader has changed. */
   flush(): void {
-    if (this.#asked.length > 0 && this.#leader !== this.#state.leader) this.#lose()
+    if (this.#inFlight.length > 0 && this.#leader !== this.#state.leader) this.#failAll()
     const { applied } = this.#state
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       if (!this.#rules.mayAnswerForwarded(applied, first.index)) return
@@ -95,26 +91,26 @@ export class ForwardedReads {
     }
   }
 
-  /** No answer came: question or answer may be lost. */
+  /** Resends the request, since it or its response may be lost. */
   timedOut(): void {
-    if (this.#asked.length > 0 && this.#leader === this.#state.leader) this.#send()
+    if (this.#inFlight.length > 0 && this.#leader === this.#state.leader) this.#send()
   }
 
-  /** Another node leads, or none does: the last leader will not answer. */
-  #lose(): void {
-    const left = [...this.#asked, ...this.#next]
-    this.#asked = []
+  /** The leader has changed, so no response will come. */
+  #failAll(): void {
+    const left = [...this.#inFlight, ...this.#next]
+    this.#inFlight = []
     this.#next = []
     this.#context.clearTimer(readIndexTimer)
     for (const reader of left) reader(false)
   }
 
   #begin(): void {
-    // After the loss of a disk the incarnations begin anew. With the same numbers again, a late answer to a
-    // question of the lost life would serve a later read.
+    // Incarnation numbers restart after disk loss. If batch numbers repeated too, a late response to the lost
+    // incarnation could serve a later read.
     this.#batch ||= Math.floor(this.#context.random('read batch') * firstBatchMax)
     this.#batch++
-    this.#asked = this.#next
+    this.#inFlight = this.#next
     this.#next = []
     this.#send()
   }
@@ -124,7 +120,7 @@ export class ForwardedReads {
     this.#leader = leader
     assert(leader !== undefined, 'a question about reads has a leader to go to')
     const { incarnation } = this.#context
-    this.#context.setTimer(readIndexTimer, this.#againMs)
+    this.#context.setTimer(readIndexTimer, this.#retryMs)
     this.#context.send(leader, { type: 'ReadIndex', term, incarnation, batch: this.#batch })
   }
 }

@@ -6,8 +6,8 @@ import type { PersistentState } from './persistent-state.ts'
 import type { Leadership, Rules } from './rules.ts'
 
 /**
- * Keeps the evidence that lets one of two voters heal the other (`isIrreplaceable` in `rules.ts`). The
- * evidence is on disk, and a vote for another node removes it.
+ * Persists the proof that this node was the last leader, which lets one of two voters restore the other's
+ * lost disk (`isIrreplaceable` in `rules.ts`). A vote for another node clears it.
  */
 export class LastLeader {
   readonly #id: NodeId
@@ -27,7 +27,7 @@ export class LastLeader {
     return this.#rules.isIrreplaceable?.(this.#leadership) === true
   }
 
-  /** As the leader, this node committed an entry of its term, and plans no change of the members. */
+  /** As the leader, this node committed an entry of its term, and plans no membership change. */
   committed(): void {
     const { configuration } = this.#state.log
     // The leader leaves a joint configuration by itself, without a `release`.
@@ -36,8 +36,8 @@ export class LastLeader {
   }
 
   /**
-   * Gives the evidence up before a change of the members, and returns whether that is on disk. A leader
-   * sends an entry before it has synced it, so a crash could otherwise hide a change that the others use.
+   * Clears the proof before a membership change, and returns whether that is on disk. A leader sends an entry
+   * before it has synced it, so a crash could otherwise hide a change that the others use.
    */
   release(): boolean {
     this.#persistent.setLastLeader(false)

@@ -2,32 +2,31 @@ import type { Context, Milliseconds, NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import { isVoter } from './configuration.ts'
-import type { Contact } from './contact.ts'
-import type { Marking } from './marks.ts'
+import type { ContactTracker } from './contact.ts'
+import type { MarkContext } from './marks.ts'
 import type { TimeoutNow } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { Progress } from './progress.ts'
 import type { Replication } from './replication.ts'
 
-type Out = Pick<Context<TimeoutNow>, 'id' | 'send' | 'setTimer' | 'clearTimer' | 'elapsed'> &
-  Marking
+type Runtime = Pick<Context<TimeoutNow>, 'id' | 'send' | 'setTimer' | 'clearTimer' | 'elapsed'> &
+  MarkContext
 
-/** The timer after which a leader gives a transfer up. */
+/** The timer that aborts a transfer. */
 export const transferTimer = 'transfer'
 
 /**
- * The leader transfers its leadership to a follower (thesis §3.10). It takes no proposals, sends
- * the rest of its log to the follower, and tells the follower to start an election at once. If it
- * still leads after an election timeout, it takes proposals again.
+ * The leader transfers its leadership to a follower (thesis §3.10). It accepts no proposals, sends the rest
+ * of its log to the follower, and tells the follower to start an election at once. If it still leads after an
+ * election timeout, it accepts proposals again.
  *
- * A client can ask for a transfer. The leader also begins one when its own disk stalls. The
- * followers can commit without that disk and hear every heartbeat, so no other node would notice
- * the stall.
+ * A client can ask for a transfer. The leader also begins one when its own disk stalls. The followers can
+ * commit without that disk and receive every heartbeat, so no other node would notice the stall.
  */
 export class LeadershipTransfer {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #config: RaftConfig
-  readonly #contact: Contact
+  readonly #contact: ContactTracker
   readonly #replication: Replication
   readonly #state: NodeState
   #target: NodeId | undefined
@@ -37,9 +36,9 @@ export class LeadershipTransfer {
   #movedAt: Milliseconds = 0
 
   constructor(
-    context: Out,
+    context: Runtime,
     config: RaftConfig,
-    contact: Contact,
+    contact: ContactTracker,
     replication: Replication,
     state: NodeState,
   ) {
@@ -55,24 +54,18 @@ export class LeadershipTransfer {
     return this.#target
   }
 
-  /**
-   * Whether this leader told another node to start an election. Others vote for that node although
-   * they hear this leader.
-   */
-  get hasElected(): boolean {
+  /** Whether this leader has sent `TimeoutNow`. Others vote for its recipient despite this leader being active. */
+  get hasSentTimeoutNow(): boolean {
     return this.#hasElected
   }
 
-  /** This node leads from now on. */
+  /** Called on becoming leader. */
   lead(): void {
     this.#hasElected = false
     this.#movedAt = this.#context.elapsed()
   }
 
-  /**
-   * Begins a transfer, or turns to another follower. The leader's own name calls it off. Returns `false` if
-   * there is no such voter.
-   */
+  /** Starts or retargets a transfer. The leader's own ID cancels it. Returns `false` if there is no such voter. */
   begin(to: NodeId): boolean {
     if (to === this.#context.id) this.close()
     if (to === this.#context.id || to === this.#target) return true
@@ -85,7 +78,7 @@ export class LeadershipTransfer {
     return true
   }
 
-  /** Tells a follower to start an election if leadership goes to it and it has the whole log. */
+  /** Sends `TimeoutNow` to the transfer target once it has the whole log. */
   advance(follower: NodeId): void {
     if (follower !== this.#target) return
     const { log, term } = this.#state
@@ -96,13 +89,12 @@ export class LeadershipTransfer {
   }
 
   /**
-   * The transfer took too long. Returns whether the leader must step down, because its disk is
-   * still stalled: as long as the others hear it, they start no election.
+   * The transfer took too long. Returns whether the leader must step down, because its disk is still stalled:
+   * as long as the others get its heartbeats, they start no election.
    *
-   * It is always safe to step down. A quorum of disks holds every committed entry, so each later
-   * leader has them all. But it only helps if the other voters are a quorum without this node.
-   * Otherwise the cluster would have no leader, which is worse than a leader that waits for its
-   * disk.
+   * It is always safe to step down. A quorum of disks holds every committed entry, so each later leader has
+   * them all. But it only helps if the other voters are a quorum without this node. Otherwise the cluster
+   * would have no leader, which is worse than a leader that waits for its disk.
    */
   timedOut(): boolean {
     this.#context.mark('gave up a leadership transfer', { to: this.#target })
@@ -112,7 +104,7 @@ export class LeadershipTransfer {
     return true
   }
 
-  /** This node no longer leads. */
+  /** Cancels any transfer. */
   close(): void {
     if (this.#target === undefined) return
     this.#target = undefined
@@ -137,10 +129,7 @@ export class LeadershipTransfer {
     if (this.#target !== undefined && !isVoter(configuration, this.#target)) this.close()
   }
 
-  /**
-   * A removed leader tells the best of the others to start an election, so that no election timeout
-   * passes.
-   */
+  /** A removed leader sends `TimeoutNow` to its best successor, which saves an election timeout. */
   leave(): void {
     const { best } = this
     const { term, log } = this.#state
@@ -148,7 +137,7 @@ export class LeadershipTransfer {
     if (best !== undefined) this.#context.send(best, { type: 'TimeoutNow', term, founding })
   }
 
-  /** The voter that is heard and has most of the log. */
+  /** The active voter with the highest match index. */
   get best(): NodeId | undefined {
     return this.#successors()[0]?.id
   }
@@ -169,19 +158,21 @@ export class LeadershipTransfer {
     return log.last - log.durable
   }
 
-  /** Whether the voters that are heard are a quorum without this node. */
+  /** Whether the active voters are a quorum without this node. */
   #canElect(): boolean {
     const successors = new Set(this.#successors().map(({ id }) => id))
     return hasQuorum(this.#state.log.groups, (id) => successors.has(id))
   }
 
-  /** The voters that are heard, those with the most of the log first. */
+  /** The active voters, by descending match index. */
   #successors(): readonly Progress[] {
     const { configuration } = this.#state.log
     return this.#replication.followers
       .filter(
         ({ id }) =>
-          isVoter(configuration, id) && this.#contact.hears(id) && !this.#replication.isBlank(id),
+          isVoter(configuration, id) &&
+          this.#contact.isActive(id) &&
+          !this.#replication.isBlank(id),
       )
       .sort((a, b) => b.match - a.match)
   }

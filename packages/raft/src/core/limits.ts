@@ -1,10 +1,10 @@
 /**
  * Limits: the settings that change what an entry does, such as how many sessions there may be.
  *
- * A node must never take them from its own settings when it applies an entry. Otherwise a restart
- * with a higher limit would carry out a command that was refused, and nodes with different settings
- * would diverge. So the limits are replicated state. The first entry of a cluster names them, a
- * `limits` entry changes them, and a snapshot holds them.
+ * A node must never take them from its own settings when it applies an entry. Otherwise a restart with a
+ * higher limit would execute a command that was rejected, and nodes with different settings would diverge. So
+ * the limits are replicated state. The first entry of a cluster names them, a `limits` entry changes them,
+ * and a snapshot holds them.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
@@ -13,7 +13,7 @@ import { type Check, isRecord } from '@lockstep/process/validation'
 /** Limits by name: those of the sessions, and those of the state machine. */
 export type Limits = Readonly<Record<string, number>>
 
-/** How many sessions there may be, how long they stay, and how much is kept of each. */
+/** Limits on the number, lifetime and cached results of sessions. */
 export interface SessionLimits {
   readonly sessionsMax: number
   readonly sessionTimeoutMs: Milliseconds
@@ -25,8 +25,8 @@ export interface SessionLimits {
 export type ReplicaLimits = Limits & SessionLimits
 
 /**
- * Among the limits of a machine whose rules need version 4 of the log. Version 3 ignores a limit that it
- * does not know, and would diverge. It refuses a negative one, so the version is negated.
+ * Included in the limits of a machine whose rules need version 4 of the log. Version 3 ignores a limit that
+ * it does not know, and would diverge. It rejects a negative one, so the version is negated.
  */
 export const version4: Limits = { negatedVersion: -4 }
 
@@ -43,11 +43,11 @@ export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
 
 const ofSessions = ['sessionsMax', 'sessionTimeoutMs', 'sessionWindow', 'sessionBytesMax'] as const
 
-/** The most limits of a replica, and the longest name of one. */
+/** The maximum number of limits, and the maximum length of a name. */
 const limitsMax = 64
 const nameLengthMax = 64
 
-/** Accepts the limits in an entry or a snapshot. */
+/** Validates the limits in an entry or a snapshot. */
 export const replicaLimits: Check = (value) => {
   if (!isRecord(value)) return ' must be an object'
   const all = Object.entries(value)
@@ -64,8 +64,7 @@ export const replicaLimits: Check = (value) => {
 }
 
 /**
- * The limits that the settings of a node ask for, as plain data: infinity becomes the largest whole
- * number.
+ * The limits from a node's settings, as plain data: infinity becomes the largest safe integer.
  *
  * @throws {InvalidOptionError} when no other node would accept them.
  */
@@ -77,8 +76,8 @@ export function limitsOf(sessions: SessionLimits, machine: Limits = {}): Replica
   const limits = Object.fromEntries(
     all.map(([name, limit]) => [name, Math.min(limit, Number.MAX_SAFE_INTEGER)]),
   )
-  const wrong = replicaLimits(limits)
-  if (wrong !== undefined) throw new InvalidOptionError(`limits${wrong}`)
+  const problem = replicaLimits(limits)
+  if (problem !== undefined) throw new InvalidOptionError(`limits${problem}`)
   return limits as ReplicaLimits
 }
 

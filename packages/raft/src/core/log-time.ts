@@ -1,13 +1,12 @@
 import type { Milliseconds } from '@lockstep/process'
 
 /**
- * The time of the log. All nodes use it for events that depend on time, such as the end of a
- * session (thesis §6.3).
+ * Log time, a replicated clock. All nodes use it for events that depend on time, such as session expiry
+ * (thesis §6.3).
  *
- * The leader writes this time into each entry, so it stands still while no command is proposed. It
- * runs at the speed of the leader's clock. A new leader continues from the time of its last entry.
- * So no wall clock matters, and the time without a leader does not count: no event ever comes too
- * early.
+ * The leader writes this time into each entry, so it does not advance while no command is proposed. It runs
+ * at the speed of the leader's clock. A new leader continues from the time of its last entry. So no wall
+ * clock matters, and the time without a leader does not count: no event ever comes too early.
  */
 export class LogTime {
   #from: Milliseconds = 0

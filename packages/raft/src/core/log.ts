@@ -2,27 +2,26 @@ import { assert } from '@lockstep/process'
 import type { Groups } from '@lockstep/process/replication'
 import type { Entry } from './command.ts'
 import type { Configuration } from './configuration.ts'
-import { Configurations, type Placed } from './configurations.ts'
+import { Configurations, type IndexedConfiguration } from './configurations.ts'
 import { bytesOf } from './entry-bytes.ts'
 import { type Format, plainFormat } from './format.ts'
 import { paper, type Rules } from './rules.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from './term.ts'
 
-/** How many entries are measured at most to know the size of the log. */
+/** The maximum sample size for estimating the log's size. */
 const sampleMax = 100
 
 /**
  * The replicated log in memory: the entries after its base, each with its position on disk.
  *
- * The base is the last entry that was removed (§7). A snapshot covers it, and the log knows only
- * its index and term. Both are 0 while nothing was removed.
+ * The base is the last compacted entry (§7). A snapshot covers it, and the log knows only its index and term.
+ * Both are 0 before any compaction.
  *
- * Invariants: terms never fall from one entry to the next, positions always rise, and `0 <= base <=
- * durable <= last`. Positions are cut together with their entries. So a late sync of a cut entry
- * cannot count for the entry that replaced it.
+ * Invariants: terms never decrease from one entry to the next, positions always increase, and
+ * `0 <= base <= durable <= last`. Positions are truncated together with their entries. So a late sync of a
+ * truncated entry cannot count for the entry that replaced it.
  *
- * Only a leader needs the sizes of entries, for its messages. So an entry is measured when somebody
- * asks for its size, and then the log keeps the size.
+ * Only a leader needs the sizes of entries, for its messages. So sizes are computed lazily, and cached.
  */
 export class Log {
   /** `entries[i]` has the index `base + 1 + i`. */
@@ -73,7 +72,7 @@ export class Log {
     return this.#configurations.newest.configuration
   }
 
-  /** The entry that brought the configuration in use. */
+  /** The index of the configuration in use. */
   get configurationIndex(): LogIndex {
     return this.#configurations.newest.index
   }
@@ -96,7 +95,7 @@ export class Log {
   /** The configurations after an index, each with the one before it. */
   configurationsAfter(
     index: LogIndex,
-  ): readonly (readonly [before: Configuration, placed: Placed])[] {
+  ): readonly (readonly [before: Configuration, indexed: IndexedConfiguration])[] {
     return this.#configurations.after(index)
   }
 
@@ -117,17 +116,14 @@ export class Log {
     return term
   }
 
-  /**
-   * About how many bytes the entries after `after` take, up to `upTo`; `base <= after <= upTo <=
-   * last`. Looks at each of them.
-   */
+  /** The approximate size of the entries in `(after, upTo]`, in linear time; `base <= after <= upTo <= last`. */
   bytesBetween(after: LogIndex, upTo: LogIndex): number {
     let bytes = 0
     for (let at = after - this.#base; at < upTo - this.#base; at++) bytes += this.#sizeAt(at)
     return bytes
   }
 
-  /** The earliest index from `after` on, such that the entries behind it up to `upTo` take at most so many bytes. */
+  /** The lowest `index >= after` such that the entries in `(index, upTo]` fit into `bytesMax`. */
   reachBack(after: LogIndex, upTo: LogIndex, bytesMax: number): LogIndex {
     let index: number = upTo
     for (let bytes = 0; index > after; index--) {
@@ -137,10 +133,7 @@ export class Log {
     return asIndex(index)
   }
 
-  /**
-   * About how many bytes all entries take. In a long log, some of them speak for the others, so that
-   * a look at a node takes no longer.
-   */
+  /** The approximate size of all entries. A long log is sampled, so that inspecting a node stays cheap. */
   get bytes(): number {
     const { length } = this.#entries
     const step = Math.ceil(length / sampleMax)
@@ -193,15 +186,15 @@ export class Log {
     this.#configurations.compact(base)
   }
 
-  /** Begins anew after a base, beside a snapshot that was taken in this configuration. */
-  reset(base: LogIndex, baseTerm: Term, placed: Placed): void {
+  /** Empties the log and sets its base and configuration from a snapshot. */
+  reset(base: LogIndex, baseTerm: Term, indexed: IndexedConfiguration): void {
     this.#entries = []
     this.#positions = []
     this.#sizes = []
     this.#base = base
     this.#baseTerm = baseTerm
     this.#durable = base
-    this.#configurations.reset(placed)
+    this.#configurations.reset(indexed)
   }
 
   /** Everything that was written up to `position` is on disk. */
@@ -239,8 +232,8 @@ export class Log {
   /**
    * The last index at or before `upTo` whose entry has no later term than `term` (end of §5.3).
    *
-   * A log that has `term` at `upTo` can match this one only up to the returned index, since terms
-   * never fall. The entries before the base are unknown, so all of them count as possible.
+   * A log that has `term` at `upTo` can match this one only up to the returned index, since terms never
+   * decrease. The entries before the base are unknown, so all of them count as possible.
    *
    * ```
    * index     1 2 3 4 5

@@ -1,4 +1,4 @@
-/** The interesting states that a node notes in the trace; each is a verb whose subject is the node. */
+/** The named events that a node records in the trace; each is a verb whose subject is the node. */
 export const marks = [
   'missed its leader',
   'asked for pre-votes',
@@ -57,10 +57,10 @@ export const marks = [
   'met an older version',
 ] as const
 
-/** The name of such a state. */
+/** The name of one of the `marks`. */
 export type Mark = (typeof marks)[number]
 
-/** Where a node notes such a state: the context of its world, which takes any name. */
-export interface Marking {
+/** The part of the runtime's context that records marks. */
+export interface MarkContext {
   mark(name: Mark, data?: unknown): void
 }

@@ -1,9 +1,9 @@
 /**
- * Changes of the membership, as the leader answers them (§6; thesis §4).
+ * Membership changes on the leader (§6; thesis §4).
  *
- * A node uses the newest configuration in its log as soon as the entry is there. That is safe because
- * each configuration is committed before the next one is appended. So two that are in use at the same
- * time always follow one another, and their quorums share a node:
+ * A node uses the newest configuration in its log as soon as the entry is there. That is safe because each
+ * configuration is committed before the next one is appended. So two that are in use at the same time always
+ * follow one another, and their quorums share a node:
  *
  * ```
  * {n1 n2 n3}           a majority is two of three
@@ -13,20 +13,21 @@
  *
  * Without the joint step, n1 and n2 could elect one leader while n4 and n5 elect another.
  *
- * Leaders of different terms may not know each other's configurations, so this order may be broken
- * between terms. Therefore a leader first commits an entry of its own term, which ends every other
- * configuration (Ongaro's correction of 2015).
+ * Leaders of different terms may not know each other's configurations, so this order may be broken between
+ * terms. Therefore a leader first commits an entry of its own term, which ends every other configuration
+ * (Ongaro's correction of 2015).
  *
- * A blank disk counts in no quorum. A configuration that needs one could commit nothing, and so never
- * admit it. One that needs a node far behind would commit nothing for long. Therefore the leader holds a change
- * back until a quorum of the future voters has caught up, and sends them the log meanwhile (thesis §4.2.1).
+ * A blank (new or wiped) disk counts in no quorum. A configuration that needs one could commit nothing, and
+ * so never admit it. One that needs a node far behind would commit nothing for long. Therefore the leader
+ * defers a change until a quorum of the future voters has caught up, and sends them the log meanwhile (thesis
+ * §4.2.1).
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import {
   changed,
-  changeUnderWay,
+  changeInProgress,
   type ChangeRefusal,
   type Configuration,
   groupsOf,
@@ -39,30 +40,30 @@ import {
   type MembershipChange,
   refusal,
 } from './configuration.ts'
-import type { Contact } from './contact.ts'
+import type { ContactTracker } from './contact.ts'
 import type { LastLeader } from './last-leader.ts'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { NodeState } from './node-state.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
 import { asIndex, type LogIndex, noTerm } from './term.ts'
 
-/** What a leader must do after a configuration is committed. */
-export type Settled =
+/** A leader's next step after a configuration is committed. */
+export type NextStep =
   | { readonly type: 'done' }
   /** The joint configuration leads to this one. */
   | { readonly type: 'leave'; readonly to: Configuration }
   /** This leader has no vote any more. */
   | { readonly type: 'removed' }
 
-type Out = Pick<Context, 'id'> & Marking
+type Runtime = Pick<Context, 'id'> & MarkContext
 
 /** The members of the cluster, as one node knows them, and the changes that a leader may make. */
 export class Membership {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #config: RaftConfig
   readonly #rules: Rules
-  readonly #contact: Contact
+  readonly #contact: ContactTracker
   readonly #lastLeader: LastLeader
   readonly #replication: Replication
   readonly #state: NodeState
@@ -71,11 +72,11 @@ export class Membership {
   #planned: Configuration | undefined
 
   constructor(
-    context: Out,
+    context: Runtime,
     config: RaftConfig,
     rules: Rules,
     parts: {
-      readonly contact: Contact
+      readonly contact: ContactTracker
       readonly lastLeader: LastLeader
       readonly replication: Replication
       readonly state: NodeState
@@ -90,7 +91,7 @@ export class Membership {
     this.#state = parts.state
   }
 
-  /** This node leads from now on. */
+  /** Called on becoming leader. */
   lead(): void {
     this.#settled = undefined
     this.#planned = undefined
@@ -119,7 +120,7 @@ export class Membership {
     return [...members]
   }
 
-  /** Accepts a change in place of one that is held back, or returns the reason for a refusal. */
+  /** Accepts a change, replacing any deferred one, or returns why it is rejected. */
   plan(change: MembershipChange): ChangeRefusal | undefined {
     const to = this.#cancel(change) ?? this.#plan(change)
     if ('code' in to) {
@@ -172,9 +173,7 @@ export class Membership {
     this.#replication.setFollowers(this.#receivers, true)
   }
 
-  /**
-   * Notes the configurations after an index of the log. They are in use from now on (thesis §4.1).
-   */
+  /** Traces the configurations after an index of the log. They are in use from now on (thesis §4.1). */
   noteAfter(last: LogIndex): void {
     if (this.#state.log.configurationIndex <= last) return
     for (const [before, { index, configuration }] of this.#state.log.configurationsAfter(last)) {
@@ -187,7 +186,7 @@ export class Membership {
   }
 
   /** The leader committed entries. Returns what it must do if the newest configuration is among them. */
-  settle(): Settled | undefined {
+  settle(): NextStep | undefined {
     if (this.#planned === undefined) this.#lastLeader.committed()
     const { configuration, configurationIndex } = this.#state.log
     if (configurationIndex === this.#settled) return undefined
@@ -212,21 +211,21 @@ export class Membership {
   #plan(change: MembershipChange): Configuration | ChangeRefusal {
     const { log, commit, term } = this.#state
     if (!this.#rules.mayChange(log.termAt(commit) ?? noTerm, term)) return ownTermNotCommitted
-    if (!this.#rules.isSettled(log.configurationIndex, commit)) return changeUnderWay
+    if (!this.#rules.isSettled(log.configurationIndex, commit)) return changeInProgress
     const to = changed(log.configuration, change)
     if ('code' in to || change.force === true) return to
-    return this.#unheard(to) ?? this.#behind(change) ?? to
+    return this.#checkReachable(to) ?? this.#checkLag(change) ?? to
   }
 
   /**
-   * The leader must hear a quorum of the future voters. Otherwise it could commit neither the
+   * The leader must be in contact with a quorum of the future voters. Otherwise it could commit neither the
    * change nor any later entry.
    */
-  #unheard(to: Configuration): ChangeRefusal | undefined {
-    const isHeard = (id: NodeId): boolean =>
-      id === this.#context.id || (this.#contact.hears(id) && !this.#replication.isBlank(id))
-    if (hasQuorum(groupsOf(to), isHeard)) return undefined
-    const silent = to.voters.filter((id) => !isHeard(id)).join(', ')
+  #checkReachable(to: Configuration): ChangeRefusal | undefined {
+    const isActive = (id: NodeId): boolean =>
+      id === this.#context.id || (this.#contact.isActive(id) && !this.#replication.isBlank(id))
+    if (hasQuorum(groupsOf(to), isActive)) return undefined
+    const silent = to.voters.filter((id) => !isActive(id)).join(', ')
     const text = `too few of the voters would be heard: not ${silent}; start them, add new ones as learners first, or force it`
     return refusal('unreachable-quorum', text)
   }
@@ -235,7 +234,7 @@ export class Membership {
    * Refuses to promote a learner that lacks many entries, because commits would wait for it (thesis
    * §4.2.1).
    */
-  #behind({ steps }: MembershipChange): ChangeRefusal | undefined {
+  #checkLag({ steps }: MembershipChange): ChangeRefusal | undefined {
     const { learnerLagMax } = this.#config
     for (const { type, id } of steps) {
       const lag = type === 'promote' ? this.#lagOf(id) : undefined

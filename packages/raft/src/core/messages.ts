@@ -11,21 +11,18 @@ export interface RequestPreVote {
   readonly term: Term
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
-  /** The cluster of the candidate. Without a log, the cluster that the candidate would found. */
+  /** The candidate's cluster ID or, without a log, the ID that it would bootstrap. */
   readonly founding?: number
-  /** Without a log: the nodes that found the cluster, as the candidate was told. */
+  /** Without a log: the candidate's configured initial voters. */
   readonly founders?: readonly NodeId[]
 }
 
-/**
- * The answer to `RequestPreVote`. A grant names the term that was asked for, a refusal the voter's
- * own.
- */
+/** The response to `RequestPreVote`. A grant carries the requested term, and a rejection the voter's own. */
 export interface PreVote {
   readonly type: 'PreVote'
   readonly term: Term
   readonly granted: boolean
-  /** What the voter's disk holds; a log if not given. */
+  /** The state of the voter's disk; `log` if omitted. */
   readonly disk?: VoterDisk
 }
 
@@ -35,15 +32,15 @@ export interface RequestVote {
   readonly term: Term
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
-  /** The cluster of the candidate. Without a log, the cluster that the candidate would found. */
+  /** The candidate's cluster ID or, without a log, the ID that it would bootstrap. */
   readonly founding?: number
-  /** Without a log: the nodes that found the cluster, as the candidate was told. */
+  /** Without a log: the candidate's configured initial voters. */
   readonly founders?: readonly NodeId[]
   /**
-   * The leader wants this election. So voters that hear the leader vote too.
+   * Set for a leadership transfer, so that voters with an active leader vote too.
    *
-   * A candidate without a log says `false` instead of nothing, which asks for `Vote.version`. Version 2
-   * refuses unknown fields, so this is the only way to ask that it lets pass.
+   * A candidate without a log sends an explicit `false` to request `Vote.version`. Version 2 rejects unknown
+   * fields, so this is the only compatible way to request it.
    */
   readonly isTransfer?: boolean
 }
@@ -52,18 +49,18 @@ export interface RequestVote {
 export interface TimeoutNow {
   readonly type: 'TimeoutNow'
   readonly term: Term
-  /** The cluster of the leader. */
+  /** The leader's cluster ID. */
   readonly founding?: number | undefined
 }
 
-/** The answer to `RequestVote`, in the voter's term. */
+/** The response to `RequestVote`, in the voter's term. */
 export interface Vote {
   readonly type: 'Vote'
   readonly term: Term
   readonly granted: boolean
-  /** What the voter's disk holds; a log if not given. */
+  /** The state of the voter's disk; `log` if omitted. */
   readonly disk?: VoterDisk
-  /** The newest version of the log that the voter reads, if the candidate asked for it. */
+  /** The newest log version that the voter supports, if the candidate requested it. */
   readonly version?: number
 }
 
@@ -77,15 +74,15 @@ export interface AppendEntries {
   readonly entries: readonly Entry[]
   /** The leader's commit index. */
   readonly commit: LogIndex
-  /** The cluster of the leader. */
+  /** The leader's cluster ID. */
   readonly founding?: number | undefined
-  /** Admits the follower's blank disk. It may take the log, and votes again once it has this entry. */
+  /** Admits the follower's blank (new or wiped) disk. It may accept the log, and votes again once it has this entry. */
   readonly until?: LogIndex | undefined
-  /** The id of the disk that `until` admits. Older versions neither name nor read one. */
+  /** The id of the disk that `until` admits. Older versions neither send nor read one. */
   readonly disk?: number
 }
 
-/** The answer to `AppendEntries`, in the follower's term. */
+/** The response to `AppendEntries`, in the follower's term. */
 export type AppendResult =
   | {
       readonly type: 'AppendResult'
@@ -105,21 +102,18 @@ export type AppendResult =
        */
       readonly hintIndex: LogIndex
       /**
-       * The term of that entry. A blank disk has no entry, and puts its id here: older versions refuse
+       * The term of that entry. A blank disk has no entry, and puts its id here: older versions reject
        * unknown fields, and ignore this one where `hintIndex` is 0.
        */
       readonly hintTerm: Term
       /**
-       * The follower's disk is blank, and no leader has admitted it. It is always given where `hintIndex`
-       * is 0, except by the first version.
+       * The follower's disk is blank, and no leader has admitted it. It is always set where `hintIndex` is 0,
+       * except by version 1.
        */
       readonly isBlank?: boolean
     }
 
-/**
- * The leader sends a part of a snapshot. An empty part only asks how much the follower has (figure
- * 13).
- */
+/** The leader sends a snapshot chunk. An empty chunk only probes how much the follower has (figure 13). */
 export interface InstallSnapshot extends Chunk {
   readonly type: 'InstallSnapshot'
   readonly term: Term
@@ -128,10 +122,7 @@ export interface InstallSnapshot extends Chunk {
   readonly disk?: number
 }
 
-/**
- * The answer to `InstallSnapshot` until the snapshot is complete. Then the answer is an
- * `AppendResult`.
- */
+/** The response to `InstallSnapshot`, except that the final chunk gets an `AppendResult`. */
 export interface SnapshotResult {
   readonly type: 'SnapshotResult'
   readonly term: Term
@@ -141,44 +132,34 @@ export interface SnapshotResult {
   readonly received: number
 }
 
-/**
- * The leader asks whether it still leads, before it answers reads from its own state (thesis §6.4).
- */
+/** The leader confirms its leadership before it serves reads from its own state (thesis §6.4). */
 export interface ConfirmLeader {
   readonly type: 'ConfirmLeader'
   readonly term: Term
   /** The number of the round within the term, from 1. */
   readonly round: number
-  /** The cluster of the leader. */
+  /** The leader's cluster ID. */
   readonly founding?: number | undefined
 }
 
-/** The answer to `ConfirmLeader`, in the follower's term. */
+/** The response to `ConfirmLeader`, in the follower's term. */
 export interface LeaderConfirmed {
   readonly type: 'LeaderConfirmed'
   readonly term: Term
-  /** The round of the question; 0 is a refusal, from a node that knows of a later term. */
+  /** The request's round; 0 is a rejection, from a node that knows of a later term. */
   readonly round: number
 }
 
-/**
- * A follower asks its leader how much is committed, so that it can answer reads itself (thesis
- * §6.4).
- */
+/** A follower requests the leader's commit index, so that it can serve reads itself (thesis §6.4). */
 export interface ReadIndex {
   readonly type: 'ReadIndex'
   readonly term: Term
-  /**
-   * Together with `batch` this names the question for ever. A late answer to an earlier question
-   * must not count.
-   */
+  /** With `batch`, a unique request ID, so that a late response to an earlier request is ignored. */
   readonly incarnation: number
   readonly batch: number
 }
 
-/**
- * The answer to `ReadIndex`, once the leader is confirmed. A node that does not lead sends none.
- */
+/** The response to `ReadIndex`, once the leader is confirmed. A node that does not lead sends none. */
 export interface ReadIndexResult {
   readonly type: 'ReadIndexResult'
   readonly term: Term
@@ -188,12 +169,12 @@ export interface ReadIndexResult {
   readonly index: LogIndex
 }
 
-/** A leader asks a member which version of the log it reads. Older versions do not answer. */
+/** A leader requests a member's log version. Older versions do not respond. */
 export interface RequestVersion {
   readonly type: 'RequestVersion'
 }
 
-/** The answer to `RequestVersion`. */
+/** The response to `RequestVersion`. */
 export interface Version {
   readonly type: 'Version'
   readonly version: number
@@ -202,17 +183,17 @@ export interface Version {
 /** The messages about versions, which belong to no term. */
 export type VersionMessage = RequestVersion | Version
 
-/** A client asks for a session. */
+/** A client opens a session. */
 export interface OpenSession {
   readonly type: 'OpenSession'
   readonly id: number
-  /** The session that the client had before. The answer says how long that one has been idle. */
+  /** The client's previous session. The response says how long it has been idle. */
   readonly after?: LogIndex
 }
 
 /**
- * When a node may answer a question. With `any` it first applies all that was committed, so the
- * answer is linearizable. With `stale` it answers at once, however old its state is.
+ * The consistency of a read. With `any`, the node first applies everything committed, so the read is
+ * linearizable. With `stale`, it responds immediately from its local state.
  */
 export type ReadFrom = 'any' | 'stale'
 
@@ -221,12 +202,12 @@ export interface ClientRequest<Operation = unknown> {
   readonly type: 'ClientRequest'
   readonly id: number
   readonly session: Session
-  /** The cluster that opened the session, if the client knows it. */
+  /** The ID of the cluster that opened the session, if the client knows it. */
   readonly founding?: number | undefined
   readonly op: Operation
 }
 
-/** A client asks any node a question about the state. That needs no session. */
+/** A read-only query to any node. It needs no session. */
 export interface ClientRead<Query = unknown> {
   readonly type: 'ClientRead'
   readonly id: number
@@ -255,26 +236,25 @@ export interface Members {
 }
 
 /**
- * A client asks a follower to forget its leader, so that the follower votes although it hears one.
- * It is for people who know that the leader is gone and do not want to wait for an election
- * timeout.
+ * A client asks a follower to forget its leader, so that the follower can vote immediately. It is for
+ * operators who know that the leader is gone and do not want to wait for an election timeout.
  */
 export interface ForgetLeader {
   readonly type: 'ForgetLeader'
   readonly id: number
 }
 
-/** What a client may ask of the leader beside commands. */
+/** The administrative requests to the leader. */
 export type AdminRequest = TransferLeadership | ChangeMembership | Members
 
-/** The answer to the request with that id. */
+/** The response to the request with the ID `re`. */
 export interface ClientReply<Result = unknown> {
   readonly type: 'ClientReply'
   readonly re: number
   readonly result: ClientResult<Result>
 }
 
-/** How a request ended on the node that got it. */
+/** The result of a request on the node that received it. */
 export type ClientResult<Result = unknown> =
   | {
       readonly type: 'opened'
@@ -283,7 +263,7 @@ export type ClientResult<Result = unknown> =
       /** The session that the request named applied no command for at least this long. */
       readonly idleMs?: Milliseconds
     }
-  /** What the state machine answered. */
+  /** The state machine's result. */
   | { readonly type: 'applied'; readonly value: Result }
   /** Nothing was done. `leader` is the leader, as far as this node knows. */
   | {
@@ -296,7 +276,7 @@ export type ClientResult<Result = unknown> =
   | { readonly type: 'transferring'; readonly to: NodeId }
   /** The new configuration is committed and in use. */
   | { readonly type: 'changed'; readonly configuration: Configuration }
-  /** Nothing was done: the change makes no sense, or must wait. */
+  /** Nothing was done: the change is invalid, or must wait. */
   | { readonly type: 'change-refused'; readonly code: ChangeRefusalCode; readonly text: string }
   /**
    * The configuration that the leader uses. While it is not committed, the leader may still fall
@@ -309,7 +289,7 @@ export type ClientResult<Result = unknown> =
     }
   /** Nothing was done: no other voter has that name. */
   | { readonly type: 'unknown-member' }
-  /** This node follows no leader now, until one speaks. */
+  /** This node has no leader until one contacts it. */
   | { readonly type: 'leader-forgotten' }
   /** Nothing was done: the node leads itself, or its leader relies on a lease. */
   | {
@@ -317,19 +297,19 @@ export type ClientResult<Result = unknown> =
       readonly code: 'leads' | 'reads-by-lease'
       readonly text: string
     }
-  /** Nothing was done: the request holds something wrong or unknown. `text` says what. */
+  /** Nothing was done: the request is invalid, as `text` explains. */
   | { readonly type: 'malformed'; readonly text: string }
   /** Nothing was done: the entry would be larger than the log allows. */
   | { readonly type: 'too-large'; readonly bytes: number; readonly bytesMax: number }
-  /** Nothing was done: too many requests are open, of all clients or of this session. */
+  /** Nothing was done: too many requests are pending, in total or in this session. */
   | { readonly type: 'overloaded' }
-  /** This node no longer leads. The request may still be applied, or not. To ask again is safe. */
+  /** This node has lost leadership. The request may or may not be applied, and is safe to retry. */
   | { readonly type: 'deposed' }
   /**
    * The session is gone. This copy of the request is not applied; an earlier copy may have been.
    */
   | { readonly type: 'session-expired' }
-  /** The client said that it has the answer already. This copy of the request is not applied. */
+  /** The client has already acknowledged the response. This copy of the request is not applied. */
   | { readonly type: 'superseded' }
 
 /** The messages between nodes. */
@@ -351,7 +331,7 @@ export type PeerMessage =
 /** Messages that only the leader of their term sends. */
 export type FromLeader = AppendEntries | InstallSnapshot | ConfirmLeader
 
-/** Messages that only a candidate or leader of their term understands. */
+/** Messages that only a candidate or leader of their term handles. */
 export type ToLeader = Vote | AppendResult | SnapshotResult | LeaderConfirmed | ReadIndex
 
 /** The messages from clients to nodes. */

@@ -8,10 +8,7 @@ import type { LogIndex, Term } from './term.ts'
  */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/**
- * The state of a node, for the parts of the algorithm. They read it and never change it. They
- * return what happened, and `Raft` acts on that.
- */
+/** A node's state, read-only for the algorithm's components. They return results, and `Raft` acts on them. */
 export interface NodeState {
   readonly log: Log
   readonly term: Term

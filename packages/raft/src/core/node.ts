@@ -16,19 +16,19 @@ import { Replica } from './replica.ts'
 import { proposalTimer, readTimer, Requests } from './requests.ts'
 import { paper, type Rules } from './rules.ts'
 import type { SavedSnapshot } from './snapshot.ts'
-import { assertSound } from './soundness.ts'
+import { assertInvariants } from './invariants.ts'
 import type { StateMachine } from './state-machine.ts'
-import { Stopping } from './stopping.ts'
+import { GracefulShutdown } from './graceful-shutdown.ts'
 import { Upgrade } from './upgrade.ts'
 import { isForPeer, isWellFormed, refusalOf, resultIn } from './validate.ts'
 import { isChunkOfVersion1 } from './versions.ts'
 import { type RaftView, viewOf } from './view.ts'
 
 /**
- * A node that replicates a state machine: Raft, this node's copy of the machine, and the requests of
- * clients. The node answers them at the end of each turn, in `flush`.
+ * A node that replicates a state machine: Raft, this node's copy of the machine, and the requests of clients.
+ * The node responds at the end of each turn, in `flush`.
  *
- * The world must guarantee, besides the contract of `Context`:
+ * The runtime must guarantee, besides the contract of `Context`:
  * - `start` comes first, with what the disk kept: at least everything up to the last `synced`;
  * - `sendOnceSynced` holds a message back until everything appended before it is durable;
  * - a node whose disk was lost comes back with an empty one, and not with an old copy.
@@ -40,7 +40,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly requests: Requests
   readonly #context: NodeContext
   readonly #deadline: Deadline
-  readonly #stopping: Stopping
+  readonly #shutdown: GracefulShutdown
   readonly #upgrade: Upgrade
   #located:
     | {
@@ -62,11 +62,11 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.raft = new Raft(context, config, rules, this.replica)
     this.requests = new Requests(context, config, this.replica, this.raft)
     this.#deadline = new Deadline(context, machine, this.raft)
-    this.#stopping = new Stopping(context.id, this.raft)
+    this.#shutdown = new GracefulShutdown(context.id, this.raft)
     this.#upgrade = new Upgrade(context, this.raft, this.replica)
   }
 
-  /** The addresses in the log. The members before the last change must still hear of that change. */
+  /** The addresses in the log. The members before the last change must still learn of that change. */
   get addresses(): ReadonlyMap<NodeId, string> {
     const { log, planned } = this.raft
     const by = planned ?? log.configuration
@@ -84,23 +84,23 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!isWellFormed(message, this.replica.format)) this.#hearOther(from, message)
-    else if (isForPeer(message)) this.#hearPeer(from, message)
+    if (!isWellFormed(message, this.replica.format)) this.#onInvalidMessage(from, message)
+    else if (isForPeer(message)) this.#onPeerMessage(from, message)
     else this.requests.receive(from, message)
   }
 
-  #hearPeer(from: NodeId, message: PeerMessage | VersionMessage): void {
-    this.#stopping.heard(from)
+  #onPeerMessage(from: NodeId, message: PeerMessage | VersionMessage): void {
+    this.#shutdown.heard(from)
     // A node that shuts down would depose its leader, and then never commit as the next one.
-    if (message.type === 'TimeoutNow' && this.#stopping.hasBegun) return
+    if (message.type === 'TimeoutNow' && this.#shutdown.hasBegun) return
     if (message.type === 'RequestVersion' || message.type === 'Version') {
       this.#upgrade.receive(from, message)
     } else if (this.#upgrade.isTooOld(from, message)) this.#upgrade.refuse(from)
     else this.raft.receive(from, message)
   }
 
-  /** A message that is no request and none of the protocol's. A client hears what is wrong; peers do not. */
-  #hearOther(from: NodeId, message: Message): void {
+  /** Handles a message that failed validation. A client gets an error response; peers do not. */
+  #onInvalidMessage(from: NodeId, message: Message): void {
     if (isChunkOfVersion1(message)) return this.#upgrade.refuse(from)
     const result =
       message.type === 'ClientReply' ? resultIn(message as Reply, this.replica.format) : undefined
@@ -118,7 +118,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   hungUp(peer: NodeId): void {
-    this.#stopping.hungUp(peer)
+    this.#shutdown.hungUp(peer)
     this.raft.closed(peer)
   }
 
@@ -131,13 +131,13 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.requests.flush()
     this.raft.flush()
     this.#deadline.flush()
-    this.#stopping.flush()
-    assertSound(this.raft)
+    this.#shutdown.flush()
+    assertInvariants(this.raft)
   }
 
   /** Transfers leadership if this node leads, and has finished once another node leads. */
   stop(finished: () => void): void {
-    this.#stopping.begin(finished)
+    this.#shutdown.begin(finished)
   }
 
   view(): RaftView {
@@ -146,10 +146,10 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
 }
 
 /**
- * Makes a replicated machine of one that knows nothing of other nodes. The simulator and `startNode`
- * run what this returns. Every node gets a machine of its own, and a new one whenever it starts.
+ * Replicates a state machine with Raft. Returns a node factory for the simulator or `startNode`. Every node
+ * gets a machine of its own, and a new one whenever it starts.
  *
- * @throws {InvalidOptionError} when the settings cannot work.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function replicated<Command, Result, State, Query>(
   machine: () => StateMachine<Command, Result, State, Query>,

@@ -2,7 +2,7 @@ import { type Context, type NodeId, type RecoveredState, Refusal } from '@lockst
 import type { Entry } from './command.ts'
 import type { ReplicaLimits } from './limits.ts'
 import type { Log } from './log.ts'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { SavedSnapshot } from './snapshot.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from './term.ts'
 import { isKnownEntry } from './versions.ts'
@@ -13,7 +13,7 @@ export type WalEntry =
       readonly type: 'vote'
       readonly term: Term
       readonly votedFor: NodeId | null
-      /** The foundings that this node voted for while it had no log, oldest first. */
+      /** The cluster IDs whose bootstrap this node voted for while it had no log, oldest first. */
       readonly foundings?: readonly number[]
       /** The node whose disk this is. No other node may use it. */
       readonly node?: NodeId
@@ -32,17 +32,17 @@ export type WalEntry =
     }
   | Entry
 
-type DiskContext = Pick<Context<never, WalEntry, SavedSnapshot>, 'id' | 'append'> & Marking
+type DiskContext = Pick<Context<never, WalEntry, SavedSnapshot>, 'id' | 'append'> & MarkContext
 
-/** How many foundings a node remembers. Each candidate founds under one number until it restarts. */
-const foundingsMax = 16
+/** How many cluster IDs a node remembers. A candidate proposes the same ID until it restarts. */
+const clusterIdsMax = 16
 
 /**
- * The state that a node must not forget (figure 2, 'persistent state on all servers'): its term,
- * its vote and its log. Each change is written down at once.
+ * The state that a node must not forget (figure 2, 'persistent state on all servers'): its term, its vote and
+ * its log. Each change is appended to the WAL immediately.
  *
- * The disk holds votes and entries in the order in which they were made. On replay the last vote
- * wins, and an entry at index i replaces everything from i on:
+ * The disk holds votes and entries in the order in which they were made. On replay the last vote wins, and an
+ * entry at index i replaces everything from i on:
  *
  * ```
  * disk    entry 1, entry 2, entry 3, vote, entry 2'
@@ -54,7 +54,7 @@ export class PersistentState {
   readonly #context: DiskContext
   #term: Term = noTerm
   #votedFor: NodeId | undefined
-  #foundings: readonly number[] = []
+  #clusterIds: readonly number[] = []
   #until: LogIndex = noIndex
   #joins = false
   #wasLastLeader = false
@@ -78,9 +78,9 @@ export class PersistentState {
     return this.#votedFor
   }
 
-  /** The foundings that this node voted for while it had no log. */
+  /** The cluster IDs whose bootstrap this node voted for while it had no log. */
   get foundings(): readonly number[] {
-    return this.#foundings
+    return this.#clusterIds
   }
 
   /** The settings under which this node first applied entries of an older version, if it ever did. */
@@ -129,28 +129,28 @@ export class PersistentState {
   }
 
   /**
-   * Reads the records that the disk kept, after the snapshot that the log was reset to.
+   * Replays the WAL records after the snapshot that the log was reset to.
    *
-   * @throws {Refusal} when the disk belongs to another node. This node would break that node's promises,
-   * and its own. Also when a newer version wrote a record that this one would have to skip.
-   * @throws {Error} when entries are missing: a node that forgot them must not go on.
+   * @throws {Refusal} when the disk belongs to another node. This node would break that node's promises, and
+   * its own. Also when a newer version wrote a record that this one would have to skip.
+   * @throws {Error} when entries are missing: a node that forgot them must not continue.
    */
   replay({ first, entries }: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.#end = first
     for (const record of entries) {
       if (record.type === 'vote') {
         if (record.node !== undefined && record.node !== this.#context.id)
-          throw this.#not(record.node)
+          throw this.#wrongDiskError(record.node)
         this.#term = record.term
         this.#votedFor = record.votedFor ?? undefined
-        this.#foundings = record.foundings ?? []
+        this.#clusterIds = record.foundings ?? []
         this.#until = record.until ?? noIndex
         this.#joins = record.joins ?? false
         this.#wasLastLeader = record.wasLastLeader ?? false
         this.#rival = record.rival
         this.#hasBootstrapped = record.hasBootstrapped ?? false
         this.#settings = record.settings
-      } else if (!isKnownEntry(record)) throw this.#newer()
+      } else if (!isKnownEntry(record)) throw this.#newerDiskError()
       else if (record.index > this.#log.base) {
         if (record.index > this.#log.last + 1) throw gap(record.index, this.#log.last)
         this.#log.cutAfter(asIndex(record.index - 1))
@@ -168,16 +168,16 @@ export class PersistentState {
   }
 
   /**
-   * Writes a new term or vote down, and returns its position. A vote for a candidate without a log is a
-   * vote for the founding of a cluster.
+   * Persists a new term or vote, and returns its WAL position. A vote for a candidate without a log is a vote
+   * to bootstrap the cluster with the ID `founding`.
    */
   adopt(term: Term, votedFor: NodeId | undefined, founding?: number): number {
     this.#term = term
     this.#votedFor = votedFor
     if (votedFor !== undefined && votedFor !== this.#context.id) this.#wasLastLeader = false
     this.#hasBootstrapped ||= founding !== undefined
-    if (founding !== undefined && !this.#foundings.includes(founding)) {
-      this.#foundings = [...this.#foundings, founding].slice(-foundingsMax)
+    if (founding !== undefined && !this.#clusterIds.includes(founding)) {
+      this.#clusterIds = [...this.#clusterIds, founding].slice(-clusterIdsMax)
     }
     return this.writeVote()
   }
@@ -202,7 +202,7 @@ export class PersistentState {
     this.writeVote()
   }
 
-  /** An operator gives a cluster up, and keeps this disk. The next vote writes that down. */
+  /** An operator abandons the cluster but keeps this disk. The next vote record persists that. */
   abandon(): void {
     this.#hasBootstrapped = false
     this.#rival = undefined
@@ -217,18 +217,18 @@ export class PersistentState {
     this.writeVote()
   }
 
-  /** Writes the settings for the entries of an older version down, unless the disk has some. */
+  /** Persists the settings for an older version's entries, unless some are stored already. */
   keep(settings: ReplicaLimits): void {
     if (this.#settings !== undefined) return
     this.#settings = settings
     this.writeVote()
   }
 
-  /** Writes term and vote down once more, and returns their position. */
+  /** Appends the current term and vote to the WAL, and returns their position. */
   writeVote(): number {
     const { id: node } = this.#context
     const vote = { type: 'vote', term: this.#term, votedFor: this.#votedFor ?? null, node } as const
-    const foundings = this.#log.last === noIndex ? this.#foundings : []
+    const foundings = this.#log.last === noIndex ? this.#clusterIds : []
     this.#unsyncedVote = this.#write({
       ...vote,
       ...(this.#wasLastLeader && { wasLastLeader: true as const }),
@@ -242,22 +242,20 @@ export class PersistentState {
     return this.#unsyncedVote
   }
 
-  /**
-   * Puts an entry at the end of the log, and writes it down. `bytes` is its size, if the caller knows it.
-   */
+  /** Appends an entry to the log and the WAL. `bytes` is its size, if known. */
   append(entry: Entry, bytes?: number): void {
     this.#log.append(entry, this.#write(entry), bytes)
   }
 
   /** The refusal to start from the disk of another node. */
-  #not(owner: NodeId): Refusal {
+  #wrongDiskError(owner: NodeId): Refusal {
     const { id } = this.#context
     this.#context.mark('found the disk of another node', { owner })
     const text = `${id} has the disk of ${owner}: bring back the disk of ${id}, or give ${id} an empty one`
     return new Refusal('wrong-disk', text)
   }
 
-  #newer(): Refusal {
+  #newerDiskError(): Refusal {
     const text = `the disk of ${this.#context.id} has a record that this version does not know: start the node with the version that wrote it`
     return new Refusal('newer-disk', text)
   }

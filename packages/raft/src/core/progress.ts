@@ -2,25 +2,25 @@ import { assert, type NodeId } from '@lockstep/process'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 import type { SnapshotTransfer } from './snapshot-transfer.ts'
 
-/** How much one follower may leave unanswered at a time. */
+/** The limits on in-flight appends to one follower. */
 export interface WindowLimits {
-  /** The most appends with entries. */
+  /** The maximum number of non-empty appends. */
   readonly messagesMax: number
-  /** About the most bytes of their entries. One append is always allowed. */
+  /** The approximate size limit of their entries. One append is always allowed. */
   readonly bytesMax: number
 }
 
-/** An append with entries that was not answered yet. */
-interface Flight {
+/** An unacknowledged, non-empty append. */
+interface InFlightAppend {
   readonly last: LogIndex
   readonly bytes: number
 }
 
 /**
- * What the leader knows of one follower (§5.3, figure 2).
+ * A follower's replication progress, as seen by the leader (§5.3, figure 2).
  *
- * First it probes for the last entry that both logs share. It sends one append at a time, and the
- * same entries again until the follower takes some:
+ * First it probes for the last entry that both logs share. It sends one append at a time, and the same
+ * entries again until the follower accepts some:
  *
  * ```
  * index     1 2 3 4 5
@@ -29,19 +29,18 @@ interface Flight {
  *                         'yes, entry 2 has term 1': match = 2, next = 3
  * ```
  *
- * From then on it replicates: it sends the next entries before the last ones are answered, as long
- * as the window has room. A follower that needs entries which the log no longer has gets a
- * snapshot.
+ * From then on it replicates: it pipelines appends, as long as the window has room. A follower that needs
+ * entries which the log no longer has gets a snapshot.
  *
- * Invariants: `0 <= match < next`. While probing, no unanswered append ends before `next`. While
- * replicating, all unanswered appends end before `next`, and each follows the one before.
+ * Invariants: `0 <= match < next`. While probing, no in-flight append ends before `next`. While replicating,
+ * all in-flight appends end before `next`, and each follows the one before.
  */
 export class Progress {
   readonly id: NodeId
   readonly #limits: WindowLimits
   #match: LogIndex = noIndex
   #next: LogIndex
-  #flights: Flight[] = []
+  #flights: InFlightAppend[] = []
   #bytes = 0
   #isOverdue = false
   #isProbing = true
@@ -49,7 +48,7 @@ export class Progress {
   transfer: SnapshotTransfer | undefined
   /** Whether the follower has installed a snapshot, and still lacks entries that the log would remove. */
   isCatchingUp = false
-  /** The highest commit index that the follower was told and could use. */
+  /** The highest commit index that the follower was sent and could use. */
   commitSent: LogIndex = noIndex
 
   constructor(id: NodeId, next: LogIndex, limits: WindowLimits) {
@@ -74,17 +73,17 @@ export class Progress {
     return this.#next
   }
 
-  /** The last entry that was sent and not answered; 0 without one. */
+  /** The last in-flight entry; 0 without one. */
   get inFlight(): LogIndex {
     return this.#flights.at(-1)?.last ?? noIndex
   }
 
-  /** How many appends with entries are not answered yet. */
+  /** The number of non-empty appends in flight. */
   get flights(): number {
     return this.#flights.length
   }
 
-  /** Whether another append with entries may leave now. */
+  /** Whether another non-empty append may be sent now. */
   get hasRoom(): boolean {
     if (this.#flights.length === 0) return true
     if (this.#isProbing) return false
@@ -110,7 +109,7 @@ export class Progress {
       this.isCatchingUp = this.transfer.hasBegun
       this.transfer = undefined
     }
-    this.#land(index)
+    this.#freeUpTo(index)
     this.#isProbing = false
     // The append of the last probe may still arrive, so the next one follows it.
     this.#next = asIndex(Math.max(this.#next, index + 1, this.inFlight + 1))
@@ -120,10 +119,7 @@ export class Progress {
     return true
   }
 
-  /**
-   * The follower has no match at `prev`, and none after `candidate`. Returns `false` for an answer
-   * that is too old to matter.
-   */
+  /** The follower has no match at `prev`, and none after `candidate`. Returns `false` for a stale response. */
   rejected(prev: LogIndex, candidate: LogIndex): boolean {
     const isLate = this.#isProbing ? prev !== this.#next - 1 : prev >= this.#next
     if (isLate || prev <= this.#match) return false
@@ -131,10 +127,7 @@ export class Progress {
     return true
   }
 
-  /**
-   * A heartbeat interval went by. Returns whether the unanswered appends count as lost, and must be
-   * sent again.
-   */
+  /** Called on each heartbeat. Returns whether the in-flight appends are presumed lost, and must be resent. */
   waited(): boolean {
     if (this.#flights.length === 0) return false
     if (this.#isOverdue) {
@@ -155,15 +148,15 @@ export class Progress {
   }
 
   /** The appends that end at or before `index` have arrived. */
-  #land(index: LogIndex): void {
-    let landed = 0
+  #freeUpTo(index: LogIndex): void {
+    let freed = 0
     for (const { last, bytes } of this.#flights) {
       if (last > index) break
       this.#bytes -= bytes
-      landed++
+      freed++
     }
-    if (landed === 0) return
-    this.#flights.splice(0, landed)
+    if (freed === 0) return
+    this.#flights.splice(0, freed)
     this.#isOverdue = false
   }
 }

@@ -1,18 +1,18 @@
 // Just below 500 lines: each handler is here with everything that it causes. Other parts have own files.
 /**
- * Raft: what a node does with each message, timer and sync, in one readable order. The parts of the
- * algorithm have files of their own, such as `elections.ts`, `replication.ts` for a leader, and
- * `following.ts` for its followers. They return what happened, and `Raft` acts on it. No part calls back.
+ * Raft: what a node does with each message, timer and sync, in one readable order. The parts of the algorithm
+ * have files of their own, such as `elections.ts`, `replication.ts` for a leader, and `follower.ts` for its
+ * followers. They return what happened, and `Raft` acts on it. No part calls back.
  *
- * The problem: several nodes agree on one growing sequence of commands, although nodes crash and
- * messages are lost, doubled, late and out of order. An agreed command is never lost as long as the
- * disks keep what they synced, and the nodes go on agreeing while a majority is up and connected.
+ * The problem: several nodes agree on one growing sequence of commands, although nodes crash and messages are
+ * lost, duplicated, delayed and reordered. An agreed command is never lost as long as the disks keep what
+ * they synced, and the cluster makes progress while a majority is up and connected.
  *
- * The source: Ongaro and Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended
- * Version)', 2014. It describes leader election (§5.2, §5.4.1), log replication (§5.3), commitment
- * (§5.4.2), log compaction (§7) and restart. Ongaro's thesis, of the same year, adds the pre-vote
- * (§9.6), the quorum check (§6.2), reads without the log (§6.4), leadership transfer (§3.10) and changes
- * of the membership (§4). The decisions that keep it safe are in `rules.ts`.
+ * The source: Ongaro and Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)',
+ * 2014. It describes leader election (§5.2, §5.4.1), log replication (§5.3), commitment (§5.4.2), log
+ * compaction (§7) and restart. Ongaro's thesis, of the same year, adds the pre-vote (§9.6), the quorum check
+ * (§6.2), reads without the log (§6.4), leadership transfer (§3.10) and membership changes (§4). The
+ * decisions that keep it safe are in `rules.ts`.
  */
 import {
   assert,
@@ -31,11 +31,11 @@ import {
   configurationOf,
   type MembershipChange,
 } from './configuration.ts'
-import { Contact } from './contact.ts'
+import { ContactTracker } from './contact.ts'
 import { earlyTimer, electionTimer, type ElectionResult, Elections } from './elections.ts'
-import { Following } from './following.ts'
+import { Follower } from './follower.ts'
 import { ForwardedReads, readIndexTimer } from './forwarded-reads.ts'
-import { Founding } from './founding.ts'
+import { ClusterIdentity } from './cluster-identity.ts'
 import { LastLeader } from './last-leader.ts'
 import { LeadershipTransfer, transferTimer } from './leadership-transfer.ts'
 import { Log } from './log.ts'
@@ -66,8 +66,8 @@ export class Raft implements NodeState {
   readonly #rules: Rules
   readonly #replica: Replica
   readonly #commitment: Commitment
-  readonly #contact: Contact
-  readonly #founding: Founding
+  readonly #contact: ContactTracker
+  readonly #identity: ClusterIdentity
   readonly #elections: Elections
   readonly #reads: Reads
   readonly #forwarded: ForwardedReads
@@ -75,7 +75,7 @@ export class Raft implements NodeState {
   readonly #time: LogTime = new LogTime()
   readonly #membership: Membership
   readonly #replication: Replication
-  readonly #following: Following
+  readonly #follower: Follower
 
   #role: Role = 'follower'
   #leader: NodeId | undefined
@@ -93,19 +93,19 @@ export class Raft implements NodeState {
     this.refusals = new Refusals(context)
     this.log = new Log(configurationOf(config.nodes), replica.format, rules)
     const persistent = new PersistentState(context, this.log)
-    const contact = new Contact(context, config.electionTimeoutMinMs)
+    const contact = new ContactTracker(context, config.electionTimeoutMinMs)
     const lastLeader = new LastLeader(context.id, rules, persistent, this)
     const base = { persistent, contact, lastLeader, replica, state: this }
     const replication = new Replication(context, config, rules, base)
-    const founding = new Founding(context, config, { ...base, limits: replica.settings })
+    const identity = new ClusterIdentity(context, config, { ...base, limits: replica.settings })
     const transfer = new LeadershipTransfer(context, config, contact, replication, this)
-    const parts = { ...base, replication, founding, transfer }
+    const parts = { ...base, replication, identity, transfer }
     const commitment = new Commitment(context, config, parts)
     const membership = new Membership(context, config, rules, parts)
     this.#persistent = persistent
     this.#contact = contact
     this.#replication = replication
-    this.#founding = founding
+    this.#identity = identity
     this.#transfer = transfer
     this.#commitment = commitment
     this.#membership = membership
@@ -113,7 +113,7 @@ export class Raft implements NodeState {
     this.#elections = new Elections(context, config, rules, parts)
     this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
     this.#reads = new Reads(context, config, rules, parts)
-    this.#following = new Following(context, rules, { ...parts, commitment, membership })
+    this.#follower = new Follower(context, rules, { ...parts, commitment, membership })
   }
 
   get term(): Term {
@@ -162,7 +162,7 @@ export class Raft implements NodeState {
     return this.#transfer.target
   }
 
-  /** The configuration that this leader holds back until its voters have caught up. */
+  /** The configuration that this leader defers until its voters have caught up. */
   get planned(): Configuration | undefined {
     return this.#membership.planned
   }
@@ -172,13 +172,13 @@ export class Raft implements NodeState {
     return this.#persistent.isWhole
   }
 
-  // Called by the world
+  // Called by the runtime
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.#commitment.start(saved)
     this.admission.secondCluster.check()
     this.#elections.drawTimeout()
-    this.#elections.awaitLeader()
+    this.#elections.resetTimer()
   }
 
   receive(from: NodeId, message: m.PeerMessage): void {
@@ -192,13 +192,13 @@ export class Raft implements NodeState {
       case 'RequestVote':
         return this.#onRequestVote(from, message)
       case 'TimeoutNow':
-        return this.#elections.isTransferredBy(from, message) ? this.#stand(true) : undefined
+        return this.#elections.isTransferredBy(from, message) ? this.#campaign(true) : undefined
       case 'AppendEntries':
       case 'InstallSnapshot':
       case 'ConfirmLeader':
         return this.#onLeader(from, message)
       case 'ReadIndexResult':
-        return this.#forwarded.answered(message)
+        return this.#forwarded.onResponse(message)
       case 'Vote':
       case 'AppendResult':
       case 'SnapshotResult':
@@ -206,7 +206,7 @@ export class Raft implements NodeState {
       case 'ReadIndex':
         // These are for a candidate or leader of their term. After a later term this node is neither.
         if (message.term > this.term) return this.#follow(message.term, undefined)
-        return message.term === this.term ? this.#hearFollower(from, message) : undefined
+        return message.term === this.term ? this.#onFollowerMessage(from, message) : undefined
       default:
         return unreachable(message)
     }
@@ -214,7 +214,7 @@ export class Raft implements NodeState {
 
   timeout(timer: string): void {
     if (timer === electionTimer) this.#onElectionTimeout()
-    else if (timer === earlyTimer && this.#elections.isEarlyWanted) this.#askForPreVotes(true)
+    else if (timer === earlyTimer && this.#elections.isEarlyWanted) this.#preCampaign(true)
     else if (timer === 'heartbeat') this.#beat()
     else if (timer === commitTimer) this.#replication.timedOut()
     else if (timer === confirmTimer) this.#reads.timedOut()
@@ -224,23 +224,23 @@ export class Raft implements NodeState {
   }
 
   /**
-   * The connection to a peer closed. If the peer led, its process may be gone, so this node soon asks the
-   * others. That needs a pre-vote: without one, this node would depose a healthy leader.
+   * The connection to a peer closed. If the peer led, its process may be gone, so this node soon campaigns.
+   * That needs a pre-vote: without one, this node would depose a healthy leader.
    */
   closed(peer: NodeId): void {
-    if (peer !== this.#leader || !this.#config.preVote || !this.#elections.mayStand) return
-    if (this.forgetLeader()) this.#elections.awaitEarly(peer)
+    if (peer !== this.#leader || !this.#config.preVote || !this.#elections.mayCampaign) return
+    if (this.forgetLeader()) this.#elections.scheduleEarly(peer)
   }
 
   synced(position: number): void {
     this.#persistent.synced(position)
     this.admission.secondCluster.check()
     if (this.#role === 'leader') this.#advanceCommit()
-    else this.#counted(this.#elections.synced(position))
+    else this.#onElectionResult(this.#elections.synced(position))
     this.#appendPlanned()
   }
 
-  /** Sends the proposals and questions since the last call, together. */
+  /** Sends the proposals and read requests batched since the last call. */
   flush(): void {
     this.#replication.flush()
     this.#reads.flush()
@@ -249,12 +249,12 @@ export class Raft implements NodeState {
 
   // Called for the clients of the node
 
-  /** Whether this leader can append so many bytes now. It refuses more while too many are not committed. */
+  /** Whether this many more bytes fit within the leader's limit on uncommitted entries. */
   hasRoomFor(bytes: number): boolean {
     return this.#replication.hasRoomFor(bytes)
   }
 
-  /** As the leader, appends a command and returns its index; `undefined` if this node takes no proposals. */
+  /** As the leader, appends a command and returns its index; `undefined` if this node accepts no proposals. */
   propose(command: Command, bytes?: number): LogIndex | undefined {
     if (this.#role !== 'leader' || this.#transfer.target !== undefined) return undefined
     return this.#appendOwn(command, bytes)
@@ -273,8 +273,8 @@ export class Raft implements NodeState {
   }
 
   /**
-   * As the leader, transfers leadership to a voter (thesis §3.10); without a name, to the one with the
-   * longest log. If it names itself, it calls a transfer off. Returns `false` for an unknown voter.
+   * As the leader, transfers leadership to a voter (thesis §3.10); by default, to the one with the longest
+   * log. Its own ID cancels a transfer. Returns `false` for an unknown voter.
    */
   transfer(to: NodeId | undefined = this.#transfer.best): boolean {
     return this.#role === 'leader' && to !== undefined && this.#transfer.begin(to)
@@ -291,46 +291,46 @@ export class Raft implements NodeState {
   }
 
   /**
-   * Tells the reader when this node has applied all entries that are committed now (thesis §6.4).
-   * A follower asks its leader. Returns `false` when this node knows of no leader.
+   * Calls `reader` once this node has applied all entries that are committed now (thesis §6.4). A follower
+   * asks its leader. Returns `false` when this node knows of no leader.
    */
   read(reader: Reader): boolean {
-    if (this.#role !== 'leader') return this.#forwarded.ask(reader)
-    this.#reads.ask(reader)
+    if (this.#role !== 'leader') return this.#forwarded.add(reader)
+    this.#reads.add(reader)
     return true
   }
 
   // Elections (§5.2)
 
   #onElectionTimeout(): void {
-    if (!this.#elections.mayStand) return this.#become('follower', undefined)
-    if (this.#founding.isDelayed) return this.#elections.awaitLeader()
+    if (!this.#elections.mayCampaign) return this.#become('follower', undefined)
+    if (this.#identity.isDelayed) return this.#elections.resetTimer()
     this.#elections.timedOut()
-    if (this.#config.preVote) this.#askForPreVotes(false)
-    else this.#stand(false)
+    if (this.#config.preVote) this.#preCampaign(false)
+    else this.#campaign(false)
   }
 
-  #askForPreVotes(isEarly: boolean): void {
+  #preCampaign(isEarly: boolean): void {
     this.#become('pre-candidate', undefined)
-    this.#counted(this.#elections.askForPreVotes(isEarly))
+    this.#onElectionResult(this.#elections.requestPreVotes(isEarly))
   }
 
-  #stand(isTransfer: boolean): void {
-    const founding = this.log.last === noIndex ? this.#founding.asked : undefined
+  #campaign(isTransfer: boolean): void {
+    const founding = this.log.last === noIndex ? this.#identity.campaignId : undefined
     const votePosition = this.#adopt(asTerm(this.term + 1), this.#context.id, founding)
     this.#become('candidate', undefined)
-    this.#elections.askForVotes(votePosition, isTransfer)
+    this.#elections.requestVotes(votePosition, isTransfer)
   }
 
-  #counted(result: ElectionResult): void {
+  #onElectionResult(result: ElectionResult): void {
     if (result === 'lost') this.#become('follower', undefined)
-    else if (result === 'won' && this.#role === 'pre-candidate') this.#stand(false)
+    else if (result === 'won' && this.#role === 'pre-candidate') this.#campaign(false)
     else if (result === 'won') this.#lead()
   }
 
-  #onPreVote(from: NodeId, answer: m.PreVote): void {
-    if (!answer.granted && answer.term > this.term) this.#follow(answer.term, undefined)
-    else this.#counted(this.#elections.onPreVote(from, answer))
+  #onPreVote(from: NodeId, response: m.PreVote): void {
+    if (!response.granted && response.term > this.term) this.#follow(response.term, undefined)
+    else this.#onElectionResult(this.#elections.onPreVote(from, response))
   }
 
   #onRequestVote(from: NodeId, request: m.RequestVote): void {
@@ -339,11 +339,11 @@ export class Raft implements NodeState {
     if (granted === undefined) return
     const votedFor = granted ? from : undefined
     if (isNewTerm || (granted && this.votedFor !== from)) {
-      this.#adopt(request.term, votedFor, granted ? this.#founding.supportedBy(request) : undefined)
+      this.#adopt(request.term, votedFor, granted ? this.#identity.supportedBy(request) : undefined)
     }
     const isOver = isNewTerm || (granted && this.#role === 'pre-candidate')
     if (isOver) this.#become('follower', undefined)
-    if (granted) this.#elections.awaitLeader()
+    if (granted) this.#elections.resetTimer()
     this.#context.sendOnceSynced(from, this.#elections.voteFor(request, granted))
   }
 
@@ -359,23 +359,23 @@ export class Raft implements NodeState {
     this.#time.lead(this.log.at(this.log.last)?.time ?? this.#replica.time, this.#context.elapsed())
     this.#membership.lead()
     this.#appendOwn(
-      this.log.configurationIndex === noIndex ? this.#founding.entry : { type: 'noop' },
+      this.log.configurationIndex === noIndex ? this.#identity.entry : { type: 'noop' },
     )
   }
 
   // A follower and its leader (§5.3, §7)
 
   #onLeader(from: NodeId, sent: m.FromLeader): void {
-    if (sent.term >= this.term && !this.#hearLeader(from, sent.term)) return
-    const answer = this.#following.answerTo(from, sent)
-    if (answer === undefined) return this.refusals.refuse('contradicts a committed entry')
+    if (sent.term >= this.term && !this.#acceptLeader(from, sent.term)) return
+    const response = this.#follower.handle(from, sent)
+    if (response === undefined) return this.refusals.refuse('contradicts a committed entry')
     // A confirmation relies on nothing that this step wrote (see `reads.ts`).
-    if (answer.type === 'LeaderConfirmed') this.#context.send(from, answer)
-    else this.#context.sendOnceSynced(from, answer)
+    if (response.type === 'LeaderConfirmed') this.#context.send(from, response)
+    else this.#context.sendOnceSynced(from, response)
   }
 
   /** The leader of this or a later term sent a message. Returns `false` if this node is that leader. */
-  #hearLeader(from: NodeId, term: Term): boolean {
+  #acceptLeader(from: NodeId, term: Term): boolean {
     if (term === this.term && this.#role === 'leader') {
       this.refusals.refuse('a second leader of the term')
       return false
@@ -383,33 +383,34 @@ export class Raft implements NodeState {
     this.#follow(term, from)
     // A node without a log may have forgotten its vote of this term. Now it cannot vote against its leader.
     if (this.log.last === noIndex && this.votedFor === undefined) this.#adopt(term, from)
-    this.#contact.heardLeader()
-    this.#elections.awaitLeader()
+    this.#contact.onLeaderMessage()
+    this.#elections.resetTimer()
     return true
   }
 
   // A leader and its followers (§5.3, §5.4.2)
 
-  /** A message of this node's own term that only a candidate or a leader understands. */
-  #hearFollower(from: NodeId, message: m.ToLeader): void {
+  /** A message of this node's own term that only a candidate or a leader handles. */
+  #onFollowerMessage(from: NodeId, message: m.ToLeader): void {
     if (message.type === 'Vote') {
       if (this.#role !== 'candidate') return
-      return this.#counted(this.#elections.onVote(from, message))
+      return this.#onElectionResult(this.#elections.onVote(from, message))
     }
     if (this.#role !== 'leader') return
     if (message.type === 'AppendResult') this.#onAppendResult(from, message)
     else if (message.type === 'SnapshotResult') this.#replication.onSnapshotResult(from, message)
-    else if (message.type === 'ReadIndex') this.#reads.askFor(from, message)
+    else if (message.type === 'ReadIndex') this.#reads.onReadIndex(from, message)
     else if (!this.#reads.confirmed(from, message))
       this.refusals.refuse('answers a message that was never sent')
   }
 
   #onAppendResult(from: NodeId, result: m.AppendResult): void {
-    const told = this.#replication.onAppendResult(from, result)
-    if (told === 'late') return
-    if (told === 'blank') return void this.#appendOwn({ type: 'tick' })
-    if (told === 'impossible') return this.refusals.refuse('answers a message that was never sent')
-    if (told === 'more') this.#advanceCommit()
+    const outcome = this.#replication.onAppendResult(from, result)
+    if (outcome === 'late') return
+    if (outcome === 'blank') return void this.#appendOwn({ type: 'tick' })
+    if (outcome === 'impossible')
+      return this.refusals.refuse('answers a message that was never sent')
+    if (outcome === 'more') this.#advanceCommit()
     // The committed entry may remove this leader.
     if (this.#role !== 'leader') return
     this.#replication.replicateTo(from)
@@ -419,7 +420,7 @@ export class Raft implements NodeState {
 
   #beat(): void {
     const silence = this.#contact.silence(this.log.groups)
-    // A leader without a majority steps down, so that its clients ask other nodes (thesis §6.2).
+    // A leader without a majority steps down, so that its clients try other nodes (thesis §6.2).
     if (this.#config.checkQuorum && silence >= this.#elections.timeout) {
       this.#context.mark('heard no majority', { term: this.term })
       return this.#become('follower', undefined)
@@ -427,7 +428,7 @@ export class Raft implements NodeState {
     if (this.#transfer.isWanted()) this.transfer()
     this.#context.setTimer('heartbeat', this.#config.heartbeatMs)
     this.#replication.beat()
-    this.#reads.again()
+    this.#reads.retry()
   }
 
   /** As the leader, commits the entries that a quorum has on disk (thesis §10.2.1). */
@@ -484,7 +485,7 @@ export class Raft implements NodeState {
     this.#transfer.close()
     this.#context.clearTimer('heartbeat')
     this.#context.mark('stepped down', { term: this.term })
-    this.#elections.awaitLeader()
+    this.#elections.resetTimer()
   }
 
   /** Writes term and vote to the disk, and returns their position. Each new term gets a new election timeout. */

@@ -1,35 +1,34 @@
 /**
- * Reads without the log (ReadIndex, thesis §6.4).
+ * Linearizable reads without the log (ReadIndex, thesis §6.4).
  *
- * A leader may be deposed without knowing it. So it asks the others whether it still leads before
- * it answers a read from its own state. One round of questions serves every read that waits when
- * the round begins. A read that comes later waits for the next round, because an answer that was
- * sent before the read proves nothing for this read. Rounds are numbered within the term and
- * answers carry both, so that no late answer confirms a later read. A refusal carries round 0,
- * because the asker may already lead that newer term when it arrives.
+ * A leader may be deposed without knowing it, so it confirms its leadership before it serves a read from its
+ * own state. One confirmation round serves every read that is pending when the round begins. A later read
+ * waits for the next round, because a response that predates a read proves nothing for it. Responses carry
+ * the term and the round number, so that a late one cannot confirm a later read. A rejection carries round 0,
+ * because the requester may already lead that newer term when it arrives.
  *
- * A majority is enough. So the leader first asks those that answered last, and all of them only
- * when these do not answer.
+ * A majority is enough, so the leader first contacts the most recent responders, and all voters only if these
+ * do not respond.
  *
- * A lease (thesis §6.4.1) spares the questions. A follower that answered a round votes for no other
- * node for an election timeout, so no other leader can appear until then. The lease counts from
- * when the round began, by this node's clock, less the drift of all clocks. A leadership transfer
- * ignores the lease, so a leader that ever began one has no lease for the rest of its term.
+ * A lease (thesis §6.4.1) saves the round trip. A follower that confirmed a round votes for no other node for
+ * an election timeout, so no other leader can appear until then. The lease counts from the start of the round
+ * on this node's clock, less the drift of all clocks. A leadership transfer bypasses the lease, so a leader
+ * that ever began one has no lease for the rest of its term.
  *
  * ```
- * n1 leads   asks ---------------- lease ends           (leaseMs after it asked)
- * n2              answers ------------------ may vote   (a timeout after it answered)
+ * n1 leads   sends --------------- lease ends           (leaseMs after it sent)
+ * n2              confirms ----------------- may vote   (a timeout after it confirmed)
  * ```
  *
- * A new leader knows which entries earlier terms committed once it has committed an entry of its
- * own. Reads wait for that too. The answers wait for no disk: each later leader was elected by
- * nodes that have its term on disk, and one of them would have to answer.
+ * A new leader knows which entries earlier terms committed once it has committed an entry of its own, so
+ * reads wait for that too. Confirmations wait for no disk: each later leader was elected by nodes that have
+ * its term on disk, and one of them would have to respond.
  */
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
 import { hasQuorum, quorumIndex } from '@lockstep/process/replication'
 import type { RaftConfig } from './config.ts'
 import { votersOf } from './configuration.ts'
-import type { Contact } from './contact.ts'
+import type { ContactTracker } from './contact.ts'
 import type { LeadershipTransfer } from './leadership-transfer.ts'
 import type { Mark } from './marks.ts'
 import type { ConfirmLeader, LeaderConfirmed, ReadIndex, ReadIndexResult } from './messages.ts'
@@ -38,7 +37,7 @@ import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
 import { noTerm, type Term } from './term.ts'
 
-/** The timer after which all voters are asked. */
+/** The timer that extends a round to all voters. */
 export const confirmTimer = 'confirm'
 
 /**
@@ -47,45 +46,44 @@ export const confirmTimer = 'confirm'
  */
 export type Reader = (mayRead: boolean) => void
 
-type Out = Pick<
+type Runtime = Pick<
   Context<ConfirmLeader | ReadIndexResult>,
   'id' | 'send' | 'setTimer' | 'clearTimer' | 'mark' | 'elapsed'
 >
 
-interface Waiting {
-  /** The first round whose answers count. */
+interface PendingRead {
+  /** The first round whose confirmations count. */
   readonly round: number
   readonly reader: Reader
 }
 
-/** The reads that wait on one leader. They are answered by `flush`, at the end of a turn. */
+/** A leader's pending reads. `flush` serves them at the end of a turn. */
 export class Reads {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #config: RaftConfig
   readonly #rules: Rules
-  readonly #contact: Contact
+  readonly #contact: ContactTracker
   readonly #replication: Replication
   readonly #transfer: LeadershipTransfer
   readonly #state: NodeState
   /** The term that this node leads, or led last. */
   #term: Term = noTerm
-  #begun = 0
-  /** The newest round that each follower answered. */
-  readonly #answered = new Map<NodeId, number>()
-  #waiting: Waiting[] = []
-  /** Whether the timer is set. */
-  #isTimed = false
+  #round = 0
+  /** The newest round that each follower confirmed. */
+  readonly #confirmedRounds = new Map<NodeId, number>()
+  #waiting: PendingRead[] = []
+  #isTimerSet = false
   /** When each round that is not confirmed yet began. */
-  readonly #began = new Map<number, Milliseconds>()
+  readonly #startedAt = new Map<number, Milliseconds>()
   /** No other leader can be elected before this, unless this one transferred leadership. */
   #leaseEnd: Milliseconds = 0
 
   constructor(
-    context: Out,
+    context: Runtime,
     config: RaftConfig,
     rules: Rules,
     parts: {
-      readonly contact: Contact
+      readonly contact: ContactTracker
       readonly replication: Replication
       readonly transfer: LeadershipTransfer
       readonly state: NodeState
@@ -100,92 +98,84 @@ export class Reads {
     this.#state = parts.state
   }
 
-  /** This node leads a term from now on. */
+  /** Called on becoming leader. */
   lead(): void {
-    this.#lose()
+    this.#failAll()
     this.#term = this.#state.term
-    this.#begun = 0
-    this.#answered.clear()
-    this.#began.clear()
+    this.#round = 0
+    this.#confirmedRounds.clear()
+    this.#startedAt.clear()
     this.#leaseEnd = 0
   }
-
-  /** Adds a read. */
-  ask(reader: Reader): void {
-    this.#waiting.push({ round: this.#begun + 1, reader })
+  add(reader: Reader): void {
+    this.#waiting.push({ round: this.#round + 1, reader })
     if (!this.#mayServe()) this.#mark('let a read wait')
   }
 
   /** A follower wants to read. It gets the commit index as soon as this leader itself may read. */
-  askFor(follower: NodeId, { term, incarnation, batch }: ReadIndex): void {
-    this.ask((mayRead) => {
+  onReadIndex(follower: NodeId, { term, incarnation, batch }: ReadIndex): void {
+    this.add((mayRead) => {
       if (!mayRead) return
-      this.#replication.tellCommit(follower)
+      this.#replication.sendCommit(follower)
       const { commit: index } = this.#state
       this.#context.send(follower, { type: 'ReadIndexResult', term, incarnation, batch, index })
     })
   }
 
-  /**
-   * A follower confirmed this leader, or refused an earlier one. Returns `false` for a round that
-   * never began.
-   */
+  /** A follower confirmed this leader, or rejected an earlier one. Returns `false` for a round that never began. */
   confirmed(from: NodeId, { round }: LeaderConfirmed): boolean {
-    if (round === 0 || round > this.#begun) return round === 0
-    this.#contact.answered(from)
-    this.#answered.set(from, Math.max(round, this.#answered.get(from) ?? 0))
+    if (round === 0 || round > this.#round) return round === 0
+    this.#contact.onResponse(from)
+    this.#confirmedRounds.set(from, Math.max(round, this.#confirmedRounds.get(from) ?? 0))
     return true
   }
 
-  /**
-   * Answers all reads that are confirmed. Asks the others if more reads wait and no question is
-   * open.
-   */
+  /** Serves all confirmed reads, and starts a round if more are pending and none is in flight. */
   flush(): void {
     if (this.#waiting.length === 0) return
     const { role, term } = this.#state
-    if (role !== 'leader' || term !== this.#term) return this.#lose()
+    if (role !== 'leader' || term !== this.#term) return this.#failAll()
     if (!this.#mayServe()) return
     this.#settle()
-    if (this.#waiting.length === 0 || this.#newestConfirmed() < this.#begun) return
-    this.#begin(this.#enough())
+    if (this.#waiting.length === 0 || this.#newestConfirmed() < this.#round) return
+    this.#begin(this.#minimalQuorum())
     // A leader without other voters is confirmed at once.
     this.#settle()
   }
 
-  /** Asks all others once more if reads still wait: questions and answers get lost. */
-  again(): void {
+  /** Starts a round with all voters if reads are still pending, since messages may be lost. */
+  retry(): void {
     if (this.#waiting.length > 0 && this.#mayServe()) this.#begin(this.#others())
   }
 
-  /** The nodes that were asked first did not answer in time. */
+  /** The nodes contacted first did not respond in time. */
   timedOut(): void {
-    this.#isTimed = false
-    if (this.#waiting.length > 0 && this.#newestConfirmed() < this.#begun) {
-      this.#question(this.#others())
+    this.#isTimerSet = false
+    if (this.#waiting.length > 0 && this.#newestConfirmed() < this.#round) {
+      this.#sendRound(this.#others())
     }
   }
 
   /** This node no longer leads, so its reads fail. */
-  #lose(): void {
-    if (this.#isTimed) this.#context.clearTimer(confirmTimer)
-    this.#isTimed = false
+  #failAll(): void {
+    if (this.#isTimerSet) this.#context.clearTimer(confirmTimer)
+    this.#isTimerSet = false
     const waiting = this.#waiting
     this.#waiting = []
     for (const { reader } of waiting) reader(false)
   }
 
-  #begin(asked: readonly NodeId[]): void {
-    this.#begun++
-    this.#began.set(this.#begun, this.#context.elapsed())
-    this.#question(asked)
+  #begin(targets: readonly NodeId[]): void {
+    this.#round++
+    this.#startedAt.set(this.#round, this.#context.elapsed())
+    this.#sendRound(targets)
   }
 
-  #question(asked: readonly NodeId[]): void {
+  #sendRound(targets: readonly NodeId[]): void {
     const { term, log } = this.#state
     const { founding } = log.configuration
-    for (const id of asked) {
-      this.#context.send(id, { type: 'ConfirmLeader', term, round: this.#begun, founding })
+    for (const id of targets) {
+      this.#context.send(id, { type: 'ConfirmLeader', term, round: this.#round, founding })
     }
   }
 
@@ -194,28 +184,25 @@ export class Reads {
     return votersOf(this.#state.log.configuration).filter((id) => id !== own)
   }
 
-  /**
-   * Just enough other nodes for a majority, beginning with those that answered last. All are asked
-   * later if these do not answer.
-   */
-  #enough(): readonly NodeId[] {
+  /** Just enough other voters for a majority, most recent responders first. Sets the timer for contacting the rest. */
+  #minimalQuorum(): readonly NodeId[] {
     const { confirmDelayMs } = this.#config
     const others = this.#others()
     if (confirmDelayMs === 0) return others
     const { groups } = this.#state.log
-    const asked = new Set([this.#context.id])
+    const targets = new Set([this.#context.id])
     const lastFirst = (a: NodeId, b: NodeId): number =>
-      this.#contact.answeredAt(b) - this.#contact.answeredAt(a)
+      this.#contact.respondedAt(b) - this.#contact.respondedAt(a)
     for (const id of others.toSorted(lastFirst)) {
-      if (hasQuorum(groups, (voter) => asked.has(voter))) break
-      asked.add(id)
+      if (hasQuorum(groups, (voter) => targets.has(voter))) break
+      targets.add(id)
     }
-    if (!this.#isTimed) this.#context.setTimer(confirmTimer, confirmDelayMs)
-    this.#isTimed = true
-    return others.filter((id) => asked.has(id))
+    if (!this.#isTimerSet) this.#context.setTimer(confirmTimer, confirmDelayMs)
+    this.#isTimerSet = true
+    return others.filter((id) => targets.has(id))
   }
 
-  /** Answers the reads that the lease serves, or whose round a majority answered. */
+  /** Serves the reads that the lease covers, or whose round a majority confirmed. */
   #settle(): void {
     const confirmed = this.#newestConfirmed()
     this.#renewLease(confirmed)
@@ -229,28 +216,29 @@ export class Reads {
     for (const { reader } of this.#waiting.splice(0, done)) reader(true)
   }
 
-  #isDone(read: Waiting | undefined, confirmed: number): boolean {
+  #isDone(read: PendingRead | undefined, confirmed: number): boolean {
     return read !== undefined && this.#rules.isConfirmed(read.round, confirmed)
   }
 
   #renewLease(confirmed: number): void {
-    const began = this.#began.get(confirmed)
+    const began = this.#startedAt.get(confirmed)
     if (began === undefined) return
-    for (const round of this.#began.keys()) if (round <= confirmed) this.#began.delete(round)
+    for (const round of this.#startedAt.keys())
+      if (round <= confirmed) this.#startedAt.delete(round)
     const { electionTimeoutMinMs, clockDriftMax } = this.#config
     this.#leaseEnd = began + this.#rules.leaseMs(electionTimeoutMinMs, clockDriftMax)
   }
 
   #holdsLease(): boolean {
-    if (this.#config.reads !== 'lease' || this.#transfer.hasElected) return false
+    if (this.#config.reads !== 'lease' || this.#transfer.hasSentTimeoutNow) return false
     return this.#context.elapsed() < this.#leaseEnd
   }
 
-  /** The newest round that a majority answered; this leader answers itself. */
+  /** The newest round that a majority confirmed, counting this leader. */
   #newestConfirmed(): number {
-    const answered = (id: NodeId): number =>
-      id === this.#context.id ? this.#begun : (this.#answered.get(id) ?? 0)
-    return quorumIndex(this.#state.log.groups, answered, 0)
+    const roundOf = (id: NodeId): number =>
+      id === this.#context.id ? this.#round : (this.#confirmedRounds.get(id) ?? 0)
+    return quorumIndex(this.#state.log.groups, roundOf, 0)
   }
 
   /** Whether an entry of the leader's own term is committed. */

@@ -1,4 +1,4 @@
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 
 /** Why a message was refused. */
 export type Refusal =
@@ -12,12 +12,12 @@ export type Refusal =
   | 'contradicts a committed entry'
   | 'a damaged snapshot'
 
-/** Counts the messages that were refused, by reason. What peers send never throws. */
+/** Counts rejected messages by reason. Input from peers never throws. */
 export class Refusals {
-  readonly #context: Marking
+  readonly #context: MarkContext
   readonly #counts = new Map<Refusal, number>()
 
-  constructor(context: Marking) {
+  constructor(context: MarkContext) {
     this.#context = context
   }
 

@@ -16,15 +16,14 @@ const superseded: ClientResult = { type: 'superseded' }
 const overloaded: ClientResult = { type: 'overloaded' }
 
 /**
- * One node's copy of the state machine, with the sessions of its clients beside it. The sessions
- * are replicated too: a retried command finds the result of its first copy, even under a new leader
- * (thesis §6.3).
+ * One node's copy of the state machine, with its client sessions. The sessions are replicated too: a retried
+ * command finds the result of its first copy, even under a new leader (thesis §6.3).
  */
 export class Replica {
   readonly machine: StateMachine
   readonly format: Format
   readonly sessions: Sessions
-  /** The limits that this node's settings ask for. They count once they are in the log. */
+  /** The limits from this node's settings. They take effect once they are in the log. */
   readonly settings: ReplicaLimits
   readonly #rules: Rules
   #time: Milliseconds = 0
@@ -77,9 +76,7 @@ export class Replica {
     this.machine.prefetch(operations)
   }
 
-  /**
-   * Applies a committed entry. Returns the answer for its client; `undefined` if no client waits.
-   */
+  /** Applies a committed entry. Returns the response for its client; `undefined` if no client waits. */
   apply({ index, time, command }: Entry): ClientResult | undefined {
     this.#time = Math.max(this.#time, time)
     this.machine.advance?.(this.#time)
@@ -94,18 +91,18 @@ export class Replica {
     return { type: 'opened', session: index }
   }
 
-  /** The state as it is now, to look at. Later changes may show in it. */
+  /** A live view of the state, which may reflect later changes. */
   get state(): ReplicaState {
     const machine = this.machine.state ?? this.machine.save()
     return this.#stateOf(this.sessions.table, machine)
   }
 
-  /** The state as it is now. What is returned never changes. */
+  /** An immutable snapshot of the state. */
   save(): ReplicaState {
     return this.#stateOf(this.sessions.save(), this.machine.save())
   }
 
-  /** Goes on from a state that was saved, here or on another node, under that configuration. */
+  /** Restores a state that was saved, here or on another node, under that configuration. */
   restore({ time, sessions, machine, limits }: ReplicaState, configuration?: Configuration): void {
     this.#time = time
     this.sessions.restore(sessions, time)

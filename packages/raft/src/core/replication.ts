@@ -1,46 +1,46 @@
 /**
- * Replication of the leader's log to its followers (§5.3). A follower that lacks removed entries gets a
+ * Replication of the leader's log to its followers (§5.3). A follower that lacks compacted entries gets a
  * snapshot (§7).
  *
- * All proposals of one turn leave in one append for each follower. While an append is not answered, only
- * full ones follow it, as far as the window has room. All other entries leave together after the answer,
- * so messages per entry fall as the load grows. The leader does not wait for its own
- * disk, which writes while the followers do (thesis §10.2.1).
+ * All proposals of one turn are sent in one append for each follower. While an append is in flight, only full
+ * ones follow it, as far as the window has room. All other entries are sent together after the response, so
+ * messages per entry fall as the load grows. The leader does not wait for its own disk, which writes while
+ * the followers do (thesis §10.2.1).
  */
 import { bundled, type Context, type NodeId } from '@lockstep/process'
 import { hasQuorum, quorumIndex } from '@lockstep/process/replication'
 import type { Entry } from './command.ts'
 import type { RaftConfig } from './config.ts'
 import { votersOf } from './configuration.ts'
-import type { Contact } from './contact.ts'
+import type { ContactTracker } from './contact.ts'
 import { FollowerDisks } from './follower-disks.ts'
-import { unnumbered } from './founding.ts'
+import { legacyClusterId } from './cluster-identity.ts'
 import type { LastLeader } from './last-leader.ts'
 import { markLostQuorum } from './lost-quorum.ts'
-import type { Marking } from './marks.ts'
+import type { MarkContext } from './marks.ts'
 import type { AppendEntries, AppendResult, InstallSnapshot, SnapshotResult } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import { Progress, type WindowLimits } from './progress.ts'
 import type { Replica } from './replica.ts'
 import { retainedBase } from './retention.ts'
 import type { Rules } from './rules.ts'
-import { questionOf, type Snapshot } from './snapshot.ts'
+import { probeChunkOf, type Snapshot } from './snapshot.ts'
 import { SnapshotTransfer } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
-type Out = Pick<
+type Runtime = Pick<
   Context<AppendEntries | InstallSnapshot>,
   'id' | 'send' | 'setTimer' | 'clearTimer'
 > &
-  Marking
+  MarkContext
 
-/** What the leader learned from the answer to an append. */
+/** What the leader learned from the response to an append. */
 export type Acknowledgement =
   /** The follower has more of the log than before. */
   | 'more'
   /** The follower has no more than before, and can get the next entries. */
   | 'no more'
-  /** The answer is too old to matter. */
+  /** The response is stale. */
   | 'late'
   /** The follower has a blank disk, which waits for the commit of the next entry. */
   | 'blank'
@@ -54,36 +54,34 @@ const none: readonly Entry[] = []
 
 /** The followers of a leader: their progress, and the messages to them. */
 export class Replication {
-  readonly #context: Out
+  readonly #context: Runtime
   readonly #config: RaftConfig
   readonly #rules: Rules
   readonly #limits: WindowLimits
-  readonly #contact: Contact
+  readonly #contact: ContactTracker
   readonly #lastLeader: LastLeader
   readonly #replica: Pick<Replica, 'format' | 'limits' | 'machine'>
   readonly #state: NodeState & { readonly snapshot: Snapshot | undefined }
   readonly #disks = new FollowerDisks()
   #followers: readonly Progress[] = []
-  /** The entries that were sent last. Another follower at the same place gets the same object. */
+  /** The last batch sent. Another follower at the same index gets the same object. */
   #sent: { readonly next: LogIndex; readonly last: LogIndex; readonly entries: readonly Entry[] } =
     {
       next: noIndex,
       last: noIndex,
       entries: none,
     }
-  /** About how many bytes of the log are not committed. */
+  /** The approximate size of the uncommitted entries. */
   #uncommittedBytes = 0
-  /** Whether there are entries that were not sent yet. */
-  #hasNews = false
-  /** Whether the timer is set. */
-  #isTimed = false
+  #hasUnsent = false
+  #isTimerSet = false
 
   constructor(
-    context: Out,
+    context: Runtime,
     config: RaftConfig,
     rules: Rules,
     parts: {
-      readonly contact: Contact
+      readonly contact: ContactTracker
       readonly lastLeader: LastLeader
       readonly replica: Pick<Replica, 'format' | 'limits' | 'machine'>
       readonly state: NodeState & { readonly snapshot: Snapshot | undefined }
@@ -107,7 +105,7 @@ export class Replication {
     return this.#followers
   }
 
-  /** This node leads from now on. */
+  /** Called on becoming leader. */
   lead(ids: readonly NodeId[]): void {
     const { log, commit } = this.#state
     this.#uncommittedBytes = log.bytesBetween(commit, log.last)
@@ -121,14 +119,14 @@ export class Replication {
   setFollowers(ids: readonly NodeId[], areNew = false): void {
     const known = new Map(this.#followers.map((follower) => [follower.id, follower]))
     for (const follower of this.#followers) {
-      if (!ids.includes(follower.id)) this.#takeLeave(follower)
+      if (!ids.includes(follower.id)) this.#notifyRemoved(follower)
     }
     this.#followers = ids.map((id) => known.get(id) ?? this.#add(id, areNew))
   }
 
   #add(id: NodeId, isNew: boolean): Progress {
     this.#disks.add(id, this.#state.log.last, isNew)
-    this.#contact.awaits(id)
+    this.#contact.track(id)
     return new Progress(id, asIndex(this.#state.log.last + 1), this.#limits)
   }
 
@@ -138,22 +136,22 @@ export class Replication {
   }
 
   /**
-   * Whether a follower's vote is known to count, and every committed entry is on its disk or on its way
-   * there. A commit that needs such a follower waits for one round trip.
+   * Whether a follower's vote is known to count, and every committed entry is on its disk or in flight. A
+   * commit that needs such a follower waits for one round trip.
    */
   hasCaughtUp(id: NodeId): boolean {
     const { match = noIndex, inFlight = noIndex } = this.follower(id) ?? {}
     return this.#disks.hasCaughtUp(id, match) && Math.max(match, inFlight) >= this.#state.commit
   }
 
-  /** This node no longer leads. */
+  /** Called on stepping down. */
   close(): void {
     this.#followers = []
     this.#disks.clear()
     this.#sent = { next: noIndex, last: noIndex, entries: none }
-    this.#hasNews = false
-    if (this.#isTimed) this.#context.clearTimer(commitTimer)
-    this.#isTimed = false
+    this.#hasUnsent = false
+    if (this.#isTimerSet) this.#context.clearTimer(commitTimer)
+    this.#isTimerSet = false
   }
 
   /** The progress of a follower; `undefined` for the leader itself and for unknown nodes. */
@@ -166,10 +164,7 @@ export class Replication {
     return this.follower(id)?.match ?? noIndex
   }
 
-  /**
-   * The last entry that a quorum has on disk. The leader counts once its own disk is done (thesis
-   * §10.2.1).
-   */
+  /** The last entry that a quorum has on disk. The leader counts once its own write is durable (thesis §10.2.1). */
   get quorumMatch(): LogIndex {
     const { durable, groups } = this.#state.log
     const matchOf = (id: NodeId): LogIndex => (id === this.#context.id ? durable : this.matchOf(id))
@@ -179,8 +174,8 @@ export class Replication {
   }
 
   /**
-   * Whether the leader can append so many bytes now. It refuses more while too many bytes are not
-   * committed. But it takes a single large command if all others are committed.
+   * Whether this many more bytes fit within the limit on uncommitted entries. A single oversized command is
+   * accepted if all others are committed.
    */
   hasRoomFor(bytes: number): boolean {
     const waiting = this.#uncommittedBytes
@@ -191,7 +186,7 @@ export class Replication {
   appended(): void {
     const { log } = this.#state
     this.#uncommittedBytes += log.bytesBetween(asIndex(log.last - 1), log.last)
-    this.#hasNews = true
+    this.#hasUnsent = true
   }
 
   /** The entries up to an index are about to be committed. */
@@ -204,8 +199,8 @@ export class Replication {
 
   /** Sends all entries that were appended since the last call, together. */
   flush(): void {
-    if (this.#hasNews) this.replicateAll()
-    this.#hasNews = false
+    if (this.#hasUnsent) this.replicateAll()
+    this.#hasUnsent = false
   }
 
   /** Sends every follower the entries that are new for it. */
@@ -218,14 +213,14 @@ export class Replication {
 
   /** No append brought the commit index to the followers, so it is sent alone. */
   timedOut(): void {
-    this.#isTimed = false
+    this.#isTimerSet = false
     for (const follower of this.#followers) {
-      if (follower.flights === 0) this.tellCommit(follower.id)
+      if (follower.flights === 0) this.sendCommit(follower.id)
     }
   }
 
   /** Sends a follower the commit index at once, if the follower does not know it yet. */
-  tellCommit(id: NodeId): void {
+  sendCommit(id: NodeId): void {
     const follower = this.follower(id)
     if (follower === undefined || follower.next <= this.#state.log.base) return
     if (follower.commitSent < this.#state.commit) {
@@ -233,7 +228,7 @@ export class Replication {
     }
   }
 
-  /** Sends heartbeats, so that the followers start no election. Sends lost entries again. */
+  /** Sends heartbeats, so that the followers start no election. Resends lost entries. */
   beat(): void {
     const { log } = this.#state
     this.#disks.beat()
@@ -250,9 +245,7 @@ export class Replication {
     }
   }
 
-  /**
-   * A follower answered an append. Nothing is sent to it yet: the leader first acts on the answer.
-   */
+  /** Handles an append response. Sends nothing yet, because the leader first acts on the result. */
   onAppendResult(from: NodeId, result: AppendResult): Acknowledgement {
     const { log } = this.#state
     const follower = this.follower(from)
@@ -260,7 +253,7 @@ export class Replication {
     if (!result.success && this.#hasLostEntries(follower, result))
       return result.isBlank === true ? 'blank' : 'no more'
     if (!result.success && result.isBlank === true && this.isBlank(from)) return 'late'
-    this.#contact.answered(from)
+    this.#contact.onResponse(from)
     if (!result.success) {
       const candidate = log.lastAtMost(result.hintTerm, result.hintIndex)
       return follower.rejected(result.rejected, candidate) ? 'no more' : 'late'
@@ -272,7 +265,7 @@ export class Replication {
     return hasMore ? 'more' : 'no more'
   }
 
-  /** Whether a refusal says that the follower lost entries. Then its progress starts again. */
+  /** Whether a rejection shows that the follower lost entries. If so, its progress is reset. */
   #hasLostEntries(
     { id, match }: Progress,
     result: AppendResult & { readonly success: false },
@@ -306,9 +299,9 @@ export class Replication {
       this.#sendAppend(follower, asIndex(follower.next - 1), none)
   }
 
-  /** A follower named the part of a snapshot that it has. It gets the next part. */
+  /** A follower reported how much of a snapshot it has. Sends the next chunk. */
   onSnapshotResult(from: NodeId, { index, received }: SnapshotResult): void {
-    this.#contact.answered(from)
+    this.#contact.onResponse(from)
     const transfer = this.follower(from)?.transfer
     if (transfer?.snapshot.index !== index) return
     const sending = transfer.answered(received, this.#config.snapshotChunkBytes)
@@ -326,7 +319,7 @@ export class Replication {
     return retainedBase(this.#state, this.#config, this.#replica, this.#followers, newest)
   }
 
-  /** Sends a follower the entries that are new for it, after its answer. */
+  /** Sends a follower the entries that are new for it, after its response. */
   replicateTo(id: NodeId): void {
     const follower = this.follower(id)
     if (follower !== undefined) this.#replicate(follower)
@@ -340,39 +333,36 @@ export class Replication {
       return
     }
     while (follower.next <= log.last && follower.hasRoom) {
-      if (this.#waits(follower)) return
+      if (this.#shouldCoalesce(follower)) return
       this.#sendEntries(follower)
       if (follower.state !== 'replicate') return
     }
     if (follower.flights === 0 && follower.commitSent < commit) this.#awaitCommit(follower)
   }
 
-  /** The commit index travels with the next entries, or alone if none come for a while. */
+  /** Piggybacks the commit index on the next entries, or sends it alone if none come soon. */
   #awaitCommit(follower: Progress): void {
     const { commitDelayMs } = this.#config
-    if (commitDelayMs === 0) return this.tellCommit(follower.id)
-    if (this.#isTimed) return
-    this.#isTimed = true
+    if (commitDelayMs === 0) return this.sendCommit(follower.id)
+    if (this.#isTimerSet) return
+    this.#isTimerSet = true
     this.#context.setTimer(commitTimer, commitDelayMs)
   }
 
-  /**
-   * Whether the new entries wait for more, because an append is not answered yet and they do not
-   * fill another one.
-   */
-  #waits({ flights, next }: Progress): boolean {
+  /** Whether to delay the new entries, because an append is in flight and they do not fill a batch. */
+  #shouldCoalesce({ flights, next }: Progress): boolean {
     const { coalesceAppends, batchEntriesMax, batchBytesMax } = this.#config
     const { log } = this.#state
-    const news = log.last - next + 1
-    if (!coalesceAppends || flights === 0 || news >= batchEntriesMax) return false
-    return news === 1 || log.bytesBetween(asIndex(next - 1), log.last) <= batchBytesMax
+    const unsent = log.last - next + 1
+    if (!coalesceAppends || flights === 0 || unsent >= batchEntriesMax) return false
+    return unsent === 1 || log.bytesBetween(asIndex(next - 1), log.last) <= batchBytesMax
   }
 
   /**
    * Sends the commit index to a node that was removed. A node that knows of its removal starts no
    * election.
    */
-  #takeLeave(follower: Progress): void {
+  #notifyRemoved(follower: Progress): void {
     const last = asIndex(Math.max(follower.match, follower.inFlight))
     if (last >= this.#state.log.base) this.#sendAppend(follower, last, none)
   }
@@ -406,15 +396,13 @@ export class Replication {
       prevTerm: log.termOf(prevIndex),
       entries,
       commit,
-      founding: log.configuration.founding ?? (this.#replica.limits && unnumbered),
+      founding: log.configuration.founding ?? (this.#replica.limits && legacyClusterId),
       until,
     }
     this.#context.send(follower.id, disk === undefined ? append : { ...append, disk })
   }
 
-  /**
-   * Asks a follower how much of the snapshot it has. It needs entries that the log no longer has.
-   */
+  /** Probes how much of the snapshot a follower has, since it needs compacted entries. */
   #offerSnapshot(follower: Progress): void {
     const { snapshot, term } = this.#state
     if (snapshot === undefined) return
@@ -422,8 +410,8 @@ export class Replication {
     const transfer = begun ?? new SnapshotTransfer(snapshot, this.#replica.format)
     follower.transfer = transfer
     transfer.waited()
-    const question = questionOf(transfer.snapshot)
+    const probe = probeChunkOf(transfer.snapshot)
     const admission = this.#disks.admissionOf(follower.id)
-    this.#context.send(follower.id, { type: 'InstallSnapshot', term, ...admission, ...question })
+    this.#context.send(follower.id, { type: 'InstallSnapshot', term, ...admission, ...probe })
   }
 }

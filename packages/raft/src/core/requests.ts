@@ -4,7 +4,7 @@ import type { Applied } from './commitment.ts'
 import type { RaftConfig } from './config.ts'
 import { type Configuration, isJoint } from './configuration.ts'
 import { bytesOf } from './entry-bytes.ts'
-import { Gathering } from './gathering.ts'
+import { Batcher } from './batcher.ts'
 import type {
   AdminRequest,
   ClientMessage,
@@ -15,11 +15,11 @@ import type {
 } from './messages.ts'
 import type { Raft } from './raft.ts'
 import type { Replica } from './replica.ts'
-import { Starvation } from './starvation.ts'
+import { StarvationTracker } from './starvation.ts'
 import { type LogIndex, noIndex, noTerm, type Term } from './term.ts'
 
-/** An open request. A retry replaces the request that it repeats. */
-interface Pending {
+/** A pending request. A retry replaces the original. */
+interface PendingRequest {
   client: NodeId
   id: number
   /** A retry has the same key. */
@@ -28,28 +28,26 @@ interface Pending {
   idleMs?: Milliseconds | undefined
 }
 
-/** A command that is held back for others. */
+/** A command waiting to be batched. */
 interface Proposal {
-  readonly request: Pending
+  readonly request: PendingRequest
   readonly command: Command
   readonly bytes: number
 }
 
-/** A read that is held back for others. */
+/** A read waiting to be batched. */
 interface Read {
-  readonly read: Pending
+  readonly read: PendingRequest
   readonly query: unknown
-  /** The command that holds the question, if it came in one. */
+  /** The command that contains the query, if any. */
   readonly op: unknown
 }
 
-/** The timers that end the wait of proposals and of reads. */
+/** The linger timers of proposals and reads. */
 export const proposalTimer = 'linger'
 export const readTimer = 'linger for reads'
 
-/**
- * A round of questions takes less time than an append, so reads wait for this share of the time.
- */
+/** A ReadIndex round is faster than an append, so reads linger for this fraction of `lingerMs`. */
 const readShare = 0.25
 
 const superseded: ClientResult = {
@@ -58,23 +56,22 @@ const superseded: ClientResult = {
   text: 'another change came while this one waited for its voters to catch up; ask again once that is done',
 }
 
-/** A change of the membership that was proposed. */
-interface Changing {
+/** A proposed membership change. */
+interface PendingChange {
   client: NodeId
   id: number
   readonly text: string
 }
 
 /**
- * The requests of clients, from their arrival to their answer.
+ * Tracks client requests from arrival to response.
  *
- * A leader answers a command after it has applied the command. An answer may say that something
- * happened only if it is committed. It may say that nothing happened only if nothing was proposed.
- * When a leader is deposed, its open requests are answered with `deposed`.
+ * A leader responds to a command after applying it. A response may report success only after the commit, and
+ * a definite failure only if nothing was proposed. A deposed leader responds to its pending requests with
+ * `deposed`.
  *
- * A question needs no entry in the log. The leader answers it from its state once the leader is
- * confirmed (thesis §6.4). A follower answers it too, if the client allows that. Otherwise a node
- * that does not lead names the leader.
+ * A query needs no log entry. The leader serves it from its state after confirming its leadership (thesis
+ * §6.4). A follower serves it too, if the client allows that, and otherwise redirects to the leader.
  */
 export class Requests {
   readonly #context: Context<ClientReply>
@@ -84,16 +81,16 @@ export class Requests {
   readonly #bytesMax: number
   readonly #reads: RaftConfig['reads']
   /** By the index of the command's entry. */
-  readonly #pending = new Map<LogIndex, Pending>()
-  readonly #byKey = new Map<string, Pending>()
-  /** The open change of the membership. A retry replaces it. */
-  #changing: Changing | undefined
-  readonly #starvation = new Starvation()
-  readonly #gathering: Gathering<Proposal>
-  readonly #gatheringReads: Gathering<Read>
+  readonly #pending = new Map<LogIndex, PendingRequest>()
+  readonly #byKey = new Map<string, PendingRequest>()
+  /** The pending membership change. A retry replaces it. */
+  #pendingChange: PendingChange | undefined
+  readonly #starvation = new StarvationTracker()
+  readonly #proposalBatcher: Batcher<Proposal>
+  readonly #readBatcher: Batcher<Read>
   /** The newest entry that was proposed here. */
   #proposed: LogIndex = noIndex
-  /** The term of the leader that has the open requests; `noTerm` without open requests. */
+  /** The term in which the pending requests were accepted; `noTerm` without any. */
   #term: Term = noTerm
 
   constructor(context: Context<ClientReply>, config: RaftConfig, replica: Replica, raft: Raft) {
@@ -103,16 +100,16 @@ export class Requests {
     this.#max = config.pendingMax
     this.#bytesMax = config.entryBytesMax
     this.#reads = config.reads
-    this.#gathering = new Gathering(context, proposalTimer, config.lingerMs)
-    this.#gatheringReads = new Gathering(context, readTimer, readShare * config.lingerMs)
+    this.#proposalBatcher = new Batcher(context, proposalTimer, config.lingerMs)
+    this.#readBatcher = new Batcher(context, readTimer, readShare * config.lingerMs)
   }
 
   /** The reads that wait for the leader to be confirmed, by key. */
-  readonly #reading = new Map<string, Pending>()
+  readonly #pendingReads = new Map<string, PendingRequest>()
 
-  /** How many requests are open. */
+  /** The number of pending requests. */
   get open(): number {
-    return this.#pending.size + this.#gathering.size + this.#reading.size
+    return this.#pending.size + this.#proposalBatcher.size + this.#pendingReads.size
   }
 
   receive(from: NodeId, request: ClientMessage): void {
@@ -130,7 +127,7 @@ export class Requests {
     if (result !== undefined) this.#reply(from, id, result)
   }
 
-  /** How long a session has applied no command, at least. 0 unless this node knows that it has ended. */
+  /** A lower bound on a session's idle time; 0 unless this node knows that it has expired. */
   #idleMsOf(session: LogIndex): Milliseconds {
     const { sessions } = this.#replica
     const hasEnded = session <= this.#raft.applied && sessions.get(session) === undefined
@@ -139,8 +136,8 @@ export class Requests {
 
   #operate(from: NodeId, { id, session, op, founding }: ClientRequest): void {
     const { machine, format } = this.#replica
-    // Another cluster may have a session of the same name, with answers to other commands.
-    if (founding !== undefined && founding !== this.#founding)
+    // Another cluster may have a session with the same ID, and results of other commands.
+    if (founding !== undefined && founding !== this.#clusterId)
       return this.#reply(from, id, { type: 'session-expired' })
     const refused = machine.refuse?.(op)
     if (refused !== undefined) return this.#reply(from, id, { type: 'applied', value: refused })
@@ -155,7 +152,7 @@ export class Requests {
     this.#propose(request, { type: 'operate', session, op })
   }
 
-  /** The answer that the leader gives at once; `undefined` if the client must wait for a commit. */
+  /** The leader's immediate response; `undefined` if the client must wait for a commit. */
   #administer(client: NodeId, request: AdminRequest): ClientResult | undefined {
     const raft = this.#raft
     const { configuration, configurationIndex } = raft.log
@@ -168,19 +165,19 @@ export class Requests {
       }
       case 'ChangeMembership': {
         const text = JSON.stringify(request.change)
-        if (this.#changing?.client === client && this.#changing.text === text) {
-          this.#changing.id = request.id
+        if (this.#pendingChange?.client === client && this.#pendingChange.text === text) {
+          this.#pendingChange.id = request.id
           return undefined
         }
         const to = raft.transferTarget
         if (to !== undefined) return { type: 'transferring', to }
         // The change before this one may have been committed earlier in this turn.
-        for (const one of raft.takeApplied()) this.#answer(one)
+        for (const one of raft.takeApplied()) this.#onApplied(one)
         const { planned } = raft
         const refusal = raft.change(request.change)
         if (planned !== undefined && planned !== raft.planned) this.#supersede()
         if (refusal !== undefined) return { type: 'change-refused', ...refusal }
-        this.#changing = { client, id: request.id, text }
+        this.#pendingChange = { client, id: request.id, text }
         return undefined
       }
       default:
@@ -188,46 +185,46 @@ export class Requests {
     }
   }
 
-  /** The change that was held back will not take place. */
+  /** Fails the deferred change. */
   #supersede(): void {
-    if (this.#changing !== undefined)
-      this.#reply(this.#changing.client, this.#changing.id, superseded)
-    this.#changing = undefined
+    if (this.#pendingChange !== undefined)
+      this.#reply(this.#pendingChange.client, this.#pendingChange.id, superseded)
+    this.#pendingChange = undefined
   }
 
-  /** Answers the client of the open change. */
+  /** Responds to the pending membership change. */
   #configured(configuration: Configuration): void {
-    if (this.#changing === undefined || isJoint(configuration)) return
-    const { client, id } = this.#changing
-    this.#changing = undefined
+    if (this.#pendingChange === undefined || isJoint(configuration)) return
+    const { client, id } = this.#pendingChange
+    this.#pendingChange = undefined
     this.#reply(client, id, { type: 'changed', configuration })
   }
 
   /**
-   * Answers the clients whose commands were applied. Then proposes the gathered commands and asks
-   * the gathered questions, if it is time for it. Called at the end of a turn.
+   * Responds to the applied commands, then submits the batches of proposals and reads that are due. Called at
+   * the end of a turn.
    */
   flush(): void {
     const applied = this.#raft.takeApplied()
     if (this.#term === noTerm) return
-    for (const one of applied) this.#answer(one)
+    for (const one of applied) this.#onApplied(one)
     if (this.#raft.role !== 'leader' || this.#raft.term !== this.#term) this.#deposed()
-    this.#proposeGathered()
-    const reads = this.#gatheringReads.take()
+    this.#proposeBatch()
+    const reads = this.#readBatcher.take()
     if (reads.length === 0) return
     for (const [index, { read, query }] of reads.entries()) {
-      this.#ask(read, query, () => {
+      this.#submitRead(read, query, () => {
         if (index === 0)
           this.#replica.machine.prefetch?.(
             reads.map(({ op }) => op).filter((op) => op !== undefined),
           )
-        if (index === reads.length - 1) this.#gatheringReads.done()
+        if (index === reads.length - 1) this.#readBatcher.done()
       })
     }
   }
 
-  #proposeGathered(): void {
-    for (const { request, command, bytes } of this.#gathering.take()) {
+  #proposeBatch(): void {
+    for (const { request, command, bytes } of this.#proposalBatcher.take()) {
       const index = this.#raft.propose(command, bytes)
       if (index === undefined) {
         this.#byKey.delete(request.key)
@@ -239,28 +236,25 @@ export class Requests {
     }
   }
 
-  /** The gathered requests have waited long enough. */
+  /** A linger timer fired. */
   lingered(timer: typeof proposalTimer | typeof readTimer): void {
-    if (timer === proposalTimer) this.#gathering.timedOut()
-    else this.#gatheringReads.timedOut()
+    if (timer === proposalTimer) this.#proposalBatcher.timedOut()
+    else this.#readBatcher.timedOut()
   }
 
-  /**
-   * Answers a question from this node's own state: at once, or once it has applied all committed
-   * entries.
-   */
+  /** Serves a query from this node's state: immediately, or once it has applied all committed entries. */
   #readHere(from: NodeId, { id, op: query, from: when }: ClientRead): void {
     const refused = this.#replica.machine.refuse?.(query)
     if (refused !== undefined) return this.#reply(from, id, { type: 'applied', value: refused })
-    if (when === 'stale') return this.#answerRead(from, id, query)
+    if (when === 'stale') return this.#serveRead(from, id, query)
     if (this.#raft.leader === undefined) return this.#reply(from, id, refusalOf(this.#raft))
     this.#read({ client: from, id, key: `read ${from}/${id}` }, query)
   }
 
-  /** Answers the client that waits here for an entry which was applied. */
-  #answer({ entry: { index, term, command }, result }: Applied): void {
+  /** Responds to the client that waits for an applied entry, if any. */
+  #onApplied({ entry: { index, term, command }, result }: Applied): void {
     if (command.type === 'configure') this.#configured(command.configuration)
-    if (index === this.#proposed) this.#gathering.done()
+    if (index === this.#proposed) this.#proposalBatcher.done()
     if (result?.type === 'session-expired')
       this.#context.mark('refused an expired session', { index })
     // Another leader may have replaced the entry that was proposed here.
@@ -270,30 +264,27 @@ export class Requests {
     this.#byKey.delete(pending.key)
     const { client, id, idleMs } = pending
     if (result.type !== 'opened') return this.#reply(client, id, result)
-    const opened = { ...result, founding: this.#founding }
+    const opened = { ...result, founding: this.#clusterId }
     this.#reply(client, id, idleMs === undefined ? opened : { ...opened, idleMs })
   }
 
-  get #founding(): number | undefined {
+  get #clusterId(): number | undefined {
     return this.#raft.log.configuration.founding
   }
 
-  /**
-   * This node stopped leading. All open requests are answered: their commands may still be applied,
-   * or not.
-   */
+  /** Responds to all pending requests after losing leadership. Their commands may or may not be applied. */
   #deposed(): void {
     this.#term = noTerm
-    if (this.#changing !== undefined) {
-      const { client, id } = this.#changing
-      this.#changing = undefined
+    if (this.#pendingChange !== undefined) {
+      const { client, id } = this.#pendingChange
+      this.#pendingChange = undefined
       this.#reply(client, id, { type: 'deposed' })
     }
-    for (const { request } of this.#gathering.clear()) {
+    for (const { request } of this.#proposalBatcher.clear()) {
       this.#reply(request.client, request.id, { type: 'not-leader', leader: null })
     }
-    for (const { read } of this.#gatheringReads.clear()) {
-      this.#reading.delete(read.key)
+    for (const { read } of this.#readBatcher.clear()) {
+      this.#pendingReads.delete(read.key)
       this.#reply(read.client, read.id, { type: 'not-leader', leader: null })
     }
     this.#byKey.clear()
@@ -306,10 +297,10 @@ export class Requests {
   }
 
   /**
-   * Gathers a command, unless the same request is open already. Clients repeat requests when the
-   * load is high, so a retry must not add load.
+   * Queues a command, unless the same request is already pending. Clients retry under high load, so a retry
+   * must not add load.
    */
-  #propose(request: Pending, command: Command): void {
+  #propose(request: PendingRequest, command: Command): void {
     const { client, id, key } = request
     const known = this.#byKey.get(key)
     if (known !== undefined) {
@@ -326,59 +317,56 @@ export class Requests {
       return this.#reply(client, id, { type: 'too-large', bytes, bytesMax: this.#bytesMax })
     }
     const hasRoom = command.type !== 'operate' || this.#raft.hasRoomFor(bytes)
-    if (!this.#mayOvertake(command) && this.#isFull(client, id, hasRoom)) return
-    this.#gathering.add({ request, command, bytes })
+    if (!this.#hasPriority(command) && this.#isFull(client, id, hasRoom)) return
+    this.#proposalBatcher.add({ request, command, bytes })
     this.#byKey.set(key, request)
   }
 
-  /**
-   * Answers a read once this node has applied all committed entries. A retry replaces the read that
-   * it repeats.
-   */
-  #read(read: Pending, query: unknown, op?: unknown): void {
+  /** Serves a read once this node has applied all committed entries. A retry replaces the original. */
+  #read(read: PendingRequest, query: unknown, op?: unknown): void {
     const { client, id, key } = read
-    const known = this.#reading.get(key)
+    const known = this.#pendingReads.get(key)
     if (known !== undefined) {
       known.client = client
       known.id = id
       return
     }
     if (this.#isFull(client, id)) return
-    this.#reading.set(key, read)
-    // With a lease, or on a follower, this node asks no questions that several reads could share.
+    this.#pendingReads.set(key, read)
+    // With a lease, or on a follower, there is no confirmation round to batch reads for.
     if (this.#raft.role === 'leader' && this.#reads === 'index') {
-      this.#gatheringReads.add({ read, query, op })
-    } else this.#ask(read, query)
+      this.#readBatcher.add({ read, query, op })
+    } else this.#submitRead(read, query)
   }
 
-  #ask(read: Pending, query: unknown, onAnswered?: () => void): void {
+  #submitRead(read: PendingRequest, query: unknown, onAnswered?: () => void): void {
     this.#raft.read((mayRead) => {
-      this.#reading.delete(read.key)
+      this.#pendingReads.delete(read.key)
       onAnswered?.()
-      if (mayRead) this.#answerRead(read.client, read.id, query)
+      if (mayRead) this.#serveRead(read.client, read.id, query)
       else this.#reply(read.client, read.id, { type: 'deposed' })
     })
   }
 
-  #answerRead(client: NodeId, id: number, query: unknown): void {
+  #serveRead(client: NodeId, id: number, query: unknown): void {
     const now = this.#raft.role === 'leader' ? this.#raft.time : this.#replica.time
     this.#reply(client, id, { type: 'applied', value: this.#replica.machine.query(query, now) })
   }
 
-  /** A sign of life has places beyond all others. A lease must not end because other clients write much. */
-  #mayOvertake(command: Command): boolean {
+  /** Keep-alives have reserved capacity, so that other clients' writes cannot make a lease expire. */
+  #hasPriority(command: Command): boolean {
     if (command.type !== 'operate' || this.open >= 3 * this.#max) return false
     return this.#replica.format.isUrgent?.(command.op) === true
   }
 
-  /** Beyond the usual places there are as many again, for one request of each starving client. */
-  #hasPlaceFor(client: NodeId): boolean {
+  /** Beyond `pendingMax` there are as many slots again, for one request per starving client. */
+  #hasSlotFor(client: NodeId): boolean {
     if (this.open < this.#max) return true
     return this.open < 2 * this.#max && this.#starvation.isStarving(client, this.#context.elapsed())
   }
 
   #isFull(client: NodeId, id: number, hasRoom = true): boolean {
-    if (hasRoom && this.#hasPlaceFor(client)) {
+    if (hasRoom && this.#hasSlotFor(client)) {
       this.#starvation.accepted(client)
       return false
     }
@@ -393,13 +381,13 @@ export class Requests {
   }
 }
 
-/** Why a node takes no proposals: it does not lead, or transfers leadership. */
+/** Why a node accepts no proposals: it is not the leader, or is transferring leadership. */
 function refusalOf(raft: Raft): ClientResult {
   const to = raft.transferTarget
   if (to !== undefined) return { type: 'transferring', to }
   const refusal = { type: 'not-leader', leader: raft.leader ?? null } as const
-  const placed = raft.log.configuration.addresses.find(({ id }) => id === raft.leader)
-  return placed === undefined ? refusal : { ...refusal, address: placed.address }
+  const leader = raft.log.configuration.addresses.find(({ id }) => id === raft.leader)
+  return leader === undefined ? refusal : { ...refusal, address: leader.address }
 }
 
 function keyOf({ client, seq }: Session): string {

@@ -21,11 +21,11 @@ export function retainedBase(
 ): LogIndex {
   const logBytesMax = logBytesMaxOf(config)
   const oldest = asIndex(Math.max(newest - config.keepEntries, log.base))
-  const usual = log.reachBack(oldest, newest, logBytesMax / 2)
-  let base = usual
+  const defaultBase = log.reachBack(oldest, newest, logBytesMax / 2)
+  let base = defaultBase
   for (const follower of followers) {
     const { transfer, match } = follower
-    follower.isCatchingUp &&= match < usual
+    follower.isCatchingUp &&= match < defaultBase
     if (transfer?.hasBegun !== true && !follower.isCatchingUp) continue
     const has = transfer?.snapshot.index ?? match
     const state = (transfer?.snapshot ?? snapshot)?.state

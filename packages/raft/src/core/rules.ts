@@ -1,18 +1,18 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { type Groups, hasQuorum } from '@lockstep/process/replication'
 import { type Configuration, groupsOf } from './configuration.ts'
-import type { Refused } from './follower-disks.ts'
+import type { AppendRejection } from './follower-disks.ts'
 import { asIndex, type LogIndex, type Term } from './term.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
-/** What a leader knows when it counts the copies of its entries. */
+/** The leader state that the commit rule reads. */
 interface CommittingLeader {
   readonly term: Term
   readonly commit: LogIndex
   readonly log: { readonly groups: Groups; termOf(index: LogIndex): Term }
 }
 
-/** What a node knows when it asks whether another one can have replaced it. */
+/** The state from which a node decides whether another leader can have replaced it. */
 export interface Leadership {
   readonly isLeader: boolean
   /** Whether it led two voters under a committed configuration, and has voted for no other node since. */
@@ -24,18 +24,18 @@ export interface Leadership {
 }
 
 /**
- * Every safety decision of the core, each a pure function with its place in the paper: Ongaro and
- * Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)', 2014.
- * 'Thesis' is Ongaro's, of the same year.
+ * Every safety decision of the core, each a pure function that cites its section of the paper: Ongaro and
+ * Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)', 2014. 'Thesis' is
+ * Ongaro's, of the same year.
  */
 export interface Rules {
   /** §5.2: a node votes for one candidate a term, first come, first served. */
   mayVoteFor(candidate: NodeId, votedFor: NodeId | undefined): boolean
 
   /**
-   * §5.2: a majority elects a leader. The paper assumes that no voter loses its disk. Beyond the paper:
-   * the vote of a blank disk does not count. That disk may have acknowledged entries that the candidate
-   * lacks:
+   * §5.2: a majority elects a leader. The paper assumes that no voter loses its disk. Beyond the paper: the
+   * vote of a blank (new or wiped) disk does not count. That disk may have acknowledged entries that the
+   * candidate lacks:
    *
    * ```
    * index  1 2 3
@@ -46,8 +46,8 @@ export interface Rules {
    *
    * It does not help to ask all voters, because the candidate may have missed a change of the voters.
    *
-   * Only founders elect without a log, and all of them must agree. So two that lost their disks cannot
-   * found another cluster beside the third. See `isIrreplaceable` for the third argument.
+   * Only the initial voters elect without a log, and all of them must agree. So two that lost their disks
+   * cannot bootstrap another cluster beside the third. See `isIrreplaceable` for the third argument.
    */
   isElected(
     groups: Groups,
@@ -56,19 +56,18 @@ export interface Rules {
   ): boolean
 
   /**
-   * Beyond the paper: whether this node may follow or elect a node of another founding. Two clusters can
-   * have the same name, the same nodes and the same terms, but not the same number.
+   * Beyond the paper: whether this node may follow or elect a node with that cluster ID. Two clusters can
+   * have the same name, the same nodes and the same terms, but not the same ID.
    */
   isSameCluster(own: number | undefined, other: number | undefined): boolean
 
   /**
-   * Beyond the paper: whether a node believes a term that is `ahead` terms after its own. `sinceMs` is
-   * the time since it last believed such a leap.
+   * Beyond the paper: whether a node accepts a term that is `ahead` terms after its own. `sinceMs` is the
+   * time since it last accepted such a jump.
    *
-   * Terms are numbers below 2 ** 52, and no later one exists. A liar must not use them up. So a leap has
-   * at most 2 ** 28 terms, and the next one must wait for a second: the terms last for half a year of
-   * lies without a pause. An honest cluster would need a new term each second for eight years, while this
-   * node is away.
+   * Terms are below 2 ** 52, and a malicious peer must not exhaust them. So a jump is at most 2 ** 28 terms,
+   * at most once a second, and the terms survive half a year of continuous attack. An honest cluster would
+   * need a new term each second for eight years, while this node is away.
    */
   mayLeap(ahead: number, sinceMs: Milliseconds): boolean
 
@@ -78,7 +77,7 @@ export interface Rules {
    */
   isUpToDate(lastTerm: Term, lastIndex: LogIndex, ownTerm: Term, ownIndex: LogIndex): boolean
 
-  /** §5.3, log matching: a follower takes entries only after an entry that it shares with the leader. */
+  /** §5.3, log matching: a follower accepts entries only after an entry that it shares with the leader. */
   matchesPrevious(ownTerm: Term | undefined, prevTerm: Term): boolean
 
   /**
@@ -107,8 +106,8 @@ export interface Rules {
    */
   mayCommit(entryTerm: Term, currentTerm: Term): boolean
   /**
-   * §5.3: the last entry that enough voters have on disk, about which `mayCommit` is then asked. Without this
-   * rule it is the last one on a majority of each group.
+   * §5.3: the last entry that enough voters have on disk, which `mayCommit` then checks. Without this rule it
+   * is the last one on a majority of each group.
    */
   replicatedUpTo?(matchOf: (voter: NodeId) => LogIndex, leader: CommittingLeader): LogIndex
 
@@ -121,19 +120,20 @@ export interface Rules {
   /**
    * Beyond the paper: whether a follower lost entries that it had on disk, or may have had.
    *
-   * A refusal may be old news. So a single refusal of an acknowledged entry is not believed, but three
-   * heartbeats without any other answer are.
+   * A rejection may be stale. So one rejection of an acknowledged entry is not enough, but three heartbeats
+   * without any other response are.
    */
-  hasLostEntries(refused: Refused): boolean
+  hasLostEntries(refused: AppendRejection): boolean
 
   /**
-   * Beyond the paper, the rule for lost disks: a blank disk counts in no election, commit or confirmation.
-   * The leader admits it once the others have committed `lostAt`, an entry that the leader appended after
-   * it saw this very disk. A newcomer is a blank disk too, because it may have been a member before.
+   * Beyond the paper, whether the leader may send its log to an empty replica. A blank disk counts in no
+   * election, commit or confirmation. The leader admits it once the others have committed `lostAt`, an entry
+   * that the leader appended after it saw this very disk. A new member is a blank disk too, because it may
+   * have been a member before.
    *
    * The commit proves that no later leader exists, whatever votes the node has forgotten. And every entry
-   * that the node may have acknowledged comes before `lostAt`. So it votes again once it has that entry.
-   * With half of the log it could elect a wrong leader:
+   * that the node may have acknowledged comes before `lostAt`. So it votes again once it has that entry. With
+   * half of the log it could elect a wrong leader:
    *
    * ```
    * index  1 2 3
@@ -143,17 +143,17 @@ export interface Rules {
    * ```
    *
    * This is the recovery of Viewstamped Replication, with the disk's id as its nonce (Liskov and Cowling,
-   * 2012; Michael et al., 'Recovering Shared Objects Without Stable Storage', 2017). A leader that cannot
-   * be replaced needs no such proof (see `isIrreplaceable`).
+   * 2012; Michael et al., 'Recovering Shared Objects Without Stable Storage', 2017). A leader that cannot be
+   * replaced needs no such proof (see `isIrreplaceable`).
    */
   mayTeach(lostAt: LogIndex, commit: LogIndex, canReplaceLeader: boolean): boolean
 
   /**
-   * Beyond the paper: whether this node knows, without asking, that nobody has led after it. It was the
-   * last leader, every quorum needs it, and it has voted for nobody since. That lets one of two voters
-   * heal the other. Each condition is needed:
+   * Beyond the paper: whether this node knows, without asking, that no node has led after it. It was the last
+   * leader, every quorum needs it, and it has voted for no other node since. That lets one of two voters
+   * restore the other. Each condition is needed:
    *
-   * - The configuration is committed. Otherwise the others may go on under the one before.
+   * - The configuration is committed. Otherwise the others may continue under the one before.
    * - The node committed an entry of its own term, which ends the changes that earlier leaders began.
    * - It was the leader. A leader can remove its only follower, which may never learn that.
    *
@@ -162,10 +162,10 @@ export interface Rules {
   isIrreplaceable?(node: Leadership): boolean
 
   /**
-   * Beyond the paper: whether a follower without a log takes the first entries, or a snapshot. These fit
-   * every empty log, so a leader would never hear of a lost disk, and `mayTeach` would never be asked:
+   * Beyond the paper: whether a follower without a log accepts the first entries, or a snapshot. These fit
+   * every empty log, so a leader would never learn of a lost disk, and `mayTeach` would never apply:
    *
-   * 1. n1 sends entry 1 to n3, gets no answer, and is cut off.
+   * 1. n1 sends entry 1 to n3, gets no response, and is cut off.
    * 2. n2 and n3 elect n2, and commit entry 2. Then n3 loses its disk.
    * 3. n1 sends entry 1 again. With n3 it has a majority, and commits another entry 2.
    *
@@ -176,12 +176,12 @@ export interface Rules {
 
   /**
    * Thesis §4.2.1: a learner may vote once it lacks few entries, because commits wait for voters. It must
-   * have the entry that made it a learner. So an answer of this leader's term stands behind its match,
-   * and not one from before the node lost its disk.
+   * have the entry that made it a learner. So its match index comes from a response in this leader's term,
+   * and not from before the node lost its disk.
    */
   mayPromote(match: LogIndex, configurationIndex: LogIndex, last: LogIndex, lagMax: number): boolean
 
-  /** Thesis §6.3: a command is applied if it was not before, and the client does not have its answer. */
+  /** Thesis §6.3: a command is applied only if it was not applied before, and the client has not acknowledged it. */
   mayApply(seq: number, received: number, wasApplied: boolean): boolean
 
   /**
@@ -190,20 +190,17 @@ export interface Rules {
    */
   mayServeReads(committedTerm: Term, currentTerm: Term): boolean
 
-  /**
-   * Thesis §6.4, step 3: a read is answered after a majority answered a question that was sent
-   * after it.
-   */
+  /** Thesis §6.4, step 3: a read is served once a majority has confirmed a round that began after it. */
   isConfirmed(round: number, confirmed: number): boolean
 
   /**
    * Thesis §6.4.1: how long a leader may trust its lease, by its own clock.
    *
-   * A follower that answered votes for no other node for an election timeout, by its own clock. Each
-   * clock may be off from true time by `clockDriftMax`. With a timeout of 100 ms and a drift of 10 %:
+   * A follower that confirmed votes for no other node for an election timeout, by its own clock. Each clock
+   * may be off from true time by `clockDriftMax`. With a timeout of 100 ms and a drift of 10 %:
    *
    * ```
-   * a quick follower   waits 100 ms of its clock   = 91 ms of true time, then it may vote
+   * a fast follower    waits 100 ms of its clock   = 91 ms of true time, then it may vote
    * a slow leader      trusts 82 ms of its clock   = 91 ms of true time at the most
    * ```
    */
@@ -217,12 +214,12 @@ export interface Rules {
   mayForgetLeader(reads: 'index' | 'lease' | 'log'): boolean
 
   /**
-   * Thesis §6.4: a follower confirms the leader of its term. Beyond the thesis: a node without a log may
-   * have lost its disk, and with it its vote for a later leader. So it confirms nobody.
+   * Thesis §6.4: a follower confirms the leader of its term. Beyond the thesis: a node without a log may have
+   * lost its disk, and with it its vote for a later leader. So it confirms no leader.
    */
   mayConfirm(term: Term, ownTerm: Term, lastIndex: LogIndex): boolean
 
-  /** Thesis §6.4: a follower answers once it has applied all entries up to the leader's commit index. */
+  /** Thesis §6.4: a follower serves a read once it has applied all entries up to the leader's commit index. */
   mayAnswerForwarded(applied: LogIndex, index: LogIndex): boolean
 
   /**

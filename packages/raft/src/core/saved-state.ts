@@ -4,11 +4,11 @@ import { snapshotList } from '@lockstep/process/internal'
 import { slicesForDisk, stateOfSlices } from '@lockstep/process/replication'
 import type { Format } from './format.ts'
 import type { ReplicaState, SavedSnapshot } from './snapshot.ts'
-import { isUncut } from './snapshot-text.ts'
+import { hasDefaultPieces } from './snapshot-payload.ts'
 
 type SavedState = Pick<SavedSnapshot, 'state' | 'slices' | 'pieces'>
 
-/** A state in the form in which this disk takes it. */
+/** Converts a state to its stored form. */
 export function savedState(
   state: ReplicaState,
   format: Format,
@@ -17,7 +17,7 @@ export function savedState(
   const rest = { ...state, machine: null }
   const pieces = format.pieces.packedFrom?.(state.machine, 0)
   if (pieces !== undefined) return { state: rest, pieces: snapshotList(disk, pieces) }
-  const slices = isUncut(format) ? slicesForDisk(state.machine) : undefined
+  const slices = hasDefaultPieces(format) ? slicesForDisk(state.machine) : undefined
   return slices === undefined ? { state } : { state: rest, slices }
 }
 

@@ -5,55 +5,53 @@ import type { LogIndex } from './term.ts'
 import { emptyTree, pairsOf, type Tree, TreeMap } from './tree.ts'
 
 /** The result of a command that was applied. */
-export interface Recorded {
+export interface CachedResult {
   readonly seq: number
   readonly value: unknown
-  /** About how many bytes the value takes, if these are many. */
+  /** The approximate size of the value, if it is large. */
   readonly bytes?: number
 }
 
 /** Results of fewer bytes do not count. A window of them fits into a message. */
 const largeBytes = 1024
 
-/** The result of a command as a session keeps it. `bytes` says how large the result is. */
-export function recordedOf(seq: number, value: unknown, bytes: number): Recorded {
+/** Builds the cache record of a result of size `bytes`. */
+export function cachedResultOf(seq: number, value: unknown, bytes: number): CachedResult {
   return bytes < largeBytes ? { seq, value } : { seq, value, bytes }
 }
 
 /** The state of a session. */
-export interface Uses {
-  /** The client has the answers of all commands up to this one, so their results are not kept. */
+export interface SessionState {
+  /** The client has acknowledged all commands up to this one, so their results are not kept. */
   readonly received: number
   /** The results of the later commands that were applied, in ascending order. */
-  readonly results: readonly Recorded[]
-  /** Grows with every use of any session. */
+  readonly results: readonly CachedResult[]
+  /** The LRU stamp, from a counter shared by all sessions. */
   readonly used: number
   /** When the session was used last, by the time of the log. */
   readonly at: Milliseconds
 }
 
 /** A session that no saved table holds, which may be changed in place. */
-interface OwnUses {
+interface MutableSession {
   received: number
-  results: Recorded[]
+  results: CachedResult[]
   used: number
   at: Milliseconds
 }
 
 /** All sessions as plain data. */
 export interface SessionTable {
-  readonly uses: Tree<LogIndex, Uses>
-  /**
-   * Each session once, by its last use or an earlier one. The search for the oldest corrects that.
-   */
+  readonly uses: Tree<LogIndex, SessionState>
+  /** The LRU index. A session's key may be an outdated stamp, which the search for the oldest corrects. */
   readonly byUse: Tree<number, LogIndex>
 }
 
 /** Makes a table of sessions that arrive one by one, as they do from another node. */
 export function tableOf(
-  sessions: Iterable<{ readonly session: LogIndex; readonly uses: Uses }>,
+  sessions: Iterable<{ readonly session: LogIndex; readonly uses: SessionState }>,
 ): SessionTable {
-  const uses = new TreeMap<LogIndex, Uses>()
+  const uses = new TreeMap<LogIndex, SessionState>()
   const byUse = new TreeMap<number, LogIndex>()
   for (const one of sessions) {
     uses.set(one.session, one.uses)
@@ -66,24 +64,23 @@ export function tableOf(
 export const noSessions: SessionTable = { uses: emptyTree, byUse: emptyTree }
 
 /**
- * The sessions of the clients, replicated beside the machine. They keep a retried command from
- * being applied twice (thesis §6.3).
+ * The replicated client sessions, which keep a retried command from being applied twice (thesis §6.3).
  *
- * The name of a session is the index of the entry that opened it, so no name ever returns. A late
- * copy of a request finds that its session is gone, and is refused.
+ * A session's ID is the index of the entry that opened it, so IDs are never reused. A late duplicate of a
+ * request finds its session gone, and is rejected.
  *
- * A client may have several open commands, and they may be applied in any order. So a session
- * keeps its results until the client says that it has them.
+ * A client may have several commands in flight, and they may be applied in any order. So a session caches its
+ * results until the client acknowledges them.
  *
- * A session ends when it was idle for too long. When there are too many, the one that was idle
- * longest ends. Both go by the time and the order of the log, so every node agrees.
+ * Idle sessions expire, and beyond the limit the least recently used one is evicted. Both depend only on the
+ * log's time and order, so every node agrees.
  */
 export class Sessions {
-  readonly #uses: TreeMap<LogIndex, Uses> = new TreeMap()
+  readonly #sessions: TreeMap<LogIndex, SessionState> = new TreeMap()
   readonly #byUse: TreeMap<number, LogIndex> = new TreeMap()
   #limits: SessionLimits
   /** The sessions that changed since the table was saved last. */
-  #own = new Map<LogIndex, OwnUses>()
+  #own = new Map<LogIndex, MutableSession>()
   /** The newest use of any session; 0 without sessions. */
   #lastUsed = 0
   /** No session expires before this time. */
@@ -95,7 +92,7 @@ export class Sessions {
   }
 
   get size(): number {
-    return this.#uses.size
+    return this.#sessions.size
   }
 
   /**
@@ -105,33 +102,32 @@ export class Sessions {
   get endedUse(): Milliseconds {
     return this.#endedUse
   }
-
-  /** Goes on under other limits. */
   useLimits(limits: SessionLimits): void {
     this.#limits = limits
     this.#expiresFrom = 0
   }
 
-  /** Ends the sessions that were idle longest, until no more are left than the limits allow. */
+  /** Evicts the least recently used sessions until the limit holds. */
   trim(): void {
-    for (let excess = this.size - this.#limits.sessionsMax; excess > 0; excess--) this.#endOldest()
+    for (let excess = this.size - this.#limits.sessionsMax; excess > 0; excess--)
+      this.#evictOldest()
   }
 
-  /** The sessions as they are now, to look at. Later changes show in it. */
+  /** A live view of the sessions, which reflects later changes. */
   get table(): SessionTable {
-    return { uses: this.#uses.root, byUse: this.#byUse.root }
+    return { uses: this.#sessions.root, byUse: this.#byUse.root }
   }
 
-  /** The sessions as they are now. What is returned never changes. */
+  /** An immutable snapshot of the sessions. */
   save(): SessionTable {
     this.#own = new Map()
-    return { uses: this.#uses.save(), byUse: this.#byUse.save() }
+    return { uses: this.#sessions.save(), byUse: this.#byUse.save() }
   }
 
-  /** Goes on from sessions that were saved at this time of the log. */
+  /** Restores sessions that were saved at this time of the log. */
   restore({ uses, byUse }: SessionTable, now: Milliseconds = 0): void {
     this.#own = new Map()
-    this.#uses.restore(uses)
+    this.#sessions.restore(uses)
     this.#byUse.restore(byUse)
     this.#lastUsed = 0
     this.#endedUse = now
@@ -143,19 +139,19 @@ export class Sessions {
     this.#expiresFrom = 0
   }
 
-  /** Opens a session, and ends the oldest one if there are too many. */
+  /** Opens a session, and evicts the oldest one if there are too many. */
   open(session: LogIndex, now: Milliseconds): void {
     this.#use(session, now)
     this.#expiresFrom = Math.min(this.#expiresFrom, now + this.#limits.sessionTimeoutMs)
-    if (this.size > this.#limits.sessionsMax) this.#endOldest()
+    if (this.size > this.#limits.sessionsMax) this.#evictOldest()
   }
 
-  /** Ends the sessions that were idle for too long. Returns how many. */
+  /** Expires the sessions that were idle for too long. Returns how many. */
   expire(now: Milliseconds): number {
     let expired = 0
     while (this.#expiresFrom <= now) {
       const oldest = this.#oldest()
-      const at = oldest === undefined ? undefined : this.#uses.get(oldest)?.at
+      const at = oldest === undefined ? undefined : this.#sessions.get(oldest)?.at
       this.#expiresFrom = at === undefined ? Infinity : at + this.#limits.sessionTimeoutMs
       if (oldest === undefined || this.#expiresFrom > now) break
       this.#forget(oldest)
@@ -165,12 +161,12 @@ export class Sessions {
   }
 
   /** The state of a session; `undefined` if there is no such session. */
-  get(session: LogIndex): Uses | undefined {
-    return this.#own.get(session) ?? this.#uses.get(session)
+  get(session: LogIndex): SessionState | undefined {
+    return this.#own.get(session) ?? this.#sessions.get(session)
   }
 
   /** Whether a session would keep too many results if this command were applied. */
-  isFull(uses: Uses, { seq, received }: Session): boolean {
+  isFull(uses: SessionState, { seq, received }: Session): boolean {
     const { sessionWindow, sessionBytesMax } = this.#limits
     if (seq > Math.max(received, uses.received) + sessionWindow) return true
     let kept = 0
@@ -178,7 +174,7 @@ export class Sessions {
     return kept >= sessionBytesMax
   }
 
-  /** Keeps the result of a command of an open session. `bytes` says how large the result is. */
+  /** Caches a command's result, of size `bytes`, in its session. */
   record(
     { client, seq, received }: Session,
     value: unknown,
@@ -193,15 +189,15 @@ export class Sessions {
       if (result.seq > uses.received && result.seq !== seq) results[kept++] = result
     }
     let at = kept
-    while (at > 0 && (results[at - 1] as Recorded).seq > seq) {
-      results[at] = results[at - 1] as Recorded
+    while (at > 0 && (results[at - 1] as CachedResult).seq > seq) {
+      results[at] = results[at - 1] as CachedResult
       at--
     }
-    results[at] = recordedOf(seq, value, bytes)
+    results[at] = cachedResultOf(seq, value, bytes)
     results.length = kept + 1
   }
 
-  #use(session: LogIndex, now: Milliseconds): OwnUses {
+  #use(session: LogIndex, now: Milliseconds): MutableSession {
     const used = ++this.#lastUsed
     const own = this.#own.get(session)
     if (own !== undefined) {
@@ -209,41 +205,38 @@ export class Sessions {
       own.at = now
       return own
     }
-    const before = this.#uses.get(session)
+    const before = this.#sessions.get(session)
     if (before === undefined) this.#byUse.set(used, session)
     const { received = 0, results = [] } = before ?? {}
-    const uses: OwnUses = { received, results: [...results], used, at: now }
-    this.#uses.set(session, uses)
+    const uses: MutableSession = { received, results: [...results], used, at: now }
+    this.#sessions.set(session, uses)
     this.#own.set(session, uses)
     return uses
   }
 
-  /**
-   * The session that was idle longest. On the way, sessions that were used since move to their new
-   * place.
-   */
+  /** The least recently used session. Reindexes the sessions with outdated stamps that it passes. */
   #oldest(): LogIndex | undefined {
     for (;;) {
       const { least } = this.#byUse
       const session = least === undefined ? undefined : this.#byUse.get(least)
       if (least === undefined || session === undefined) return undefined
-      const used = this.#uses.get(session)?.used
+      const used = this.#sessions.get(session)?.used
       if (used === least) return session
       this.#byUse.delete(least)
       if (used !== undefined) this.#byUse.set(used, session)
     }
   }
 
-  #endOldest(): void {
+  #evictOldest(): void {
     const oldest = this.#oldest()
     if (oldest !== undefined) this.#forget(oldest)
   }
 
   #forget(session: LogIndex): void {
-    const uses = this.#uses.get(session)
+    const uses = this.#sessions.get(session)
     if (uses === undefined) return
     this.#endedUse = Math.max(this.#endedUse, uses.at)
-    this.#uses.delete(session)
+    this.#sessions.delete(session)
     this.#byUse.delete(uses.used)
     this.#own.delete(session)
     if (this.size === 0) this.#lastUsed = 0
@@ -251,9 +244,9 @@ export class Sessions {
 }
 
 /** The result of a command; `undefined` if it was not applied, or its result is no longer kept. */
-export function resultOf({ results }: Uses, seq: number): Recorded | undefined {
+export function resultOf({ results }: SessionState, seq: number): CachedResult | undefined {
   for (let i = results.length - 1; i >= 0; i--) {
-    const result = results[i] as Recorded
+    const result = results[i] as CachedResult
     if (result.seq === seq) return result
     if (result.seq < seq) return undefined
   }

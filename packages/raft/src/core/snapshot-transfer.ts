@@ -2,28 +2,27 @@ import type { Assembly, Format } from './format.ts'
 import { tableOf } from './sessions.ts'
 import type { ReplicaState } from './snapshot.ts'
 import { type Chunk, chunkOf, type SavedSession, type Snapshot } from './snapshot.ts'
-import { type Cargo, cargoOf, contentOf, slicePieces } from './snapshot-text.ts'
+import { type SnapshotPayload, payloadOf, parsePayload, slicePieces } from './snapshot-payload.ts'
 
-/** The next part of a snapshot, and whether the leader continues an earlier transfer. */
-interface Sending {
+/** The next chunk of a snapshot, and whether the leader continues an earlier transfer. */
+interface NextChunk {
   readonly chunk: Chunk
   readonly is: 'first' | 'next' | 'resumed'
 }
 
 /**
- * A leader sends a snapshot to one follower, a part at a time (figure 13).
+ * Sends a snapshot to one follower, one chunk at a time (figure 13).
  *
- * The follower names the parts that it has, and gets the next one. So a lost part is sent again,
- * and a new leader continues the transfer of another one. Only one part is unanswered at a time. At
- * each heartbeat the leader sends an empty part instead. It asks whether the follower is there, and
- * keeps the follower from an election.
+ * The follower reports its offset, and gets the next chunk. So a lost chunk is resent, and a new leader can
+ * resume its predecessor's transfer. Only one chunk is in flight. Each heartbeat is an empty chunk, which
+ * probes the follower and keeps it from starting an election.
  */
 export class SnapshotTransfer {
   readonly snapshot: Snapshot
   readonly #format: Format
-  /** Made at the first answer, so a follower that is down costs nothing. */
-  #cargo: Cargo | undefined
-  /** The end of the part that was sent and not answered. */
+  /** Built at the first response, so a follower that is down costs nothing. */
+  #payload: SnapshotPayload | undefined
+  /** The end offset of the in-flight chunk. */
   #sentUpTo: number | undefined
   #heartbeats = 0
 
@@ -32,24 +31,21 @@ export class SnapshotTransfer {
     this.#format = format
   }
 
-  /** Whether the follower has answered and got something. */
+  /** Whether the follower has responded and was sent a chunk. */
   get hasBegun(): boolean {
     return this.#sentUpTo !== undefined
   }
 
-  /** A heartbeat interval went by. */
+  /** Called on each heartbeat. */
   waited(): void {
     this.#heartbeats++
   }
 
-  /**
-   * The follower has `received` pieces and sessions. Returns `undefined` if the next part was sent
-   * already.
-   */
-  answered(received: number, bytesMax: number): Sending | undefined {
+  /** The follower has `received` pieces and sessions. Returns `undefined` if the next chunk was sent already. */
+  answered(received: number, bytesMax: number): NextChunk | undefined {
     const awaited = this.#sentUpTo
     if (awaited !== undefined && received < awaited && this.#heartbeats < 2) return undefined
-    const { snapshot, format, text } = (this.#cargo ??= cargoOf(this.snapshot, this.#format))
+    const { snapshot, format, text } = (this.#payload ??= payloadOf(this.snapshot, this.#format))
     const chunk = chunkOf(snapshot, received, bytesMax, format, text)
     this.#sentUpTo = received + lengthOf(chunk)
     this.#heartbeats = 0
@@ -58,14 +54,14 @@ export class SnapshotTransfer {
   }
 }
 
-/** A follower puts a snapshot together, part by part. No part costs more than its own content. */
+/** Reassembles a snapshot on a follower. The work per chunk depends only on that chunk's size. */
 export class SnapshotAssembly {
   readonly #of: Chunk
   #machine: Assembly
   readonly #sessions: SavedSession[] = []
   #received = 0
 
-  /** Begins with the snapshot that a part belongs to. */
+  /** Starts on the snapshot that this chunk belongs to. */
   constructor(chunk: Chunk, { pieces }: Format) {
     this.#of = chunk
     this.#machine = (chunk.text === undefined ? pieces : slicePieces).assemble()
@@ -76,14 +72,14 @@ export class SnapshotAssembly {
     return this.#received
   }
 
-  /** Whether a part belongs to the same snapshot. Two leaders may make different texts of one state. */
+  /** Whether a chunk belongs to the same snapshot. Two leaders may serialize one state differently. */
   isOf(chunk: Chunk): boolean {
     const { index, lastTerm, text } = this.#of
     const isSameText = text === chunk.text || lengthOf(chunk) === 0
     return index === chunk.index && lastTerm === chunk.lastTerm && isSameText
   }
 
-  /** Takes a part if it comes next. Returns the whole state once it is complete. */
+  /** Adds a chunk if it comes next. Returns the whole state once it is complete. */
   take(chunk: Chunk): ReplicaState | undefined {
     if (chunk.offset !== this.#received) return undefined
     for (const piece of chunk.pieces) this.#machine.add(piece)
@@ -96,14 +92,14 @@ export class SnapshotAssembly {
     return content && { time, ...content, ...(limits !== undefined && { limits }) }
   }
 
-  /** `undefined` if the slices do not make their text. The transfer then begins again. */
+  /** `undefined` if the slices do not match their hash. The transfer then restarts. */
   #content(): Pick<ReplicaState, 'machine' | 'sessions'> | undefined {
     const { text } = this.#of
     const machine = this.#machine.build()
     if (text === undefined) return { sessions: tableOf(this.#sessions), machine }
     this.#machine = slicePieces.assemble()
     this.#received = 0
-    return contentOf(machine as readonly string[], text)
+    return parsePayload(machine as readonly string[], text)
   }
 }
 

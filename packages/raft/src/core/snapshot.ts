@@ -3,7 +3,7 @@ import type { Configuration } from './configuration.ts'
 import type { Format } from './format.ts'
 import { hashOf } from './hash.ts'
 import { isOfVersion4, type ReplicaLimits } from './limits.ts'
-import type { SessionTable, Uses } from './sessions.ts'
+import type { SessionTable, SessionState } from './sessions.ts'
 import type { LogIndex, Term } from './term.ts'
 import { pairsOf } from './tree.ts'
 
@@ -31,7 +31,7 @@ export interface Snapshot<State = unknown> {
 export interface SavedSnapshot<State = unknown> extends Snapshot<State> {
   readonly base: LogIndex
   readonly baseTerm: Term
-  /** The machine's state as slices of JSON, in place of one that the disk would change. */
+  /** The machine's state as slices of JSON, if the disk's encoding would alter it. */
   readonly slices?: readonly string[]
   /** The machine's state as its packed pieces, if it has such. */
   readonly pieces?: Iterable<unknown>
@@ -56,13 +56,10 @@ export function entriesBetween(entriesMin: number, piecesOfLast: number): number
 /** A session in a message. */
 export interface SavedSession {
   readonly session: LogIndex
-  readonly uses: Uses
+  readonly uses: SessionState
 }
 
-/**
- * A part of a snapshot (figure 13): some pieces of the machine's state, then some sessions, counted
- * together.
- */
+/** A chunk of a snapshot (figure 13): some pieces of the machine's state, then some sessions, counted together. */
 export interface Chunk {
   readonly index: LogIndex
   readonly lastTerm: Term
@@ -75,7 +72,7 @@ export interface Chunk {
   /** Pieces of the machine's state, which are opaque to the core. */
   readonly pieces: readonly unknown[]
   readonly sessions: readonly SavedSession[]
-  /** If the pieces are slices of one text with the state and the sessions: the hash of that text. */
+  /** If the pieces are slices of one JSON string with the state and the sessions: the hash of that string. */
   readonly text?: number
   /** Whether it is the last one. */
   readonly done: boolean
@@ -83,7 +80,7 @@ export interface Chunk {
   readonly checksum: number
 }
 
-/** The part from an offset on, of about so many bytes, but at least one piece or session. */
+/** The chunk at an offset: about `bytesMax` bytes, but at least one piece or session. */
 export function chunkOf(
   snapshot: Snapshot,
   offset: number,
@@ -124,12 +121,12 @@ export function chunkOf(
   })
 }
 
-/** A part without content, which asks a follower how much it has. */
-export function questionOf(snapshot: Snapshot): Chunk {
+/** An empty chunk, which probes how much a follower has. */
+export function probeChunkOf(snapshot: Snapshot): Chunk {
   return sealed({ ...headOf(snapshot), offset: 0, pieces: [], sessions: [], done: false })
 }
 
-/** Whether a part is as it was sent. */
+/** Verifies a chunk's checksum. */
 export function isIntact(chunk: Chunk): boolean {
   return chunk.checksum === checksumOf(chunk)
 }
@@ -144,7 +141,7 @@ function headOf({
   return { index, lastTerm: term, configuration, time, ...(limits !== undefined && { limits }) }
 }
 
-function usesBytes({ results }: Uses, format: Format): number {
+function usesBytes({ results }: SessionState, format: Format): number {
   return results.reduce((sum, { value }) => sum + 8 + format.resultBytes(value), 64)
 }
 
@@ -154,7 +151,7 @@ function sealed(parts: Omit<Chunk, 'checksum'>): Chunk {
 
 function checksumOf(parts: Omit<Chunk, 'checksum'>): number {
   const { index, lastTerm, configuration, time, offset, pieces, sessions, done } = parts
-  const said = [index, lastTerm, configuration, time, offset, pieces, sessions, done]
+  const fields = [index, lastTerm, configuration, time, offset, pieces, sessions, done]
   const later = [parts.limits, parts.text].filter((field) => field !== undefined)
-  return hashOf(JSON.stringify([...said, ...later])) >>> 0
+  return hashOf(JSON.stringify([...fields, ...later])) >>> 0
 }

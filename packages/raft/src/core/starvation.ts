@@ -1,16 +1,16 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 
-/** A client that has heard only `overloaded` for this long is starving. */
+/** A client that has received only `overloaded` for this long is starving. */
 const starvingAfterMs: Milliseconds = 250
 
-/** The most refused clients that are remembered. Many never come back. */
+/** The maximum number of rejected clients to track. Many never come back. */
 const clientsMax = 10_000
 
 /**
- * Finds the clients that an overloaded node starves. A client that was served asks again at once, and takes
- * the place that it has just freed. One that was refused waits longer each time, and may never find a place.
+ * Detects the clients that an overloaded node starves. A served client sends again immediately, and takes the
+ * slot that it just freed. A rejected one backs off longer each time, and may never get a slot.
  */
-export class Starvation {
+export class StarvationTracker {
   /** When each client was first refused since its last accepted request, the earliest first. */
   readonly #since = new Map<NodeId, Milliseconds>()
 

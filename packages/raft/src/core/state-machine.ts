@@ -16,22 +16,20 @@ export interface StateMachine<
   State = unknown,
   Query = unknown,
 > {
-  /** Carries out one committed command. Its client gets the result. */
+  /** Applies one committed command. Its client gets the result. */
   apply(command: Command, index: LogIndex): Result
-  /** Answers a question and changes nothing. `now` is the time of the log. */
+  /** Serves a read-only query. `now` is the log time. */
   query(query: Query, now: Milliseconds): Result
-  /** The state as it is now. Later calls of `apply` must not change what was returned. */
+  /** Returns a snapshot of the state, which later calls of `apply` must not modify. */
   save(): State
-  /** Goes on from a state that was saved, here or on another node. */
+  /** Restores a state that was saved, here or on another node. */
   restore(state: State): void
 
-  /** How the core handles commands, results and states, which it does not understand. */
+  /** Validates, measures and splits commands, results and states, which are opaque to Raft. */
   readonly format?: Partial<Format<Command, Result, State, Query>>
-  /**
-   * The answer to a command that is wrong in every state. Such a command does not reach the log.
-   */
+  /** The result for a command that is invalid in every state. Such a command does not reach the log. */
   refuse?(command: Command): Result | undefined
-  /** These commands are applied or answered next. The machine may load what they need, and changes nothing. */
+  /** These commands are applied or served next. The machine may load what they need, and changes nothing. */
   prefetch?(commands: readonly Command[]): void
   /** The time of the log, which never goes back. Called before each entry is applied. */
   advance?(now: Milliseconds): void
@@ -40,14 +38,11 @@ export interface StateMachine<
    * without a command.
    */
   readonly deadline?: Milliseconds | undefined
-  /** A new leader took over. While there was none, nobody could renew a deadline. */
+  /** A new leader took over. While there was none, no client could renew a deadline. */
   newLeader?(): void
-  /**
-   * How many entries should come between two saves, if a save makes later commands slower. 0 if not
-   * given.
-   */
+  /** How many entries should come between two saves, if a save makes later commands slower. 0 by default. */
   entriesBetweenSaves?(state: State): number
-  /** About how many bytes the state takes. A large state is written less often. 0 if not given. */
+  /** The approximate size of the state. A large state is written less often. 0 by default. */
   readonly stateBytes?: number
   /**
    * The settings of this node that change what `apply` does, by name. While the node leads, it writes
@@ -59,6 +54,6 @@ export interface StateMachine<
    * missing if the leader's version of the machine does not have it.
    */
   useLimits?(limits: Limits): void
-  /** The state as it is now, to compare and to look at. Later changes may show in it. */
+  /** A live view of the state, for comparison and display. It may reflect later changes. */
   readonly state?: State
 }

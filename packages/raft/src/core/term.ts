@@ -6,21 +6,21 @@ declare const unit: unique symbol
  */
 export type Term = number & { readonly [unit]: 'term' }
 
-/** A place in the replicated log. The first entry has index 1; 0 means 'none'. */
+/** A position in the replicated log. The first entry has index 1; 0 means 'none'. */
 export type LogIndex = number & { readonly [unit]: 'index' }
 
-/** The term before the first election, and of the place before the first entry. */
+/** The term before the first election, and of index 0. */
 export const noTerm: Term = asTerm(0)
 
-/** The place before the first entry. */
+/** The index before the first entry. */
 export const noIndex: LogIndex = asIndex(0)
 
-/** Marks a whole number as a term. */
+/** Brands an integer as a term. */
 export function asTerm(value: number): Term {
   return value as Term
 }
 
-/** Marks a whole number as an index of the log. */
+/** Brands an integer as a log index. */
 export function asIndex(value: number): LogIndex {
   return value as LogIndex
 }

@@ -27,7 +27,7 @@ interface Branch<K, V> {
 export type Tree<K, V> = Leaf<K, V> | Branch<K, V>
 
 /** A leaf that belongs to no saved map. */
-interface OwnLeaf<K, V> {
+interface MutableLeaf<K, V> {
   keys: K[]
   values: V[]
   size: number
@@ -35,51 +35,51 @@ interface OwnLeaf<K, V> {
 }
 
 /** A branch that belongs to no saved map. */
-interface OwnBranch<K, V> {
+interface MutableBranch<K, V> {
   keys: K[]
   children: Tree<K, V>[]
   size: number
   readonly owner: Owner
 }
 
-type Own<K, V> = OwnLeaf<K, V> | OwnBranch<K, V>
+type MutableNode<K, V> = MutableLeaf<K, V> | MutableBranch<K, V>
 
-/** The most keys of a leaf, and the most children of a branch. */
+/** The maximum fan-out of leaves and branches. */
 const widthMax = 32
 
 /** The map without keys. */
 export const emptyTree: Tree<never, never> = { keys: [], values: [], size: 0, owner: {} }
 
 /**
- * An ordered map that can be saved at no cost, however many keys there are.
+ * A copy-on-write ordered map with O(1) snapshots.
  *
- * `save` returns the root, and with it all nodes. After that, a change first copies the nodes on
- * its way from the root to the leaf, each once, and shares all others. So a saved map never
- * changes, and the cost of copying is spread over the later changes.
+ * `save` returns the root, and with it all nodes. After that, a change first copies the nodes on its way from
+ * the root to the leaf, each once, and shares all others. So a saved map never changes, and the cost of
+ * copying is spread over the later changes.
  */
 export class TreeMap<K extends Key, V> {
   #root: Tree<K, V> = emptyTree
   /** The mark of the nodes that may be changed in place. */
   #owner: Owner = {}
-  /** The value that `add` found instead of its own. */
+  /** The existing value that `add` found. */
   #held: V | undefined
 
   get size(): number {
     return this.#root.size
   }
 
-  /** The map as it is now, to look at. Later changes show in it. */
+  /** A live view of the map, which reflects later changes. */
   get root(): Tree<K, V> {
     return this.#root
   }
 
-  /** The map as it is now. What is returned never changes. */
+  /** An immutable snapshot of the map. */
   save(): Tree<K, V> {
     this.#owner = {}
     return this.#root
   }
 
-  /** Goes on from a map that was saved. */
+  /** Restores a saved map. */
   restore(root: Tree<K, V>): void {
     this.#owner = {}
     this.#root = root
@@ -104,13 +104,11 @@ export class TreeMap<K extends Key, V> {
     while (isBranch(node)) node = node.children.at(-1) as Tree<K, V>
     return node.keys.at(-1)
   }
-
-  /** Gives a key a value. */
   set(key: K, value: V): void {
     this.#put(key, value, true)
   }
 
-  /** Gives a key a value unless it has one. Returns the value that it has then. */
+  /** Inserts a value unless the key exists. Returns the key's resulting value. */
   add(key: K, value: V): V {
     this.#held = undefined
     this.#put(key, value, false)
@@ -136,7 +134,12 @@ export class TreeMap<K extends Key, V> {
   }
 
   /** Returns the right half of a node that became too wide. */
-  #insert(node: Own<K, V>, key: K, value: V, replaces: boolean): Own<K, V> | undefined {
+  #insert(
+    node: MutableNode<K, V>,
+    key: K,
+    value: V,
+    replaces: boolean,
+  ): MutableNode<K, V> | undefined {
     if (!('children' in node)) return this.#insertHere(node, key, value, replaces)
     const at = childFor(node.keys, key)
     const child = this.#owned(node.children[at] as Tree<K, V>)
@@ -156,7 +159,12 @@ export class TreeMap<K extends Key, V> {
     return half
   }
 
-  #insertHere(leaf: OwnLeaf<K, V>, key: K, value: V, replaces: boolean): OwnLeaf<K, V> | undefined {
+  #insertHere(
+    leaf: MutableLeaf<K, V>,
+    key: K,
+    value: V,
+    replaces: boolean,
+  ): MutableLeaf<K, V> | undefined {
     const at = firstNotBelow(leaf.keys, key)
     if (leaf.keys[at] === key) {
       if (replaces) leaf.values[at] = value
@@ -173,7 +181,7 @@ export class TreeMap<K extends Key, V> {
     return { keys, values, size: keys.length, owner: this.#owner }
   }
 
-  #remove(node: Own<K, V>, key: K): void {
+  #remove(node: MutableNode<K, V>, key: K): void {
     node.size--
     if (!('children' in node)) {
       const at = firstNotBelow(node.keys, key)
@@ -194,16 +202,16 @@ export class TreeMap<K extends Key, V> {
   }
 
   /** The node itself if it may be changed, otherwise a copy of it. */
-  #owned(node: Tree<K, V>): Own<K, V> {
+  #owned(node: Tree<K, V>): MutableNode<K, V> {
     const owner = this.#owner
-    if (node.owner === owner) return node as Own<K, V>
+    if (node.owner === owner) return node as MutableNode<K, V>
     const { size } = node
     return isBranch(node)
       ? { keys: node.keys.slice(), children: node.children.slice(), size, owner }
       : { keys: node.keys.slice(), values: node.values.slice(), size, owner }
   }
 
-  #branchOf(children: Tree<K, V>[]): OwnBranch<K, V> {
+  #branchOf(children: Tree<K, V>[]): MutableBranch<K, V> {
     let size = 0
     for (const child of children) size += child.size
     const keys = children.map((child) => child.keys[0] as K)
@@ -240,7 +248,7 @@ function isBranch<K, V>(tree: Tree<K, V>): tree is Branch<K, V> {
   return 'children' in tree
 }
 
-/** The place of the first key that does not come before `key`. */
+/** The index of the first key that is not less than `key`. */
 function firstNotBelow<K extends Key>(keys: readonly K[], key: K): number {
   let low = 0
   let high = keys.length

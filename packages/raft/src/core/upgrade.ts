@@ -1,12 +1,12 @@
 /**
  * How a leader brings its limits into the log, and how a cluster leaves an older version of the log.
  *
- * A new leader whose settings differ from the limits in its log appends a `limits` entry, before any
- * command of its term. So the settings of the leader are in force, on every node from the same index.
+ * A new leader whose settings differ from the limits in its log appends a `limits` entry, before any command
+ * of its term. So the settings of the leader are in force, on every node from the same index.
  *
- * Older nodes cannot read that entry. So before the log moves to a later version, the leader asks all
- * members for theirs, as etcd does for its cluster version. Versions 1 and 2 do not answer. Until all
- * have answered, the cluster writes what the older nodes understand.
+ * Older nodes cannot read that entry. So before the log moves to a later version, the leader asks all members
+ * for theirs, as etcd does for its cluster version. Versions 1 and 2 do not respond. Until all have
+ * responded, the cluster writes what the older nodes understand.
  */
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { isMember, membersOf } from './configuration.ts'
@@ -24,34 +24,34 @@ import type { Replica } from './replica.ts'
 import { noIndex, noTerm, type Term } from './term.ts'
 import { logVersion } from './versions.ts'
 
-/** The pause between two questions to a member. An older node logs each of them as malformed. */
-const askAgainMs: Milliseconds = 2000
+/** The interval between version requests to a member. An older node logs each of them as malformed. */
+const retryMs: Milliseconds = 2000
 
-/** The most nodes of older versions that are noted. A stranger can use any number of names. */
-const notedMax = 100
+/** Bounds the set of reported outdated nodes, since an attacker can use any number of names. */
+const reportedMax = 100
 
-/** What a leader knows in its term. */
-interface Leadership {
+/** A leader's upgrade state for one term. */
+interface TermState {
   readonly term: Term
   /** The newest limits in the log; `undefined` in a log of an older version. */
   limits: Limits | undefined
-  /** The versions that the members have answered. */
+  /** The versions that the members have reported. */
   readonly versions: Map<NodeId, number>
   /** The members that were asked, and when. */
-  readonly asked: Map<NodeId, Milliseconds>
+  readonly requestedAt: Map<NodeId, Milliseconds>
   /** The members that had an empty log, and since when. An older node never gets any further. */
   readonly empty: Map<NodeId, Milliseconds>
   /** The members whose silence was reported. */
   readonly reported: Set<NodeId>
 }
 
-/** The part of a node that knows the versions of the others, and proposes limits. */
+/** Tracks the members' versions, and proposes limits. */
 export class Upgrade {
   readonly #context: NodeContext
   readonly #raft: Raft
   readonly #replica: Replica
-  readonly #noted = new Set<NodeId>()
-  #leadership: Leadership = leadershipOf(noTerm, undefined)
+  readonly #reported = new Set<NodeId>()
+  #termState: TermState = termStateOf(noTerm, undefined)
 
   constructor(context: NodeContext, raft: Raft, replica: Replica) {
     this.#context = context
@@ -62,8 +62,8 @@ export class Upgrade {
   receive(from: NodeId, message: VersionMessage): void {
     if (message.type === 'RequestVersion') {
       this.#context.send(from, { type: 'Version', version: logVersion })
-    } else if (this.#leadership.asked.has(from)) {
-      this.#leadership.versions.set(from, message.version)
+    } else if (this.#termState.requestedAt.has(from)) {
+      this.#termState.versions.set(from, message.version)
     }
   }
 
@@ -79,19 +79,19 @@ export class Upgrade {
     if (message.type !== 'AppendResult' || message.success || message.hintIndex > noIndex)
       return false
     const { configuration } = this.#raft.log
-    const { term, limits, empty } = this.#leadership
+    const { term, limits, empty } = this.#termState
     if (message.term !== term || limits === undefined || !isMember(configuration, from))
       return false
     if (!empty.has(from)) empty.set(from, this.#context.elapsed())
-    // Version 2 refuses the limits by itself. Version 1 would overlook them, and never says `isBlank`.
+    // Version 2 rejects the limits by itself. Version 1 would overlook them, and never sends `isBlank`.
     return message.isBlank === undefined && configuration.founding !== undefined
   }
 
-  /** Refuses a message of a node that is too old, and says so once. */
+  /** Rejects a message from an outdated node, and reports that node once. */
   refuse(from: NodeId): void {
     this.#raft.refusals.refuse('of an older version')
-    if (this.#noted.has(from) || this.#noted.size >= notedMax) return
-    this.#noted.add(from)
+    if (this.#reported.has(from) || this.#reported.size >= reportedMax) return
+    this.#reported.add(from)
     this.#context.mark('met an older version', { from })
   }
 
@@ -99,28 +99,28 @@ export class Upgrade {
   flush(): void {
     const { role, term } = this.#raft
     if (role !== 'leader') return
-    if (this.#leadership.term !== term) this.#lead(term)
-    const { limits, empty } = this.#leadership
-    if (empty.size > 0) this.#askEmptyMembers()
+    if (this.#termState.term !== term) this.#lead(term)
+    const { limits, empty } = this.#termState
+    if (empty.size > 0) this.#probeEmptyMembers()
     if (limits === this.#replica.settings) return
     const next = this.#readableSettings()
     if (next === undefined || (limits !== undefined && areSameLimits(limits, next))) return
     if (this.#raft.propose({ type: 'limits', limits: next }) === undefined) return
-    this.#leadership.limits = next
+    this.#termState.limits = next
     this.#context.mark('changed the limits', { limits: next })
   }
 
   /** This node's settings in the newest version that all members read. Asks those that may be older. */
   #readableSettings(): ReplicaLimits | undefined {
     const { settings } = this.#replica
-    const { limits, versions } = this.#leadership
+    const { limits, versions } = this.#termState
     const [inLog, needed] = [versionOf(limits), versionOf(settings)]
     let oldest = needed
     for (const id of membersOf(this.#raft.log.configuration)) {
       const version = Math.max(inLog, versions.get(id) ?? 0)
       if (id === this.#context.id || version >= needed) continue
       oldest = Math.min(oldest, version)
-      this.#ask(id)
+      this.#requestVersion(id)
     }
     if (oldest === needed) return settings
     return oldest < 3 ? undefined : limitsOfVersion3(settings)
@@ -134,26 +134,26 @@ export class Upgrade {
       if ('limits' in command) limits = command.limits ?? limits
     }
     const areOwn = limits !== undefined && areSameLimits(limits, settings)
-    this.#leadership = leadershipOf(term, areOwn ? settings : limits)
+    this.#termState = termStateOf(term, areOwn ? settings : limits)
   }
 
-  /** Asks the members whose logs stay empty although they answered. */
-  #askEmptyMembers(): void {
-    const { empty, versions, limits } = this.#leadership
+  /** Requests the versions of members that respond but whose logs stay empty. */
+  #probeEmptyMembers(): void {
+    const { empty, versions, limits } = this.#termState
     for (const [id, since] of empty) {
       const follower = this.#raft.followers.find((one) => one.id === id)
       const isCurrent = (versions.get(id) ?? 0) >= versionOf(limits)
       if (follower?.match !== noIndex || isCurrent) empty.delete(id)
-      else if (this.#context.elapsed() - since >= askAgainMs) this.#ask(id)
+      else if (this.#context.elapsed() - since >= retryMs) this.#requestVersion(id)
     }
   }
 
-  #ask(member: NodeId): void {
-    const { asked, reported } = this.#leadership
+  #requestVersion(member: NodeId): void {
+    const { requestedAt, reported } = this.#termState
     const now = this.#context.elapsed()
-    const last = asked.get(member)
-    if (last !== undefined && now - last < askAgainMs) return
-    asked.set(member, now)
+    const last = requestedAt.get(member)
+    if (last !== undefined && now - last < retryMs) return
+    requestedAt.set(member, now)
     this.#context.send(member, { type: 'RequestVersion' })
     if (last === undefined || reported.has(member)) return
     reported.add(member)
@@ -167,12 +167,12 @@ function versionOf(limits: Limits | undefined): number {
   return isOfVersion4(limits) ? 4 : 3
 }
 
-function leadershipOf(term: Term, limits: Limits | undefined): Leadership {
+function termStateOf(term: Term, limits: Limits | undefined): TermState {
   return {
     term,
     limits,
     versions: new Map(),
-    asked: new Map(),
+    requestedAt: new Map(),
     empty: new Map(),
     reported: new Set(),
   }

@@ -34,15 +34,15 @@ import type {
   ToNode,
   VersionMessage,
 } from './messages.ts'
-import { isUncut, slicePieces } from './snapshot-text.ts'
+import { hasDefaultPieces, slicePieces } from './snapshot-payload.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
-/** The most members of a cluster, and the most steps of a change. */
+/** The maximum number of members, and of steps in a change. */
 const membersMax = 1000
 
 const name = shortText(200)
 const address = shortText(300)
-/** What the core hands to the machine's format. */
+/** A value that the machine's format validates. */
 const opaque: Check = () => undefined
 
 const nameList = listOf(name, membersMax)
@@ -52,9 +52,7 @@ const names: Check = (value) =>
     ? undefined
     : ' must name each node once')
 
-/**
- * A configuration in which each node has one place. An outgoing voter may also be a learner.
- */
+/** A configuration in which each node has one role. An outgoing voter may also be a learner. */
 const configuration = where(
   record({
     voters: names,
@@ -131,7 +129,7 @@ const candidacy: KnownFields = {
 }
 const disks: readonly VoterDisk[] = ['log', 'founder', 'blank']
 const disk = optional(oneOf(...disks))
-const question: KnownFields = { term: positive, incarnation: positive, batch: positive }
+const readIndex: KnownFields = { term: positive, incarnation: positive, batch: positive }
 const chunk = record({
   type: opaque,
   term: positive,
@@ -179,8 +177,8 @@ const fromPeers: Readonly<
   SnapshotResult: { term: positive, index: positive, received: count },
   ConfirmLeader: { term: positive, round: positive, founding: optional(positive) },
   LeaderConfirmed: { term: positive, round: count },
-  ReadIndex: question,
-  ReadIndexResult: { ...question, index: count },
+  ReadIndex: readIndex,
+  ReadIndexResult: { ...readIndex, index: count },
   RequestVersion: {},
   Version: { version: positive },
 }
@@ -212,59 +210,54 @@ const results: Readonly<Record<ClientResult['type'], KnownFields>> = {
 const result = oneOfTypes(results)
 
 /**
- * Whether a node may look at a message from outside: it is complete, possible in itself, and holds
- * nothing else. So the node can send on and write down whatever it takes from the message.
+ * Whether an incoming message is complete, self-consistent and free of unknown fields, so that the node can
+ * safely forward and persist any of it.
  */
 export function isWellFormed(message: Message, format: Format): message is ToNode {
   const m: unknown = message
   if (!isRecord(m)) return false
   if (m['type'] === 'AppendEntries') return isAppendEntries(m, format)
   if (isOperation(m, format) || isSuccess(m)) return true
-  if (isFromClient(m)) return wrongWithRequest(m, format) === undefined
+  if (isFromClient(m)) return validateRequest(m, format) === undefined
   return passes(peerMessage, m) && (m['type'] !== 'InstallSnapshot' || hasPieces(m, format))
 }
 
-/**
- * What is wrong with a client's request, as the end of a sentence; `undefined` if nothing is.
- */
-export function wrongWithRequest(message: unknown, format: Format): string | undefined {
-  const wrong = request(message)
-  if (wrong !== undefined) return wrong
+/** The validation error of a client's request, as the end of a sentence; `undefined` if it is valid. */
+export function validateRequest(message: unknown, format: Format): string | undefined {
+  const problem = request(message)
+  if (problem !== undefined) return problem
   const { type, op } = message as Fields
-  if (type === 'ClientRequest') return wrongWithCommand(op, format)
-  return type === 'ClientRead' ? wrongWithQuery(op, format) : undefined
+  if (type === 'ClientRequest') return validateCommand(op, format)
+  return type === 'ClientRead' ? validateQuery(op, format) : undefined
 }
 
-/**
- * The answer to a request that is not well-formed; `undefined` if it is not a client's, or has no
- * number to answer to.
- */
+/** The error response to a malformed request; `undefined` if it is not a client's, or has no request ID. */
 export function refusalOf(message: unknown, format: Format): ClientReply | undefined {
   if (!isRecord(message) || !isFromClient(message) || !isCount(message['id'])) return undefined
-  const wrong = wrongIn('the request', wrongWithRequest(message, format) ?? '')
-  return { type: 'ClientReply', re: message['id'], result: { type: 'malformed', text: wrong } }
+  const problem = wrongIn('the request', validateRequest(message, format) ?? '')
+  return { type: 'ClientReply', re: message['id'], result: { type: 'malformed', text: problem } }
 }
 
-/** What is wrong with a command, as the end of a sentence; `undefined` if nothing is. */
-export function wrongWithCommand(command: unknown, format: Format): string | undefined {
+/** The validation error of a command, as the end of a sentence; `undefined` if it is valid. */
+export function validateCommand(command: unknown, format: Format): string | undefined {
   if (!isPlainFor(format, command)) return notPlain
   return format.isCommand(command) ? undefined : format.explain(command)
 }
 
-/** What is wrong with a question, as the end of a sentence; `undefined` if nothing is. */
-export function wrongWithQuery(query: unknown, format: Format): string | undefined {
+/** The validation error of a query, as the end of a sentence; `undefined` if it is valid. */
+export function validateQuery(query: unknown, format: Format): string | undefined {
   if (query !== undefined && !isPlainFor(format, query)) return notPlain
   return format.isQuery(query) ? undefined : format.explain(query)
 }
 
-/** Whether a value is plain data, or the format will see to that itself. */
+/** Whether a value is plain data, or the format checks that itself. */
 function isPlainFor(format: Format, value: unknown): boolean {
   return format.isStrict || isPlain(value)
 }
 
 const notPlain = ` must be plain data that JSON can say, in well-formed Unicode, at most ${depthMax} levels deep`
 
-/** The result that a reply carries; `undefined` when no client understands it. */
+/** Extracts a reply's result; `undefined` if it is malformed. */
 export function resultIn(reply: Reply, format: Format): ClientResult | undefined {
   const { result: given } = reply as Reply & { readonly result?: unknown }
   if (!isApplied(given) && !passes(result, given)) return undefined
@@ -272,7 +265,7 @@ export function resultIn(reply: Reply, format: Format): ClientResult | undefined
   return known.type !== 'applied' || isResult(known.value, format) ? known : undefined
 }
 
-/** The most frequent result, without a walk through its fields. */
+/** A fast path for the most frequent result. */
 function isApplied(given: unknown): boolean {
   return isRecord(given) && given['type'] === 'applied' && 'value' in given && hasFields(given, 2)
 }
@@ -284,7 +277,7 @@ function isResult(value: unknown, format: Format): boolean {
 function hasPieces({ pieces, sessions, text: hash }: Fields, format: Format): boolean {
   if (hash !== undefined) {
     const areSlices = (pieces as readonly unknown[]).every((one) => slicePieces.isPiece(one))
-    return isUncut(format) && areSlices && (sessions as readonly unknown[]).length === 0
+    return hasDefaultPieces(format) && areSlices && (sessions as readonly unknown[]).length === 0
   }
   const saved = sessions as readonly { uses: { results: readonly { value: unknown }[] } }[]
   return (
@@ -295,14 +288,14 @@ function hasPieces({ pieces, sessions, text: hash }: Fields, format: Format): bo
   )
 }
 
-/** The most frequent request of clients, without a walk through its fields. */
+/** A fast path for the most frequent client request. */
 function isOperation(m: Fields, format: Format): boolean {
   const { type, id, session: of, op, founding } = m
   if (type !== 'ClientRequest' || !isCount(id) || !isSession(of)) return false
-  return hasFields(m, isPositive(founding) ? 5 : 4) && wrongWithCommand(op, format) === undefined
+  return hasFields(m, isPositive(founding) ? 5 : 4) && validateCommand(op, format) === undefined
 }
 
-/** The most frequent answer of followers, without a walk through its fields. */
+/** A fast path for the most frequent follower response. */
 function isSuccess(m: Fields): boolean {
   const { type, term, success: isTaken, match } = m
   return (
@@ -314,7 +307,7 @@ function isSuccess(m: Fields): boolean {
   )
 }
 
-/** Written out, because every entry of every follower passes through here. */
+/** Hand-written, because every entry of every follower passes through here. */
 function isAppendEntries(m: Fields, format: Format): boolean {
   const { term, prevIndex, prevTerm, entries, commit, founding, until, disk: admitted } = m
   if (founding !== undefined && !isPositive(founding)) return false
@@ -359,7 +352,7 @@ function isEntryCommand(command: unknown, format: Format): boolean {
       return (
         hasFields(command, 3) &&
         isSession(command['session']) &&
-        wrongWithCommand(command['op'], format) === undefined
+        validateCommand(command['op'], format) === undefined
       )
     default:
       return false

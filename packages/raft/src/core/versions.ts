@@ -4,7 +4,7 @@
  * | version | its first entry has | its entries were applied with |
  * |---|---|---|
  * | 1 | members | the settings of each node, and no bound on the work of one command |
- * | 2 | members, `founding` | the settings of each node |
+ * | 2 | members, `founding` (the cluster ID) | the settings of each node |
  * | 3 | members, `founding`, `limits` | the limits in the log |
  * | 4 | the same, and the limits name the version | the limits in the log, and the machine's newer rules |
  *
@@ -15,7 +15,7 @@ import { isRecord } from '@lockstep/process/validation'
 import type { Command, Entry } from './command.ts'
 import type { Format } from './format.ts'
 import type { ReplicaLimits } from './limits.ts'
-import { type SessionTable, recordedOf, tableOf } from './sessions.ts'
+import { type SessionTable, cachedResultOf, tableOf } from './sessions.ts'
 import type { ReplicaState } from './snapshot.ts'
 import { pairsOf } from './tree.ts'
 
@@ -68,14 +68,14 @@ export function currentState(state: ReplicaState | StateOfVersion1, format: Form
   if (!('store' in state)) return state
   const sessions = Array.from(pairsOf(state.sessions.uses), ([session, uses]) => {
     const results = uses.results.map(({ seq, value }) =>
-      recordedOf(seq, value, format.resultBytes(value)),
+      cachedResultOf(seq, value, format.resultBytes(value)),
     )
     return { session, uses: { ...uses, results } }
   })
   return { time: timeOf(state), sessions: tableOf(sessions), machine: state.store }
 }
 
-/** Whether a message is a part of a snapshot of version 1, which has other fields. */
+/** Whether a message is a snapshot chunk of version 1, which has other fields. */
 export function isChunkOfVersion1(message: unknown): boolean {
   return isRecord(message) && message['type'] === 'InstallSnapshot' && 'items' in message
 }

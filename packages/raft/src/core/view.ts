@@ -7,7 +7,7 @@ import type { Replica } from './replica.ts'
 import type { Requests } from './requests.ts'
 import type { Role } from './node-state.ts'
 
-/** The state of a node, for people. It is bounded, so it stays cheap in a long run. */
+/** The state of a node, for display. It is bounded, so it stays cheap in a long run. */
 export interface RaftView<Operation = unknown> {
   readonly role: Role
   readonly term: number
@@ -27,7 +27,7 @@ export interface RaftView<Operation = unknown> {
   /** In a joint configuration, the nodes that voted before it. */
   readonly outgoing: readonly NodeId[]
   readonly learners: readonly NodeId[]
-  /** The founding of the cluster; missing before its first entry. */
+  /** The cluster ID; missing before its first entry. */
   readonly founding?: number
   /** The addresses of the members that were added with an address. */
   readonly addresses: readonly Address[]
@@ -35,7 +35,7 @@ export interface RaftView<Operation = unknown> {
   readonly membership: 'voter' | 'learner' | 'outsider'
   /** The newest entries, oldest first. */
   readonly log: readonly Entry<Operation>[]
-  /** About how many bytes the log takes in memory. */
+  /** The approximate size of the log in memory. */
   readonly logBytes: number
   /** The votes of a candidate, or those that made this leader. */
   readonly votes: { readonly granted: readonly NodeId[]; readonly needed: number } | null
@@ -53,21 +53,19 @@ export interface RaftView<Operation = unknown> {
 
 const entriesMax = 200
 
-/** The parts of a node that people look at. */
-interface Viewed {
+/** The components that a view is built from. */
+interface ViewSource {
   readonly id: NodeId
   readonly raft: Raft
   readonly replica: Replica
   readonly requests: Requests
 }
 
-function membershipOf({ id, raft: { log } }: Viewed): RaftView['membership'] {
+function membershipOf({ id, raft: { log } }: ViewSource): RaftView['membership'] {
   if (isVoter(log.configuration, id)) return 'voter'
   return isMember(log.configuration, id) ? 'learner' : 'outsider'
 }
-
-/** Looks at a node. */
-export function viewOf(node: Viewed): RaftView {
+export function viewOf(node: ViewSource): RaftView {
   const { raft, replica, requests } = node
   const { log, ballot } = raft
   return {

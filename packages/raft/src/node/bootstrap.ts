@@ -10,7 +10,7 @@ import type { RaftNode, RaftOptions } from '../index.ts'
  *
  * @throws `InvalidOptionError` if the node would both join and bootstrap.
  */
-export function foundingOf(
+export function bootstrapOptionsOf(
   options: EmbeddedOptions & { readonly join?: boolean },
   electionTimeoutMaxMs: number,
 ): Pick<RaftOptions, 'nodes' | 'bootstrap' | 'bootstrapDelayMs'> {
@@ -26,10 +26,10 @@ export function foundingOf(
 
 /** A bootstrap delay of this length leaves a first call enough of its default timeout. */
 const harmlessDelayMs = 2500
-const lookEveryMs = 50
+const pollIntervalMs = 50
 
-/** Waits out a default delay that long election timeouts have stretched, unless a leader comes first. */
-export async function outlastDelay(
+/** Waits out a default bootstrap delay that long election timeouts have stretched, unless a leader comes first. */
+export async function awaitBootstrapDelay(
   clock: Pick<Clock, 'elapsed' | 'sleep'>,
   { raft }: Pick<RaftNode, 'raft'>,
   { bootstrap, bootstrapDelayMs = 0 }: Pick<RaftOptions, 'bootstrap' | 'bootstrapDelayMs'>,
@@ -39,6 +39,6 @@ export async function outlastDelay(
   if (bootstrap === false || bootstrapDelayMs <= harmlessDelayMs) return
   const until = clock.elapsed() + bootstrapDelayMs
   while (raft.log.last === 0 && raft.leader === undefined && clock.elapsed() < until) {
-    await clock.sleep(lookEveryMs)
+    await clock.sleep(pollIntervalMs)
   }
 }

@@ -3,16 +3,16 @@ import { checkOptions, option } from '@lockstep/process/async'
 import { clientRules } from '../core/client/try-client.ts'
 import { StoreClient, type StoreClientOptions, storeShapes } from '../index.ts'
 
-/** Says where a cluster is. Its default name is `raft`. */
+/** Options of `connectRaft`. The default cluster name is `raft`. */
 export interface ConnectRaftOptions extends PeerOptions {
-  /** How patiently the client asks. */
+  /** The client's timeouts and limits. */
   readonly client?: Omit<StoreClientOptions, 'nodes'>
 }
 
 /** A client of a store whose nodes run in other processes. */
 export interface RaftConnection extends AsyncDisposable {
   readonly store: StoreClient
-  /** Disconnects. Open and later calls reject with the code `closed`. */
+  /** Disconnects. Pending and later calls reject with the code `closed`. */
   close(): Promise<void>
 }
 
@@ -26,10 +26,10 @@ export const storeProtocol: Protocol = { name: 'raft', shapes: storeShapes }
  */
 export function connectRaft(options: ConnectRaftOptions): RaftConnection {
   checkOptions(options, { ...peerRules, client: option.any })
-  const asking = clientOptionsOf(options)
+  const clientOptions = clientOptionsOf(options)
   const port = connectPeers(options, storeProtocol)
   const close = (): Promise<void> => port.close()
-  return { store: new StoreClient(port, asking), close, [Symbol.asyncDispose]: close }
+  return { store: new StoreClient(port, clientOptions), close, [Symbol.asyncDispose]: close }
 }
 
 /** The options of the client, checked before any link is open. */

@@ -11,8 +11,8 @@ export class RunningRaft {
   /** The address on which the node listens. */
   readonly address: string
   /**
-   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
-   * ended it, such as a full disk. Its client is closed then.
+   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that stopped it,
+   * such as a full disk. Its client is closed then.
    */
   readonly ended: Promise<Error | undefined>
   readonly #node: RaftNode
@@ -46,22 +46,22 @@ export class RunningRaft {
     return this.leader === this.id
   }
 
-  /** The state of the node, for people. */
+  /** The state of the node, for display. */
   view(): RaftView {
     return this.#node.view()
   }
 
   /**
-   * Resolves once the cluster works and this node takes part.
+   * Resolves once the cluster works and this node has joined it.
    *
-   * @throws `RaftError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of
-   * the peers refuse this node.
+   * @throws `RaftError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of the
+   * peers refuse this node.
    */
   ready(options?: ReadyOptions): Promise<void> {
     return this.#embedded.ready(options)
   }
 
-  /** Ends the node and its client. A leader first transfers its leadership. */
+  /** Stops the node and its client. A leader first transfers its leadership. */
   stop(): Promise<void> {
     return this.#embedded.stop()
   }

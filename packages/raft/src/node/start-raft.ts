@@ -11,11 +11,11 @@ import {
   type StoreConfig,
   storeDefaults,
 } from '../index.ts'
-import { foundingOf, outlastDelay } from './bootstrap.ts'
+import { bootstrapOptionsOf, awaitBootstrapDelay } from './bootstrap.ts'
 import { clientOptionsOf, type ConnectRaftOptions, storeProtocol } from './connect-raft.ts'
 import { RunningRaft } from './running-raft.ts'
 
-/** Says which node to run. The nodes that found a cluster all give the same `peers`. */
+/** Options of `startRaft`. All initial members of a cluster must pass the same `peers`. */
 export interface StartRaftOptions extends ConnectRaftOptions, EmbeddedOptions {
   /** This node is not an initial one. It never bootstraps, and waits until `changeMembership` adds it. */
   readonly join?: boolean
@@ -23,9 +23,9 @@ export interface StartRaftOptions extends ConnectRaftOptions, EmbeddedOptions {
   readonly config?: Partial<RaftConfig & StoreConfig>
 }
 
-/** Says which node to run, and which state machine it replicates in the place of the store. */
+/** Options of a node that replicates your own state machine instead of the store. */
 export interface MachineNodeOptions<Command, Result, State, Query> extends StartRaftOptions {
-  /** The machine of this node alone, in its first state. */
+  /** This node's own instance of the machine, in its initial state. */
   readonly machine: StateMachine<Command, Result, State, Query>
 }
 
@@ -36,11 +36,11 @@ const rules = {
 }
 
 /**
- * Runs one node of a cluster in this process, with a client of the cluster: `store`, or `client` for
- * a machine of your own. Resolves when the node listens, and a long default bootstrap delay is over.
- * `ready` waits for the other nodes.
+ * Runs one node of a cluster in this process, with a client of the cluster: `store`, or `client` for a
+ * machine of your own. Resolves when the node listens, and a long default bootstrap delay is over. `ready`
+ * waits for the other nodes.
  *
- * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ * @throws `InvalidOptionError` if the options are invalid, and the `HostError`s of `startNode`.
  */
 export function startRaft<Command, Result, State, Query>(
   options: MachineNodeOptions<Command, Result, State, Query>,
@@ -55,19 +55,19 @@ export async function startRaft(
   checkEmbedded(options, rules, { ...raftDefaults, ...storeDefaults, quotaBytes: undefined })
   const { machine } = options
   const { electionTimeoutMaxMs = raftDefaults.electionTimeoutMaxMs } = options.config ?? {}
-  const config = { ...options.config, ...foundingOf(options, electionTimeoutMaxMs) }
+  const config = { ...options.config, ...bootstrapOptionsOf(options, electionTimeoutMaxMs) }
   const { entryBytesMax = raftDefaults.entryBytesMax, sessionWindow = raftDefaults.sessionWindow } =
     config
-  const asking = { entryBytesMax, pipelineMax: sessionWindow, ...clientOptionsOf(options) }
+  const clientOptions = { entryBytesMax, pipelineMax: sessionWindow, ...clientOptionsOf(options) }
   if (machine === undefined) {
     const started = await embed(options, storeProtocol, replicatedStore(config))
     const node = new RunningRaft({ ...started, process: started.process.node })
-    await outlastDelay(started.port, started.process.node, config, options)
-    return Object.assign(node, { store: new StoreClient(started.port, asking) })
+    await awaitBootstrapDelay(started.port, started.process.node, config, options)
+    return Object.assign(node, { store: new StoreClient(started.port, clientOptions) })
   }
   const build = replicated(() => machine, config)
   const started = await embed(options, { ...storeProtocol, shapes: [] }, build)
-  const client = new RaftClient(started.port, asking, machine.format)
-  await outlastDelay(started.port, started.process, config, options)
+  const client = new RaftClient(started.port, clientOptions, machine.format)
+  await awaitBootstrapDelay(started.port, started.process, config, options)
   return Object.assign(new RunningRaft(started), { client })
 }

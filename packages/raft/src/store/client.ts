@@ -6,7 +6,7 @@ import type { TextOrBytes } from './client/bytes.ts'
 import { type StoreClientOptions, StoreConnection } from './client/connection.ts'
 import { KeptLease, type LeaseOptions } from './client/kept-lease.ts'
 import { type Grant, type GrantOptions, TryStoreClient } from './client/try-client.ts'
-import type { WatchOptions } from './client/watching.ts'
+import type { WatchOptions } from './client/watch-poller.ts'
 import type { KeyValue, Revision } from './key-value.ts'
 import type {
   AnswerTo,
@@ -24,20 +24,20 @@ import type {
 import type { KeyRange } from './range.ts'
 import type { WatchEvent } from './watch-event.ts'
 
-/** The next events of a watch. There are none if the answer only reports progress. */
+/** The next events of a watch; none in a progress notification. */
 export interface WatchBatch {
-  /** All events up to this revision were given. */
+  /** All events up to this revision were delivered. */
   readonly revision: Revision
   readonly events: readonly WatchEvent[]
 }
 
 /**
- * A client of the replicated store. It finds the leader, and repeats an operation until its outcome
- * is known. Every operation is applied once (see `RaftClient`). A call that does not succeed rejects
- * with a `RaftError`.
+ * A client of the replicated store. It finds the leader, and retries an operation until its outcome is known.
+ * Every operation is applied once (see `RaftClient`). A call that does not succeed rejects with a
+ * `RaftError`.
  */
 export class StoreClient {
-  /** The same calls with their outcomes as values. They never reject. */
+  /** The same calls, returning outcomes instead of rejecting. */
   readonly try: TryStoreClient
 
   constructor(port: Port, options: StoreClientOptions)
@@ -58,8 +58,8 @@ export class StoreClient {
   }
 
   /**
-   * The value of a key, `null` when the key is missing. The leader answers, and the answer is
-   * linearizable. `from` lets another node answer.
+   * The value of a key, `null` when the key is missing. The leader serves a linearizable read, unless `from`
+   * allows another node.
    */
   async get(key: string, options?: ReadOptions): Promise<string | null> {
     return orThrow(await this.try.get(key, options))
@@ -70,9 +70,9 @@ export class StoreClient {
     return orThrow(await this.try.getBytes(key, options))
   }
 
-  /** Writes a key, and removes it from its lease. */
+  /** Writes a key, and detaches it from its lease. */
   put(key: string, value: TextOrBytes): Promise<undefined>
-  /** Writes a key as the options say. The answer holds the revision. */
+  /** Writes a key with options. The result includes the revision. */
   put(
     key: string,
     value: TextOrBytes | undefined,
@@ -101,9 +101,9 @@ export class StoreClient {
   }
 
   /**
-   * Writes `to` if the key has the value `from`; `null` means a missing key. Returns whether the
-   * store wrote `to`. A write removes the key from its lease, as `put` does. To keep the lease, use
-   * `txn` with `ignoreLease`.
+   * Compare-and-swap: writes `to` if the key has the value `from`; `null` means a missing key. Returns
+   * whether the store wrote `to`. A write detaches the key from its lease, as `put` does. To keep the lease,
+   * use `txn` with `ignoreLease`.
    */
   async cas(
     key: string,
@@ -115,8 +115,8 @@ export class StoreClient {
   }
 
   /**
-   * Adds a whole number to a counter, 1 if not given, and returns the sum. A missing key counts as
-   * 0. The store adds in one step, so callers never have to repeat because of each other.
+   * Atomically adds an integer (1 by default) to a counter, and returns the sum. A missing key counts as
+   * zero. Concurrent callers never conflict.
    */
   async increment(key: string, by?: number, options?: CallOptions): Promise<number> {
     return orThrow(await this.try.increment(key, by, options))
@@ -128,8 +128,8 @@ export class StoreClient {
   }
 
   /**
-   * Reads the keys of a range in parts, all of one revision. So a range can be larger than the
-   * memory of the reader. `timeoutMs` holds for each part.
+   * Reads the keys of a range in pages, all of one revision. So a range can be larger than the memory of the
+   * reader. `timeoutMs` applies to each page.
    */
   async *parts(
     range: KeyRange,
@@ -143,7 +143,7 @@ export class StoreClient {
     return orThrow(await this.try.keyValue(key, options))
   }
 
-  /** Compares, and then does all steps of one branch or of the other, in one revision. */
+  /** Evaluates the comparisons, then atomically runs the `success` or the `failure` branch. */
   async txn(txn: Partial<Omit<TxnOp, 'type'>>, options?: CallOptions): Promise<TxnResult> {
     return orThrow(await this.try.txn(txn, options))
   }
@@ -153,22 +153,22 @@ export class StoreClient {
     return orThrow(await this.try.compact(revision, options))
   }
 
-  /** Grants a lease. It lives at least as long as the cluster's shortest lease. */
+  /** Grants a lease. Its TTL is at least the cluster's minimum. */
   async grant(ttlMs: Milliseconds, options?: GrantOptions): Promise<Grant> {
     return orThrow(await this.try.grant(ttlMs, options))
   }
 
-  /** Grants a lease that renews itself. Its keys go when this process has been silent for `ttlMs`. */
+  /** Grants a lease with automatic keep-alive. Its keys are deleted once it has not been renewed for `ttlMs`. */
   lease(ttlMs: Milliseconds, options: LeaseOptions = {}): Promise<KeptLease> {
     return KeptLease.grant(this.try, ttlMs, options)
   }
 
-  /** Ends a lease and removes its keys. */
+  /** Revokes a lease and removes its keys. */
   async revoke(lease: number, options?: CallOptions): Promise<undefined> {
     return orThrow(await this.try.revoke(lease, options))
   }
 
-  /** Gives a lease its full time again. Returns that time; 0 when there is no such lease. */
+  /** Renews a lease. Returns its TTL; 0 if there is no such lease. */
   async keepAlive(lease: number, options?: CallOptions): Promise<Milliseconds> {
     return orThrow(await this.try.keepAlive(lease, options))
   }
@@ -192,37 +192,40 @@ export class StoreClient {
   }
 
   /**
-   * Watches the keys of a range. The events come in whole revisions, in order, each exactly once,
-   * even if nodes crash. The watch ends when its consumer leaves, when it is aborted, or when the
-   * client is closed.
+   * Watches the keys of a range. The events come in whole revisions, in order, each exactly once, even if
+   * nodes crash. The watch ends when its consumer stops iterating, when it is aborted, or when the client is
+   * closed.
    *
-   * @throws `RaftError` with code `compacted` if the next events are gone, and `refused` if no node
-   * can answer.
+   * @throws `RaftError` with code `compacted` if the next events are gone, and `refused` if no node can serve
+   * it.
    */
   async *watch(
     range: KeyRange,
     options?: WatchOptions,
   ): AsyncGenerator<WatchBatch, void, undefined> {
-    for await (const answer of this.try.watch(range, options)) {
-      if (answer.type === 'refused')
-        throw new RaftError({ type: 'failed', code: answer.type, text: answer.text })
-      if (answer.type === 'compacted') {
-        const text = `the events before revision ${answer.compacted} were compacted: read the keys again, and watch from there`
-        throw new RaftError({ type: 'failed', code: answer.type, text })
+    for await (const response of this.try.watch(range, options)) {
+      if (response.type === 'refused')
+        throw new RaftError({ type: 'failed', code: response.type, text: response.text })
+      if (response.type === 'compacted') {
+        const text = `the events before revision ${response.compacted} were compacted: read the keys again, and watch from there`
+        throw new RaftError({ type: 'failed', code: response.type, text })
       }
-      yield { revision: answer.revision, events: answer.type === 'events' ? answer.events : [] }
+      yield {
+        revision: response.revision,
+        events: response.type === 'events' ? response.events : [],
+      }
     }
   }
 
   /**
-   * Asks the leader to transfer leadership to another voter. Resolves once the transfer began. The
-   * leader gives it up after an election timeout.
+   * Asks the leader to transfer leadership to another voter. Resolves once the transfer has begun. The leader
+   * aborts it after an election timeout.
    */
   async transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
     orThrow(await this.try.transferLeadership(to, options))
   }
 
-  /** Changes the members of the cluster, all steps at once. Returns the committed configuration. */
+  /** Applies all steps of a membership change together. Returns the committed configuration. */
   async changeMembership(
     change: MembershipChange,
     options?: ChangeOptions,

@@ -3,28 +3,19 @@ import { checkOptions, option } from '@lockstep/process/async'
 import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
 import { isOfVersion4, type Limits } from '../core/limits.ts'
 
-/**
- * What one operation may cost. A node does nothing else meanwhile, and longer than an election
- * timeout would cost it the lead.
- */
+/** Cost limits for one operation. It blocks the node, which would lose leadership after an election timeout. */
 export interface WorkLimits {
-  /**
-   * The most keys that one operation looks at. Ranges come in parts; a larger transaction is
-   * refused.
-   */
+  /** The maximum number of keys that one operation scans. Ranges are paginated; a larger transaction is rejected. */
   readonly readKeysMax: number
-  /** The most keys that one operation removes, and about the most keys of a lease. */
+  /** The maximum number of keys that one operation deletes, and roughly that a lease may have. */
   readonly removedKeysMax: number
-  /**
-   * About the most bytes of an answer. Ranges come in parts; other operations with a larger answer
-   * are refused.
-   */
+  /** The approximate size limit of a response. Ranges are paginated; other operations that exceed it are rejected. */
   readonly answerBytesMax: number
 }
 
 /**
- * What every copy of the store must agree on. The leader writes its own limits into the log, and all
- * nodes apply those. So the settings may differ between nodes, and change at a restart.
+ * The limits that all replicas must agree on. The leader writes its own limits into the log, and all nodes
+ * apply those. So the settings may differ between nodes, and change at a restart.
  */
 export interface StoreLimits extends WorkLimits {
   /**
@@ -33,11 +24,11 @@ export interface StoreLimits extends WorkLimits {
    */
   readonly historyRevisions: number
   /**
-   * About the most bytes of keys, history and leases. Beyond them, writes are refused as `no-space`
-   * until an `alarm` operation allows them again. There is no quota if not given.
+   * The approximate size limit of keys, history and leases. Beyond it, writes are refused as `no-space` until
+   * an `alarm` operation allows them again. There is no quota by default.
    */
   readonly quotaBytes?: number
-  /** The shortest lease. A new leader must have time to be elected meanwhile. */
+  /** The minimum lease TTL. It must leave time to elect a new leader. */
   readonly leaseTtlMinMs: Milliseconds
 }
 
@@ -45,7 +36,7 @@ export interface StoreLimits extends WorkLimits {
 export interface AppliedLimits extends StoreLimits {
   /**
    * Whether the log is from before version 4. Its quota counts a value once for its key and once for each
-   * change that has it. Its answers count with values that they leave out.
+   * change that has it. Its response sizes include omitted values.
    */
   readonly overcounts?: boolean
 }
@@ -55,11 +46,11 @@ export function appliedLimitsOf(limits: Limits): AppliedLimits {
   return { ...storeLimitsOf(limits), overcounts: !isOfVersion4(limits) }
 }
 
-/** Settings of the store beside those of Raft. */
+/** Settings of the store in addition to those of Raft. */
 export interface StoreConfig extends StoreLimits {
-  /** The most watchers that wait at a node. It refuses more as `overloaded`. */
+  /** The maximum number of pending watch requests per node. More are rejected as `overloaded`. */
   readonly watchesMax: number
-  /** About the most bytes of an answer to a watcher. It always holds whole revisions. */
+  /** The approximate size limit of a watch response. A watcher always gets whole revisions. */
   readonly watchBytesMax: number
 }
 
@@ -91,7 +82,7 @@ export function storeLimitsOf(given: Partial<StoreLimits>): StoreLimits & Limits
 /**
  * Fills in the defaults.
  *
- * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function completeStoreConfig(options: StoreOptions): RaftConfig & StoreConfig & RaftOptions {
   checkOptions<Pick<StoreLimits, 'quotaBytes'>>(options, { quotaBytes: option.number() })

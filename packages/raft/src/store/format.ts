@@ -31,7 +31,7 @@ import {
   sharedKeyChange,
 } from './well-formed.ts'
 
-/** A store as plain data that never changes. */
+/** An immutable snapshot of the store, as plain data. */
 export interface StoreState {
   readonly revision: Revision
   readonly compacted: Revision
@@ -46,7 +46,7 @@ export interface StoreState {
   readonly noSpace?: boolean
 }
 
-/** The smallest piece of a store on its way to a follower. */
+/** The smallest piece of a store in a snapshot transfer. */
 export type Item =
   /** The small fields of a store, the number of its first change, and when its leases were renewed. */
   | ({
@@ -87,7 +87,7 @@ const pieces: Pieces<StoreState, Item> = {
   assemble: () => new StoreAssembly(),
 }
 
-/** How the core handles the operations, answers and states of the store. */
+/** How the core handles the operations, results and states of the store. */
 export const storeFormat: Format<StoreOp, StoreValue, StoreState, ReadOp> = {
   isCommand: isOperation,
   isQuery: (op) => isOperation(op) && readIn(op as StoreOp) !== undefined,
@@ -131,7 +131,7 @@ function* packedItemsOf(state: StoreState, skip: number): Generator<Item> {
   }
 }
 
-/** Puts a store together from its items. The cost of each does not depend on the others. */
+/** Reassembles a store from its items. The cost of each does not depend on the others. */
 class StoreAssembly {
   #counters: Counters = { revision: 1, compacted: 0, now: 0 }
   readonly #keys: Keys = new Keys()

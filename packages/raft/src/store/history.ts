@@ -48,21 +48,21 @@ export class History {
   #ownsTail = true
   /** The block of the oldest change, if it is full and was used. */
   #oldest: Block | undefined
-  /** `undefined` after `restore`, until somebody asks. */
+  /** Computed lazily after `restore`. */
   #bytes: { all: number; replaced: number } | undefined = { all: 0, replaced: 0 }
   #compactedBytes = 0
 
-  /** About how many bytes of replaced states this node has dropped since its start. */
+  /** The approximate size of the superseded versions that this node has compacted since it started. */
   get compactedBytes(): number {
     return this.#compactedBytes
   }
 
-  /** About how many bytes the changes take, with both states of their keys. */
+  /** The approximate size of the changes, counting both versions of each key. */
   get bytes(): number {
     return this.#counted.all
   }
 
-  /** About how many bytes only the history holds: those of the states that its changes replaced. */
+  /** The approximate size of the superseded versions, which only the history holds. */
   get replacedBytes(): number {
     return this.#counted.replaced
   }
@@ -78,18 +78,18 @@ export class History {
     return bytes
   }
 
-  /** The history as it is now, to look at. Later changes show in it. */
+  /** A live view of the history, which reflects later changes. */
   get view(): SavedHistory {
     return this.#saved(this.#blocks.root)
   }
 
-  /** The history as it is now. What is returned never changes. */
+  /** An immutable snapshot of the history. */
   save(): SavedHistory {
     this.#ownsTail = false
     return this.#saved(this.#blocks.save())
   }
 
-  /** Goes on from a history that was saved. */
+  /** Restores a saved history. */
   restore({ first, size, blocks, tail }: SavedHistory): void {
     this.#first = first
     this.#next = first + size
@@ -116,7 +116,7 @@ export class History {
     this.#tail.push(change.revision, change.before, change.after, heldChangeBytes(change))
     this.#count(this.#tail, this.#next++ % width, 1)
     if (this.#tail.length < slots * width) return
-    // A copy has no spare room, unlike an array that grew.
+    // A copy has no spare capacity, unlike an array that grew.
     this.#blocks.set(Math.floor((this.#next - 1) / width), this.#tail.slice())
     this.#tail = []
   }
@@ -133,12 +133,12 @@ export class History {
    * key.
    */
   before(revision: Revision, range: KeyRange): Map<string, KeyValue | null> {
-    const were = new Map<string, KeyValue | null>()
+    const previous = new Map<string, KeyValue | null>()
     for (const change of this.since(revision + 1)) {
       const key = keyOf(change)
-      if (isIn(key, range) && !were.has(key)) were.set(key, change.before)
+      if (isIn(key, range) && !previous.has(key)) previous.set(key, change.before)
     }
-    return were
+    return previous
   }
 
   /** How many changes there are from a revision on. */
@@ -224,7 +224,7 @@ function revisionAt(block: Block, at: number): Revision {
   return block[slots * at] as Revision
 }
 
-/** The bytes of a change. They stand beside it, because what it held is in no cache any more. */
+/** The size of the version that a change superseded. */
 function replacedBytesAt(block: Block, at: number): number {
   return replacedBytesOf(block[slots * at + 1] as KeyValue | null)
 }

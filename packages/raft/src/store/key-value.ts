@@ -7,7 +7,7 @@ export type Revision = number
 export interface KeyValue {
   readonly key: string
   readonly value: string
-  /** The revision that created the key, since it was missing last. */
+  /** The revision of the key's latest creation. */
   readonly createRevision: Revision
   /** The revision that wrote it last. */
   readonly modRevision: Revision

@@ -1,5 +1,5 @@
 import { hashOf } from '../core/hash.ts'
-import { Hints } from './hints.ts'
+import { HashIndex } from './hash-index.ts'
 import type { KeyValue } from './key-value.ts'
 import { valueLength } from './packed-value.ts'
 import { pairsOf, type Tree, TreeMap } from '../core/tree.ts'
@@ -11,29 +11,28 @@ const keysInCaches = 5000
 /** All keys with their values as plain data. */
 export interface KeyTable {
   readonly size: number
-  /** The place of each key's value. */
+  /** The slot of each key's value. */
   readonly order: Tree<string, number>
   /** The values, in no particular order. */
   readonly values: Vector<KeyValue>
 }
 
 /**
- * The keys in their order, and their values beside them.
+ * An ordered index of keys, with their values in a separate vector.
  *
- * Most writes are of existing keys. They do not change the order: the hash of the key leads to the
- * place of its value, where the value is replaced. That takes the same number of steps for any
- * number of keys. Each step waits longer for memory once the keys no longer fit into the caches.
+ * Most writes are of existing keys. They do not change the order: the hash of the key leads to the slot of
+ * its value, where the value is replaced. That takes the same number of steps for any number of keys. Each
+ * step waits longer for memory once the keys no longer fit into the caches.
  *
- * Only a new or a removed key walks down the tree, and so does the first use of a key after
- * `restore`.
+ * Only a new or a removed key walks down the tree, and so does the first use of a key after `restore`.
  */
 export class Keys {
   readonly #order: TreeMap<string, number> = new TreeMap()
   readonly #values: VectorList<KeyValue> = new VectorList()
   readonly #prefetchesFrom: number
-  #hints = this.#noHints()
-  /** The sum of what `prefetch` read. Without it a compiler may leave the reading out. */
-  #looked = 0
+  #hashIndex = this.#emptyIndex()
+  /** The sum of what `prefetch` read. Without it a compiler may optimize the reads away. */
+  #touched = 0
 
   /** With fewer keys than `prefetchesFrom`, prefetching is not worth its cost. */
   constructor(prefetchesFrom: number = keysInCaches) {
@@ -44,26 +43,26 @@ export class Keys {
     return this.#values.size
   }
 
-  /** The keys as they are now, to look at. Later changes show in them. */
+  /** A live view of the keys, which reflects later changes. */
   get table(): KeyTable {
     return { size: this.size, order: this.#order.root, values: this.#values.vector }
   }
 
-  /** The keys as they are now. What is returned never changes. */
+  /** An immutable snapshot of the keys. */
   save(): KeyTable {
     return { size: this.size, order: this.#order.save(), values: this.#values.save() }
   }
 
-  /** Goes on from keys that were saved. */
+  /** Restores saved keys. */
   restore({ order, values }: KeyTable): void {
     this.#order.restore(order)
     this.#values.restore(values)
-    this.#hints = this.#noHints()
+    this.#hashIndex = this.#emptyIndex()
   }
 
   get(key: string): KeyValue | undefined {
-    const place = this.#placeOf(key, hashOf(key))
-    return place === undefined ? undefined : this.#values.at(place)
+    const slot = this.#slotOf(key, hashOf(key))
+    return slot === undefined ? undefined : this.#values.at(slot)
   }
 
   /**
@@ -75,59 +74,59 @@ export class Keys {
   prefetch(keys: readonly string[]): void {
     if (this.size < this.#prefetchesFrom || keys.length < 2) return
     const hashes = keys.map(hashOf)
-    let looked = this.#looked
-    for (const hash of hashes) looked += this.#hints.look(hash)
+    let touched = this.#touched
+    for (const hash of hashes) touched += this.#hashIndex.touch(hash)
     const kvs: KeyValue[] = []
     for (const hash of hashes) {
-      const kv = this.#values.at(this.#hints.guess(hash))
+      const kv = this.#values.at(this.#hashIndex.guess(hash))
       if (kv !== undefined) kvs.push(kv)
     }
-    for (const { version } of kvs) looked += version
-    for (const kv of kvs) looked += kv.key.length + valueLength(kv)
-    this.#looked = looked | 0
+    for (const { version } of kvs) touched += version
+    for (const kv of kvs) touched += kv.key.length + valueLength(kv)
+    this.#touched = touched | 0
   }
 
   /** Writes a key, and returns its old state. */
   set(kv: KeyValue): KeyValue | undefined {
     const { key } = kv
     const hash = hashOf(key)
-    const hinted = this.#hints.find(key, hash)
-    if (hinted !== undefined) return this.#values.set(hinted, kv)
+    const indexed = this.#hashIndex.find(key, hash)
+    if (indexed !== undefined) return this.#values.set(indexed, kv)
     const next = this.#values.size
-    const place = this.#order.add(key, next)
-    this.#hints.add(hash, place)
-    if (place < next) return this.#values.set(place, kv)
+    const slot = this.#order.add(key, next)
+    this.#hashIndex.add(hash, slot)
+    if (slot < next) return this.#values.set(slot, kv)
     this.#values.push(kv)
     return undefined
   }
 
-  /** Removes a key, and returns its old state. The last value moves to its place. */
+  /** Removes a key, and returns its old state. The last value moves to its slot. */
   delete(key: string): KeyValue | undefined {
     const hash = hashOf(key)
-    const place = this.#placeOf(key, hash)
-    if (place === undefined) return undefined
+    const slot = this.#slotOf(key, hash)
+    if (slot === undefined) return undefined
     this.#order.delete(key)
-    this.#hints.delete(hash, place)
+    this.#hashIndex.delete(hash, slot)
     const last = this.#values.pop() as KeyValue
     const from = this.#values.size
-    if (place === from) return last
+    if (slot === from) return last
     const moved = hashOf(last.key)
-    this.#order.set(last.key, place)
-    this.#hints.delete(moved, from)
-    this.#hints.add(moved, place)
-    return this.#values.set(place, last)
+    this.#order.set(last.key, slot)
+    this.#hashIndex.delete(moved, from)
+    this.#hashIndex.add(moved, slot)
+    return this.#values.set(slot, last)
   }
 
-  #placeOf(key: string, hash: number): number | undefined {
-    const hinted = this.#hints.find(key, hash)
-    if (hinted !== undefined) return hinted
-    const place = this.#order.get(key)
-    if (place !== undefined) this.#hints.add(hash, place)
-    return place
+  #slotOf(key: string, hash: number): number | undefined {
+    const indexed = this.#hashIndex.find(key, hash)
+    if (indexed !== undefined) return indexed
+    const slot = this.#order.get(key)
+    if (slot !== undefined) this.#hashIndex.add(hash, slot)
+    return slot
   }
 
-  #noHints(): Hints {
-    return new Hints((key, place) => this.#values.at(place)?.key === key)
+  #emptyIndex(): HashIndex {
+    return new HashIndex((key, slot) => this.#values.at(slot)?.key === key)
   }
 }
 
@@ -136,20 +135,20 @@ export class Keys {
  * first.
  */
 export function* kvsOf({ order, values }: KeyTable, skip = 0): Generator<KeyValue> {
-  for (const [, place] of pairsOf(order, skip)) yield valueAt(values, place)
+  for (const [, slot] of pairsOf(order, skip)) yield valueAt(values, slot)
 }
 
 /** Looks keys up in a table, each in O(log n). */
 export function kvIn({ order, values }: KeyTable): (key: string) => KeyValue | undefined {
-  const places = new TreeMap<string, number>()
-  places.restore(order)
+  const slots = new TreeMap<string, number>()
+  slots.restore(order)
   return (key) => {
-    const place = places.get(key)
-    return place === undefined ? undefined : valueAt(values, place)
+    const slot = slots.get(key)
+    return slot === undefined ? undefined : valueAt(values, slot)
   }
 }
 
-/** The first keys in their order with their values, at most so many. */
+/** The first `keysMax` keys with their values, in order. */
 export function firstKvs(keys: KeyTable, keysMax: number): readonly KeyValue[] {
   const kvs: KeyValue[] = []
   for (const kv of kvsOf(keys)) {

@@ -7,8 +7,8 @@ export interface Lease {
   /** How long the lease lives if no client renews it. */
   readonly ttlMs: Milliseconds
   /**
-   * When the lease expires, by the time of the log. If a leader took over since the lease was renewed
-   * last, the lease lives on from then.
+   * When the lease expires, by the time of the log. If a leader took over since the lease was renewed last,
+   * its TTL counts from then.
    */
   readonly expiresAt: Milliseconds
 }
@@ -35,21 +35,21 @@ export class Leases {
     return this.#byId.size
   }
 
-  /** The leases as they are now, to look at. Later changes show in them. */
+  /** A live view of the leases, which reflects later changes. */
   get table(): LeaseTable {
     const { root: byId } = this.#byId
     const renewedAt = this.#renewedAt
     return { byId, byExpiry: this.#byExpiry.root, keys: this.#keys.root, renewedAt }
   }
 
-  /** The leases as they are now. What is returned never changes. */
+  /** An immutable snapshot of the leases. */
   save(): LeaseTable {
     const byId = this.#byId.save()
     const renewedAt = this.#renewedAt
     return { byId, byExpiry: this.#byExpiry.save(), keys: this.#keys.save(), renewedAt }
   }
 
-  /** Goes on from leases that were saved. */
+  /** Restores saved leases. */
   restore({ byId, byExpiry, keys, renewedAt = 0 }: LeaseTable): void {
     this.#renewedAt = renewedAt
     this.#byId.restore(byId)
@@ -66,7 +66,7 @@ export class Leases {
     return [...pairsOf(this.#byId.root)].map(([id]) => id)
   }
 
-  /** The lease that must be looked at first. No lease expires before its `expiresAt`. */
+  /** The first lease in expiry order. No lease expires before its `expiresAt`. */
   get first(): Lease | undefined {
     const { least } = this.#byExpiry
     return least === undefined ? undefined : this.get(this.#byExpiry.get(least) as number)
@@ -75,23 +75,22 @@ export class Leases {
   /** Adds a lease, or gives one another time to live. */
   set(lease: Lease): void {
     const known = this.get(lease.id)
-    if (known !== undefined) this.#byExpiry.delete(placeOf(known))
+    if (known !== undefined) this.#byExpiry.delete(expiryKeyOf(known))
     this.#byId.set(lease.id, lease)
-    this.#byExpiry.set(placeOf(lease), lease.id)
+    this.#byExpiry.set(expiryKeyOf(lease), lease.id)
   }
 
   /**
-   * Gives every lease its full time again. That costs nothing now: each lease moves to its new place
-   * when it would have expired. Otherwise a hundred thousand leases would stop every node for as long
-   * as an election takes, whenever a leader takes over.
+   * Renews all leases lazily: each is reindexed only when it would have expired. Otherwise a hundred thousand
+   * leases would block every node for as long as an election takes, whenever a leader takes over.
    */
   renewAll(now: Milliseconds): void {
     this.#renewedAt = now
   }
 
   /**
-   * Gives every lease its full time again, and moves it at once. Version 1 of the log did so, which had
-   * no limit on the work of an entry. Its log must lead to the same table as its snapshots hold.
+   * Renews and reindexes all leases eagerly. Version 1 of the log did so, which had no limit on the work of
+   * an entry. Its log must lead to the same table as its snapshots hold.
    */
   renewEach(now: Milliseconds): void {
     const leases = Array.from(pairsOf(this.#byId.root), ([, lease]) => lease)
@@ -103,7 +102,7 @@ export class Leases {
     return Math.max(expiresAt, this.#renewedAt + ttlMs)
   }
 
-  /** Moves a lease to its place if it was renewed since. Returns whether it was. */
+  /** Reindexes a lease that `renewAll` has extended. Returns whether it did. */
   postponed(lease: Lease): boolean {
     const expiresAt = this.expiryOf(lease)
     if (expiresAt === lease.expiresAt) return false
@@ -114,7 +113,7 @@ export class Leases {
   /** Removes a lease, whose keys were detached before. */
   delete(lease: Lease): void {
     this.#byId.delete(lease.id)
-    this.#byExpiry.delete(placeOf(lease))
+    this.#byExpiry.delete(expiryKeyOf(lease))
   }
 
   /** How many keys a lease has. */
@@ -145,6 +144,6 @@ export class Leases {
 }
 
 /** A key that sorts by expiry. The time of the log is a whole number below 10^16. */
-function placeOf({ id, expiresAt }: Lease): string {
+function expiryKeyOf({ id, expiresAt }: Lease): string {
   return `${String(expiresAt).padStart(16, '0')}/${id}`
 }

@@ -1,7 +1,6 @@
 /**
- * What one operation may cost. A node does nothing else meanwhile, and longer than an election
- * timeout would cost it the lead. So reads come in parts, and what has no parts is refused before
- * anything is done.
+ * Enforces the cost limits of one operation. It blocks the node, which would lose leadership after an
+ * election timeout. So reads are paginated, and other costly operations are rejected before they take effect.
  */
 import { unreachable } from '@lockstep/process'
 import type { StoreLimits, WorkLimits } from './config.ts'
@@ -14,22 +13,22 @@ import { countIn, keysIn, type RangeLimits, readRange } from './read-range.ts'
 import { kvBytes, opBytes } from './size.ts'
 
 /** The limit that a refusal names. */
-export function limitBehind(code: RefusalCode, limits: StoreLimits): number | undefined {
+export function limitFor(code: RefusalCode, limits: StoreLimits): number | undefined {
   if (code === 'no-space') return limits.quotaBytes
   if (code === 'too-many-keys') return limits.readKeysMax
   if (code === 'too-many-removals' || code === 'lease-full') return limits.removedKeysMax
   return code === 'too-large' ? limits.answerBytesMax : undefined
 }
 
-/** The state that an operation would meet. */
-export interface Ground {
+/** The state against which an operation's cost is estimated. */
+export interface KeySpace {
   readonly keys: KeyTable
   readonly history: History
   readonly revision: Revision
 }
 
-/** Why the conditions of a transaction cost too much, with those of all within it. */
-export function excessOfConditions(
+/** The error code if a transaction's comparisons, including nested ones, cost too much. */
+export function checkCompareCost(
   txn: TxnOp,
   keys: KeyTable,
   { readKeysMax }: WorkLimits,
@@ -46,39 +45,39 @@ function comparedBy({ compare, success, failure }: TxnOp, keys: KeyTable): numbe
   return count
 }
 
-/** Why the steps of a transaction cost too much. */
-export function excessOfSteps(
+/** The error code if a transaction's steps cost too much. */
+export function checkStepCost(
   steps: readonly (RangeOp | PutStep | DeleteRangeStep)[],
-  ground: Ground,
+  state: KeySpace,
   limits: RangeLimits,
 ): RefusalCode | undefined {
   const { readKeysMax, removedKeysMax, answerBytesMax } = limits
   let read = 0
   let removed = 0
   for (const step of steps) {
-    if (step.type === 'range') read += costOf(step, ground)
-    else if (step.type === 'delete-range') removed += countIn(ground.keys, step)
+    if (step.type === 'range') read += costOf(step, state)
+    else if (step.type === 'delete-range') removed += countIn(state.keys, step)
   }
   if (read > readKeysMax) return 'too-many-keys'
   if (removed > removedKeysMax) return 'too-many-removals'
-  const isLarge = answerBytes(steps, ground, limits) > answerBytesMax
+  const isLarge = responseBytes(steps, state, limits) > answerBytesMax
   return isLarge ? 'too-large' : undefined
 }
 
-/** How many keys and changes a range looks at. */
-function costOf(op: RangeOp, { keys, history, revision }: Ground): number {
+/** How many keys and changes a range scans. */
+function costOf(op: RangeOp, { keys, history, revision }: KeySpace): number {
   const { revision: at = 0 } = op
   const undone = at === 0 || at >= revision ? 0 : history.countSince(at + 1)
   return undone + (op.countOnly === true ? 1 : countIn(keys, op))
 }
 
 /**
- * At least as many bytes as the answers to some steps will have. A range that follows a write to
- * its own keys counts with one more key for each written one, because its limit may then choose others.
+ * An upper bound on the response size of these steps. A range that follows a write to its own keys counts
+ * with one more key for each written one, because its limit may then choose others.
  */
-function answerBytes(
+function responseBytes(
   steps: readonly (RangeOp | PutStep | DeleteRangeStep)[],
-  ground: Ground,
+  state: KeySpace,
   limits: RangeLimits,
 ): number {
   const written: { readonly range: KeyRange; readonly bytes: number }[] = []
@@ -89,19 +88,19 @@ function answerBytes(
       case 'range': {
         const own = written.filter(({ range }) => overlap(range, step))
         bytes += rangeBytes(
-          own.length === 0 ? step : widened(step, own, ground, limits),
-          ground,
+          own.length === 0 ? step : widened(step, own, state, limits),
+          state,
           limits,
         )
         for (const write of own) bytes += write.bytes
         break
       }
       case 'put':
-        if (step.prevKv === true) bytes += keptBytes(step, ground)
-        written.push({ range: { key: step.key }, bytes: writtenBytes(step, ground, limits) })
+        if (step.prevKv === true) bytes += keptBytes(step, state)
+        written.push({ range: { key: step.key }, bytes: writtenBytes(step, state, limits) })
         break
       case 'delete-range':
-        if (step.prevKv === true) bytes += keptBytes(step, ground)
+        if (step.prevKv === true) bytes += keptBytes(step, state)
         written.push({ range: step, bytes: 0 })
         break
       default:
@@ -112,11 +111,11 @@ function answerBytes(
   return bytes
 }
 
-/** A range whose answer before some writes has all the keys that they leave in its answer. */
+/** Widens a range's limit, so that its result before these writes includes every old key of its result after them. */
 function widened(
   op: RangeOp,
   writes: readonly { readonly range: KeyRange }[],
-  { keys }: Ground,
+  { keys }: KeySpace,
   { overcounts }: RangeLimits,
 ): RangeOp {
   const { limit = 0, ...unlimited } = op
@@ -124,21 +123,21 @@ function widened(
   return { ...op, limit: writes.reduce((sum, { range }) => sum + countIn(keys, range), limit) }
 }
 
-/** What a put may add to the answer of a later range. */
-function writtenBytes(step: PutStep, ground: Ground, { overcounts }: RangeLimits): number {
+/** The bytes that a put may add to the result of a later range. */
+function writtenBytes(step: PutStep, state: KeySpace, { overcounts }: RangeLimits): number {
   const keepsValue = step.ignoreValue === true && overcounts !== true
-  return opBytes(step) + (keepsValue ? keptBytes({ key: step.key }, ground) : 0)
+  return opBytes(step) + (keepsValue ? keptBytes({ key: step.key }, state) : 0)
 }
 
-function rangeBytes(op: RangeOp, ground: Ground, limits: RangeLimits): number {
+function rangeBytes(op: RangeOp, state: KeySpace, limits: RangeLimits): number {
   if (op.countOnly === true) return 0
-  const { kvs, next } = readRange(ground.keys, ground.history, ground.revision, op, limits)
+  const { kvs, next } = readRange(state.keys, state.history, state.revision, op, limits)
   if (next !== undefined) return Number.POSITIVE_INFINITY
   return kvs.reduce((sum, kv) => sum + kvBytes(kv), 0)
 }
 
 /** The bytes of the keys of a range. */
-function keptBytes({ key, end }: KeyRange, { keys }: Ground): number {
+function keptBytes({ key, end }: KeyRange, { keys }: KeySpace): number {
   let bytes = 0
   for (const kv of keysIn(keys, end === undefined ? { key } : { key, end })) bytes += kvBytes(kv)
   return bytes

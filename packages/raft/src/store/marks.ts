@@ -1,8 +1,6 @@
-/** The interesting states of the store beside those of Raft. */
+/** The named events that the store records in the trace, in addition to Raft's. */
 export const storeMarks = [
   'answered a watch in parts',
   'cancelled a watch of a compacted revision',
 ] as const
-
-/** The name of such a state. */
 export type StoreMark = (typeof storeMarks)[number]

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 
-/** Where a member is reached, as it has published itself. */
+/** The URLs that a member has published. */
 export interface MemberUrls {
   readonly id: NodeId
   readonly peerUrls: readonly string[]
@@ -8,10 +8,10 @@ export interface MemberUrls {
   readonly clientUrls: readonly string[]
 }
 
-/** The store does not hear of removed members, so it keeps only this many. */
+/** The store is not told about removed members, so it keeps only this many. */
 const membersMax = 100
 
-/** The members after one has published its URLs. The one that has been silent longest makes room. */
+/** Adds or updates a member's URLs. At the limit, evicts the member that published longest ago. */
 export function withMember(
   members: readonly MemberUrls[],
   member: MemberUrls,

@@ -13,19 +13,19 @@ import type { WatchReply } from './messages.ts'
 import { Store } from './store.ts'
 import { isWatch, watchRefusal } from './validate.ts'
 import { type StoreView, storeViewOf } from './view.ts'
-import { watchTimer, Watches } from './watches.ts'
+import { watchTimer, WatchServer } from './watch-server.ts'
 
-/** The world of a node of the store. */
+/** A store node's access to its runtime. */
 export type StoreContext = Context<RaftMessage | WatchReply, WalEntry, SavedSnapshot>
 
-/** A node of the replicated key-value store: Raft with the store on it, and the watchers beside them. */
+/** A node of the replicated key-value store: Raft, the store as its state machine, and the watches. */
 export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly id: NodeId
   readonly store: Store
   readonly node: RaftNode
   readonly config: RaftConfig & StoreConfig & RaftOptions
   readonly #context: StoreContext
-  readonly #watches: Watches
+  readonly #watches: WatchServer
   #observer: (() => void) | undefined
 
   constructor(
@@ -38,7 +38,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.#context = context
     this.store = new Store(config)
     this.node = new RaftNode(context, config, rules, this.store)
-    this.#watches = new Watches(context, this.store, config)
+    this.#watches = new WatchServer(context, this.store, config)
   }
 
   get raft(): Raft {
@@ -113,9 +113,9 @@ function* revisionAndKeys({ revision, keys }: StoreState): Generator {
 }
 
 /**
- * How to build the nodes of one replicated store.
+ * Returns a node factory for a replicated store.
  *
- * @throws {InvalidOptionError} when the settings cannot work.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function replicatedStore(options: StoreOptions): (context: StoreContext) => StoreNode {
   const config = completeStoreConfig(options)

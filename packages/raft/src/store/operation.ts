@@ -16,7 +16,7 @@ export type KvOp =
       readonly to: string
     }
 
-/** The answer to an operation on one key. */
+/** The result of an operation on one key. */
 export type KvValue =
   | { readonly type: 'value'; readonly value: string | null }
   | { readonly type: 'done' }
@@ -29,20 +29,20 @@ export interface Sort {
   readonly order: 'ascending' | 'descending'
 }
 
-/** How a range is read. */
+/** Options of a range read. */
 export interface RangeOptions {
   /** The past revision that is read; the newest one if not given. */
   readonly revision?: Revision
-  /** The most keys in the answer; all if not given or 0. */
+  /** The maximum number of keys to return; unlimited if omitted or 0. */
   readonly limit?: number
   readonly sort?: Sort
   readonly minModRevision?: Revision
   readonly maxModRevision?: Revision
   readonly minCreateRevision?: Revision
   readonly maxCreateRevision?: Revision
-  /** Answers every value as an empty text. */
+  /** Returns every value as an empty string. */
   readonly keysOnly?: boolean
-  /** Answers only the number of keys. */
+  /** Returns only the number of keys. */
   readonly countOnly?: boolean
 }
 
@@ -51,11 +51,11 @@ export interface RangeOp extends KeyRange, RangeOptions {
   readonly type: 'range'
 }
 
-/** How a key is written. */
+/** Options of a put. */
 export interface PutOptions {
   /** The new lease of the key; none if not given or 0. */
   readonly lease?: number
-  /** Answers the old state of the key. */
+  /** Returns the previous key-value pair. */
   readonly prevKv?: boolean
   /** Keeps the value, and changes the rest. The key must exist. */
   readonly ignoreValue?: boolean
@@ -70,9 +70,9 @@ export interface PutStep extends PutOptions {
   readonly value?: string
 }
 
-/** How keys are removed. */
+/** Options of a delete. */
 export interface DeleteOptions {
-  /** Answers the old states of the keys. */
+  /** Returns the deleted key-value pairs. */
   readonly prevKv?: boolean
 }
 
@@ -108,24 +108,24 @@ export type StoreOp =
   | KvOp
   | RangeOp
   | TxnOp
-  /** Adds to the whole number in a key. A missing key counts as 0, and a key keeps its lease. */
+  /** Adds to the integer in a key. A missing key counts as 0, and a key keeps its lease. */
   | { readonly type: 'increment'; readonly key: string; readonly by: number }
   /** Removes the history before a revision. */
   | { readonly type: 'compact'; readonly revision: Revision }
   /** Grants a lease; the store chooses an id for 0. */
   | { readonly type: 'grant'; readonly lease: number; readonly ttlMs: Milliseconds }
-  /** Ends a lease and removes its keys. */
+  /** Revokes a lease and removes its keys. */
   | { readonly type: 'revoke'; readonly lease: number }
-  /** Gives a lease its full time again. */
+  /** Renews a lease. */
   | { readonly type: 'keep-alive'; readonly lease: number }
   | { readonly type: 'time-to-live'; readonly lease: number; readonly keys?: boolean }
   | { readonly type: 'leases' }
   /** Raises or clears the alarm that refuses all writes which take space. */
   | { readonly type: 'alarm'; readonly noSpace: boolean }
-  /** Tells all nodes where a member is reached. */
+  /** Publishes a member's URLs to all nodes. */
   | { readonly type: 'publish'; readonly member: MemberUrls }
 
-/** The answer to a range. */
+/** The result of a range read. */
 export interface RangeResult {
   readonly type: 'range'
   /** The newest revision, also if a past one was read. */
@@ -135,21 +135,18 @@ export interface RangeResult {
   readonly count: number
   /** Whether the limit cut keys off. */
   readonly more: boolean
-  /**
-   * The answer is only a part, and the next one begins with this key. Only `StoreClient.parts` gives
-   * such answers; `range` puts the parts together.
-   */
+  /** The first key of the next page. Only `StoreClient.parts` returns pages; `range` joins them. */
   readonly next?: string
 }
 
-/** The answer to a put within a transaction. */
+/** The result of a put within a transaction. */
 export interface PutResult {
   readonly type: 'put'
   readonly revision: Revision
   readonly prevKv?: KeyValue
 }
 
-/** The answer to a removal within a transaction. */
+/** The result of a delete within a transaction. */
 export interface DeleteRangeResult {
   readonly type: 'delete-range'
   readonly revision: Revision
@@ -157,7 +154,7 @@ export interface DeleteRangeResult {
   readonly prevKvs?: readonly KeyValue[]
 }
 
-/** The answer to a transaction: whether its conditions held, and a result for each step. */
+/** The result of a transaction: whether its conditions held, and a result for each step. */
 export interface TxnResult {
   readonly type: 'txn'
   readonly revision: Revision
@@ -165,7 +162,7 @@ export interface TxnResult {
   readonly results: readonly TxnStepResult[]
 }
 
-/** The answer to a step of a transaction. */
+/** The result of a step of a transaction. */
 export type TxnStepResult = RangeResult | PutResult | DeleteRangeResult | TxnResult
 
 /** The remaining time of a lease. */
@@ -174,7 +171,7 @@ export interface TimeToLive {
   readonly revision: Revision
   /** -1 when there is no such lease. */
   readonly ttlMs: Milliseconds
-  /** The full time of the lease. */
+  /** The granted TTL. */
   readonly grantedMs: Milliseconds
   readonly keys?: readonly string[]
 }
@@ -192,14 +189,14 @@ export type RefusalCode =
   | 'ttl-too-large'
   | 'duplicate-key'
   | 'too-many-operations'
-  /** The operation would look at too many keys. */
+  /** The operation would scan too many keys. */
   | 'too-many-keys'
   /** The operation would remove too many keys. */
   | 'too-many-removals'
   | 'lease-full'
-  /** The key holds no whole number, or the sum would be too large. */
+  /** The key holds no integer, or the sum would be too large. */
   | 'not-a-counter'
-  /** The answer would be too large. */
+  /** The response would be too large. */
   | 'too-large'
   /** The store has reached its quota, and the alarm is not cleared yet. */
   | 'no-space'
@@ -214,7 +211,7 @@ export interface Refused {
   readonly max?: number
 }
 
-/** An answer of the store. */
+/** The result of any store operation. */
 export type StoreValue =
   | KvValue
   | RangeResult
@@ -236,7 +233,7 @@ export type StoreValue =
 
 type ValueOf<Type extends StoreValue['type']> = Extract<StoreValue, { readonly type: Type }>
 
-/** The answer to each type of operation that is not refused. */
+/** The result type of each successful operation. */
 export interface AnswerTo {
   get: ValueOf<'value'>
   put: ValueOf<'done'>
@@ -255,15 +252,15 @@ export interface AnswerTo {
   publish: ValueOf<'done'>
 }
 
-/** Whether a value can answer an operation of this type. */
-export function answers<Type extends StoreOp['type']>(
+/** Whether a value is the result type of this operation. */
+export function isResultOf<Type extends StoreOp['type']>(
   value: StoreValue,
   type: Type,
 ): value is StoreValue & AnswerTo[Type] {
-  return value.type === (simpleAnswers[type] ?? type)
+  return value.type === (resultTypes[type] ?? type)
 }
 
-const simpleAnswers: Readonly<Partial<Record<StoreOp['type'], StoreValue['type']>>> = {
+const resultTypes: Readonly<Partial<Record<StoreOp['type'], StoreValue['type']>>> = {
   get: 'value',
   put: 'done',
   delete: 'deleted',
@@ -272,7 +269,7 @@ const simpleAnswers: Readonly<Partial<Record<StoreOp['type'], StoreValue['type']
   publish: 'done',
 }
 
-/** An operation that may be one that only reads. */
+/** An operation that can be read-only. */
 export type ReadOp = Extract<
   StoreOp,
   { readonly type: 'get' | 'range' | 'txn' | 'time-to-live' | 'leases' }

@@ -26,9 +26,9 @@ interface Packed {
 }
 
 type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] }
-type Held = KeyValue & { readonly [packed]?: Packed }
+type StoredKeyValue = KeyValue & { readonly [packed]?: Packed }
 
-/** What Node and browsers offer to convert strings. Only Node has `Buffer`, which is ten times as fast. */
+/** The string conversion APIs of Node and browsers. Only Node has `Buffer`, which is ten times as fast. */
 interface Platform {
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly TextDecoder: new (
@@ -48,12 +48,12 @@ interface NodeBuffer {
 
 const { Buffer, TextDecoder, TextEncoder } = globalThis as unknown as Platform
 const packed: unique symbol = Symbol('packed')
-/** A shorter value would not make up for the getter. */
+/** A shorter value would not save enough to pay for the getter. */
 const lengthMin = 256
 
 const valueGetter: PropertyDescriptor = {
   enumerable: true,
-  get(this: Held): string {
+  get(this: StoredKeyValue): string {
     const { bytes, utf8Bytes } = this[packed] as Packed
     return decodeUtf8(bytes.slice(0, utf8Bytes)) + bytes.slice(utf8Bytes)
   },
@@ -73,7 +73,7 @@ export function heldKv(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
 }
 
 /** A key for a snapshot, without unpacking its value. `heldKv` undoes this. */
-export function packedKv(kv: Held): PackedKeyValue {
+export function packedKv(kv: StoredKeyValue): PackedKeyValue {
   const form = kv[packed]
   if (form === undefined) return kv
   const { key, createRevision, modRevision, version, lease } = kv
@@ -82,7 +82,7 @@ export function packedKv(kv: Held): PackedKeyValue {
 }
 
 /** `kv.value.length`, without unpacking the value. */
-export function valueLength(kv: Held): number {
+export function valueLength(kv: StoredKeyValue): number {
   return kv[packed]?.length ?? kv.value.length
 }
 

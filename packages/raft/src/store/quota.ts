@@ -1,13 +1,13 @@
 /**
  * The quota of a store that keeps its whole history until a client compacts it.
  *
- * The write that would exceed the quota is refused, and raises an alarm, which is etcd's NOSPACE. While
- * the alarm is raised, the store refuses all that takes space. Reads, removals, compactions and the
- * renewal of leases go on, so that an operator can make room and then clear the alarm.
+ * The write that would exceed the quota is refused, and raises an alarm, which is etcd's NOSPACE. While the
+ * alarm is raised, the store refuses all that takes space. Reads, removals, compactions and the renewal of
+ * leases continue, so that an operator can make room and then clear the alarm.
  */
 import type { StoreOp, TxnStep } from './operation.ts'
 
-/** What a lease counts towards the quota. */
+/** A lease's size for the quota. */
 export const leaseBytes = 128
 
 /** About how many bytes an operation may add. Of a transaction, the larger branch counts. */

@@ -1,7 +1,4 @@
-/**
- * Which keys an operation means: one key, or all from `key` up to, not including, `end`. Keys are
- * ordered by their UTF-16 code units.
- */
+/** A key range: one key, or all from `key` up to, not including, `end`. Keys are ordered by their UTF-16 code units. */
 export interface KeyRange {
   readonly key: string
   /** A range without `end` is one key. With `noEnd` it is all keys from `key` on. */
@@ -37,8 +34,8 @@ export function prefixOf(prefix: string): KeyRange {
 }
 
 /**
- * The next code point in the order of UTF-16, where code points beyond the basic plane come before
- * U+E000; `undefined` after the last one. So an end is always a text that can be encoded.
+ * The next code point in the order of UTF-16, where code points beyond the basic plane come before U+E000;
+ * `undefined` after the last one. So an end is always a well-formed string.
  */
 function pointAfter(point: number): number | undefined {
   if (point === 0xd7ff) return 0x1_0000

@@ -7,7 +7,7 @@ import type { RangeOp, RangeResult, Sort } from './operation.ts'
 import { isIn, type KeyRange, noEnd } from './range.ts'
 import { kvBytes, shownBytes } from './size.ts'
 
-/** What bounds the answer to a range. */
+/** The limits on a range's result. */
 export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts'>
 
 /** The keys of a range in their order, in O(log n) to the first. */
@@ -26,11 +26,10 @@ export function countIn({ order }: KeyTable, range: KeyRange): number {
 }
 
 /**
- * Reads a range, up to the limits of one answer. `next` names the key from which the reader must
- * go on.
+ * Reads a range, one page at most. `next` is the first key of the next page.
  *
- * The table has the newest keys. For a past revision, the later changes are undone, so that costs
- * as much as has changed.
+ * The table has the newest keys. For a past revision, the later changes are undone, so that costs as much as
+ * has changed.
  */
 export function readRange(
   keys: KeyTable,
@@ -40,31 +39,31 @@ export function readRange(
   limits: RangeLimits,
 ): RangeResult {
   const isPast = op.revision !== undefined && op.revision !== 0 && op.revision < revision
-  const were = isPast ? history.before(op.revision, op) : noChanges
-  const count = countIn(keys, op) + gainOf(keys, were)
+  const previous = isPast ? history.before(op.revision, op) : noChanges
+  const count = countIn(keys, op) + gainOf(keys, previous)
   const head = { type: 'range', revision } as const
   if (op.countOnly === true) return { ...head, kvs: [], count, more: false }
-  const source = isPast ? pastOf(keys, were, op) : keysIn(keys, op)
+  const source = isPast ? historicalKeys(keys, previous, op) : keysIn(keys, op)
   const { kvs, more, next } = pageOf(source, op, limits)
   if (op.sort === undefined) {
-    return { ...head, kvs: shown(kvs, op), more, count, ...(next !== undefined && { next }) }
+    return { ...head, kvs: project(kvs, op), more, count, ...(next !== undefined && { next }) }
   }
-  const sorted = next === undefined ? arranged(kvs, op) : undefined
+  const sorted = next === undefined ? sortAndLimit(kvs, op) : undefined
   if (sorted !== undefined && fits(sorted.kvs, limits)) return { ...head, ...sorted, count }
-  // A part cannot be sorted among the others, so the reader must sort all of them.
+  // Pages cannot be sorted separately, so the client must fetch and sort them all.
   return { ...head, kvs: [], count, more: true, next: op.key }
 }
 
-/** What `readRange` answers for the newest state of one key, without its walks down the tree. */
+/** A fast path of `readRange` for the current version of a single key. */
 export function readKey(kv: KeyValue | undefined, revision: Revision, op: RangeOp): RangeResult {
   const count = kv === undefined ? 0 : 1
   if (op.countOnly === true) return { type: 'range', revision, kvs: [], count, more: false }
-  const kvs = kv !== undefined && passes(kv, op) ? shown([kv], op) : []
+  const kvs = kv !== undefined && passes(kv, op) ? project([kv], op) : []
   return { type: 'range', revision, kvs, more: false, count }
 }
 
 /** Sorts the keys of a whole range, and cuts them off at the limit. */
-export function arranged(
+export function sortAndLimit(
   kvs: KeyValue[],
   op: RangeOp,
   hasMore: boolean = false,
@@ -72,44 +71,44 @@ export function arranged(
   if (op.sort !== undefined) sort(kvs, op.sort)
   const more = kvs.length > limitOf(op)
   if (more) kvs.length = limitOf(op)
-  return { kvs: shown(kvs, op), more: more || hasMore }
+  return { kvs: project(kvs, op), more: more || hasMore }
 }
 
 const noChanges: ReadonlyMap<string, KeyValue | null> = new Map()
 
 /** How many keys more there were before some changes. */
-function gainOf(keys: KeyTable, were: ReadonlyMap<string, KeyValue | null>): number {
+function gainOf(keys: KeyTable, previous: ReadonlyMap<string, KeyValue | null>): number {
   let gain = 0
-  for (const [key, kv] of were) gain += (kv === null ? 0 : 1) - countIn(keys, { key })
+  for (const [key, kv] of previous) gain += (kv === null ? 0 : 1) - countIn(keys, { key })
   return gain
 }
 
 /**
- * The keys of a range in their order, as they were. `were` has the old states of those that changed
+ * The keys of a range in their order, as they were. `previous` has the old states of those that changed
  * since.
  */
-function* pastOf(
+function* historicalKeys(
   keys: KeyTable,
-  were: ReadonlyMap<string, KeyValue | null>,
+  previous: ReadonlyMap<string, KeyValue | null>,
   range: KeyRange,
 ): Generator<KeyValue> {
-  const old = [...were.values()].filter((kv) => kv !== null)
+  const old = [...previous.values()].filter((kv) => kv !== null)
   old.sort((a, b) => (a.key < b.key ? -1 : 1))
   let at = 0
   for (const kv of keysIn(keys, range)) {
-    if (were.has(kv.key)) continue
+    if (previous.has(kv.key)) continue
     for (; at < old.length && (old[at] as KeyValue).key < kv.key; at++) yield old[at] as KeyValue
     yield kv
   }
   yield* old.slice(at)
 }
 
-/** Some keys of a range: all, or as many as one answer may cost. */
+/** As many keys of a range as one response allows. */
 interface Page {
   readonly kvs: KeyValue[]
   /** Whether the reader's own limit cut keys off. */
   readonly more: boolean
-  /** The first key that was not looked at. */
+  /** The first key that was not scanned. */
   readonly next?: string
 }
 
@@ -117,10 +116,10 @@ interface Page {
 function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: RangeLimits): Page {
   const kvs: KeyValue[] = []
   const limit = op.sort === undefined ? limitOf(op) : Number.POSITIVE_INFINITY
-  let looked = 0
+  let scanned = 0
   let bytes = 0
   for (const kv of source) {
-    if (looked++ === limits.readKeysMax) return { kvs, more: true, next: kv.key }
+    if (scanned++ === limits.readKeysMax) return { kvs, more: true, next: kv.key }
     if (!passes(kv, op)) continue
     if (kvs.length === limit) return { kvs, more: true }
     bytes += countedBytes(kv, op, limits)
@@ -130,13 +129,13 @@ function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: RangeLimits): P
   return { kvs, more: false }
 }
 
-/** What a key counts towards its page. Only sorting tells which keys of a sorted range are in the answer. */
+/** A key's size for the page limit. Only sorting tells which keys of a sorted range are in the result. */
 function countedBytes(kv: KeyValue, op: RangeOp, { overcounts }: RangeLimits): number {
   if (overcounts === true || op.sort?.by === 'value') return kvBytes(kv)
   return op.sort === undefined ? shownBytes(kv, op) : 0
 }
 
-/** Whether some keys fit into an answer. One always does. */
+/** Whether some keys fit into a response. One always does. */
 function fits(kvs: readonly KeyValue[], { answerBytesMax }: WorkLimits): boolean {
   let bytes = 0
   return kvs.length === 1 || kvs.every((kv) => (bytes += kvBytes(kv)) <= answerBytesMax)
@@ -146,7 +145,7 @@ function limitOf({ limit = 0 }: RangeOp): number {
   return limit === 0 ? Number.POSITIVE_INFINITY : limit
 }
 
-function shown(kvs: readonly KeyValue[], { keysOnly }: RangeOp): readonly KeyValue[] {
+function project(kvs: readonly KeyValue[], { keysOnly }: RangeOp): readonly KeyValue[] {
   return keysOnly === true ? kvs.map(withoutValue) : kvs
 }
 

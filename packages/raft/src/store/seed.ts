@@ -10,17 +10,16 @@ import { type Item, type StoreState, storeFormat } from './format.ts'
 import type { KeyValue, Revision } from './key-value.ts'
 
 /**
- * A new cluster counts on from so far beyond its backup. The old cluster went on after the backup,
- * but not that far. So its watchers hear that their events are gone, and its clients that their
- * sessions are. Otherwise they would take new revisions and new sessions for old ones.
+ * The revision bump on restore. The old cluster advanced after the backup, but not this far. So its watchers
+ * get `compacted` and its sessions expire, instead of mistaking new revisions and sessions for old ones.
  */
 const gap = 1_000_000_000
 
-/** The cluster that begins with a backup. */
+/** The cluster to restore from a backup. */
 export interface SeedOptions {
   /** The voters of the new cluster. */
   readonly nodes: readonly NodeId[]
-  /** A random number from 1 to 2^32, which tells the new cluster from all others. */
+  /** The new cluster ID, a random number from 1 to 2^32. */
   readonly founding: number
   /** The revision of the backup. */
   readonly revision: Revision
@@ -33,9 +32,9 @@ const rules: OptionRules<SeedOptions> = {
 }
 
 /**
- * Makes the disks of a new cluster that begins with the keys and leases of another one. Give it all
- * of them, and then run `build()` once for each node, on an empty disk. `replicatedStore` goes on
- * from there.
+ * Restores a backup: writes the disks of a new cluster that begins with the keys and leases of another one.
+ * Give it all of them, and then run `build()` once for each node, on an empty disk. `replicatedStore` then
+ * starts from those disks.
  */
 export class StoreSeed {
   /** The first revision of the new cluster. Older ones are compacted. */
@@ -43,7 +42,7 @@ export class StoreSeed {
   readonly #options: SeedOptions
   readonly #assembly = storeFormat.pieces.assemble()
 
-  /** @throws {InvalidOptionError} when the options cannot work. */
+  /** @throws {InvalidOptionError} if the options are invalid. */
   constructor(options: SeedOptions) {
     checkOptions(options, rules)
     const revision = options.revision + gap
@@ -57,7 +56,7 @@ export class StoreSeed {
     this.#add({ type: 'key', kv })
   }
 
-  /** Adds a lease, which then has its full time again. */
+  /** Adds a lease with its full TTL. */
   addLease(id: number, ttlMs: number): void {
     this.#add({ type: 'lease', lease: { id, ttlMs, expiresAt: ttlMs } })
   }

@@ -1,8 +1,8 @@
 /**
- * A snapshot has each state of a key once.
+ * Deduplicates the versions of keys in a snapshot.
  *
- * In memory, the key and its changes share their states. A snapshot lists the keys and then the changes,
- * and a change names the states that the reader has already:
+ * In memory, the key and its changes share their states. A snapshot lists the keys and then the changes, and
+ * a change names the states that the reader has already:
  *
  *     key      x = 3
  *     changes  before: null       after: x = 1

@@ -14,8 +14,8 @@ import type {
 import { valueLength } from './packed-value.ts'
 
 /**
- * What a command counts towards the limit of an entry. Bytes are stored as Latin-1 characters, which
- * count as one each, although those from 128 on take two on the wire.
+ * A command's size for the entry limit. Bytes are stored as Latin-1 characters, which count as one each,
+ * although those from 128 on take two on the wire.
  */
 export function commandBytes(op: StoreOp): number {
   return opBytes(op, storedBytes)
@@ -34,7 +34,7 @@ function storedBytes(text: string): number {
 
 type Measure = (text: string) => number
 
-/** About how many bytes an operation takes on the wire, or with another measure of its strings. */
+/** The approximate wire size of an operation. `measure` gives the size of a string. */
 export function opBytes(op: StoreOp | TxnStep, measure: Measure = textBytes): number {
   switch (op.type) {
     case 'put':
@@ -66,7 +66,7 @@ export function opBytes(op: StoreOp | TxnStep, measure: Measure = textBytes): nu
   }
 }
 
-/** About how many bytes an answer takes on the wire. */
+/** The approximate wire size of a result. */
 export function valueBytes(value: StoreValue | TxnStepResult): number {
   switch (value.type) {
     case 'range':
@@ -98,43 +98,43 @@ export function valueBytes(value: StoreValue | TxnStepResult): number {
   }
 }
 
-/** About how many bytes a key with its value takes in a message. */
+/** The approximate wire size of a key-value pair. */
 export function kvBytes(kv: KeyValue | null): number {
   return kv === null ? 1 : headBytes + textBytes(kv.key) + textBytes(kv.value)
 }
 
-/** About how many bytes a key takes in the answer to a range. */
+/** The approximate size of a key in a range response. */
 export function shownBytes(kv: KeyValue, { keysOnly }: RangeOp): number {
   return keysOnly === true ? headBytes + textBytes(kv.key) : kvBytes(kv)
 }
 
-/** About how many bytes a change takes in a message. */
+/** The approximate wire size of a change. */
 export function changeBytes({ before, after }: Change): number {
   return 24 + kvBytes(before) + kvBytes(after)
 }
 
-/** About how many bytes the URLs of a member take in a message. */
+/** The approximate wire size of a member's URLs. */
 export function memberBytes(member: MemberUrls): number {
   return textBytes(JSON.stringify(member))
 }
 
-/** The most bytes that the id of a lease takes in a message. */
+/** The maximum wire size of a lease ID. */
 export const leaseIdBytesMax = 9
 
-/** The numbers of a key with its value. */
+/** The size of a key-value pair's numeric fields. */
 const headBytes = 48
 
-/** About how many bytes of memory a key with its value takes. A character counts as one. */
+/** The approximate memory size of a key-value pair, at one byte per character. */
 export function heldKvBytes(kv: KeyValue | null): number {
   return kv === null ? 1 : headBytes + kv.key.length + valueLength(kv)
 }
 
-/** About how many bytes of memory a change takes. */
+/** The approximate memory size of a change. */
 export function heldChangeBytes({ before, after }: Change): number {
   return 24 + heldKvBytes(before) + heldKvBytes(after)
 }
 
-/** About how many bytes of memory a change adds to those of the keys. `before` is the state that it replaced. */
+/** The approximate memory that a change retains beyond the current keys. `before` is the superseded version. */
 export function replacedBytesOf(before: KeyValue | null): number {
   return 24 + heldKvBytes(before)
 }

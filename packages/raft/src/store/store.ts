@@ -8,10 +8,10 @@ import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { Keys, firstKvs, type KeyTable, kvsOf } from './keys.ts'
-import { leaseAnswer } from './lease-answers.ts'
+import { queryLeases } from './lease-queries.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import { type MemberUrls, withMember } from './members.ts'
-import { missedBy, wrongRevision } from './missing.ts'
+import { checkPreconditions, checkRevision } from './preconditions.ts'
 import type {
   DeleteRangeStep,
   KvValue,
@@ -27,17 +27,17 @@ import type {
   TxnStep,
   TxnStepResult,
 } from './operation.ts'
-import { excessOfConditions, excessOfSteps, limitBehind } from './limits.ts'
+import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
 import { heldKv } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
 import { heldKvBytes } from './size.ts'
-import { decided, holds, stepsTaken, wrongWith, wrongWithStep } from './txn.ts'
+import { decided, holds, stepsTaken, validateTxn, validateStep } from './txn.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
 /**
- * The most changes that one write removes from the history. Most writes add fewer, so compaction
+ * The maximum number of changes that one write removes from the history. Most writes add fewer, so compaction
  * keeps up.
  */
 const forgetMax = 4
@@ -49,19 +49,18 @@ const swapped: KvValue = { type: 'swapped', swapped: true }
 const notSwapped: KvValue = { type: 'swapped', swapped: false }
 const missing: KvValue = { type: 'value', value: null }
 
-/** About how many bytes a store holds in its keys with their values, and in its history. */
+/** The approximate sizes of a store's current key-value pairs and of its history. */
 export interface StoreBytes {
   readonly keys: number
   readonly history: number
 }
 
 /**
- * Keys, values and their past. It behaves as etcd's store does (version 3.4), with errors of its
+ * A multi-version (MVCC) key-value store. It behaves as etcd's store does (version 3.4), with errors of its
  * own.
  *
- * One counter, the revision, orders all changes. Past revisions can be read and watched, back to
- * the one that was compacted. To write an existing key takes the same number of steps for any
- * number of keys. A new key takes a walk down a tree. `save` costs nothing at once.
+ * One counter, the revision, orders all changes. Past revisions can be read and watched, back to the one that
+ * was compacted. Overwriting a key is O(1), adding one is O(log n), and `save` is O(1) by copy-on-write.
  */
 export class Store implements StateMachine<StoreOp, StoreValue, StoreState, ReadOp> {
   readonly format: typeof storeFormat = storeFormat
@@ -79,7 +78,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #noSpace = false
   /** Whether the next revision has begun: something was written under it. */
   #isWriting = false
-  /** `undefined` after `restore`, until somebody asks. */
+  /** Computed lazily after `restore`. */
   #keyBytes: number | undefined = 0
 
   constructor(limits: StoreLimits) {
@@ -87,7 +86,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#limits = limits
   }
 
-  /** Goes on under the limits in the log. */
+  /** Adopts the limits in the log. */
   useLimits(limits: Limits): void {
     this.#limits = appliedLimitsOf(limits)
   }
@@ -116,12 +115,12 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return keys + past + leaseBytes * this.#leases.size
   }
 
-  /** About how many bytes a snapshot takes. */
+  /** The approximate size of a snapshot. */
   get stateBytes(): number {
     return this.bytes.keys + this.#history.replacedBytes
   }
 
-  /** Whether the alarm is raised that refuses all writes which take space. */
+  /** Whether the NOSPACE alarm is raised, which rejects all writes that need space. */
   get noSpace(): boolean {
     return this.#noSpace
   }
@@ -156,27 +155,27 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return this.#leases.first?.expiresAt
   }
 
-  /** The history, to look at. */
+  /** Read-only access to the history. */
   get history(): Pick<History, 'since' | 'countSince' | 'compactedBytes'> {
     return this.#history
   }
 
-  /** The first keys in their order with their values, at most so many. */
+  /** The first `keysMax` keys with their values, in order. */
   first(keysMax: number): Readonly<Record<string, string>> {
     return Object.fromEntries(firstKvs(this.#keys.table, keysMax).map((kv) => [kv.key, kv.value]))
   }
 
-  /** The state as it is now, to look at. Later changes show in it. */
+  /** A live view of the state, which reflects later changes. */
   get state(): StoreState {
     return this.#stateOf(this.#keys.table, this.#history.view, this.#leases.table)
   }
 
-  /** The state as it is now. What is returned never changes. */
+  /** An immutable snapshot of the state. */
   save(): StoreState {
     return this.#stateOf(this.#keys.save(), this.#history.save(), this.#leases.save())
   }
 
-  /** Goes on from a state that was saved. */
+  /** Restores a saved state. */
   restore({ revision, compacted, now, keys, history, leases, members, noSpace }: StoreState): void {
     this.#members = members ?? []
     this.#noSpace = noSpace === true
@@ -190,19 +189,19 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /**
-   * The time of the log moves on. Each lease that is due ends in its own revision. If they have too
-   * many keys for one step, the others end with the next entry.
+   * Advances log time. Each lease that is due expires in its own revision. If they have too many keys for one
+   * step, the rest expire with the next entry.
    */
   advance(now: Milliseconds): void {
     this.#now = Math.max(this.#now, now)
     let work = 0
     for (let due = this.#leases.first; due !== undefined; due = this.#leases.first) {
       if (due.expiresAt > this.#now || work > this.#limits.removedKeysMax) return
-      work += this.#leases.postponed(due) ? 1 : 1 + this.#end(due)
+      work += this.#leases.postponed(due) ? 1 : 1 + this.#deleteLease(due)
     }
   }
 
-  /** Gives every lease its full time again. Without a leader, nobody could keep a lease alive. */
+  /** Renews all leases, since no client could renew them without a leader. */
   newLeader(): void {
     if (this.#limits.removedKeysMax === Infinity) this.#leases.renewEach(this.#now)
     else this.#leases.renewAll(this.#now)
@@ -212,11 +211,11 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
    * The refusal of an operation that no state of the store could accept; `undefined` for any other.
    */
   refuse(op: StoreOp): Refused | undefined {
-    const wrong = op.type === 'txn' ? wrongWith(op) : 'key' in op ? wrongWithStep(op) : undefined
-    return wrong === undefined ? undefined : this.#refused(wrong)
+    const problem = op.type === 'txn' ? validateTxn(op) : 'key' in op ? validateStep(op) : undefined
+    return problem === undefined ? undefined : this.#refused(problem)
   }
 
-  /** Looks at the keys of operations that are applied next, and changes nothing. */
+  /** Loads the keys of the next operations into the CPU cache. */
   prefetch(ops: readonly StoreOp[]): void {
     const keys: string[] = []
     for (const op of ops) if ('key' in op) keys.push(op.key)
@@ -224,17 +223,14 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /**
-   * After each save, a write copies the pages that it changes. With this pause an entry pays for
-   * ten keys at most.
+   * After each save, a write copies the pages that it changes. With this interval an entry pays for ten keys
+   * at most.
    */
   entriesBetweenSaves({ keys }: StoreState): number {
     return keys.size / 10
   }
 
-  /**
-   * Carries out one operation and returns its answer. `id` names a new lease that asks for no name;
-   * it never falls.
-   */
+  /** Applies one operation. `id` is the default ID of a new lease, and never decreases. */
   apply(op: StoreOp, id: number): StoreValue {
     if (!this.#hasSpaceFor(op)) {
       this.#noSpace = true
@@ -278,10 +274,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     }
   }
 
-  /**
-   * Carries out an operation that only reads. `now` is the time of the log, as the leader's clock
-   * has it.
-   */
+  /** Serves a read-only operation. `now` is the time of the log, as the leader's clock has it. */
   query(op: ReadOp, now: Milliseconds = this.#now): StoreValue {
     switch (op.type) {
       case 'get': {
@@ -289,15 +282,15 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
         return held === undefined ? missing : { type: 'value', value: held.value }
       }
       case 'range': {
-        const wrong = wrongWithStep(op) ?? wrongRevision(op, this)
-        return wrong === undefined ? this.#range(op) : this.#refused(wrong)
+        const problem = validateStep(op) ?? checkRevision(op, this)
+        return problem === undefined ? this.#range(op) : this.#refused(problem)
       }
       case 'txn':
         return this.#txn(op)
       case 'time-to-live':
       case 'leases': {
-        const ground = { leases: this.#leases, revision: this.#revision, now }
-        return leaseAnswer(op, ground, this.#limits.answerBytesMax) ?? this.#refused('too-large')
+        const state = { leases: this.#leases, revision: this.#revision, now }
+        return queryLeases(op, state, this.#limits.answerBytesMax) ?? this.#refused('too-large')
       }
       default:
         return unreachable(op)
@@ -333,7 +326,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const after = heldKv(kv)
     const before = this.#keys.set(after) ?? null
     if (before !== null) {
-      // All versions of a key share one text, so it is in memory only once.
+      // All versions of a key share one string, so it is in memory only once.
       after.key = before.key
       after.createRevision = before.createRevision
       after.version = before.version + 1
@@ -375,23 +368,23 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   #txn(op: TxnOp): StoreValue {
-    const wrong = wrongWith(op)
-    if (wrong !== undefined) return this.#refused(wrong)
-    const crowded = excessOfConditions(op, this.#keys.table, this.#limits)
-    if (crowded !== undefined) return this.#refused(crowded)
+    const problem = validateTxn(op)
+    if (problem !== undefined) return this.#refused(problem)
+    const tooCostly = checkCompareCost(op, this.#keys.table, this.#limits)
+    if (tooCostly !== undefined) return this.#refused(tooCostly)
     // All conditions see the state before the transaction, so they are decided before it begins.
     const succeeds = decided(op, (txn) => this.succeeds(txn))
     const steps = [...stepsTaken([op], succeeds)]
     const { removedKeysMax } = this.#limits
     const held = { revisions: this, keys: this.#keys, leases: this.#leases, removedKeysMax }
     for (const step of steps) {
-      const missed = missedBy(step, held)
+      const missed = checkPreconditions(step, held)
       if (missed !== undefined) return this.#refused(missed)
     }
-    const ground = { keys: this.#keys.table, history: this.#history, revision: this.#revision }
-    const excess = excessOfSteps(steps, ground, this.#limits)
+    const state = { keys: this.#keys.table, history: this.#history, revision: this.#revision }
+    const excess = checkStepCost(steps, state, this.#limits)
     if (excess !== undefined) return this.#refused(excess)
-    return this.#committed(this.#take(op, succeeds))
+    return this.#committed(this.#execute(op, succeeds))
   }
 
   /** Whether all conditions of a transaction hold now. */
@@ -399,7 +392,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return txn.compare.every((compare) => holds(compare, keysIn(this.#keys.table, compare)))
   }
 
-  #take(op: TxnOp, succeeds: (txn: TxnOp) => boolean): TxnResult {
+  #execute(op: TxnOp, succeeds: (txn: TxnOp) => boolean): TxnResult {
     const succeeded = succeeds(op)
     const results = (succeeded ? op.success : op.failure).map((step) => this.#step(step, succeeds))
     const revision = this.#revision + (this.#isWriting ? 1 : 0)
@@ -415,7 +408,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
       case 'delete-range':
         return this.#deleteRange(step)
       case 'txn':
-        return this.#take(step, succeeds)
+        return this.#execute(step, succeeds)
       default:
         return unreachable(step)
     }
@@ -445,7 +438,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     if (revision > this.#revision) return this.#refused('future-revision')
     this.onCompacting?.()
     this.#compacted = revision
-    // A full store takes no writes, so it cannot wait for them to remove the changes bit by bit.
+    // A full store accepts no writes, so it cannot wait for them to remove the changes incrementally.
     if (this.#limits.quotaBytes !== undefined) this.#history.forget(revision, Infinity)
     return { type: 'compact', revision: this.#revision }
   }
@@ -463,7 +456,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #revoke(id: number): StoreValue {
     const lease = this.#leases.get(id)
     if (lease === undefined) return this.#refused('lease-not-found')
-    this.#end(lease)
+    this.#deleteLease(lease)
     return { type: 'revoke', revision: this.#revision }
   }
 
@@ -476,7 +469,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Removes the keys of a lease, in one revision, and the lease. Returns how many keys it had. */
-  #end(lease: Lease): number {
+  #deleteLease(lease: Lease): number {
     const keys = this.#leases.keysOf(lease.id)
     for (const key of keys) this.#remove(key)
     this.#leases.delete(lease)
@@ -484,7 +477,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   #refused(code: RefusalCode): Refused {
-    const max = limitBehind(code, this.#limits)
+    const max = limitFor(code, this.#limits)
     const refused = { type: 'refused', code, revision: this.#revision } as const
     return { ...refused, compacted: this.#compacted, ...(max === undefined ? {} : { max }) }
   }

@@ -3,7 +3,7 @@ import type { KeyValue } from './key-value.ts'
 import type { Compare, StoreOp, StoreValue, TxnOp, TxnStep, TxnStepResult } from './operation.ts'
 import { everyKey, type KeyRange, noEnd, prefixOf } from './range.ts'
 
-/** An operation in a few words: 'put x = 3'. */
+/** Summarizes an operation: 'put x = 3'. */
 export function askedText(op: StoreOp): string {
   switch (op.type) {
     case 'get':
@@ -39,7 +39,7 @@ export function askedText(op: StoreOp): string {
   }
 }
 
-/** An answer in a few words. */
+/** Summarizes a result. */
 export function answerText(value: StoreValue): string {
   switch (value.type) {
     case 'value':
@@ -73,7 +73,7 @@ export function answerText(value: StoreValue): string {
   }
 }
 
-/** The keys of a range in a few words. */
+/** Summarizes a key range. */
 export function rangeText(range: KeyRange): string {
   const { key, end } = range
   if (end === undefined) return key

@@ -1,23 +1,23 @@
 /**
- * Transactions: which are refused, and whether their conditions hold.
+ * Validates transactions, and evaluates their comparisons.
  *
- * One branch must not write a key twice, or write and remove it. So a revision changes each key at
- * most once. The steps of a transaction within a branch count as that branch's own. Only one of two
- * branches is taken, so both may use the same key.
+ * One branch must not write a key twice, or write and remove it. So a revision changes each key at most once.
+ * The steps of a transaction within a branch count as that branch's own. Only one of two branches is taken,
+ * so both may use the same key.
  */
 import { unreachable } from '@lockstep/process'
 import type { KeyValue } from './key-value.ts'
 import type { Compare, StoreOp, PutStep, RefusalCode, TxnOp, TxnStep } from './operation.ts'
 import { type KeyRange, overlap } from './range.ts'
 
-/** The most conditions of a transaction, and the most steps of each branch. */
+/** The maximum number of comparisons, and of steps per branch. */
 const listMax = 128
-/** The most steps of a transaction, with those of all transactions within it. */
+/** The maximum number of steps, including those of nested transactions. */
 const stepsMax = 1024
 
-/** Why no state could accept a transaction; `undefined` if some state could. */
-export function wrongWith(txn: TxnOp): RefusalCode | undefined {
-  return countOf(txn) > stepsMax ? 'too-many-operations' : wrongWithin(txn)
+/** The error code of a transaction that is invalid in every state, or `undefined`. */
+export function validateTxn(txn: TxnOp): RefusalCode | undefined {
+  return countOf(txn) > stepsMax ? 'too-many-operations' : validateNested(txn)
 }
 
 function countOf({ success, failure }: TxnOp): number {
@@ -27,15 +27,15 @@ function countOf({ success, failure }: TxnOp): number {
   return count
 }
 
-function wrongWithin(txn: TxnOp): RefusalCode | undefined {
+function validateNested(txn: TxnOp): RefusalCode | undefined {
   const { compare, success, failure } = txn
   if (Math.max(compare.length, success.length, failure.length) > listMax) {
     return 'too-many-operations'
   }
   if (compare.some(({ key }) => key === '')) return 'empty-key'
   for (const step of [...success, ...failure]) {
-    const wrong = step.type === 'txn' ? wrongWithin(step) : wrongWithStep(step)
-    if (wrong !== undefined) return wrong
+    const problem = step.type === 'txn' ? validateNested(step) : validateStep(step)
+    if (problem !== undefined) return problem
   }
   return hasDuplicate(success) || hasDuplicate(failure) ? 'duplicate-key' : undefined
 }
@@ -45,15 +45,15 @@ function hasDuplicate(steps: readonly TxnStep[]): boolean {
   return steps.length > 1 && writesOf(steps) === undefined
 }
 
-/** Why no state could accept an operation on keys; `undefined` if some state could. */
-export function wrongWithStep(
+/** The error code of a key operation that is invalid in every state, or `undefined`. */
+export function validateStep(
   step: Extract<TxnStep | StoreOp, { readonly key: string }>,
 ): RefusalCode | undefined {
   if (step.key === '') return 'empty-key'
-  return step.type === 'put' ? wrongWithPut(step) : undefined
+  return step.type === 'put' ? validatePut(step) : undefined
 }
 
-function wrongWithPut({
+function validatePut({
   value,
   ignoreValue,
   lease = 0,
@@ -92,7 +92,7 @@ function holdsFor({ is, than }: Compare, found: string | number): boolean {
   }
 }
 
-/** Decides the conditions of a transaction, and of those within it, and remembers the decisions. */
+/** Evaluates the comparisons of a transaction and its nested ones up front, and returns a lookup of the results. */
 export function decided(op: TxnOp, succeeds: (txn: TxnOp) => boolean): (txn: TxnOp) => boolean {
   const decisions = new Map<TxnOp, boolean>()
   const decide = (txn: TxnOp): void => {

@@ -18,7 +18,7 @@ import { keyRange, watchEvent, watchFilter } from './well-formed.ts'
 
 const watchedRange = where(keyRange, ({ key }) => key !== '', '.key must not be empty')
 
-/** The most further ranges of a question. */
+/** The maximum number of additional ranges per request. */
 const moreMax = 1000
 
 const watch: Check = oneOfTypes({
@@ -34,23 +34,23 @@ const watch: Check = oneOfTypes({
   },
 })
 
-/** Whether a message from outside is a watcher's question: complete, and possible in itself. */
+/** Whether an incoming message is a well-formed watch request. */
 export function isWatch(message: Message): message is Watch {
-  const asked: unknown = message
-  return isRecord(asked) && asked['type'] === 'Watch' && passes(watch, asked)
+  const value: unknown = message
+  return isRecord(value) && value['type'] === 'Watch' && passes(watch, value)
 }
 
-/** What is wrong with a watcher's question; `undefined` if nothing is. */
-export function wrongWithWatch(question: Omit<Watch, 'id'>): string | undefined {
-  const wrong = watch({ ...question, id: 0 })
-  return wrong === undefined ? undefined : wrongIn('the watch', wrong)
+/** The validation error of a watch request, if any. */
+export function validateWatch(request: Omit<Watch, 'id'>): string | undefined {
+  const problem = watch({ ...request, id: 0 })
+  return problem === undefined ? undefined : wrongIn('the watch', problem)
 }
 
-/** The answer to a watcher's question that is not well-formed; `undefined` for other messages. */
+/** The error response to a malformed watch request; `undefined` for other messages. */
 export function watchRefusal(message: unknown): WatchReply | undefined {
   if (!isRecord(message) || message['type'] !== 'Watch' || !isCount(message['id'])) return undefined
-  const wrong = wrongIn('the watch', watch(message) ?? '')
-  return { type: 'ClientReply', re: message['id'], result: { type: 'malformed', text: wrong } }
+  const problem = wrongIn('the watch', watch(message) ?? '')
+  return { type: 'ClientReply', re: message['id'], result: { type: 'malformed', text: problem } }
 }
 
 const result = oneOfTypes({
@@ -62,8 +62,8 @@ const result = oneOfTypes({
   malformed: { text },
 })
 
-/** The answer to a watcher in a reply; `undefined` if there is none. */
-export function watchedIn(reply: Reply): WatchResult | undefined {
+/** Extracts a reply's watch result; `undefined` if it is malformed. */
+export function watchResultIn(reply: Reply): WatchResult | undefined {
   const { result: given } = reply as Reply & { readonly result?: unknown }
   return passes(result, given) ? (given as WatchResult) : undefined
 }

@@ -13,20 +13,18 @@ interface Branch<V> {
 type Node<V> = Page<V> | Branch<V>
 
 /** A page that belongs to no saved vector. */
-interface OwnPage<V> {
+interface MutablePage<V> {
   readonly values: V[]
   readonly owner: Owner
 }
 
 /** A branch that belongs to no saved vector. */
-interface OwnBranch<V> {
+interface MutableBranch<V> {
   readonly children: Node<V>[]
   readonly owner: Owner
 }
 
-/**
- * Values by their places 0, 1, 2 and so on: a tree of plain data. Only its last page is not full.
- */
+/** A list, stored as a radix tree of plain data. Only its last page is not full. */
 export interface Vector<V> {
   readonly size: number
   /** How many levels of branches are above the pages. */
@@ -43,11 +41,9 @@ const width = 1 << bits
 const emptyPage: Page<never> = { values: [], owner: {} }
 
 /**
- * A list that can be saved at no cost, in the same way as a `TreeMap`: a saved node is copied
- * before it is changed.
+ * A copy-on-write list with O(1) snapshots, like `TreeMap`.
  *
- * The place of a value alone leads to it, in as many steps as there are levels, without a
- * comparison.
+ * A lookup by index takes one step per level, without comparisons.
  */
 export class VectorList<V> {
   #root: Node<V> = emptyPage
@@ -60,18 +56,18 @@ export class VectorList<V> {
     return this.#size
   }
 
-  /** The list as it is now, to look at. Later changes show in it. */
+  /** A live view of the list, which reflects later changes. */
   get vector(): Vector<V> {
     return { size: this.#size, height: this.#height, root: this.#root }
   }
 
-  /** The list as it is now. What is returned never changes. */
+  /** An immutable snapshot of the list. */
   save(): Vector<V> {
     this.#owner = {}
     return this.vector
   }
 
-  /** Goes on from a list that was saved. */
+  /** Restores a saved list. */
   restore({ size, height, root }: Vector<V>): void {
     this.#owner = {}
     this.#size = size
@@ -79,20 +75,18 @@ export class VectorList<V> {
     this.#root = root
   }
 
-  /** The value at a place; `undefined` where there is none. */
-  at(place: number): V | undefined {
-    return place < this.#size ? pageOf(this.#root, this.#height, place)[place % width] : undefined
+  /** The value at an index; `undefined` where there is none. */
+  at(index: number): V | undefined {
+    return index < this.#size ? pageOf(this.#root, this.#height, index)[index % width] : undefined
   }
 
-  /** Replaces the value at a place, and returns the old one; `0 <= place < size`. */
-  set(place: number, value: V): V {
-    const values = this.#ownPage(place)
-    const before = values[place % width] as V
-    values[place % width] = value
+  /** Replaces the value at an index, and returns the old one; `0 <= index < size`. */
+  set(index: number, value: V): V {
+    const values = this.#ownPage(index)
+    const before = values[index % width] as V
+    values[index % width] = value
     return before
   }
-
-  /** Adds a value after the last one. */
   push(value: V): void {
     if (this.#size === width << (bits * this.#height)) {
       this.#root = { children: [this.#root], owner: this.#owner }
@@ -101,8 +95,6 @@ export class VectorList<V> {
     const values = this.#ownPage(this.#size++)
     values.push(value)
   }
-
-  /** Takes the last value away. */
   pop(): V | undefined {
     if (this.#size === 0) return undefined
     const root = this.#owned(this.#root)
@@ -116,9 +108,9 @@ export class VectorList<V> {
     return last
   }
 
-  #pop(node: OwnPage<V> | OwnBranch<V>, height: number): V | undefined {
-    if (height === 0) return (node as OwnPage<V>).values.pop()
-    const { children } = node as OwnBranch<V>
+  #pop(node: MutablePage<V> | MutableBranch<V>, height: number): V | undefined {
+    if (height === 0) return (node as MutablePage<V>).values.pop()
+    const { children } = node as MutableBranch<V>
     const child = this.#owned(children.at(-1) as Node<V>)
     children[children.length - 1] = child
     const last = this.#pop(child, height - 1)
@@ -126,42 +118,42 @@ export class VectorList<V> {
     return last
   }
 
-  /** The values of a place's page, which may be changed. A missing page is made. */
-  #ownPage(place: number): V[] {
+  /** The mutable page that contains an index, created if it is missing. */
+  #ownPage(index: number): V[] {
     let node = this.#owned(this.#root)
     this.#root = node
     for (let height = this.#height; height > 0; height--) {
-      const { children } = node as OwnBranch<V>
-      const at = (place >> (bits * height)) % width
+      const { children } = node as MutableBranch<V>
+      const at = (index >> (bits * height)) % width
       const owner = this.#owner
       const known = children[at]
       if (known !== undefined) node = this.#owned(known)
       else node = height > 1 ? { children: [], owner } : { values: [], owner }
       children[at] = node
     }
-    const { values } = node as OwnPage<V>
+    const { values } = node as MutablePage<V>
     return values
   }
 
   /** The node itself if it may be changed, otherwise a copy of it. */
-  #owned(node: Node<V>): OwnPage<V> | OwnBranch<V> {
+  #owned(node: Node<V>): MutablePage<V> | MutableBranch<V> {
     const owner = this.#owner
-    if (node.owner === owner) return node as OwnPage<V> | OwnBranch<V>
+    if (node.owner === owner) return node as MutablePage<V> | MutableBranch<V>
     return 'children' in node
       ? { children: node.children.slice(), owner }
       : { values: node.values.slice(), owner }
   }
 }
 
-/** The value at a place; `0 <= place < size`. */
-export function valueAt<V>({ root, height }: Vector<V>, place: number): V {
-  return pageOf(root, height, place)[place % width] as V
+/** The value at an index; `0 <= index < size`. */
+export function valueAt<V>({ root, height }: Vector<V>, index: number): V {
+  return pageOf(root, height, index)[index % width] as V
 }
 
-function pageOf<V>(root: Node<V>, height: number, place: number): readonly V[] {
+function pageOf<V>(root: Node<V>, height: number, index: number): readonly V[] {
   let node = root
   for (let above = height; above > 0; above--) {
-    node = (node as Branch<V>).children[(place >> (bits * above)) % width] as Node<V>
+    node = (node as Branch<V>).children[(index >> (bits * above)) % width] as Node<V>
   }
   return (node as Page<V>).values
 }

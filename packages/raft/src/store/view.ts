@@ -5,10 +5,10 @@ import { firstKvs } from './keys.ts'
 import type { StoreOp } from './operation.ts'
 import type { Store, StoreBytes } from './store.ts'
 
-/** A node of the store as people see it. */
+/** The state of a store node, for display. */
 export interface StoreView extends RaftView<StoreOp> {
   readonly keys: number
-  /** About how many bytes the keys with their values take, the history, and the log in memory. */
+  /** The approximate sizes of the key-value pairs, the history, and the log in memory. */
   readonly bytes: StoreBytes & { readonly log: number }
   /** The first keys in their order with their values. */
   readonly store: Readonly<Record<string, string>>
@@ -26,8 +26,6 @@ export interface StoreView extends RaftView<StoreOp> {
 
 const keysMax = 100
 const savedKeysMax = 8
-
-/** Looks at a node of the store. */
 export function storeViewOf(
   view: RaftView,
   store: Store,

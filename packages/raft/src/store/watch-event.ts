@@ -3,9 +3,9 @@ import { isIn, type KeyRange } from './range.ts'
 
 /** Which events a watcher wants. */
 export interface WatchFilter {
-  /** Leaves writes out. */
+  /** Filters out put events. */
   readonly noPut?: boolean
-  /** Leaves removals out. */
+  /** Filters out delete events. */
   readonly noDelete?: boolean
   /** Adds the old state of each key. */
   readonly prevKv?: boolean

@@ -70,7 +70,7 @@ const compare: Check = (value) =>
 
 const tooDeep: Check = () => ` must not nest more than ${txnDepthMax} transactions`
 
-/** A transaction that may hold others, so many levels of them. */
+/** A transaction with up to `levels` levels of nested ones. */
 function txnOf(levels: number): KnownFields {
   const step = oneOfTypes({
     range: rangeOp,
@@ -112,12 +112,12 @@ export const operation: Check = oneOfTypes({
   publish: { member: memberUrls },
 })
 
-/** Whether a value of unknown origin is an operation of the store, possible in itself. */
+/** Whether an untrusted value is a well-formed store operation. */
 export function isOperation(op: unknown): boolean {
   return isPutOrGet(op) || passes(operation, op)
 }
 
-/** The most frequent operations, without a walk through their fields. */
+/** A fast path for the most frequent operations. */
 function isPutOrGet(op: unknown): boolean {
   if (!isRecord(op) || !isText(op['key'])) return false
   if (op['type'] === 'put') return isText(op['value']) && hasFields(op, 3)
@@ -179,7 +179,7 @@ const rangeResult: KnownFields = {
   next: optional(text),
 }
 
-/** The answer to a transaction that may hold others, so many levels of them. */
+/** The result of a transaction with up to `levels` levels of nested ones. */
 function txnResultOf(levels: number): KnownFields {
   const result = oneOfTypes({
     range: rangeResult,
@@ -190,7 +190,7 @@ function txnResultOf(levels: number): KnownFields {
   return { revision: positive, succeeded: flag, results: listOf(result) }
 }
 
-/** An answer of the store. */
+/** The result of a store operation. */
 const storeValue: Check = oneOfTypes({
   value: { value: textOrNull },
   done: {},
@@ -213,7 +213,7 @@ const storeValue: Check = oneOfTypes({
   refused: { code: text, revision: positive, compacted: count, max: optional(count) },
 })
 
-/** Whether a value is an answer of the store. Those to puts and gets need no walk through their fields. */
+/** Whether a value is a well-formed result, with a fast path for puts and gets. */
 export function isStoreValue(value: unknown): boolean {
   if (!isRecord(value)) return false
   if (value['type'] === 'done') return hasFields(value, 1)

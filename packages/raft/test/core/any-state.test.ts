@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { configurationOf } from '../../src/core/configuration.ts'
 import { plainFormat } from '../../src/core/format.ts'
 import { noSessions } from '../../src/core/sessions.ts'
-import { questionOf, type Snapshot } from '../../src/core/snapshot.ts'
+import { probeChunkOf, type Snapshot } from '../../src/core/snapshot.ts'
 import { SnapshotAssembly, SnapshotTransfer } from '../../src/core/snapshot-transfer.ts'
 import { Cluster } from '../../src/core/testing/index.ts'
 import { replicated } from '../../src/index.ts'
@@ -85,7 +85,7 @@ describe('the state of a machine of four methods', () => {
     const [first, rest] = [one.answered(0, 1).chunk, other.answered(1, 1).chunk]
     const assembly = new SnapshotAssembly(first, plainFormat)
     assembly.take(first)
-    expect([rest, questionOf(other.snapshot)].map((part) => assembly.isOf(part))).toEqual([
+    expect([rest, probeChunkOf(other.snapshot)].map((part) => assembly.isOf(part))).toEqual([
       false,
       true,
     ])

@@ -5,7 +5,7 @@ import { pairsOf } from '../../src/core/tree.ts'
 import { configurationOf } from '../../src/core/configuration.ts'
 import { type AppendResult, type InstallSnapshot } from '../../src/index.ts'
 import { storeWith } from '../../src/lab/flaws.ts'
-import { chunkOf, questionOf, type Snapshot } from '../../src/core/snapshot.ts'
+import { chunkOf, probeChunkOf, type Snapshot } from '../../src/core/snapshot.ts'
 import { asIndex, asTerm } from '../../src/core/term.ts'
 import { entryOf } from '../../src/core/testing/index.ts'
 import { StoreCluster as Cluster, StoreHost as Host } from '../store-hosts.ts'
@@ -285,7 +285,7 @@ describe('a follower that is sent a snapshot', () => {
       term: asTerm(1),
       ...chunkOf(of, offset, 1, storeFormat),
     })
-    const ask = { type: 'InstallSnapshot', term: asTerm(1), ...questionOf(of) }
+    const ask = { type: 'InstallSnapshot', term: asTerm(1), ...probeChunkOf(of) }
     for (const message of [ask, piece(0), piece(0), piece(3), piece(1), ask]) {
       host.receive('n1', message)
     }

@@ -7,7 +7,7 @@ import { configurationOf } from '../../src/core/configuration.ts'
 import { storeWith } from '../../src/lab/flaws.ts'
 import { RaftInvariants } from '../../src/lab/invariants.ts'
 import { paper, type Rules } from '../../src/core/rules.ts'
-import { chunkOf, questionOf, type Snapshot } from '../../src/core/snapshot.ts'
+import { chunkOf, probeChunkOf, type Snapshot } from '../../src/core/snapshot.ts'
 import { asIndex, asTerm, figure2Rules, type Timer } from '../../src/core/testing/index.ts'
 import {
   StoreCluster as Cluster,
@@ -101,7 +101,7 @@ const install = fc
       index: asIndex(Math.max(1, last)),
       term: asTerm(Math.min(lastTerm, of)),
     }
-    const chunk = asks ? questionOf(snapshot) : chunkOf(snapshot, offset, bytes, storeFormat)
+    const chunk = asks ? probeChunkOf(snapshot) : chunkOf(snapshot, offset, bytes, storeFormat)
     // A node without a log takes a snapshot only with `until`.
     return { type: 'InstallSnapshot', term: of, ...chunk, ...(!asks && { until: 1 }) }
   })

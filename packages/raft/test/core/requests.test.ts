@@ -1,7 +1,7 @@
 import type { Message } from '@lockstep/process'
 import { describe, expect, it } from 'vitest'
 import type { ClientResult, KvOp } from '../../src/index.ts'
-import { Starvation } from '../../src/core/starvation.ts'
+import { StarvationTracker } from '../../src/core/starvation.ts'
 import { Cluster } from '../../src/core/testing/index.ts'
 import { StoreHost as Host, type StoreHostOptions as HostOptions } from '../store-hosts.ts'
 
@@ -225,7 +225,7 @@ describe('a leader keeps nothing of a request', () => {
 })
 
 it('a client starves from its first refusal until it is accepted', () => {
-  const starvation = new Starvation()
+  const starvation = new StarvationTracker()
   starvation.refused('c1', 0)
   starvation.refused('c1', 200)
   expect([200, 250].map((now) => starvation.isStarving('c1', now))).toEqual([false, true])

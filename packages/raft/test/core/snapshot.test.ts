@@ -7,7 +7,7 @@ import {
   chunkOf,
   entriesBetween,
   isIntact,
-  questionOf,
+  probeChunkOf,
   sizeOf,
   type Snapshot,
 } from '../../src/core/snapshot.ts'
@@ -64,7 +64,7 @@ function arrives(answer: (assembly: SnapshotAssembly) => number) {
   const fates = fc.array(fc.constantFrom('lost', 'once', 'twice'), { maxLength: 20 })
   return fc.property(state, fc.integer({ min: 1, max: 200 }), fates, (of, bytes, fate) => {
     const transfer = new SnapshotTransfer(snapshotOf(of), storeFormat)
-    const assembly = new SnapshotAssembly(questionOf(transfer.snapshot), storeFormat)
+    const assembly = new SnapshotAssembly(probeChunkOf(transfer.snapshot), storeFormat)
     for (let round = 0; round < 500; round++) {
       transfer.waited()
       const chunk = transfer.answered(answer(assembly), bytes)?.chunk

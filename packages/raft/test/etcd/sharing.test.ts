@@ -2,8 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { TryRaftClient } from '../../src/core/client/try-client.ts'
 import type { Channel, LongResponse } from '../../src/node/etcd/service/channel.ts'
 import { LongRanges } from '../../src/node/etcd/service/long-range.ts'
-import { Reads } from '../../src/node/etcd/service/reads.ts'
-import { Writes } from '../../src/node/etcd/service/writes.ts'
+import { ReadScheduler } from '../../src/node/etcd/service/read-scheduler.ts'
+import { WriteForwarder } from '../../src/node/etcd/service/write-forwarder.ts'
 import { storeDefaults } from '../../src/store/config.ts'
 import { everyKey } from '../../src/store/range.ts'
 import { Store } from '../../src/store/store.ts'
@@ -25,7 +25,7 @@ function ranges(valueBytes: number) {
     for (const key of 'abcd') store.apply({ type: 'put', key, value }, 1)
   }
   rewrite()
-  const longRanges = new LongRanges(store, new Reads(store), () => ({}))
+  const longRanges = new LongRanges(store, new ReadScheduler(store), () => ({}))
   /** Resolves once the range is read. Its client reads nothing. */
   const ask = (deadline = Infinity) =>
     new Promise<{ response: LongResponse; isAborted: boolean }>((resolve, reject) => {
@@ -43,7 +43,7 @@ function ranges(valueBytes: number) {
 
 test('a read waits for one read of a greedy connection, and not for all', async () => {
   slowClock()
-  const reads = new Reads(new Store(storeDefaults))
+  const reads = new ReadScheduler(new Store(storeDefaults))
   const order: string[] = []
   const [greedy, modest] = [
     { client: {}, timeoutMs: 1 },
@@ -93,7 +93,7 @@ test.each([
   for (let at = 0; at < one.keys; at++) store.apply({ type: 'put', key: `k${at}`, value: '' }, 1)
   const propose = vi.spyOn(TryRaftClient.prototype, 'propose')
   propose.mockImplementation(() => new Promise(() => {}))
-  const writes = new Writes(new PortToOne(), store, { nodes: ['n1'], pipelineMax: 64 })
+  const writes = new WriteForwarder(new PortToOne(), store, { nodes: ['n1'], pipelineMax: 64 })
   const success = [
     { type: 'put', key: 'a', value: '' },
     { type: 'range', ...everyKey },

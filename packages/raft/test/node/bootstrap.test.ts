@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Host } from '../../src/core/testing/index.ts'
-import { foundingOf, outlastDelay } from '../../src/node/bootstrap.ts'
+import { bootstrapOptionsOf, awaitBootstrapDelay } from '../../src/node/bootstrap.ts'
 
 test.each<[string, object, object]>([
   ['a fixed port', {}, { nodes: ['n1'], bootstrap: true, bootstrapDelayMs: 1550 }],
@@ -10,12 +10,12 @@ test.each<[string, object, object]>([
   ['a cluster to join', { join: true, bootstrap: false }, { nodes: [], bootstrap: false }],
 ])('the bootstrap of a node with %s', (_, options, expected) => {
   const node = { id: 'n1', peers: { n1: '127.0.0.1:7101' }, directory: 'data' }
-  expect(foundingOf({ ...node, ...options }, 300)).toMatchObject(expected)
+  expect(bootstrapOptionsOf({ ...node, ...options }, 300)).toMatchObject(expected)
 })
 
 test('a node that joins may vote for the bootstrap of another one', () => {
   const node = { id: 'n1', peers: { n1: '127.0.0.1:7101' }, directory: 'data', join: true }
-  expect(foundingOf(node, 300)).toEqual({ nodes: [] })
+  expect(bootstrapOptionsOf(node, 300)).toEqual({ nodes: [] })
 })
 
 test.each<[string, number, object, number]>([
@@ -25,6 +25,6 @@ test.each<[string, number, object, number]>([
 ])('a start waits for %s only if a first call would time out', async (_, delay, given, waited) => {
   let now = 0
   const clock = { elapsed: () => now, sleep: async (ms: number) => void (now += ms) }
-  await outlastDelay(clock, new Host('n1', ['n1']).node, { bootstrapDelayMs: delay }, given)
+  await awaitBootstrapDelay(clock, new Host('n1', ['n1']).node, { bootstrapDelayMs: delay }, given)
   expect(now).toBe(waited)
 })

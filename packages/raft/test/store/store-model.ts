@@ -311,13 +311,13 @@ function wrongWith(op: TxnOp): RefusalCode | undefined {
   if ([op.compare, ...branches].some(({ length }) => length > 128)) return 'too-many-operations'
   if (op.compare.some(({ key }) => key === '')) return 'empty-key'
   for (const step of branches.flat()) {
-    const wrong = step.type === 'txn' ? wrongWith(step) : wrongWithStep(step)
+    const wrong = step.type === 'txn' ? wrongWith(step) : validateStep(step)
     if (wrong !== undefined) return wrong
   }
   return branches.some((steps) => waysOf(steps).some(writesTwice)) ? 'duplicate-key' : undefined
 }
 
-function wrongWithStep(step: Exclude<TxnStep, TxnOp>): RefusalCode | undefined {
+function validateStep(step: Exclude<TxnStep, TxnOp>): RefusalCode | undefined {
   if (step.key === '') return 'empty-key'
   if (step.type !== 'put') return undefined
   if (step.ignoreValue === true && step.value !== undefined) return 'value-provided'

@@ -10,7 +10,7 @@ import type {
 } from '../../src/store/operation.ts'
 import { everyKey } from '../../src/store/range.ts'
 import { itemsOf, storeFormat, type StoreState } from '../../src/store/format.ts'
-import { refusedOutcome } from '../../src/store/client/refused.ts'
+import { refusedOutcome } from '../../src/store/client/outcome.ts'
 import { wholeRange } from '../../src/store/client/whole-range.ts'
 import { heldChangeBytes, heldKvBytes, valueBytes } from '../../src/store/size.ts'
 import { storeDefaults, type StoreLimits } from '../../src/store/config.ts'

@@ -2,32 +2,32 @@ import { type Clock, type Milliseconds, type Signal, unlessAborted } from '@lock
 import { Deadline } from '@lockstep/process/async'
 import type { ReadFrom } from '../messages.ts'
 
-/** The limits of one call. */
+/** Cancellation and timeout for one call. */
 export interface CallOptions {
-  /** Ends the call at once, with the code `aborted`. A command that was sent may still be applied. */
+  /** Cancels the call immediately, with the code `aborted`. A command that was sent may still be applied. */
   readonly signal?: Signal | undefined
-  /** How long the call may take, with all attempts and the wait for its turn. */
+  /** The overall timeout, including retries and queueing. */
   readonly timeoutMs?: Milliseconds | undefined
 }
 
-/** The limits of one read, and the node that answers it. */
+/** Options of one read, including which node serves it. */
 export interface ReadOptions extends CallOptions {
   /**
-   * With `any` a random node answers, and the answer is linearizable. With `stale` that node answers
-   * at once from its own state, which may be older than an earlier answer to this client.
+   * With `any`, a random node serves a linearizable read. With `stale`, it responds immediately from its
+   * local state, which may be older than this client's earlier results.
    */
   readonly from?: ReadFrom | undefined
 }
 
-/** The limits of a change of the members. */
+/** Options of a membership change. */
 export interface ChangeOptions extends CallOptions {
-  /** How long the client repeats a change that the leader refuses for a passing reason; 0 if not given. */
+  /** How long to retry a change that the leader rejects for a transient reason; 0 by default. */
   readonly patienceMs?: Milliseconds | undefined
 }
 
 /**
- * Waits for something that other calls decide. Returns `undefined` if the call is aborted first, or
- * if it has a timeout of its own and its deadline comes first.
+ * Awaits a promise that depends on other calls. Returns `undefined` if the call is aborted first, or if it
+ * has a timeout of its own and its deadline comes first.
  */
 export async function withinLimits<Value>(
   waited: Promise<Value>,
@@ -46,7 +46,7 @@ export async function withinLimits<Value>(
   return ended
 }
 
-/** For a call of several requests: a function that gives the options with the time that is left. */
+/** For a call of several requests: returns a function that yields the options with the remaining timeout. */
 export function countdown<Options extends CallOptions>(
   options: Options,
   clock: Clock,

@@ -2,41 +2,39 @@ import type { Milliseconds, NodeId, Port } from '@lockstep/process'
 import { type Configuration, membersOf } from '../configuration.ts'
 
 /**
- * The nodes that a client asks: first those that it was given, then the members that the cluster
- * names.
+ * A client's node list: first the seed nodes, then the members that the cluster reports.
  *
- * Members come and go while a client lives. When the client hears of an unknown node, or a node
- * does not answer, it asks the leader for the members. For silence it does so only now and then,
- * since the node may just be down.
+ * The client refreshes the members from the leader when it learns of an unknown node, or when a node does not
+ * respond. The latter is rate-limited, since the node may just be down.
  *
- * Questions that any member may answer do not go to removed nodes, whose log has ended. The search
- * for the leader asks all nodes that were ever known, since each may know the leader.
+ * Follower reads skip removed nodes, whose logs no longer advance. Leader discovery tries every node ever
+ * known, since any of them may know the leader.
  */
 export class KnownNodes {
   #members: readonly NodeId[]
   #all: readonly NodeId[]
   readonly #port: Pick<Port, 'elapsed' | 'locate'>
-  readonly #doubtEveryMs: Milliseconds
-  readonly #askLeader: () => Promise<unknown>
-  #founding: number | undefined
-  #isAsking = false
-  #asked = Number.NEGATIVE_INFINITY
+  readonly #refreshIntervalMs: Milliseconds
+  readonly #fetchMembers: () => Promise<unknown>
+  #clusterId: number | undefined
+  #isRefreshing = false
+  #refreshedAt = Number.NEGATIVE_INFINITY
 
   /**
-   * `askLeader` calls `learn` with the leader's answer, and does not reject. For silence it is
-   * called at most once in `doubtEveryMs`.
+   * `fetchMembers` passes the leader's response to `learn`, and never rejects. Failures trigger it at most
+   * once per `refreshIntervalMs`.
    */
   constructor(
-    told: readonly NodeId[],
+    seeds: readonly NodeId[],
     port: Pick<Port, 'elapsed' | 'locate'>,
-    doubtEveryMs: Milliseconds,
-    askLeader: () => Promise<unknown>,
+    refreshIntervalMs: Milliseconds,
+    fetchMembers: () => Promise<unknown>,
   ) {
     this.#port = port
-    this.#doubtEveryMs = doubtEveryMs
-    this.#members = told
-    this.#all = told
-    this.#askLeader = askLeader
+    this.#refreshIntervalMs = refreshIntervalMs
+    this.#members = seeds
+    this.#all = seeds
+    this.#fetchMembers = fetchMembers
   }
 
   /** The members, as far as the client knows; at least one. */
@@ -44,24 +42,22 @@ export class KnownNodes {
     return this.#members
   }
 
-  /** The members and all that were known before. */
+  /** The current and all former members. */
   get all(): readonly NodeId[] {
     return this.#all
   }
 
-  /** The founding of the cluster, as its leader said last; `undefined` before that. */
+  /** The cluster ID that the leader last reported, if any. */
   get founding(): number | undefined {
-    return this.#founding
+    return this.#clusterId
   }
-
-  /** The leader named the founding of its cluster. */
   foundedAs(founding: number | undefined): void {
-    this.#founding = founding
+    this.#clusterId = founding
   }
 
-  /** The leader named the members. */
+  /** Adopts the configuration that the leader reported. */
   learn(configuration: Configuration): void {
-    this.#founding = configuration.founding
+    this.#clusterId = configuration.founding
     for (const { id, address } of configuration.addresses) this.#port.locate?.(id, address)
     const members = membersOf(configuration)
     if (members.length === 0) return
@@ -69,22 +65,22 @@ export class KnownNodes {
     this.#all = [...new Set([...this.#all, ...members])]
   }
 
-  /** A node was named as the leader. */
+  /** Refreshes the members if a leader hint names an unknown node. */
   named(id: NodeId): void {
-    if (!this.#members.includes(id)) void this.#ask()
+    if (!this.#members.includes(id)) void this.#refresh()
   }
 
-  /** A member did not answer, refused a read, or belongs to another cluster now. */
+  /** Called when a member did not respond, rejected a read, or now belongs to another cluster. */
   silent(): void {
-    if (this.#port.elapsed() - this.#asked >= this.#doubtEveryMs) void this.#ask()
+    if (this.#port.elapsed() - this.#refreshedAt >= this.#refreshIntervalMs) void this.#refresh()
   }
 
-  /** Asks the leader while other calls go on. */
-  async #ask(): Promise<void> {
-    if (this.#isAsking) return
-    this.#isAsking = true
-    this.#asked = this.#port.elapsed()
-    await this.#askLeader()
-    this.#isAsking = false
+  /** Refreshes the members in the background. */
+  async #refresh(): Promise<void> {
+    if (this.#isRefreshing) return
+    this.#isRefreshing = true
+    this.#refreshedAt = this.#port.elapsed()
+    await this.#fetchMembers()
+    this.#isRefreshing = false
   }
 }

@@ -10,74 +10,70 @@ import {
 import { Backoff, inTurn } from '@lockstep/process/replication'
 import type { ClientResult } from '../messages.ts'
 import type { KnownNodes } from './known-nodes.ts'
-import type { Obstacles } from './obstacles.ts'
-import type { Answer } from './outcome.ts'
+import type { StopConditions } from './stop-conditions.ts'
+import type { CallResult } from './outcome.ts'
 
-/** How patiently nodes are asked, and how their answers are read. */
-export interface Asking {
+/** Retry timing and response parsing for a client's requests. */
+export interface RetryOptions {
   readonly attemptTimeoutMs: Milliseconds
   readonly backoffMs: Milliseconds
-  readonly obstacles: Obstacles
-  /** The result that a reply carries; `undefined` when no client understands it. */
+  readonly obstacles: StopConditions
+  /** Extracts a reply's result; `undefined` if it is malformed. */
   resultIn(reply: Reply): ClientResult | undefined
 }
 
 const hintsMax = 2
 
 /**
- * Asks the nodes of a cluster until one gives a final answer. It begins with the leader if that is
- * known.
+ * Sends a request to the leader, discovering it if necessary.
  *
- * Several requests may be open at a time. If one of them finds the leader, the others use it too.
+ * Concurrent requests share what any of them learns about the leader.
  */
 export class LeaderSearch {
   readonly #port: Port
   readonly #nodes: KnownNodes
-  readonly #asking: Asking
-  /** The node that is asked next. A hint may name a node that joined after the client began. */
+  readonly #retry: RetryOptions
+  /** The node to try next. A hint may name a node that joined after the client started. */
   #target: NodeId
-  /**
-   * The last node that was asked in turn, without a hint. So outdated hints cannot keep the other
-   * nodes from their turn.
-   */
-  #turn: number
+  /** The round-robin position. Leader hints do not move it, so stale ones cannot starve the other nodes. */
+  #cursor: number
 
-  constructor(port: Port, nodes: KnownNodes, asking: Asking) {
+  constructor(port: Port, nodes: KnownNodes, retry: RetryOptions) {
     this.#port = port
     this.#nodes = nodes
-    this.#asking = asking
-    this.#turn = Math.floor(port.random('first node') * nodes.all.length)
-    this.#target = inTurn(nodes.all, this.#turn)
+    this.#retry = retry
+    this.#cursor = Math.floor(port.random('first node') * nodes.all.length)
+    this.#target = inTurn(nodes.all, this.#cursor)
   }
 
   /**
-   * Asks one node after another until an answer is final, the deadline comes, or there is an
-   * obstacle. An overloaded leader is asked again, after growing pauses. A function can make each
-   * copy of the request anew.
+   * Tries the nodes until a response is final, the deadline passes, or a stop condition holds. An overloaded
+   * leader is retried with backoff. Pass a function to rebuild the request for each attempt.
    */
-  async ask(
-    asked: Message | (() => Message),
+  async send(
+    source: Message | (() => Message),
     deadline: Milliseconds,
     signal?: Signal,
-  ): Promise<Answer> {
-    const { obstacles } = this.#asking
-    let maybe = false
+  ): Promise<CallResult> {
+    const { obstacles } = this.#retry
+    let maybeProposed = false
     let hints = 0
-    let patience = this.#asking.attemptTimeoutMs
+    let timeoutMs = this.#retry.attemptTimeoutMs
     let result: ClientResult | undefined
-    const backoff = new Backoff(this.#port, this.#asking.backoffMs, deadline)
+    const backoff = new Backoff(this.#port, this.#retry.backoffMs, deadline)
     for (;;) {
       const begun = this.#port.elapsed()
       const left = deadline - begun
-      if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybe }
+      if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybeProposed }
       const target = this.#target
-      const request = typeof asked === 'function' ? asked() : asked
-      const called = this.#port.call(target, request, Math.min(left, patience))
+      const request = typeof source === 'function' ? source() : source
+      const called = this.#port.call(target, request, Math.min(left, timeoutMs))
       const reply = await unlessAborted(called, signal)
-      // The node is not to blame, so the other requests stay with it.
-      if (reply === undefined && signal?.aborted === true) return { result: undefined, maybe: true }
-      result = reply === undefined ? undefined : this.#asking.resultIn(reply)
-      if (result?.type === 'applied') return { result, maybe }
+      // The node is not at fault, so it remains the target of other requests.
+      if (reply === undefined && signal?.aborted === true)
+        return { result: undefined, maybeProposed: true }
+      result = reply === undefined ? undefined : this.#retry.resultIn(reply)
+      if (result?.type === 'applied') return { result, maybeProposed }
       if (result?.type === 'not-leader') {
         if (result.leader !== null && result.address !== undefined)
           this.#port.locate?.(result.leader, result.address)
@@ -93,23 +89,23 @@ export class LeaderSearch {
         await backoff.after(result.type, signal)
         continue
       } else if (result === undefined) {
-        maybe ||= !obstacles.isRefusedBy(target)
-        // If the connection broke at once, the patience was not too short.
-        if (this.#port.elapsed() - begun >= patience / 2) patience *= 2
-      } else if (result.type === 'deposed') maybe = true
-      else return { result, maybe }
+        maybeProposed ||= !obstacles.isRefusedBy(target)
+        // An immediate connection failure does not mean that the timeout was too short.
+        if (this.#port.elapsed() - begun >= timeoutMs / 2) timeoutMs *= 2
+      } else if (result.type === 'deposed') maybeProposed = true
+      else return { result, maybeProposed }
       hints = 0
       if (this.#target === target) {
-        this.#target = inTurn(this.#nodes.all, ++this.#turn)
+        this.#target = inTurn(this.#nodes.all, ++this.#cursor)
       }
       await backoff.after(result?.type, signal)
     }
   }
 
-  /** Turns to the node that another one named as leader. Returns whether that is a new one. */
-  #follow(leader: NodeId | null, asked: NodeId): boolean {
-    if (this.#target !== asked) return true
-    if (leader === null || leader === asked) return false
+  /** Follows a leader hint. Returns whether the target has changed. */
+  #follow(leader: NodeId | null, tried: NodeId): boolean {
+    if (this.#target !== tried) return true
+    if (leader === null || leader === tried) return false
     this.#target = leader
     this.#nodes.named(leader)
     return true

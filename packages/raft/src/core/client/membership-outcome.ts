@@ -1,15 +1,15 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { ChangeRefusalCode, Configuration } from '../configuration.ts'
-import { type Answer, type FailureCode, failureOf, type Outcome } from './outcome.ts'
+import { type CallResult, type FailureCode, failureOf, type Outcome } from './outcome.ts'
 
-/** How a change of the membership ended. The value is the committed configuration. */
+/** The outcome of a membership change. The value is the committed configuration. */
 export type MembershipOutcome = Outcome<Configuration, FailureCode | ChangeRefusalCode>
 
-/** How a change ended, by the cluster's answer. */
-export function membershipOutcome(answer: Answer): MembershipOutcome {
-  const { result, maybe } = answer
+/** Converts the cluster's response to an outcome. */
+export function membershipOutcome(response: CallResult): MembershipOutcome {
+  const { result, maybeProposed } = response
   if (result?.type === 'changed') return { type: 'ok', value: result.configuration }
-  if (maybe) {
+  if (maybeProposed) {
     const text =
       'no answer says whether the members changed, or may still: ask who they are before it is asked again'
     return { type: 'unknown', code: 'timeout', text }
@@ -17,15 +17,15 @@ export function membershipOutcome(answer: Answer): MembershipOutcome {
   if (result?.type === 'change-refused') {
     return { type: 'failed', code: result.code, text: `nothing was done: ${result.text}` }
   }
-  return failureOf(answer)
+  return failureOf(response)
 }
 
 /**
- * The longest time after which a refusal passes by itself; 0 if it does not. A living voter is
- * heard within an election timeout once there is a link to it.
+ * How long a rejection is worth retrying; 0 if it is permanent. A live voter responds within an election
+ * timeout once it is connected.
  */
-export function passesIn(code: string): Milliseconds {
+export function retryWindowOf(code: string): Milliseconds {
   if (code === 'unreachable-quorum') return 5_000
-  const isPassing = ['change-under-way', 'own-term-not-committed', 'not-caught-up'].includes(code)
-  return isPassing ? Number.POSITIVE_INFINITY : 0
+  const isTransient = ['change-under-way', 'own-term-not-committed', 'not-caught-up'].includes(code)
+  return isTransient ? Number.POSITIVE_INFINITY : 0
 }

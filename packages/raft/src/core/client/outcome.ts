@@ -1,45 +1,42 @@
 import type { NodeId } from '@lockstep/process'
 import type { ClientResult } from '../messages.ts'
 
-/** Why a command was not carried out. */
+/** Why a command was not executed. */
 export type FailureCode =
-  /** No node took the command: there is no leader, or it cannot be reached. */
+  /** No node accepted the command: there is no leader, or it cannot be reached. */
   | 'not-leader'
-  /**
-   * The leader did not take the command: it transfers leadership, or the client has the answer
-   * already.
-   */
+  /** The leader dropped the command: it is transferring leadership, or the client already has the result. */
   | 'dropped'
-  /** The command or question holds something wrong or unknown. No node was asked for it, or took it. */
+  /** The command or query is invalid. It was either not sent or not accepted. */
   | 'malformed'
   /** The command is larger than the log allows. */
   | 'too-large'
-  /** The leader has too many open requests. */
+  /** The leader has too many pending requests. */
   | 'overloaded'
-  /** No answer to a question came in time. */
+  /** A query timed out. */
   | 'timeout'
-  | Obstacle['code']
+  | StopReason['code']
 
-/** Why nobody knows whether a command was carried out. */
-export type UnknownCode = 'timeout' | 'session-expired' | Obstacle['code']
+/** Why a command's outcome is indeterminate. */
+export type UnknownCode = 'timeout' | 'session-expired' | StopReason['code']
 
-/** Why a client stopped asking before its time was over. */
-export interface Obstacle {
+/** Why a client stopped retrying before its deadline. */
+export interface StopReason {
   /** A signal was aborted, the port was closed, or all nodes refuse the connection. */
   readonly code: 'aborted' | 'closed' | 'refused'
   readonly text: string
 }
 
-/** How a command or a question ended. `Code` says why it failed. */
+/** The outcome of a command or query. `Code` says why it failed. */
 export type Outcome<Value = unknown, Code extends string = FailureCode> =
   | { readonly type: 'ok'; readonly value: Value }
-  /** The command had no effect and will have none, if the links do not double messages. */
+  /** The command had no effect and will have none, provided that the network does not duplicate messages. */
   | {
       readonly type: 'failed'
       readonly code: Code
       /** What happened, and how to correct it. */
       readonly text: string
-      /** The leader, as far as the last node knows that was asked. */
+      /** The leader hint from the last node contacted. */
       readonly leader?: NodeId
     }
   /** The command may have had an effect, or may still have one. */
@@ -55,16 +52,18 @@ export type Failure<Code extends string = FailureCode> = Exclude<
   { readonly type: 'ok' }
 >
 
-/** The result of asking the cluster. */
-export interface Answer {
-  /** The answer of the last node that was asked; `undefined` if it did not answer. */
+/** The result of a request after all its attempts. */
+export interface CallResult {
+  /** The response of the last node contacted; `undefined` if there was none. */
   readonly result: ClientResult | undefined
   /** Whether a copy of the request may have been proposed, or may still be. */
-  readonly maybe: boolean
+  readonly maybeProposed: boolean
 }
 
 /** The outcome of a command that may have been applied. */
-export function unknownAfter({ result }: Answer): Outcome<never> & { readonly type: 'unknown' } {
+export function unknownAfter({
+  result,
+}: CallResult): Outcome<never> & { readonly type: 'unknown' } {
   if (result?.type === 'session-expired') {
     const text =
       'the session expired, and an earlier copy of the command may have been applied: read the state before you ask again'
@@ -78,8 +77,9 @@ export function unknownAfter({ result }: Answer): Outcome<never> & { readonly ty
 type Failed = Outcome<never> & { readonly type: 'failed' }
 
 /** The outcome of a command that was not applied. */
-export function failureOf({ result, maybe }: Answer): Failed {
-  if (result === undefined || result.type === 'not-leader') return unanswered(result?.leader, maybe)
+export function failureOf({ result, maybeProposed }: CallResult): Failed {
+  if (result === undefined || result.type === 'not-leader')
+    return unanswered(result?.leader, maybeProposed)
   if (result.type === 'overloaded') {
     return failed(
       'overloaded',
@@ -104,33 +104,31 @@ export function failureOf({ result, maybe }: Answer): Failed {
       'the client has the answer to this command already: ask again as a new command',
     )
   }
-  return unanswered(undefined, maybe)
+  return unanswered(undefined, maybeProposed)
 }
 
-/** The outcome of something that no node would take. `wrong` says what is wrong with it. */
-export function malformed(wrong: string): Failed {
+/** The outcome of an invalid request. */
+export function malformed(problem: string): Failed {
   return failed(
     'malformed',
-    `${wrong}: correct it, or see that client and nodes are of one version`,
+    `${problem}: correct it, or see that client and nodes are of one version`,
   )
 }
 
-/**
- * The outcome when no node answered as leader in time. `leader` is the one that the last node
- * named, `null` if it named none.
- */
-function unanswered(leader: NodeId | null | undefined, maybe: boolean): Failed {
-  const mend = 'see that a majority of the nodes is up and reachable, and ask again'
-  if (leader === undefined && maybe) return failed('timeout', `no answer came in time: ${mend}`)
+/** The outcome when no leader responded in time. `leader` is the last node's hint, or `null` if it had none. */
+function unanswered(leader: NodeId | null | undefined, maybeProposed: boolean): Failed {
+  const remedy = 'see that a majority of the nodes is up and reachable, and ask again'
+  if (leader === undefined && maybeProposed)
+    return failed('timeout', `no answer came in time: ${remedy}`)
   if (leader === undefined)
     return failed('not-leader', 'there was no time to ask a node: give it more time')
   const said = `the last node that was asked knew ${leader ?? 'no leader'}`
-  const failure = failed('not-leader', `no leader answered in time, and ${said}: ${mend}`)
+  const failure = failed('not-leader', `no leader answered in time, and ${said}: ${remedy}`)
   return leader === null ? failure : { ...failure, leader }
 }
 
-/** The outcome of a call that an obstacle ended. */
-export function hindered({ code, text }: Obstacle, maybeApplied: boolean): Failure {
+/** The outcome of a call that stopped before its deadline. */
+export function stoppedBy({ code, text }: StopReason, maybeApplied: boolean): Failure {
   if (!maybeApplied) return failed(code, text)
   return {
     type: 'unknown',

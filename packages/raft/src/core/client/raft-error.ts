@@ -30,12 +30,12 @@ const kinds: Readonly<Record<string, ErrorKind>> = {
 }
 
 /**
- * A call of a client did not succeed. The message says what happened, and how to correct it. `code` is a
- * `FailureCode`, an `UnknownCode`, a `ChangeRefusalCode` or a `RefusalCode` of the store.
+ * A client call failed. The message says what happened, and how to correct it. `code` is a `FailureCode`, an
+ * `UnknownCode`, a `ChangeRefusalCode` or a `RefusalCode` of the store.
  */
 export class RaftError extends LockstepError {
   override readonly name = 'RaftError'
-  /** The leader, as far as the last node knows that was asked. */
+  /** The leader hint from the last node contacted. */
   readonly leader: NodeId | undefined
 
   constructor(failure: Failure<string>) {

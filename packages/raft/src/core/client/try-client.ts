@@ -15,8 +15,8 @@ import { operationBytes } from '../entry-bytes.ts'
 import { completeFormat, type Format } from '../format.ts'
 import type { ClientResult } from '../messages.ts'
 import type { LogIndex } from '../term.ts'
-import { resultIn, wrongWithCommand, wrongWithQuery, wrongWithRequest } from '../validate.ts'
-import { AnyNode } from './any-node.ts'
+import { resultIn, validateCommand, validateQuery, validateRequest } from '../validate.ts'
+import { AnyNodeReader } from './any-node-reader.ts'
 import {
   type CallOptions,
   type ChangeOptions,
@@ -25,12 +25,12 @@ import {
   withinLimits,
 } from './call-options.ts'
 import { KnownNodes } from './known-nodes.ts'
-import { type Asking, LeaderSearch } from './leader-search.ts'
-import { type MembershipOutcome, membershipOutcome, passesIn } from './membership-outcome.ts'
-import { Obstacles, passingCodes } from './obstacles.ts'
-import { inOpeningOrder } from './opening-order.ts'
+import { type RetryOptions, LeaderSearch } from './leader-search.ts'
+import { type MembershipOutcome, membershipOutcome, retryWindowOf } from './membership-outcome.ts'
+import { StopConditions, transientCodes } from './stop-conditions.ts'
+import { serializeOpen } from './serialize-open.ts'
 import {
-  type Answer,
+  type CallResult,
   type Failure,
   type FailureCode,
   failed,
@@ -41,34 +41,31 @@ import {
 } from './outcome.ts'
 import { Window } from './window.ts'
 
-/** How long the client waits before it asks again for a change of the members. */
-const changeAgainMs: Milliseconds = 100
+/** The delay before retrying a membership change. */
+const changeRetryMs: Milliseconds = 100
 
 /** The leader's clock may run this many times as fast as the client's. */
 const clockRateMax = 4
 
-/** The outcome of a command whose time was over before it was sent. */
-const late: Failure = failureOf({ result: undefined, maybe: true })
+/** The outcome of a command that timed out before it was sent. */
+const timedOut: Failure = failureOf({ result: undefined, maybeProposed: true })
 
-/** The nodes that a client asks, and how patiently. */
+/** A client's seed nodes, timeouts and limits. */
 export interface RaftClientOptions {
-  /**
-   * The nodes to ask first: all members of the cluster, or some of them. The client learns the
-   * others from them.
-   */
+  /** The seed nodes: some or all members of the cluster. The client discovers the rest. */
   readonly nodes: readonly NodeId[]
-  /** How long one command may take over all its attempts; 5000 if not given. */
+  /** The timeout of one command, including retries; 5000 by default. */
   readonly timeoutMs?: Milliseconds
   /**
-   * How long one node may take to answer before the next one is asked; 500 if not given. It doubles
-   * with every attempt of a command that got no answer, so that a slow cluster is not flooded.
+   * The timeout of one attempt, after which the next node is tried; 500 by default. It doubles whenever an
+   * attempt of a command times out, so that a slow cluster is not flooded.
    */
   readonly attemptTimeoutMs?: Milliseconds
-  /** The mean pause before another attempt when no leader is known; 20 if not given. */
+  /** The mean delay between attempts while no leader is known; 20 by default. */
   readonly backoffMs?: Milliseconds
   /**
-   * How many commands may be open at a time; 64 if not given. Further commands wait for their turn.
-   * At most the `sessionWindow` of the nodes.
+   * The maximum number of in-flight commands; 64 by default. Further commands are queued. Must not exceed the
+   * nodes' `sessionWindow`.
    */
   readonly pipelineMax?: number
   /**
@@ -79,15 +76,15 @@ export interface RaftClientOptions {
   /** @deprecated A setting of the store's client: use `StoreClientOptions.watchWaitMs`. */
   readonly watchWaitMs?: Milliseconds
   /**
-   * Once this signal is aborted, the client asks no node any more. Its open commands end as soon as
-   * the current call to a node ends. Close the port of the client to end that call at once.
+   * Once this signal is aborted, the client sends no more requests. In-flight commands end with their current
+   * attempt; close the client's port to end that immediately.
    */
   readonly signal?: Pick<Signal, 'aborted'>
 }
 
 const time: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
 
-/** The rules for the options of every client. */
+/** Validation rules for the options of every client. */
 export const clientRules: OptionRules<RaftClientOptions> = {
   nodes: option.required(option.list),
   timeoutMs: time,
@@ -102,52 +99,52 @@ export const clientRules: OptionRules<RaftClientOptions> = {
 /** The data that all commands of one session share. */
 interface Session {
   readonly name: LogIndex
-  /** The cluster that opened it. */
+  /** The ID of the cluster that opened it. */
   readonly founding: number | undefined
   readonly window: Window
   /**
-   * Once it has expired: it applied no command after this time, by the client's clock. `undefined`
-   * until the leader has said so.
+   * For an expired session: an upper bound on when it last applied a command, on the client's clock.
+   * `undefined` until the leader has reported it.
    */
   lastUseMax?: Milliseconds
 }
 
-/** A place among the open commands. */
+/** A command's slot in its session's window. */
 interface Slot {
   readonly session: Session
   readonly seq: number
 }
 
-/** Gets a place, or `undefined` when the session is gone. */
+/** Called with a free slot, or with `undefined` if the session has expired. */
 type Waiter = (slot: Slot | undefined) => void
 
-/** The calls of `RaftClient` with their outcomes as values. No method rejects. */
+/** The calls of `RaftClient`, returning outcomes instead of rejecting. */
 export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown> {
   readonly #port: Port
   readonly #format: Format
-  /** The nodes that the client knows. A client with questions of its own asks them too. */
+  /** The known nodes, shared with clients that are built on this one. */
   readonly nodes: KnownNodes
   readonly #leader: LeaderSearch
-  readonly #any: AnyNode
+  readonly #any: AnyNodeReader
   readonly #timeoutMs: Milliseconds
   readonly #pipelineMax: number
   readonly #entryBytesMax: number
-  /** What ends the calls of this client early. */
-  readonly obstacles: Obstacles
+  /** The conditions that stop this client's retries early. */
+  readonly obstacles: StopConditions
   #session: Session | undefined
   /** The session that expired last, until another one is open. */
   #expired: Session | undefined
   /**
-   * The open request for a session. It resolves with `undefined` once there is a session, and
-   * otherwise with the outcome of the commands that need it.
+   * The pending session request. It resolves with `undefined` on success, and otherwise with the failure for
+   * the commands that wait for it.
    */
   #opening: Promise<Failure | undefined> | undefined
-  /** The commands that wait for their turn, in their order. */
+  /** The commands that wait for a slot, in FIFO order. */
   readonly #waiting: Waiter[] = []
-  /** The signs of life that wait. They come before all others. */
+  /** Queued keep-alives, which take priority. */
   readonly #urgent: Waiter[] = []
 
-  /** `format` is that of the machine, if it has one. */
+  /** `format` is the state machine's serialization format, if it has one. */
   constructor(
     port: Port,
     options: RaftClientOptions,
@@ -157,11 +154,11 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const { nodes, attemptTimeoutMs = 500, backoffMs = 20, signal } = options
     const complete = completeFormat(format)
     this.#timeoutMs = options.timeoutMs ?? 5000
-    // A read must be able to find new members before its timeout, even right after the last search.
-    const doubtEveryMs = Math.min(this.#timeoutMs, 5000) / 2
-    this.nodes = new KnownNodes(nodes, port, doubtEveryMs, () => this.members())
-    this.obstacles = new Obstacles(port, this.nodes, signal)
-    const asking: Asking = {
+    // A read must be able to find new members before its timeout, even right after the last refresh.
+    const refreshIntervalMs = Math.min(this.#timeoutMs, 5000) / 2
+    this.nodes = new KnownNodes(nodes, port, refreshIntervalMs, () => this.members())
+    this.obstacles = new StopConditions(port, this.nodes, signal)
+    const retry: RetryOptions = {
       attemptTimeoutMs,
       backoffMs,
       obstacles: this.obstacles,
@@ -169,13 +166,13 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     }
     this.#port = port
     this.#format = complete
-    this.#leader = new LeaderSearch(port, this.nodes, asking)
-    this.#any = new AnyNode(port, this.nodes, asking)
+    this.#leader = new LeaderSearch(port, this.nodes, retry)
+    this.#any = new AnyNodeReader(port, this.nodes, retry)
     this.#pipelineMax = options.pipelineMax ?? 64
     this.#entryBytesMax = options.entryBytesMax ?? raftDefaults.entryBytesMax
   }
 
-  /** Proposes a command, once there is room for it. The value is the machine's answer. */
+  /** Proposes a command, waiting for a free in-flight slot if necessary. The value is the state machine's result. */
   async propose(command: Command, options?: CallOptions): Promise<Outcome<Result>> {
     const refusal = this.refusalOf(command)
     if (refusal !== undefined) return refusal
@@ -188,51 +185,51 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         if (failure !== undefined) return this.obstacles.explained(failure, signal)
         continue
       }
-      let slot = this.#take(session)
+      let slot = this.#trySlot(session)
       if (slot === undefined) {
-        const line = this.#format.isUrgent?.(command) === true ? this.#urgent : this.#waiting
-        const turn = await this.#turn(line, deadline, options)
-        if (turn === 'left') return this.obstacles.explained(late, signal)
+        const queue = this.#format.isUrgent?.(command) === true ? this.#urgent : this.#waiting
+        const granted = await this.#waitForSlot(queue, deadline, options)
+        if (granted === 'left') return this.obstacles.explained(timedOut, signal)
         if (options?.timeoutMs === undefined) deadline = this.#deadlineOf(options)
-        if (turn === undefined) continue
-        slot = turn
+        if (granted === undefined) continue
+        slot = granted
       }
       const sentAt = this.#port.elapsed()
-      const answer = await this.#leader.ask(requestOf(slot, command), deadline, signal)
-      let outcome = this.#end(slot, command, answer)
+      const response = await this.#leader.send(requestOf(slot, command), deadline, signal)
+      let outcome = this.#complete(slot, command, response)
       if (outcome === undefined && this.#format.queryIn(command) === undefined) {
         const isUnapplied = await this.#wasIdleSince(slot.session, sentAt, deadline, options)
-        if (!isUnapplied) outcome = unknownAfter(answer)
+        if (!isUnapplied) outcome = unknownAfter(response)
       }
       if (outcome === undefined) continue
       return outcome.type === 'ok' ? outcome : this.obstacles.explained(outcome, signal)
     }
   }
 
-  /** Asks any node a question about the state. */
+  /** Runs a read-only query on any node. */
   async query(query: Query, options?: ReadOptions): Promise<Outcome<Result>> {
-    const wrong = wrongWithQuery(query, this.#format)
-    if (wrong !== undefined) return malformed(wrongIn('the question', wrong))
+    const problem = validateQuery(query, this.#format)
+    if (problem !== undefined) return malformed(wrongIn('the question', problem))
     const request = { type: 'ClientRead', op: query, from: options?.from ?? 'any' }
-    const answer = await this.#any.ask(request, this.#deadlineOf(options), options?.signal)
-    return (valueIn(answer) ?? this.#failureOf(answer, options)) as Outcome<Result>
+    const response = await this.#any.send(request, this.#deadlineOf(options), options?.signal)
+    return (valueIn(response) ?? this.#failureOf(response, options)) as Outcome<Result>
   }
 
-  /** Asks the leader to transfer leadership to another voter. Succeeds once the transfer began. */
+  /** Asks the leader to transfer leadership to another voter. Succeeds once the transfer has begun. */
   async transferLeadership(
     to: NodeId,
     options?: CallOptions,
   ): Promise<Outcome<undefined, FailureCode | 'unknown-member'>> {
     const request = { type: 'TransferLeadership', to }
-    const answer = await this.#askLeader(request, options)
-    if (answer.result?.type === 'transferring') return { type: 'ok', value: undefined }
-    if (answer.maybe)
-      return this.obstacles.explained<FailureCode>(unknownAfter(answer), options?.signal)
-    if (answer.result?.type !== 'unknown-member') return this.#failureOf(answer, options)
+    const response = await this.#callLeader(request, options)
+    if (response.result?.type === 'transferring') return { type: 'ok', value: undefined }
+    if (response.maybeProposed)
+      return this.obstacles.explained<FailureCode>(unknownAfter(response), options?.signal)
+    if (response.result?.type !== 'unknown-member') return this.#failureOf(response, options)
     return failed('unknown-member', `${to} is not a voter, or leads already`)
   }
 
-  /** Changes the members of the cluster, all steps of a change at once. */
+  /** Applies all steps of a membership change together. */
   async changeMembership(
     change: MembershipChange,
     options: ChangeOptions = {},
@@ -242,74 +239,84 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const began = this.#port.elapsed()
     const left = countdown(options, this.#port)
     for (;;) {
-      const outcome = membershipOutcome(await this.#askLeader(request, left()))
+      const outcome = membershipOutcome(await this.#callLeader(request, left()))
       if (outcome.type === 'ok') {
         this.nodes.learn(outcome.value)
         return outcome
       }
-      const patience = Math.min(patienceMs, timeoutMs - changeAgainMs, passesIn(outcome.code))
-      if (this.#port.elapsed() - began >= patience) return this.obstacles.explained(outcome, signal)
-      await unlessAborted(this.#port.sleep(changeAgainMs), signal)
+      const retryWindowMs = Math.min(
+        patienceMs,
+        timeoutMs - changeRetryMs,
+        retryWindowOf(outcome.code),
+      )
+      if (this.#port.elapsed() - began >= retryWindowMs)
+        return this.obstacles.explained(outcome, signal)
+      await unlessAborted(this.#port.sleep(changeRetryMs), signal)
     }
   }
 
   /** The members of the cluster, according to its leader. */
   async members(options?: CallOptions): Promise<Outcome<Configuration>> {
-    const answer = await this.#askLeader({ type: 'Members' }, options)
-    if (answer.result?.type !== 'members') return this.#failureOf(answer, options)
-    this.nodes.learn(answer.result.configuration)
-    return { type: 'ok', value: answer.result.configuration }
+    const response = await this.#callLeader({ type: 'Members' }, options)
+    if (response.result?.type !== 'members') return this.#failureOf(response, options)
+    this.nodes.learn(response.result.configuration)
+    return { type: 'ok', value: response.result.configuration }
   }
 
-  /** Asks the leader for something that needs no session. A malformed request is not sent. */
-  #askLeader(request: Message, options: CallOptions | undefined): Promise<Answer> {
-    const wrong = wrongWithRequest({ ...request, id: 0 }, this.#format)
-    if (wrong === undefined)
-      return this.#leader.ask(request, this.#deadlineOf(options), options?.signal)
-    const text = wrongIn('the request', wrong)
-    return Promise.resolve({ result: { type: 'malformed', text }, maybe: false })
+  /** Sends the leader a request that needs no session. A malformed request is not sent. */
+  #callLeader(request: Message, options: CallOptions | undefined): Promise<CallResult> {
+    const problem = validateRequest({ ...request, id: 0 }, this.#format)
+    if (problem === undefined)
+      return this.#leader.send(request, this.#deadlineOf(options), options?.signal)
+    const text = wrongIn('the request', problem)
+    return Promise.resolve({ result: { type: 'malformed', text }, maybeProposed: false })
   }
 
-  #failureOf(answer: Answer, options: CallOptions | undefined): Failure {
-    return this.obstacles.explained(failureOf(answer), options?.signal)
+  #failureOf(response: CallResult, options: CallOptions | undefined): Failure {
+    return this.obstacles.explained(failureOf(response), options?.signal)
   }
 
-  /** Why no node would take a command; `undefined` if a node may. */
+  /** Validates a command locally. Returns why every node would reject it, or `undefined`. */
   refusalOf(command: Command): Failure | undefined {
-    const wrong = wrongWithCommand(command, this.#format)
-    if (wrong !== undefined) return malformed(wrongIn('the command', wrong))
+    const problem = validateCommand(command, this.#format)
+    if (problem !== undefined) return malformed(wrongIn('the command', problem))
     const bytes = operationBytes(command, this.#format)
     const bytesMax = this.#entryBytesMax
     if (bytes <= bytesMax) return undefined
-    return failureOf({ result: { type: 'too-large', bytes, bytesMax }, maybe: false })
+    return failureOf({ result: { type: 'too-large', bytes, bytesMax }, maybeProposed: false })
   }
 
   #deadlineOf(options: CallOptions | undefined): Milliseconds {
     return this.#port.elapsed() + (options?.timeoutMs ?? this.#timeoutMs)
   }
 
-  /** Ends a command in its session; `undefined` when the session is gone, and no copy was lost. */
-  #end({ session, seq }: Slot, op: Command, answer: Answer): Outcome<Result> | undefined {
-    const { result } = answer
+  /** Frees a command's slot and returns its outcome; `undefined` if the session expired and no attempt was lost. */
+  #complete(
+    { session, seq }: Slot,
+    op: Command,
+    response: CallResult,
+  ): Outcome<Result> | undefined {
+    const { result } = response
     session.window.end(seq)
     if (result?.type === 'session-expired' && this.#session === session) {
       this.#session = undefined
       this.#expired = session
     }
     this.#wake()
-    const value = valueIn(answer)
+    const value = valueIn(response)
     if (value !== undefined) return value as Outcome<Result>
-    if (answer.maybe && this.#format.queryIn(op) === undefined) return unknownAfter(answer)
-    return result?.type === 'session-expired' ? undefined : failureOf(answer)
+    if (response.maybeProposed && this.#format.queryIn(op) === undefined)
+      return unknownAfter(response)
+    return result?.type === 'session-expired' ? undefined : failureOf(response)
   }
 
   /**
-   * Whether an expired session has applied nothing since a command was first sent. Only then may the
-   * command be repeated in a new session. The refusal alone does not say so:
+   * Whether an expired session has applied nothing since a command was first sent. Only then may the command
+   * be retried in a new session. The rejection alone does not prove it:
    *
-   * 1. The network doubles the request. The first copy is applied, and its answer is lost.
-   * 2. The session ends, because there are too many.
-   * 3. The second copy is refused as `session-expired`, which is all that the client hears.
+   * 1. The network duplicates the request. The first copy is applied, and its response is lost.
+   * 2. The session is evicted, because there are too many.
+   * 3. The second copy is rejected as `session-expired`, which is all that the client sees.
    */
   async #wasIdleSince(
     expired: Session,
@@ -324,19 +331,19 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   }
 
   /**
-   * Asks for a session, once for all commands that need it. Returns the outcome of the command if
-   * there is none. The limits of one call do not end the request, because other calls wait for it too.
+   * Opens a session, with one request for all waiting commands. Returns the failure, if any. One call's
+   * timeout or abort does not cancel the request, because other calls share it.
    */
   #open(deadline: Milliseconds, options: CallOptions | undefined): Promise<Failure | undefined> {
     const until = options?.timeoutMs === undefined ? deadline : this.#deadlineOf({})
-    this.#opening ??= inOpeningOrder(this.#port, () => this.#openOnce(until))
+    this.#opening ??= serializeOpen(this.#port, () => this.#openOnce(until))
     if (options === undefined) return this.#opening
     return withinLimits(this.#opening, options, deadline, this.#port).then((ended) => {
-      if (ended === undefined) return late
-      const mayPass = passingCodes.includes(ended.value?.code ?? '')
-      const goesOn =
+      if (ended === undefined) return timedOut
+      const isTransient = transientCodes.includes(ended.value?.code ?? '')
+      const mayContinue =
         options.timeoutMs !== undefined && this.obstacles.to(options.signal) === undefined
-      return mayPass && goesOn ? undefined : ended.value
+      return isTransient && mayContinue ? undefined : ended.value
     })
   }
 
@@ -344,14 +351,14 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const expired = this.#expired
     const plain = { type: 'OpenSession' }
     const request = expired === undefined ? plain : { ...plain, after: expired.name }
-    let answer = await this.#leader.ask(request, deadline)
+    let response = await this.#leader.send(request, deadline)
     // An older node does not know `after`.
-    if (answer.result?.type === 'malformed' && request !== plain) {
-      answer = await this.#leader.ask(plain, deadline)
+    if (response.result?.type === 'malformed' && request !== plain) {
+      response = await this.#leader.send(plain, deadline)
     }
     this.#opening = undefined
-    const { result } = answer
-    if (result?.type !== 'opened') return failureOf(answer)
+    const { result } = response
+    if (result?.type !== 'opened') return failureOf(response)
     const { session: name, founding, idleMs = Infinity } = result
     if (expired !== undefined) {
       // A session of another cluster has applied nothing in this one.
@@ -364,31 +371,31 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     return undefined
   }
 
-  /** A number for a command; `undefined` when it must wait. */
-  #take(session: Session): Slot | undefined {
+  /** Assigns a sequence number; `undefined` if the command must queue. */
+  #trySlot(session: Session): Slot | undefined {
     if (this.#waiting.length > 0 || !session.window.hasRoom) return undefined
     return { session, seq: session.window.begin() }
   }
 
-  /** Waits for room among the open commands; `undefined` when the session is gone. */
-  #turn(
-    line: Waiter[],
+  /** Waits for a free slot; `undefined` if the session has expired. */
+  #waitForSlot(
+    queue: Waiter[],
     deadline: Milliseconds,
     options: CallOptions | undefined,
   ): Promise<Slot | undefined | 'left'> {
-    const turn = new Promise<Slot | undefined>((resolve) => line.push(resolve))
-    if (options === undefined) return turn
-    const waiter = line.at(-1)
-    return withinLimits(turn, options, deadline, this.#port).then(async (ended) => {
-      const place = ended === undefined ? line.findIndex((one) => one === waiter) : -1
-      // A number that was given out must be ended, also if it came in the last moment.
-      if (place < 0) return turn
-      line.splice(place, 1)
+    const granted = new Promise<Slot | undefined>((resolve) => queue.push(resolve))
+    if (options === undefined) return granted
+    const waiter = queue.at(-1)
+    return withinLimits(granted, options, deadline, this.#port).then(async (ended) => {
+      const position = ended === undefined ? queue.findIndex((one) => one === waiter) : -1
+      // An assigned slot must be freed later, even if it arrived at the last moment.
+      if (position < 0) return granted
+      queue.splice(position, 1)
       return 'left'
     })
   }
 
-  /** A command ended: the room goes to those that wait, or they ask for a new session. */
+  /** Hands free slots to queued commands, or wakes them all to open a new session. */
   #wake(): void {
     const session = this.#session
     while (session?.window.hasRoom !== false) {
@@ -399,7 +406,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   }
 }
 
-/** Each copy of a request says which answers arrived meanwhile. An overloaded session may wait for that. */
+/** Each attempt acknowledges the responses received so far, which an overloaded session may be waiting for. */
 function requestOf({ session: { name, founding, window }, seq }: Slot, op: unknown): () => Message {
   return () => {
     const session = { client: name, seq, received: window.received }
@@ -407,7 +414,7 @@ function requestOf({ session: { name, founding, window }, seq }: Slot, op: unkno
   }
 }
 
-/** The value that the machine answered; `undefined` when no answer came. */
-function valueIn({ result }: Answer): (Outcome & { readonly type: 'ok' }) | undefined {
+/** The state machine's result; `undefined` if there is none. */
+function valueIn({ result }: CallResult): (Outcome & { readonly type: 'ok' }) | undefined {
   return result?.type === 'applied' ? { type: 'ok', value: result.value } : undefined
 }

@@ -1,21 +1,21 @@
 /**
- * The numbers of a session's commands. At most `max` commands are open at a time.
+ * The sliding window of a session's sequence numbers. At most `max` commands are in flight.
  *
- * Invariant: all commands up to `received` have ended, and `last <= received + max`. A node keeps
- * the results after `received`, so the window bounds the memory for them.
+ * Invariant: all commands up to `received` have completed, and `last <= received + max`. A node keeps the
+ * results after `received`, so the window bounds the memory for them.
  */
 export class Window {
   readonly #max: number
   #received = 0
   #last = 0
-  /** The numbers after `received` that have ended. */
+  /** The completed sequence numbers after `received`. */
   readonly #ended = new Set<number>()
 
   constructor(max: number) {
     this.#max = max
   }
 
-  /** All commands up to this one have ended. */
+  /** All commands up to this one have completed. */
   get received(): number {
     return this.#received
   }
@@ -25,12 +25,12 @@ export class Window {
     return this.#last < this.#received + this.#max
   }
 
-  /** Returns the number of a command that begins. */
+  /** Assigns the next sequence number. */
   begin(): number {
     return ++this.#last
   }
 
-  /** A command ended, with or without success. */
+  /** Completes a command, successful or not. */
   end(seq: number): void {
     if (seq === this.#received + 1) this.#received++
     else this.#ended.add(seq)

@@ -7,32 +7,29 @@ import { lineOf, Transcript } from './transcript.ts'
 
 /** How the nodes of a cluster are built. */
 export interface ClusterOptions<Node extends DrivenNode = RaftNode> extends HostOptions<Node> {
-  /**
-   * How many nodes found the cluster, the first ones; all if not given. The others wait until they
-   * are added.
-   */
+  /** The number of initial voters, counted from n1; all by default. The others wait until they are added. */
   readonly voters?: number
 }
 
-/** Chooses among the messages that are on their way. */
+/** Selects in-flight messages. */
 export type Match = (sent: Sent) => boolean
 
 const every: Match = () => true
 
 /**
- * Several nodes and the links between them, in the hand of a test.
+ * Several nodes and the links between them, driven by a test.
  *
- * A message stays on its way until the test delivers or drops it. Delivery goes in rounds: first
- * all messages that the nodes sent, in the order of the nodes, then the messages that followed from
- * them. So a script has exactly one outcome.
+ * A message stays in flight until the test delivers or drops it. Delivery goes in rounds: first all messages
+ * that the nodes sent, in the order of the nodes, then the messages that followed from them. So a script has
+ * exactly one outcome.
  */
 export class Cluster<Node extends DrivenNode = RaftNode> {
   readonly hosts: ReadonlyMap<NodeId, Host<Node>>
-  /** The answers to clients. */
+  /** The responses to clients. */
   readonly replies: ClientReply[] = []
   /** The events so far. */
   readonly transcript: Transcript
-  #onTheirWay: Sent[] = []
+  #inFlight: Sent[] = []
   #isLost: Match = () => false
   #requests = 0
 
@@ -41,10 +38,10 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     this.transcript = options.transcript ?? new Transcript()
     const ids = disks.map((_, i) => `n${i + 1}`)
     const given = { ...options, transcript: this.transcript }
-    const founders = ids.slice(0, options.voters)
+    const initialVoters = ids.slice(0, options.voters)
     this.hosts = new Map(
       ids.map((id, i) => {
-        const nodes = founders.includes(id) ? founders : []
+        const nodes = initialVoters.includes(id) ? initialVoters : []
         return [id, new Host(id, nodes, { ...given, disk: disks[i] ?? [] })]
       }),
     )
@@ -66,23 +63,23 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     return this.at(id).inspect()
   }
 
-  /** The messages that are on their way, oldest first. */
+  /** The in-flight messages, oldest first. */
   get onTheirWay(): readonly Sent[] {
-    for (const host of this.hosts.values()) this.#onTheirWay.push(...host.take())
-    return this.#onTheirWay
+    for (const host of this.hosts.values()) this.#inFlight.push(...host.take())
+    return this.#inFlight
   }
 
-  /** Starts an election at a node, and delivers until nothing is on its way. */
+  /** Starts an election at a node, and delivers until nothing is in flight. */
   campaign(id: NodeId): void {
     this.fire(id, 'election')
   }
 
-  /** Fires a leader's heartbeat timer, and delivers until nothing is on its way. */
+  /** Fires a leader's heartbeat timer, and delivers until nothing is in flight. */
   beat(id: NodeId): void {
     this.fire(id, 'heartbeat')
   }
 
-  /** Fires a timer, and delivers until nothing is on its way. */
+  /** Fires a timer, and delivers until nothing is in flight. */
   fire(id: NodeId, timer: Timer): void {
     this.at(id).fire(timer)
     this.deliver()
@@ -96,8 +93,8 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
   }
 
   /**
-   * A new client opens a session at a node and proposes a command there. Returns the answer;
-   * `undefined` if there was none.
+   * A new client opens a session at a node and proposes a command there. Returns the response; `undefined` if
+   * there was none.
    */
   apply(id: NodeId, command: unknown): ClientResult | undefined {
     this.propose(id)
@@ -120,28 +117,28 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     this.#arrive(client, id, request)
   }
 
-  /** Delivers the chosen messages, and those that follow from them, until there are none. */
+  /** Delivers the matching messages, and those that follow from them, until there are none. */
   deliver(isMeant: Match = every): void {
     for (;;) {
-      const meant = this.#pull(isMeant)
-      if (meant.length === 0) return
-      for (const sent of meant) this.#deliver(sent)
+      const matching = this.#pull(isMeant)
+      if (matching.length === 0) return
+      for (const sent of matching) this.#deliver(sent)
     }
   }
 
-  /** Delivers the chosen messages that are on their way now, and none that follow. */
+  /** Delivers the matching messages that are in flight now, and none that follow. */
   deliverOnce(isMeant: Match = every): void {
     for (const sent of this.#pull(isMeant)) this.#deliver(sent)
   }
 
-  /** Loses the chosen messages that are on their way. Returns how many. */
+  /** Drops the matching in-flight messages. Returns how many. */
   drop(isMeant: Match = every): number {
     const lost = this.#pull(isMeant)
     for (const sent of lost) this.#lose(sent)
     return lost.length
   }
 
-  /** From now on loses every chosen message when its turn comes. */
+  /** From now on, drops every matching message instead of delivering it. */
   cut(isLost: Match): void {
     this.#isLost = isLost
   }
@@ -151,7 +148,7 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     this.cut(({ from, to }) => ids.includes(from) !== ids.includes(to))
   }
 
-  /** From now on loses nothing. */
+  /** Stops dropping messages. */
   heal(): void {
     this.cut(() => false)
   }
@@ -161,10 +158,7 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     this.at(id).crash()
   }
 
-  /**
-   * Asks a node to stop, delivers until nothing is on its way, and ends the node if it has finished
-   * by then.
-   */
+  /** Asks a node to stop, delivers until nothing is in flight, and ends the node if it has finished by then. */
   stop(id: NodeId): void {
     this.at(id).stop()
     this.deliver()
@@ -214,12 +208,12 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
     return soonest
   }
 
-  /** Takes the chosen messages off their way. */
+  /** Removes and returns the matching in-flight messages. */
   #pull(isMeant: Match): Sent[] {
     const all = this.onTheirWay
-    const meant = all.filter(isMeant)
-    this.#onTheirWay = all.filter((sent) => !meant.includes(sent))
-    return meant
+    const matching = all.filter(isMeant)
+    this.#inFlight = all.filter((sent) => !matching.includes(sent))
+    return matching
   }
 
   #deliver(sent: Sent): void {

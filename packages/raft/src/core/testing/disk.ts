@@ -48,7 +48,7 @@ export class Disk {
     this.#unsynced.push({ save: snapshot, keepFrom })
   }
 
-  /** Writes a snapshot beside the records. Nothing waits for it. */
+  /** Writes a snapshot in the background. */
   compact(snapshot: SavedSnapshot, keepFrom: number): void {
     this.#compaction = { snapshot, keepFrom }
   }
@@ -62,10 +62,7 @@ export class Disk {
     this.#unsynced = []
   }
 
-  /**
-   * Makes the snapshot beside the records durable, if there is one. All writes before it are
-   * durable then.
-   */
+  /** Makes the background snapshot durable, if there is one. All writes before it are durable then. */
   settle(): void {
     if (this.#compaction === undefined) return
     const { snapshot, keepFrom } = this.#compaction
@@ -80,7 +77,7 @@ export class Disk {
     this.#next = this.first + this.records.length
   }
 
-  /** What a node finds when it starts from this disk. */
+  /** The state that a node recovers from this disk. */
   saved(): RecoveredState<WalEntry, SavedSnapshot> {
     return { snapshot: this.snapshot, first: this.first, entries: this.records.slice() }
   }

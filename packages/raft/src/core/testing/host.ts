@@ -41,7 +41,7 @@ export const figure2Rules: Rules = {
   mayConfirm: (term, ownTerm) => term === ownTerm,
 }
 
-/** A message on its way. */
+/** An in-flight message. */
 export interface Sent {
   readonly from: NodeId
   readonly to: NodeId
@@ -57,19 +57,19 @@ export interface DrivenNode
   readonly raft: Raft
 }
 
-/** How a node is built. */
+/** Options of a test-driven node. */
 export interface HostOptions<Node extends DrivenNode = RaftNode> {
   /** Makes the node, as `replicated` and `replicatedStore` do. Without it the node replicates a `Tape`. */
   readonly build?: (options: RaftOptions, rules: Rules) => (context: NodeContext) => Node
-  /** Settings beside those of `figure2`. */
+  /** Overrides the settings of `figure2`. */
   readonly config?: Partial<RaftConfig>
   /** The safety decisions; `figure2Rules` if not given. */
   readonly rules?: Rules
   /** The first records of the disk. */
   readonly disk?: readonly WalEntry[]
-  /** Gives the random numbers; always 0.5 if not given. */
+  /** The source of randomness; a constant 0.5 by default. */
   readonly random?: () => number
-  /** Writes down what happens. */
+  /** Records the events. */
   readonly transcript?: Transcript
 }
 
@@ -88,10 +88,10 @@ export type Timer =
   | 'deadline'
 
 /**
- * One node in the hand of a test: its disk, its clock, its timers, and the messages that it sent.
+ * One node driven by a test: its disk, its clock, its timers, and the messages that it sent.
  *
- * Nothing happens by itself. The test delivers messages, fires timers, syncs, crashes and restarts.
- * Sent messages are frozen, so a node that changes one later throws.
+ * Nothing happens by itself. The test delivers messages, fires timers, syncs, crashes and restarts. Sent
+ * messages are frozen, so a node that changes one later throws.
  */
 export class Host<Node extends DrivenNode = RaftNode> {
   readonly id: NodeId
@@ -114,10 +114,7 @@ export class Host<Node extends DrivenNode = RaftNode> {
   readonly #nodes: readonly NodeId[]
   readonly #options: HostOptions<Node>
 
-  /**
-   * Starts a node of a cluster with these founders. A node that is not among them waits until it is
-   * added.
-   */
+  /** Starts a node of a cluster with these initial voters. A node that is not among them waits until it is added. */
   constructor(id: NodeId, nodes: readonly NodeId[], options: HostOptions<Node> = {}) {
     this.id = id
     this.#nodes = nodes

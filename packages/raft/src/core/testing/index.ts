@@ -1,6 +1,6 @@
 /**
- * A cluster in the hand of a test. The test decides which messages arrive and which are lost, whose timer
- * fires, and which node crashes. Nothing else happens.
+ * A cluster driven by a test. The test decides which messages arrive and which are lost, whose timer fires,
+ * and which node crashes. Nothing else happens.
  *
  * The simulator draws the course of events from a seed. A script states one course of events and its exact
  * outcome: a sentence of the paper, a behaviour of another implementation, a bug that was found once. The
@@ -30,20 +30,18 @@
  * cluster.at('n3').fire('election')
  * cluster.deliver()
  * assert.match(cluster.transcript.text, /n3 > n2: RequestVote term=3 lastIndex=2 lastTerm=2/)
- * // The vote of n2 is not on disk yet, so n3 may not hear of it. A crash loses it.
+ * // The vote of n2 is not on disk yet, so n3 may not receive it. A crash loses it.
  * cluster.crash('n2')
  * assert.equal(cluster.at('n2').disk.isSynced, true)
  * cluster.restart('n2')
  * assert.equal(cluster.inspect('n2').term, 2)
  * ```
  *
- * A script drives a cluster with `campaign`, `propose`, `beat`, `tick`, `crash` and `restart`. It
- * loses messages with `cut`, `isolate` and `drop`, holds them back with `Host.take` and
- * `deliverOnce`, and looks with `inspect`, `Host.raft` and `transcript`. `Host` alone is one node
- * whose peers are played by the test.
+ * A script drives a cluster with `campaign`, `propose`, `beat`, `tick`, `crash` and `restart`. It loses
+ * messages with `cut`, `isolate` and `drop`, holds them back with `Host.take` and `deliverOnce`, and looks
+ * with `inspect`, `Host.raft` and `transcript`. `Host` alone is one node whose peers are played by the test.
  *
- * The nodes replicate a `Tape`, which remembers its commands. To drive a machine of your own, give
- * `build`:
+ * The nodes replicate a `Tape`, which remembers its commands. To drive a machine of your own, give `build`:
  *
  * ```ts
  * import assert from 'node:assert/strict'

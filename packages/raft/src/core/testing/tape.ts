@@ -1,9 +1,6 @@
 import type { StateMachine } from '../state-machine.ts'
 
-/**
- * The machine of a test that needs no other. It remembers its commands in their order, and answers
- * how many there are.
- */
+/** A minimal state machine for tests. It records its commands in order, and returns their count. */
 export class Tape implements StateMachine<unknown, number, readonly unknown[]> {
   #commands: readonly unknown[] = []
 

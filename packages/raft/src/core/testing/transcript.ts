@@ -5,7 +5,7 @@
 export class Transcript {
   #lines: (string | (() => string))[] = []
 
-  /** Writes a line down. A function makes a costly line only when somebody reads it. */
+  /** Records a line. Pass a function to build an expensive line lazily. */
   note(line: string | (() => string)): void {
     this.#lines.push(line)
   }
@@ -15,7 +15,7 @@ export class Transcript {
     return this.#lines.map((line) => (typeof line === 'string' ? line : line())).join('\n')
   }
 
-  /** Returns the text, and begins anew. */
+  /** Returns the text, and clears it. */
   take(): string {
     const { text } = this
     this.#lines = []

@@ -39,7 +39,7 @@ export const logReplication: RaftExperiment = {
   id: 'raft-log-replication',
   chapter: 'replication',
   pictures: ['lanes', 'logs'],
-  code: 'packages/raft/src/core/following.ts##onAppendEntries',
+  code: 'packages/raft/src/core/follower.ts##onAppendEntries',
   minutes: 5,
   after: ['raft-election'],
   windowMs: [224.5, 252],
@@ -78,7 +78,7 @@ export const logReplication: RaftExperiment = {
       when: { mark: 'installed a snapshot' },
       look: ['n3'],
       windowMs: [485, 540],
-      code: 'packages/raft/src/core/following.ts##onInstallSnapshot',
+      code: 'packages/raft/src/core/follower.ts##onInstallSnapshot',
     },
   ],
   scenario: {

@@ -45,7 +45,7 @@ export const figure7: RaftExperiment = {
   id: 'raft-figure-7',
   chapter: 'replication',
   pictures: ['logs'],
-  code: 'packages/raft/src/core/following.ts##onAppendEntries',
+  code: 'packages/raft/src/core/follower.ts##onAppendEntries',
   minutes: 5,
   after: ['raft-log-conflict'],
   steps: [

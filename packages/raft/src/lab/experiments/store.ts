@@ -67,7 +67,7 @@ const watchAcrossCrash: RaftExperiment = {
   id: 'raft-watch-across-crash',
   chapter: 'store',
   pictures: ['boxes', 'logs'],
-  code: 'packages/raft/src/store/watches.ts##answer',
+  code: 'packages/raft/src/store/watch-server.ts##respond',
   minutes: 4,
   after: ['raft-leader-crash'],
   steps: [
@@ -111,7 +111,7 @@ const watchSkips: RaftExperiment = {
   id: 'raft-watch-skips',
   chapter: 'store',
   pictures: ['boxes', 'logs'],
-  code: 'packages/raft/src/store/watches.ts##answer',
+  code: 'packages/raft/src/store/watch-server.ts##respond',
   knobs: [ruleSwitch('watch-skips-a-revision')],
   minutes: 3,
   after: ['raft-watch-across-crash'],

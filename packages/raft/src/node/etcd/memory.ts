@@ -2,7 +2,10 @@ import { totalmem } from 'node:os'
 import { getHeapStatistics } from 'node:v8'
 import { InvalidOptionError } from '@lockstep/process/async'
 
-/** A full store takes up to so many times its quota. It takes most at a restart, which reads the log since its snapshot. */
+/**
+ * A full store uses up to this multiple of its quota. The peak is at a restart, which reads the log since the
+ * snapshot.
+ */
 const memoryPerQuota = 2
 const mebibyte = 1024 * 1024
 

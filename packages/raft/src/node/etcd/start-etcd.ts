@@ -23,7 +23,7 @@ import {
   type StoreNode,
   type StoreOptions,
 } from '../../index.ts'
-import { foundingOf } from '../bootstrap.ts'
+import { bootstrapOptionsOf } from '../bootstrap.ts'
 import { clientOptionsOf, storeProtocol } from '../connect-raft.ts'
 import { RunningRaft } from '../running-raft.ts'
 import type { StartRaftOptions } from '../start-raft.ts'
@@ -31,17 +31,17 @@ import { completeStoreConfig, storeLimitsOf } from '../../store/config.ts'
 import { type ClientPort, EtcdServer } from './gateway.ts'
 import { checkQuota, shortageOf } from './memory.ts'
 
-/** Says which member to run. Without options it is alone, on free ports, in a temporary directory. */
+/** Options of `startEtcd`. The default is a single-member cluster on free ports, in a temporary directory. */
 export interface StartEtcdOptions extends Partial<StartRaftOptions> {
-  /** Where clients are served. Default: `['http://127.0.0.1:0']`, which takes any free port. */
+  /** Where clients are served. Default: `['http://127.0.0.1:0']`, which picks a free port. */
   readonly clientUrls?: readonly string[]
-  /** The URLs that the list of members shows for this one. Default: those on which it listens. */
+  /** The client URLs shown in the member list. Default: those on which it listens. */
   readonly advertiseClientUrls?: readonly string[]
   /** The certificates of the `https` URLs among `clientUrls`. `tls` is for the links between nodes. */
   readonly clientTls?: TlsOptions | undefined
-  /** The time between two notifications to a quiet watch that asks for them. Default: ten minutes. */
+  /** The interval of progress notifications to idle watches that request them. Default: ten minutes. */
   readonly progressNotifyMs?: Milliseconds
-  /** Hears of refused clients and other trouble. */
+  /** Called for rejected clients and other problems. */
   readonly onWarning?: GatewayNode['warn']
 }
 
@@ -68,7 +68,7 @@ export type RunningEtcd = RunningRaft & {
   readonly store: StoreClient
 }
 
-interface Serving {
+interface EtcdParts {
   readonly server: EtcdServer
   readonly endpoints: readonly string[]
   readonly store: StoreClient
@@ -99,10 +99,11 @@ const rules = {
 }
 
 /**
- * Runs a node of the store in this process, and serves etcd's clients. A member that is alone is ready when
- * this resolves, unless it waits for its cluster with an empty disk. For one of several, `ready` waits for the others.
+ * Runs a node of the store in this process, and serves etcd's clients. A single member is ready when this
+ * resolves, unless it waits for its cluster with an empty disk. For one of several, `ready` waits for the
+ * others.
  *
- * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ * @throws `InvalidOptionError` if the options are invalid, and the `HostError`s of `startNode`.
  */
 export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEtcd> {
   const { id = 'default', peers = { [id]: '127.0.0.1:0' }, directory = '' } = given
@@ -136,21 +137,25 @@ function portsOf({
   return clientUrls.map((url) => {
     const { protocol, hostname, port } = new URL(url)
     const tls = protocol === 'https:' ? clientTls : undefined
-    const usual = tls === undefined ? 80 : 443
-    return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? usual : Number(port), tls }
+    const defaultPort = tls === undefined ? 80 : 443
+    return {
+      host: hostname.replace(/^\[|\]$/g, ''),
+      port: port === '' ? defaultPort : Number(port),
+      tls,
+    }
   })
 }
 
 async function start(
   options: StartEtcdOptions & StartRaftOptions,
   ports: readonly ClientPort[],
-  cleanUp: Serving['cleanUp'],
+  cleanUp: EtcdParts['cleanUp'],
 ): Promise<RunningEtcd> {
   const { cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
   const { electionTimeoutMaxMs = etcdTimeouts.electionTimeoutMaxMs } = options.config ?? {}
-  const founding = foundingOf(options, electionTimeoutMaxMs)
-  const asking = clientOptionsOf(options)
-  const started = await embed(options, storeProtocol, builder({ ...options.config, ...founding }))
+  const bootstrap = bootstrapOptionsOf(options, electionTimeoutMaxMs)
+  const clientOptions = clientOptionsOf(options)
+  const started = await embed(options, storeProtocol, builder({ ...options.config, ...bootstrap }))
   const { host, process: node, port } = started
   const warn = guarded('onWarning', onWarning)
   const server = new EtcdServer(
@@ -162,9 +167,9 @@ async function start(
     for (const one of ports) endpoints.push(await server.listen(one))
     server.advertise(options.advertiseClientUrls ?? endpoints, started.url)
     const { entryBytesMax, sessionWindow: pipelineMax } = node.config
-    const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...asking })
+    const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...clientOptions })
     const running = runningOf(started, { server, endpoints, store, cleanUp })
-    await electAlone(started, running)
+    await electSoleVoter(started, running)
     return running
   } catch (error) {
     await Promise.all([server.close(), host.stop(0), port.close()])
@@ -192,15 +197,15 @@ function builder(given: StoreOptions): (context: StoreContext) => StoreNode {
 }
 
 /**
- * A member that is alone needs no election timeout. With an empty disk it stands once the bootstrap delay is
+ * A single member needs no election timeout. With an empty disk it campaigns once the bootstrap delay is
  * over, unless its cluster has reached it by then.
  */
-async function electAlone(
+async function electSoleVoter(
   { host, process: node }: Embedding<StoreNode>,
   running: RunningRaft,
 ): Promise<void> {
   const { raft, config } = node
-  if (!isAlone(node)) return
+  if (!isSoleVoter(node)) return
   if (raft.log.last === 0) {
     if (config.bootstrap === false) return
     await sleep(config.bootstrapDelayMs)
@@ -211,7 +216,7 @@ async function electAlone(
   await running.ready()
 }
 
-function isAlone({ id, raft }: StoreNode): boolean {
+function isSoleVoter({ id, raft }: StoreNode): boolean {
   const { voters, outgoing } = raft.log.configuration
   return voters.length === 1 && voters[0] === id && outgoing.length === 0
 }
@@ -219,7 +224,7 @@ function isAlone({ id, raft }: StoreNode): boolean {
 /** The gateway closes before a node that stops, so that the calls in flight can finish. */
 function runningOf(
   started: Embedding<StoreNode>,
-  { server, endpoints, store, cleanUp }: Serving,
+  { server, endpoints, store, cleanUp }: EtcdParts,
 ): RunningEtcd {
   const node = new RunningRaft({ ...started, process: started.process.node })
   const stopNode = node.stop.bind(node)

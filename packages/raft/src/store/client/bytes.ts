@@ -1,12 +1,12 @@
-/** A value as a caller gives it. The store keeps bytes as the text that `textOfBytes` makes. */
+/** A value to write. The store keeps bytes as the string that `textOfBytes` returns. */
 export type TextOrBytes = string | Uint8Array
 
-/** A function takes only so many arguments safely. */
+/** Stays below the engine's limit on function arguments. */
 const chunkBytes = 8192
 
 /**
- * The text that stands for bytes in the store: one character for each byte (Latin-1). Such texts
- * compare and sort as their bytes do. Each byte counts as one towards `entryBytesMax`.
+ * Encodes bytes as a string for the store: one character for each byte (Latin-1). Such strings compare and
+ * sort as their bytes do. Each byte counts as one towards `entryBytesMax`.
  */
 export function textOfBytes(bytes: Uint8Array): string {
   let text = ''
@@ -16,7 +16,7 @@ export function textOfBytes(bytes: Uint8Array): string {
   return text
 }
 
-/** The bytes that a value stands for; `undefined` if it has a character above U+00FF. */
+/** Decodes a string from `textOfBytes`; `undefined` if it has a character above U+00FF. */
 export function bytesOfText(text: string): Uint8Array | undefined {
   const bytes = new Uint8Array(text.length)
   for (let at = 0; at < text.length; at++) {
@@ -27,7 +27,7 @@ export function bytesOfText(text: string): Uint8Array | undefined {
   return bytes
 }
 
-/** Turns bytes into their text, and leaves any other value to the check of the operation. */
+/** Encodes bytes as a string. Other values pass through to the operation's validation. */
 export function stored<Other>(value: Uint8Array | Other): string | Other {
   return value instanceof Uint8Array ? textOfBytes(value) : value
 }

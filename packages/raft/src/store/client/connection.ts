@@ -1,6 +1,6 @@
 import type { Milliseconds, Port, Signal } from '@lockstep/process'
 import type { ReadOptions } from '../../core/client/call-options.ts'
-import { passingCodes } from '../../core/client/obstacles.ts'
+import { transientCodes } from '../../core/client/stop-conditions.ts'
 import type { Outcome } from '../../core/client/outcome.ts'
 import { type RaftClientOptions, TryRaftClient } from '../../core/client/try-client.ts'
 import { storeFormat } from '../format.ts'
@@ -8,13 +8,18 @@ import type { Revision } from '../key-value.ts'
 import { type ReadOp, readIn, type StoreOp, type StoreValue } from '../operation.ts'
 import type { KeyRange } from '../range.ts'
 import type { WatchFilter } from '../watch-event.ts'
-import { answerTo, type StoreOutcome } from './refused.ts'
-import { answersTo, SharedWatches } from './shared-watches.ts'
-import { type WatchAnswer, Watching, type WatchOptions, type WatchPatience } from './watching.ts'
+import { toOutcome, type StoreOutcome } from './outcome.ts'
+import { responsesOf, SharedWatches } from './shared-watches.ts'
+import {
+  type WatchAnswer,
+  WatchPoller,
+  type WatchOptions,
+  type PollOptions,
+} from './watch-poller.ts'
 
-/** The nodes that a client of the store asks, and how patiently. */
+/** A store client's seed nodes, timeouts and limits. */
 export interface StoreClientOptions extends RaftClientOptions {
-  /** How long a node may hold a watcher's question for which it has no events; 5000 if not given. */
+  /** How long a node may hold a watch's long poll without events; 5000 by default. */
   readonly watchWaitMs?: Milliseconds
 }
 
@@ -22,7 +27,7 @@ export interface StoreClientOptions extends RaftClientOptions {
 export class StoreConnection {
   readonly port: Port
   readonly client: TryRaftClient<StoreOp, StoreValue, ReadOp>
-  readonly #patience: WatchPatience
+  readonly #pollOptions: PollOptions
   readonly #watches: SharedWatches
   readonly #ended: Pick<Signal, 'aborted'>
 
@@ -31,19 +36,19 @@ export class StoreConnection {
     this.client = new TryRaftClient(port, options, storeFormat)
     const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options
     const { nodes, obstacles } = this.client
-    this.#patience = { nodes, obstacles, attemptTimeoutMs, backoffMs, waitMs }
+    this.#pollOptions = { nodes, obstacles, attemptTimeoutMs, backoffMs, waitMs }
     this.#ended = {
       get aborted() {
         return signal?.aborted === true || port.isClosed === true
       },
     }
-    this.#watches = new SharedWatches(port, this.#patience, this.#ended)
+    this.#watches = new SharedWatches(port, this.#pollOptions, this.#ended)
   }
 
-  /** Runs one operation. With `from` any node may answer a read; without it the leader does. */
+  /** Runs one operation. With `from` any node may serve a read; without it the leader does. */
   ask(op: StoreOp, options: ReadOptions | undefined): Promise<Outcome<StoreValue>> {
-    const isAsked = options?.from !== undefined && this.client.refusalOf(op) === undefined
-    const read = isAsked ? readIn(op) : undefined
+    const mayUseAnyNode = options?.from !== undefined && this.client.refusalOf(op) === undefined
+    const read = mayUseAnyNode ? readIn(op) : undefined
     return read === undefined ? this.client.propose(op, options) : this.client.query(read, options)
   }
 
@@ -57,19 +62,19 @@ export class StoreConnection {
       if (options.signal?.aborted === true || this.#ended.aborted) return
       if (from.type === 'ok') {
         const watcher = this.#watches.watcher(range, options, from.value)
-        yield* answersTo(watcher, options, this.#ended)
+        yield* responsesOf(watcher, options, this.#ended)
         return
       }
-      if (passingCodes.includes(from.code)) continue
+      if (transientCodes.includes(from.code)) continue
       yield { type: 'refused', text: from.text }
       return
     }
   }
 
-  /** A watcher that asks alone, and only when it is called. `watch` asks again and again. */
-  watcher(range: KeyRange, filter: WatchFilter, from: Revision): Watching {
-    const patience = { ...this.#patience, founding: this.client.nodes.founding }
-    return new Watching(this.port, patience, range, filter, from)
+  /** An unshared watcher that polls only on demand, whereas `watch` polls continuously. */
+  watcher(range: KeyRange, filter: WatchFilter, from: Revision): WatchPoller {
+    const pollOptions = { ...this.#pollOptions, founding: this.client.nodes.founding }
+    return new WatchPoller(this.port, pollOptions, range, filter, from)
   }
 
   /** The first revision of a watch. */
@@ -79,9 +84,9 @@ export class StoreConnection {
   ): Promise<StoreOutcome<Revision>> {
     if (fromRevision === undefined) {
       const now = await this.ask({ type: 'range', ...range, countOnly: true }, { signal })
-      return answerTo('range', now, ({ revision }) => revision + 1)
+      return toOutcome('range', now, ({ revision }) => revision + 1)
     }
-    // A watcher that no leader has told its cluster would believe a node of another one.
+    // Without the cluster ID, a watcher would trust a node of another cluster.
     if (this.client.nodes.founding === undefined) {
       const members = await this.client.members({ signal })
       if (members.type !== 'ok') return members

@@ -10,31 +10,31 @@ import { type CallOptions, countdown } from '../../core/client/call-options.ts'
 import { orThrow, RaftError } from '../../core/client/raft-error.ts'
 import type { Grant, GrantOptions, TryStoreClient } from './try-client.ts'
 
-/** How a lease that renews itself is granted. The signal and the timeout hold for the grant alone. */
+/** Options of a lease with automatic keep-alive. The signal and the timeout apply only to the grant. */
 export interface LeaseOptions extends GrantOptions {
-  /** The clock of this machine if not given. */
+  /** The system clock by default. */
   readonly clock?: InterruptibleClock
 }
 
 type Leases = Pick<TryStoreClient, 'grant' | 'keepAlive' | 'revoke'>
 
 /**
- * A lease that renews itself after each third of its time, until it is revoked or lost. It does not
- * keep the program running.
+ * A lease that renews itself every third of its TTL, until it is revoked or lost. It does not keep the
+ * process alive.
  *
- * The holder counts the time from its request on, and the store from a later moment. So the holder
+ * The holder counts the TTL from when it sent the request, and the store from a later moment. So the holder
  * gives the lease up first, if both clocks run equally fast.
  */
 export class KeptLease {
   /** The id for the option `lease` of a put. */
   readonly id: number
-  /** The full time of the lease. */
+  /** The granted TTL. */
   readonly ttlMs: Milliseconds
   readonly #store: Leases
   readonly #clock: InterruptibleClock
   readonly #lost = new Cancellation()
   readonly #revoked = new Cancellation()
-  /** When the last request began that the store has confirmed. */
+  /** When the last confirmed request was sent. */
   #renewedAt: Milliseconds
 
   /** Grants a lease and begins to renew it. */
@@ -45,28 +45,28 @@ export class KeptLease {
   ): Promise<KeptLease> {
     const { clock = systemClock } = options
     const left = countdown(options, clock)
-    let askedAt = clock.elapsed()
+    let sentAt = clock.elapsed()
     const grant = orThrow(await store.grant(ttlMs, options))
     // A grant that waited for an election would leave its holder little time, or none.
-    if (clock.elapsed() - askedAt > grant.ttlMs / 3) {
-      askedAt = clock.elapsed()
+    if (clock.elapsed() - sentAt > grant.ttlMs / 3) {
+      sentAt = clock.elapsed()
       if (orThrow(await store.keepAlive(grant.lease, left())) === 0) throw lost(grant.lease, ended)
     }
-    return new KeptLease(store, clock, grant, askedAt)
+    return new KeptLease(store, clock, grant, sentAt)
   }
 
   private constructor(
     store: Leases,
     clock: InterruptibleClock,
     grant: Grant,
-    askedAt: Milliseconds,
+    sentAt: Milliseconds,
   ) {
     this.id = grant.lease
     this.ttlMs = grant.ttlMs
     this.#store = store
     this.#clock = clock
-    this.#renewedAt = askedAt
-    this.#keep().catch((error: unknown) => {
+    this.#renewedAt = sentAt
+    this.#keepAliveLoop().catch((error: unknown) => {
       if (!this.#revoked.aborted) this.#lost.cancel(error)
     })
   }
@@ -76,19 +76,19 @@ export class KeptLease {
     return this.#lost.signal
   }
 
-  /** Whether the lease still lives, by this machine's clock. The answer can be old at the next line. */
+  /** Whether the lease is still valid, by the local clock. The result may be stale immediately. */
   isHeld(): boolean {
     return !this.#revoked.aborted && !this.#lost.aborted && this.#leftMs > 0
   }
 
-  /** Ends the lease and removes its keys. If this rejects, the lease still ends after its time. */
+  /** Revokes the lease and deletes its keys. If this rejects, the lease still expires after its TTL. */
   async revoke(options?: CallOptions): Promise<void> {
     this.#revoked.cancel()
     const outcome = await this.#store.revoke(this.id, options)
     if (outcome.type !== 'ok' && outcome.code !== 'lease-not-found') throw new RaftError(outcome)
   }
 
-  /** Revokes the lease, and never rejects: a lease that cannot be revoked ends after its time. */
+  /** Revokes the lease, and never rejects: a lease that cannot be revoked expires after its TTL. */
   async [Symbol.asyncDispose](): Promise<void> {
     if (!this.#revoked.aborted) await this.revoke().catch(() => undefined)
   }
@@ -98,7 +98,7 @@ export class KeptLease {
   }
 
   /** Rejects when the lease is lost or revoked. */
-  async #keep(): Promise<never> {
+  async #keepAliveLoop(): Promise<never> {
     const signal = this.#revoked
     let why = 'this process was paused for too long'
     for (;;) {
@@ -108,13 +108,13 @@ export class KeptLease {
         background: true,
       })
       if (this.#leftMs <= 0) throw lost(this.id, why)
-      const askedAt = this.#clock.elapsed()
-      // A silent node must not use up all the time: the next call asks another node.
+      const sentAt = this.#clock.elapsed()
+      // An unresponsive node must not use up the whole TTL: the next call tries another one.
       const timeoutMs = Math.min(this.#leftMs, this.ttlMs / 3)
       const outcome = await this.#store.keepAlive(this.id, { signal, timeoutMs })
       if (outcome.type !== 'ok') why = `a renewal failed (${outcome.text})`
       else if (outcome.value === 0) throw lost(this.id, ended)
-      else if (this.#leftMs > 0) this.#renewedAt = askedAt
+      else if (this.#leftMs > 0) this.#renewedAt = sentAt
     }
   }
 }

@@ -3,7 +3,7 @@ import type { StoreOp, StoreValue, TxnStep, TxnStepResult } from '../operation.t
 import { type KeyRange, noEnd, prefixOf } from '../range.ts'
 import type { WatchEvent } from '../watch-event.ts'
 
-/** Puts a prefix before the keys that go to the store, and takes it off the keys that come back. */
+/** Adds a prefix to the keys in requests, and strips it from those in responses. */
 export class Namespace {
   readonly prefix: string
   readonly #end: string

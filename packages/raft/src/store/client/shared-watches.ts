@@ -3,61 +3,63 @@ import { textBytes } from '@lockstep/process/validation'
 import type { Revision } from '../key-value.ts'
 import { isIn, type KeyRange } from '../range.ts'
 import { revisionOf, type WatchEvent, type WatchFilter } from '../watch-event.ts'
-import { wrongWithWatch } from '../validate.ts'
-import { type WatchAnswer, Watching, type WatchOptions, type WatchPatience } from './watching.ts'
+import { validateWatch } from '../validate.ts'
+import {
+  type WatchAnswer,
+  WatchPoller,
+  type WatchOptions,
+  type PollOptions,
+} from './watch-poller.ts'
 
-/** The most watchers that share one question. */
+/** The maximum number of watchers per request. */
 export const sharersMax = 100
 
-/** About the most bytes of the ranges in one question. A larger range is asked for alone. */
+/** The approximate size limit of the ranges in one request. A larger range gets its own. */
 const rangesBytesMax = 64 * 1024
 
-/** Watchers that ask within this time share one question from the start. */
-const gatherMs: Milliseconds = 1
+/** Watchers that poll within this time share one request from the start. */
+const lingerMs: Milliseconds = 1
 
-/**
- * The watchers of one client. They ask together, so a node holds one question for up to a hundred of
- * them. Each watcher sees the same as if it asked alone.
- */
+/** Multiplexes a client's watchers, up to a hundred per long poll. Each sees the same events as if it polled alone. */
 export class SharedWatches {
   readonly #port: Port
-  readonly #patience: WatchPatience
+  readonly #pollOptions: PollOptions
   readonly #signal: Pick<Signal, 'aborted'> | undefined
   #groups: readonly Group[] = []
 
-  constructor(port: Port, patience: WatchPatience, signal: Pick<Signal, 'aborted'> | undefined) {
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
     this.#port = port
-    this.#patience = patience
+    this.#pollOptions = pollOptions
     this.#signal = signal
   }
 
-  /** A watcher that asks together with others. It must leave in the end. */
+  /** Creates a multiplexed watcher. The caller must eventually call its `leave`. */
   watcher(range: KeyRange, filter: WatchFilter, from: Revision): SharedWatcher {
     this.#groups = this.#groups.filter(({ members }) => members.size > 0)
-    const { founding } = this.#patience.nodes
+    const { founding } = this.#pollOptions.nodes
     const known = this.#groups.find((one) => one.founding === founding && one.hasRoomFor(range))
-    const group = known ?? new Group(this.#port, this.#patience, this.#signal)
+    const group = known ?? new Group(this.#port, this.#pollOptions, this.#signal)
     if (known === undefined) this.#groups = [...this.#groups, group]
     return new SharedWatcher(group, range, filter, from)
   }
 }
 
-/** One of several watchers that ask together. */
+/** A watcher that shares its long poll with others. */
 export class SharedWatcher {
   readonly range: KeyRange
   readonly filter: WatchFilter
-  /** Why no node could answer this watcher. The others must not hear of that. */
-  readonly #wrong: string | undefined
+  /** This watcher's validation error, which must not affect the others. */
+  readonly #problem: string | undefined
   readonly #group: Group
   #next: Revision
-  #settle: ((answer: WatchAnswer | undefined) => void) | undefined
+  #settle: ((response: WatchAnswer | undefined) => void) | undefined
 
   constructor(group: Group, range: KeyRange, options: WatchFilter, from: Revision) {
     const { noPut = false, noDelete = false, prevKv = false } = options
     const filter = { noPut, noDelete, prevKv }
     this.range = range
     this.filter = filter
-    this.#wrong = wrongWithWatch({ type: 'Watch', range, filter, fromRevision: from, waitMs: 0 })
+    this.#problem = validateWatch({ type: 'Watch', range, filter, fromRevision: from, waitMs: 0 })
     this.#group = group
     this.#next = from
     group.members.add(this)
@@ -68,9 +70,10 @@ export class SharedWatcher {
     return this.#next
   }
 
-  /** Waits for the next answer. `undefined` says nothing about the keys. */
+  /** Waits for the next response. `undefined` says nothing about the keys. */
   ask(): Promise<WatchAnswer | undefined> {
-    if (this.#wrong !== undefined) return Promise.resolve({ type: 'refused', text: this.#wrong })
+    if (this.#problem !== undefined)
+      return Promise.resolve({ type: 'refused', text: this.#problem })
     return new Promise((settle) => {
       this.#settle = settle
       this.#group.wait(this)
@@ -81,18 +84,18 @@ export class SharedWatcher {
     this.#group.leave(this)
   }
 
-  /** Takes its part of an answer that covers all revisions before `next`. */
-  take(answer: WatchAnswer | undefined, next: Revision): void {
-    const own = answer === undefined ? undefined : this.#partOf(answer, next)
+  /** Receives its part of a response that covers all revisions before `next`. */
+  take(response: WatchAnswer | undefined, next: Revision): void {
+    const own = response === undefined ? undefined : this.#partOf(response, next)
     this.#next = Math.max(this.#next, next)
     this.#settle?.(own)
   }
 
-  #partOf(answer: WatchAnswer, next: Revision): WatchAnswer | undefined {
-    if (answer.type === 'refused') return answer
-    if (answer.type === 'compacted') return this.#next < answer.compacted ? answer : undefined
+  #partOf(response: WatchAnswer, next: Revision): WatchAnswer | undefined {
+    if (response.type === 'refused') return response
+    if (response.type === 'compacted') return this.#next < response.compacted ? response : undefined
     if (next <= this.#next) return undefined
-    const all = answer.type === 'events' ? answer.events : []
+    const all = response.type === 'events' ? response.events : []
     const events = all.flatMap((event) => (revisionOf(event) < this.#next ? [] : this.#own(event)))
     const revision = next - 1
     return events.length === 0
@@ -100,7 +103,7 @@ export class SharedWatcher {
       : { type: 'events', revision, events }
   }
 
-  /** The event as this watcher wants it, or nothing. */
+  /** Applies this watcher's range and filter to an event. */
   #own(event: WatchEvent): readonly WatchEvent[] {
     const { noPut, noDelete, prevKv } = this.filter
     const key = event.type === 'put' ? event.kv.key : event.key
@@ -110,24 +113,24 @@ export class SharedWatcher {
   }
 }
 
-/** Watchers that share a question. */
+/** Watchers that share a long poll. */
 class Group {
   /** The watchers that have not left. */
   readonly members: Set<SharedWatcher> = new Set()
-  /** The cluster that they watch, if a leader has named it. */
+  /** The ID of the watched cluster, if known. */
   readonly founding: number | undefined
   readonly #port: Port
-  readonly #patience: WatchPatience
+  readonly #pollOptions: PollOptions
   readonly #signal: Pick<Signal, 'aborted'> | undefined
   readonly #waiting = new Set<SharedWatcher>()
-  #isAsking = false
-  /** Ends the wait for an answer, because the question lacks a watcher. */
+  #isPolling = false
+  /** Abandons the current poll, because it does not include a new watcher. */
   #joined: () => void = () => {}
 
-  constructor(port: Port, patience: WatchPatience, signal: Pick<Signal, 'aborted'> | undefined) {
-    this.founding = patience.nodes.founding
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
+    this.founding = pollOptions.nodes.founding
     this.#port = port
-    this.#patience = { ...patience, founding: this.founding }
+    this.#pollOptions = { ...pollOptions, founding: this.founding }
     this.#signal = signal
   }
 
@@ -140,7 +143,7 @@ class Group {
   wait(watcher: SharedWatcher): void {
     this.#waiting.add(watcher)
     this.#joined()
-    if (!this.#isAsking) void this.#ask()
+    if (!this.#isPolling) void this.#poll()
   }
 
   leave(watcher: SharedWatcher): void {
@@ -148,32 +151,33 @@ class Group {
     this.#waiting.delete(watcher)
   }
 
-  async #ask(): Promise<void> {
-    this.#isAsking = true
+  async #poll(): Promise<void> {
+    this.#isPolling = true
     while (this.#waiting.size > 0) {
-      await this.#port.sleep(gatherMs)
+      await this.#port.sleep(lingerMs)
       const joined = new Promise<'joined'>((resolve) => {
         this.#joined = () => resolve('joined')
       })
-      await this.#askFor([...this.#waiting], joined)
+      await this.#pollFor([...this.#waiting], joined)
     }
-    this.#isAsking = false
+    this.#isPolling = false
   }
 
-  /** Asks until there is an answer for these watchers, or another one joins them. */
-  async #askFor(sharers: readonly SharedWatcher[], joined: Promise<'joined'>): Promise<void> {
+  /** Polls until there is a response for these watchers, or another one joins them. */
+  async #pollFor(sharers: readonly SharedWatcher[], joined: Promise<'joined'>): Promise<void> {
     const [first, ...others] = sharers
     if (first === undefined) return
     const from = Math.min(...sharers.map(({ next }) => next))
     const more = others.map(({ range }) => range)
     const filter = widest(sharers.map((sharer) => sharer.filter))
-    const watching = new Watching(this.#port, this.#patience, first.range, filter, from, more)
+    const poller = new WatchPoller(this.#port, this.#pollOptions, first.range, filter, from, more)
     for (;;) {
-      const answer = await Promise.race([watching.ask(), joined])
-      if (answer === 'joined') return
-      if (answer === undefined && this.#signal?.aborted !== true && this.#waiting.size > 0) continue
+      const response = await Promise.race([poller.ask(), joined])
+      if (response === 'joined') return
+      if (response === undefined && this.#signal?.aborted !== true && this.#waiting.size > 0)
+        continue
       for (const sharer of sharers) {
-        if (this.#waiting.delete(sharer)) sharer.take(answer, watching.next)
+        if (this.#waiting.delete(sharer)) sharer.take(response, poller.next)
       }
       return
     }
@@ -184,7 +188,7 @@ function rangeBytes({ key, end = '' }: KeyRange): number {
   return textBytes(key) + textBytes(end)
 }
 
-/** Leaves out only what nobody wants. */
+/** The filter that passes every event that some watcher wants. */
 function widest(filters: readonly WatchFilter[]): WatchFilter {
   return {
     noPut: filters.every(({ noPut }) => noPut === true),
@@ -194,11 +198,11 @@ function widest(filters: readonly WatchFilter[]): WatchFilter {
 }
 
 /**
- * The answers to a watcher, until its consumer leaves, it or its client is aborted, or the next
- * events were compacted.
+ * The responses to a watcher, until its consumer stops, it or its client is aborted, or the next events were
+ * compacted.
  */
-export async function* answersTo(
-  watching: SharedWatcher,
+export async function* responsesOf(
+  poller: SharedWatcher,
   options: WatchOptions,
   client: Pick<Signal, 'aborted'> | undefined,
 ): AsyncGenerator<WatchAnswer, void, undefined> {
@@ -206,12 +210,12 @@ export async function* answersTo(
   const isOver = (): boolean => signal?.aborted === true || client?.aborted === true
   try {
     while (!isOver()) {
-      const answer = await unlessAborted(watching.ask(), signal)
-      if (answer === undefined || (answer.type === 'progress' && progress !== true)) continue
-      yield answer
-      if (answer.type === 'compacted' || answer.type === 'refused') return
+      const response = await unlessAborted(poller.ask(), signal)
+      if (response === undefined || (response.type === 'progress' && progress !== true)) continue
+      yield response
+      if (response.type === 'compacted' || response.type === 'refused') return
     }
   } finally {
-    watching.leave()
+    poller.leave()
   }
 }

@@ -33,17 +33,17 @@ import { bytesOfText, stored, type TextOrBytes } from './bytes.ts'
 import type { StoreConnection } from './connection.ts'
 import { Namespace } from './namespace.ts'
 import { callRules, watchRules } from './option-rules.ts'
-import { answerTo, emptyKey, mismatched, type StoreOutcome } from './refused.ts'
-import type { WatchAnswer, WatchOptions } from './watching.ts'
+import { toOutcome, emptyKey, mismatched, type StoreOutcome } from './outcome.ts'
+import type { WatchAnswer, WatchOptions } from './watch-poller.ts'
 import { wholeRange } from './whole-range.ts'
 
-/** How a lease is granted. */
+/** Options of a lease grant. */
 export interface GrantOptions extends CallOptions {
   /** The id of the lease. The store chooses one if not given. */
   readonly id?: number
 }
 
-/** The id of a new lease, and its full time. */
+/** The ID and granted TTL of a new lease. */
 export interface Grant {
   readonly lease: number
   readonly ttlMs: Milliseconds
@@ -52,12 +52,9 @@ export interface Grant {
 type ResultOf<Step extends TxnStep> = Extract<TxnStepResult, Pick<Step, 'type'>>
 
 const nothing = (): undefined => undefined
-const whole = <Answer>(answer: Answer): Answer => answer
+const whole = <Response>(response: Response): Response => response
 
-/**
- * The calls of `StoreClient` with their outcomes as values. No method rejects. `StoreClient` says
- * what each call does.
- */
+/** The calls of `StoreClient`, returning outcomes instead of rejecting. They are documented there. */
 export class TryStoreClient {
   readonly #connection: StoreConnection
   readonly #namespace: Namespace | undefined
@@ -77,7 +74,7 @@ export class TryStoreClient {
   }
 
   get(key: string, options?: ReadOptions): Promise<StoreOutcome<string | null>> {
-    return this.#ask({ type: 'get', key }, options, ({ value }) => value)
+    return this.#execute({ type: 'get', key }, options, ({ value }) => value)
   }
 
   async getBytes(key: string, options?: ReadOptions): Promise<StoreOutcome<Uint8Array | null>> {
@@ -102,22 +99,26 @@ export class TryStoreClient {
     if (value === undefined && options?.ignoreValue !== true)
       return Promise.resolve(failed('malformed', 'a put needs a value, or ignoreValue'))
     if (options === undefined)
-      return this.#ask({ type: 'put', key, value: stored(value as TextOrBytes) }, options, nothing)
-    const { signal, timeoutMs, ...how } = options
+      return this.#execute(
+        { type: 'put', key, value: stored(value as TextOrBytes) },
+        options,
+        nothing,
+      )
+    const { signal, timeoutMs, ...rest } = options
     const given = value === undefined ? {} : { value: stored(value) }
-    return this.#step({ type: 'put', key, ...given, ...how }, { signal, timeoutMs })
+    return this.#step({ type: 'put', key, ...given, ...rest }, { signal, timeoutMs })
   }
 
   delete(key: string, options?: CallOptions): Promise<StoreOutcome<boolean>> {
-    return this.#ask({ type: 'delete', key }, options, ({ existed }) => existed)
+    return this.#execute({ type: 'delete', key }, options, ({ existed }) => existed)
   }
 
   deleteRange(
     range: KeyRange,
     options?: DeleteOptions & CallOptions,
   ): Promise<StoreOutcome<DeleteRangeResult>> {
-    const { signal, timeoutMs, ...how } = options ?? {}
-    return this.#step({ type: 'delete-range', ...range, ...how }, { signal, timeoutMs })
+    const { signal, timeoutMs, ...rest } = options ?? {}
+    return this.#step({ type: 'delete-range', ...range, ...rest }, { signal, timeoutMs })
   }
 
   cas(
@@ -127,27 +128,27 @@ export class TryStoreClient {
     options?: CallOptions,
   ): Promise<StoreOutcome<boolean>> {
     const op = { type: 'cas', key, from: stored(from), to: stored(to) } as const
-    return this.#ask(op, options, ({ swapped }) => swapped)
+    return this.#execute(op, options, ({ swapped }) => swapped)
   }
 
   increment(key: string, by = 1, options?: CallOptions): Promise<StoreOutcome<number>> {
-    return this.#ask({ type: 'increment', key, by }, options, ({ count }) => count)
+    return this.#execute({ type: 'increment', key, by }, options, ({ count }) => count)
   }
 
   range(range: KeyRange, options?: RangeOptions & ReadOptions): Promise<StoreOutcome<RangeResult>> {
-    const { signal, timeoutMs, from, ...how } = options ?? {}
-    return this.operate({ type: 'range', ...range, ...how }, { signal, timeoutMs, from })
+    const { signal, timeoutMs, from, ...rest } = options ?? {}
+    return this.operate({ type: 'range', ...range, ...rest }, { signal, timeoutMs, from })
   }
 
-  /** Ends after the last part, or after a failure. */
+  /** Ends after the last page, or after a failure. */
   async *parts(
     range: KeyRange,
     options: Pick<RangeOptions, 'revision'> & CallOptions = {},
   ): AsyncGenerator<StoreOutcome<RangeResult>, void, undefined> {
-    const { signal, timeoutMs, ...how } = options
-    let op: RangeOp = { type: 'range', ...range, ...how }
+    const { signal, timeoutMs, ...rest } = options
+    let op: RangeOp = { type: 'range', ...range, ...rest }
     for (;;) {
-      const part: StoreOutcome<RangeResult> = await this.#ask(op, { signal, timeoutMs }, whole)
+      const part: StoreOutcome<RangeResult> = await this.#execute(op, { signal, timeoutMs }, whole)
       yield part
       if (part.type !== 'ok' || part.value.next === undefined) return
       op = { ...op, key: part.value.next, revision: op.revision ?? part.value.revision }
@@ -155,7 +156,7 @@ export class TryStoreClient {
   }
 
   keyValue(key: string, options?: ReadOptions): Promise<StoreOutcome<KeyValue | null>> {
-    return this.#ask({ type: 'range', key }, options, ({ kvs }) => kvs[0] ?? null)
+    return this.#execute({ type: 'range', key }, options, ({ kvs }) => kvs[0] ?? null)
   }
 
   txn(txn: Partial<Omit<TxnOp, 'type'>>, options?: CallOptions): Promise<StoreOutcome<TxnResult>> {
@@ -165,20 +166,20 @@ export class TryStoreClient {
   }
 
   compact(revision: Revision, options?: CallOptions): Promise<StoreOutcome<undefined>> {
-    return this.#ask({ type: 'compact', revision }, options, nothing)
+    return this.#execute({ type: 'compact', revision }, options, nothing)
   }
 
   grant(ttlMs: Milliseconds, options?: GrantOptions): Promise<StoreOutcome<Grant>> {
     const op = { type: 'grant', lease: options?.id ?? 0, ttlMs } as const
-    return this.#ask(op, options, (granted) => ({ lease: granted.lease, ttlMs: granted.ttlMs }))
+    return this.#execute(op, options, (granted) => ({ lease: granted.lease, ttlMs: granted.ttlMs }))
   }
 
   revoke(lease: number, options?: CallOptions): Promise<StoreOutcome<undefined>> {
-    return this.#ask({ type: 'revoke', lease }, options, nothing)
+    return this.#execute({ type: 'revoke', lease }, options, nothing)
   }
 
   keepAlive(lease: number, options?: CallOptions): Promise<StoreOutcome<Milliseconds>> {
-    return this.#ask({ type: 'keep-alive', lease }, options, ({ ttlMs }) => ttlMs)
+    return this.#execute({ type: 'keep-alive', lease }, options, ({ ttlMs }) => ttlMs)
   }
 
   timeToLive(
@@ -189,42 +190,42 @@ export class TryStoreClient {
   }
 
   leases(options?: CallOptions): Promise<StoreOutcome<readonly number[]>> {
-    return this.#ask({ type: 'leases' }, options, ({ leases }) => leases)
+    return this.#execute({ type: 'leases' }, options, ({ leases }) => leases)
   }
 
   operate<Op extends StoreOp>(
     op: Op,
     options?: ReadOptions,
   ): Promise<StoreOutcome<AnswerTo[Op['type']]>> {
-    if (op.type !== 'range') return this.#ask(op, options, whole)
+    if (op.type !== 'range') return this.#execute(op, options, whole)
     const left = countdown(options ?? {}, this.#connection.port)
-    // Another node may not know the revision of the first part yet, so a later part is never stale.
+    // Another node may not know the revision of the first page yet, so a later page is never stale.
     const from = options?.from === undefined ? undefined : 'any'
-    const ask = (part: RangeOp): Promise<StoreOutcome<RangeResult>> =>
-      this.#ask(part, part === op ? options : { ...left(), from }, whole)
-    return wholeRange(op, ask) as Promise<StoreOutcome<AnswerTo[Op['type']]>>
+    const fetchPage = (part: RangeOp): Promise<StoreOutcome<RangeResult>> =>
+      this.#execute(part, part === op ? options : { ...left(), from }, whole)
+    return wholeRange(op, fetchPage) as Promise<StoreOutcome<AnswerTo[Op['type']]>>
   }
 
-  /** Ends after an answer of the type `compacted` or `refused`. */
+  /** Ends after a response of the type `compacted` or `refused`. */
   async *watch(
     range: KeyRange,
     options: WatchOptions = {},
   ): AsyncGenerator<WatchAnswer, void, undefined> {
-    const mistake = mistakeIn(options, watchRules)
-    if (mistake !== undefined) {
-      yield { type: 'refused', text: mistake }
+    const problem = mistakeIn(options, watchRules)
+    if (problem !== undefined) {
+      yield { type: 'refused', text: problem }
       return
     }
     const namespace = this.#namespace
     // A watch may begin at the empty key, which lies before the namespace.
     const watched =
       range.key === '' && range.end !== undefined ? { ...range, key: everyKey.key } : range
-    for await (const answer of this.#connection.watch(
+    for await (const response of this.#connection.watch(
       namespace?.range(watched) ?? range,
       options,
     )) {
-      if (namespace === undefined || answer.type !== 'events') yield answer
-      else yield { ...answer, events: answer.events.map((event) => namespace.event(event)) }
+      if (namespace === undefined || response.type !== 'events') yield response
+      else yield { ...response, events: response.events.map((event) => namespace.event(event)) }
     }
   }
 
@@ -243,20 +244,23 @@ export class TryStoreClient {
     return this.#connection.client.members(options)
   }
 
-  async #ask<Op extends StoreOp, Value>(
+  async #execute<Op extends StoreOp, Value>(
     op: Op,
     options: ReadOptions | undefined,
-    pick: (answer: AnswerTo[Op['type']]) => Value,
+    pick: (response: AnswerTo[Op['type']]) => Value,
   ): Promise<StoreOutcome<Value>> {
     if ('key' in op && op.key === '') return emptyKey
-    const mistake = options ? mistakeIn(options, callRules) : undefined
-    if (mistake !== undefined) return failed('malformed', mistake)
+    const problem = options ? mistakeIn(options, callRules) : undefined
+    if (problem !== undefined) return failed('malformed', problem)
     const namespace = this.#namespace
-    // A prefix would make a text of any key, so a malformed operation goes on as it is, and is refused.
+    // Prefixing would coerce any key to a string, so a malformed operation is passed on unchanged and
+    // rejected.
     if (namespace === undefined || !isOperation(op))
-      return answerTo<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
+      return toOutcome<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
     const outcome = await this.#connection.ask(namespace.operation(op), options)
-    return answerTo<Op['type'], Value>(op.type, outcome, (answer) => pick(namespace.answer(answer)))
+    return toOutcome<Op['type'], Value>(op.type, outcome, (response) =>
+      pick(namespace.answer(response)),
+    )
   }
 
   /** Runs a single step as a transaction. */

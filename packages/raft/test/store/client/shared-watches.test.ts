@@ -2,14 +2,14 @@ import type { Context, Message, Port, Reply } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KnownNodes } from '../../../src/core/client/known-nodes.ts'
-import { answersTo, SharedWatches, sharersMax } from '../../../src/store/client/shared-watches.ts'
+import { responsesOf, SharedWatches, sharersMax } from '../../../src/store/client/shared-watches.ts'
 import { storeDefaults } from '../../../src/store/config.ts'
 import type { Watch, WatchReply } from '../../../src/store/messages.ts'
 import type { StoreOp } from '../../../src/store/operation.ts'
 import { everyKey, type KeyRange, prefixOf } from '../../../src/store/range.ts'
 import { Store } from '../../../src/store/store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from '../../../src/store/watch-event.ts'
-import { Watches } from '../../../src/store/watches.ts'
+import { WatchServer } from '../../../src/store/watch-server.ts'
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
@@ -19,7 +19,7 @@ class World {
   readonly questions: Watch[] = []
   readonly shared: SharedWatches
   readonly closing = new AbortController()
-  readonly #watches: Watches
+  readonly #watches: WatchServer
   readonly #calls = new Map<number, (reply: Reply) => void>()
 
   constructor(watchBytesMax: number) {
@@ -30,7 +30,7 @@ class World {
       mark: () => {},
     }
     const config = { ...storeDefaults, watchBytesMax }
-    this.#watches = new Watches(context as Context<WatchReply>, this.store, config)
+    this.#watches = new WatchServer(context as Context<WatchReply>, this.store, config)
     const port: Pick<Port, 'sleep' | 'random' | 'call' | 'elapsed'> = {
       sleep: turn,
       random: () => 0,
@@ -50,7 +50,7 @@ class World {
   /** Watches until the world closes, and returns the events that come. */
   watch(range: KeyRange, filter: WatchFilter, from: number): WatchEvent[] {
     const seen: WatchEvent[] = []
-    const answers = answersTo(this.shared.watcher(range, filter, from), {}, this.closing.signal)
+    const answers = responsesOf(this.shared.watcher(range, filter, from), {}, this.closing.signal)
     const read = async (): Promise<void> => {
       for await (const answer of answers) if (answer.type === 'events') seen.push(...answer.events)
     }
@@ -134,7 +134,7 @@ describe('the room in a question', () => {
     world.watch({ key: 'first' }, {}, 2)
     const signal = AbortSignal.abort()
     for (let i = 0; i < sharersMax; i++) {
-      await answersTo(world.shared.watcher({ key: 'a' }, {}, 2), { signal }, undefined).next()
+      await responsesOf(world.shared.watcher({ key: 'a' }, {}, 2), { signal }, undefined).next()
     }
     world.watch({ key: 'last' }, {}, 2)
     await turn()

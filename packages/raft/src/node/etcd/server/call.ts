@@ -9,7 +9,7 @@ import { etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
 import type { Connection } from './connection.ts'
 import { requestText } from './request-text.ts'
 
-/** How one call travels: as gRPC, or as JSON. */
+/** The transport of one call: gRPC or JSON. */
 export interface Transport {
   readonly input: Readable
   readonly output: Writable
@@ -18,21 +18,21 @@ export interface Transport {
   readonly implied?: Buffer
   /** The client's own timeout. */
   readonly timeoutMs: Milliseconds | undefined
-  /** Whether the client wants an error from a member without a leader, so that it turns to another. */
+  /** Whether the client wants an error from a member without a leader, so that it can fail over. */
   readonly requiresLeader: boolean
   decode(message: Buffer): object
   write(response: object): void
-  /** Writes a response bit by bit. Each step of the iterator does a little of the work. */
+  /** Writes a response incrementally, a little with each step of the iterator. */
   writeInParts(response: LongResponse): Iterator<void>
   end(error: StatusError | undefined): void
   /** Ends the call, and drops what the client has not read. */
   abort(): void
 }
 
-/** What the calls of one gateway share. */
-export interface Site extends Service {
+/** The state shared by all calls of one gateway. */
+export interface ServerState extends Service {
   readonly calls: Set<Call>
-  /** The most bytes of one request in protobuf. */
+  /** The size limit of a request, in protobuf. */
   readonly messageBytesMax: number
   readonly warn: GatewayNode['warn']
 }
@@ -43,7 +43,7 @@ export class Call implements Channel {
   readonly timeoutMs: Milliseconds
   readonly deadline: Milliseconds
   readonly requiresLeader: boolean
-  readonly #site: Site
+  readonly #state: ServerState
   readonly #connection: Connection
   readonly #transport: Transport
   readonly #handler: Handler
@@ -57,29 +57,29 @@ export class Call implements Channel {
   #heldUntil: Milliseconds | undefined
   /** Continues a long response, once the client has read or the call has ended. */
   #unblock: (() => void) | undefined
-  #tell: ((outcome: string) => void) | undefined
+  #reportOutcome: ((outcome: string) => void) | undefined
 
-  constructor(site: Site, connection: Connection, method: Method, transport: Transport) {
+  constructor(state: ServerState, connection: Connection, method: Method, transport: Transport) {
     this.method = method
     const { timeoutMs = Number.POSITIVE_INFINITY } = transport
-    this.timeoutMs = Math.min(site.member.timeoutMs, timeoutMs)
+    this.timeoutMs = Math.min(state.member.timeoutMs, timeoutMs)
     this.deadline = performance.now() + timeoutMs
     this.requiresLeader = transport.requiresLeader
-    this.#site = site
+    this.#state = state
     this.#connection = connection
     this.#transport = transport
-    this.#handler = method.open(site, this)
+    this.#handler = method.open(state, this)
   }
 
   start(): void {
     const { input, output } = this.#transport
-    this.#site.calls.add(this)
+    this.#state.calls.add(this)
     this.#connection.calls.set(this, this.#handler)
     input.on('data', (chunk: Buffer) => this.#guarded(() => this.#take(chunk)))
     input.on('end', () => this.#guarded(() => this.#inputEnded()))
     output.on('close', () => this.#closed())
     if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
-    const { member } = this.#site
+    const { member } = this.#state
     if (member.isOutside) return this.end(notAMember())
     if (this.timeoutMs === 0)
       return this.end(new StatusError('deadlineExceeded', 'context deadline exceeded'))
@@ -91,7 +91,7 @@ export class Call implements Channel {
   /** Called regularly until the member has had a leader. After 'no leader', a watching client would give up. */
   awaitFirstLeader(): void {
     if (this.#heldUntil === undefined) return
-    if (!this.#site.member.isStarting) {
+    if (!this.#state.member.isStarting) {
       this.#heldUntil = undefined
       this.resume()
     } else if (performance.now() > this.#heldUntil)
@@ -118,7 +118,7 @@ export class Call implements Channel {
     const steps = this.#transport.writeInParts(response)
     const step = (): boolean => !this.#hasEnded && steps.next().done !== true
     this.#transport.output.on('drain', () => this.#unblock?.())
-    while (await this.#site.member.reads.run(this, step)) {
+    while (await this.#state.member.reads.run(this, step)) {
       if (this.#hasEnded) return
       this.#account()
       if (this.isCongested) await new Promise<void>((resolve) => (this.#unblock = resolve))
@@ -139,7 +139,7 @@ export class Call implements Channel {
   /** A status would wait behind the responses that the client does not read. */
   abort(): void {
     if (this.#hasEnded) return
-    this.#site.warn('ended a call of a client that does not read its responses', {
+    this.#state.warn('ended a call of a client that does not read its responses', {
       method: this.method.name,
     })
     this.#finish('not read')
@@ -190,11 +190,11 @@ export class Call implements Channel {
   #receive(message: Buffer): void {
     const { name, isStream } = this.method
     const request = this.#transport.decode(message)
-    const tell = this.#connection.shown?.asked(requestText(name, request))
+    const reportOutcome = this.#connection.shown?.asked(requestText(name, request))
     if (isStream) {
       this.#requestBytes -= message.length
-      tell?.('OK')
-    } else this.#tell = tell
+      reportOutcome?.('OK')
+    } else this.#reportOutcome = reportOutcome
     this.#handler.receive(request as never)
   }
 
@@ -217,13 +217,13 @@ export class Call implements Channel {
     this.#hasEnded = true
     this.#waiting = []
     this.#unblock?.()
-    this.#site.calls.delete(this)
+    this.#state.calls.delete(this)
     this.#connection.calls.delete(this)
     this.#handler.closed?.()
-    this.#tell?.(outcome)
+    this.#reportOutcome?.(outcome)
   }
 
-  /** Whatever goes wrong ends this call alone. */
+  /** An exception fails only this call. */
   #guarded(work: () => void): void {
     try {
       if (!this.#hasEnded) work()
@@ -234,7 +234,7 @@ export class Call implements Channel {
 
   #statusOf(error: unknown): StatusError {
     if (error instanceof StatusError) return error
-    this.#site.warn('failed to serve a call', { method: this.method.name, why: messageOf(error) })
+    this.#state.warn('failed to serve a call', { method: this.method.name, why: messageOf(error) })
     return new StatusError('internal', `lockstep: ${messageOf(error)}`)
   }
 }

@@ -3,10 +3,10 @@ import type { GatewayNode, ShownClient } from '@lockstep/host'
 import type { Channel, Handler } from '../service/channel.ts'
 import { StatusError } from '../wire/status.ts'
 
-/** The most bytes of requests and of unread responses that one connection makes the gateway hold. */
+/** The limit on buffered requests and unread responses per connection. */
 export const heldBytesMax: number = 128 * 1024 * 1024
 
-/** What the calls of one connection share. */
+/** The state shared by the calls of one connection. */
 export class Connection {
   readonly shown: ShownClient | undefined
   /** The open calls. */
@@ -18,7 +18,7 @@ export class Connection {
     this.shown = shown
     shown?.holds(() => ({ sessions: this.#all('leases'), watches: this.#all('watches') }))
     socket.once('close', () => {
-      // The response to a pipelined request of HTTP/1.1 does not hear of this.
+      // The response to a pipelined HTTP/1.1 request gets no close event.
       for (const call of this.calls.keys()) call.end(new StatusError('unavailable', 'canceled'))
       shown?.left()
     })

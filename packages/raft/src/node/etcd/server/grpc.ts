@@ -5,7 +5,7 @@ import type { LongResponse } from '../service/channel.ts'
 import { grpcMethod, type Method } from '../service/methods.ts'
 import { FrameSplitter, framed, type Splitter } from '../wire/framing.ts'
 import { codes, StatusError } from '../wire/status.ts'
-import { Call, type Site, type Transport } from './call.ts'
+import { Call, type ServerState, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
 const head = { ':status': 200, 'content-type': 'application/grpc' }
@@ -21,14 +21,14 @@ const unitsMs: Readonly<Record<string, Milliseconds>> = {
 }
 
 export function serveGrpc(
-  site: Site,
+  state: ServerState,
   connection: Connection,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
 ): void {
   const method = grpcMethod(headers[':path'] ?? '')
   if (method instanceof StatusError) return refuse(stream, method)
-  new Call(site, connection, method, new GrpcTransport(site, method, stream, headers)).start()
+  new Call(state, connection, method, new GrpcTransport(state, method, stream, headers)).start()
 }
 
 class GrpcTransport implements Transport {
@@ -39,10 +39,15 @@ class GrpcTransport implements Transport {
   readonly requiresLeader: boolean
   readonly #method: Method
 
-  constructor(site: Site, method: Method, stream: ServerHttp2Stream, headers: IncomingHttpHeaders) {
+  constructor(
+    state: ServerState,
+    method: Method,
+    stream: ServerHttp2Stream,
+    headers: IncomingHttpHeaders,
+  ) {
     this.input = stream
     this.output = stream
-    this.splitter = new FrameSplitter(site.messageBytesMax)
+    this.splitter = new FrameSplitter(state.messageBytesMax)
     this.timeoutMs = timeoutIn(headers['grpc-timeout'])
     this.requiresLeader = headers['hasleader'] === 'true'
     this.#method = method
@@ -57,8 +62,8 @@ class GrpcTransport implements Transport {
   }
 
   /**
-   * Messages of protobuf that follow each other are one message, whose lists are joined. gRPC needs its
-   * length first, so the parts are encoded twice.
+   * Concatenated protobuf messages parse as one, whose repeated fields are joined. gRPC needs its length
+   * first, so the parts are encoded twice.
    */
   *writeInParts({ head: fields, field, parts }: LongResponse): Generator<void> {
     const { response } = this.#method

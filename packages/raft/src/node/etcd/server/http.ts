@@ -3,13 +3,13 @@ import type { IncomingHttpHeaders } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
 import type { LongResponse } from '../service/channel.ts'
 import { jsonMethod, type Method } from '../service/methods.ts'
-import { probe, type Report } from '../service/probes.ts'
+import { probe, type ProbeResponse } from '../service/probes.ts'
 import { etcdVersion } from '../service/unary.ts'
 import type { Codec } from '../wire/codec.ts'
 import { JsonSplitter } from '../wire/framing.ts'
 import { decodeJson } from '../wire/json.ts'
 import { type CodeName, codes, StatusError } from '../wire/status.ts'
-import { Call, type Site, type Transport } from './call.ts'
+import { Call, type ServerState, type Transport } from './call.ts'
 import type { Connection } from './connection.ts'
 
 /** A request and its response, in either version of HTTP. */
@@ -37,7 +37,7 @@ const statuses: Readonly<Record<CodeName, number>> = {
   unavailable: 503,
 }
 
-export function serveHttp(site: Site, connection: Connection, exchange: Exchange): void {
+export function serveHttp(state: ServerState, connection: Connection, exchange: Exchange): void {
   const [path = '', query] = exchange.url.split('?')
   // Otherwise any web site could write to a port on the loopback address through its visitors.
   if (exchange.headers.origin !== undefined) {
@@ -47,18 +47,18 @@ export function serveHttp(site: Site, connection: Connection, exchange: Exchange
     )
   }
   if (path === '/version')
-    return answer(exchange, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
-  const report = probe(site.member, path, query)
+    return respond(exchange, 200, { etcdserver: etcdVersion, etcdcluster: '3.5.0' })
+  const report = probe(state.member, path, query)
   if (report !== undefined) return void serveProbe(exchange, report)
   const method = jsonMethod(path)
   if (method instanceof StatusError) return refuse(exchange, method)
   if (exchange.method !== 'POST') {
     return refuse(exchange, new StatusError('unimplemented', 'Method Not Allowed'), 405)
   }
-  new Call(site, connection, method, transportOf(site, method, exchange)).start()
+  new Call(state, connection, method, transportOf(state, method, exchange)).start()
 }
 
-async function serveProbe(exchange: Exchange, report: Promise<Report>): Promise<void> {
+async function serveProbe(exchange: Exchange, report: Promise<ProbeResponse>): Promise<void> {
   const { status, type, body } = await report
   if (exchange.output.destroyed) return
   exchange.begin(status, { 'content-type': type })
@@ -66,7 +66,7 @@ async function serveProbe(exchange: Exchange, report: Promise<Report>): Promise<
   exchange.input.resume()
 }
 
-function transportOf(site: Site, method: Method, exchange: Exchange): Transport {
+function transportOf(state: ServerState, method: Method, exchange: Exchange): Transport {
   const { input, output, headers } = exchange
   let hasBegun = false
   const writeText = (text: string): void => {
@@ -80,7 +80,7 @@ function transportOf(site: Site, method: Method, exchange: Exchange): Transport 
     input,
     output,
     // base64 takes four characters for three bytes.
-    splitter: new JsonSplitter(Math.ceil((site.messageBytesMax * 4) / 3)),
+    splitter: new JsonSplitter(Math.ceil((state.messageBytesMax * 4) / 3)),
     ...(!method.isStream && { implied: Buffer.from('{}') }),
     timeoutMs: undefined,
     requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
@@ -122,10 +122,10 @@ function refuse(
   { code, message }: StatusError,
   status: number = statuses[code],
 ): void {
-  answer(exchange, status, { error: message, message, code: codes[code] })
+  respond(exchange, status, { error: message, message, code: codes[code] })
 }
 
-function answer({ input, output, begin }: Exchange, status: number, document: object): void {
+function respond({ input, output, begin }: Exchange, status: number, document: object): void {
   if (output.destroyed) return
   begin(status, json)
   output.end(JSON.stringify(document))

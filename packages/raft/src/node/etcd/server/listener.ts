@@ -17,21 +17,21 @@ import {
 } from '@lockstep/host'
 import { followRenewals } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
-import type { Site } from './call.ts'
+import type { ServerState } from './call.ts'
 import { Connection, heldBytesMax } from './connection.ts'
-import { filtered } from './filtered.ts'
+import { withAuthorityFilter } from './filtered-socket.ts'
 import { serveGrpc } from './grpc.ts'
 import { serveHttp } from './http.ts'
 
 const connectionsMax = 4096
-/** How long a new connection may stay silent. */
-const greetingMs: Milliseconds = 10_000
-/** TCP probes a connection that is idle this long, so that the watches of a vanished machine end. */
-const probeAfterMs: Milliseconds = 30_000
+/** The timeout for a new connection's handshake and first bytes. */
+const handshakeTimeoutMs: Milliseconds = 10_000
+/** The TCP keep-alive delay, so that the watches of a dead host are eventually closed. */
+const keepAliveMs: Milliseconds = 30_000
 const windowBytes = 1024 * 1024
 
 /** As in etcd, an idle connection stays, and the body of a stream may take any time. */
-const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: greetingMs }
+const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: handshakeTimeoutMs }
 
 const http2Options = {
   settings: { maxConcurrentStreams: 4096, initialWindowSize: windowBytes },
@@ -44,9 +44,9 @@ const http2Options = {
 
 const preface = 'PRI '
 
-/** One port that serves gRPC and JSON. The first bytes of a connection tell the version of HTTP. */
+/** One port that serves gRPC and JSON. The first bytes of a connection determine the HTTP version. */
 export class Listener {
-  readonly #site: Site
+  readonly #state: ServerState
   readonly #show: GatewayNode['show']
   readonly #server: Server
   readonly #http1 = createHttp1(http1Options)
@@ -54,19 +54,19 @@ export class Listener {
   readonly #sessions = new Set<Http2Session>()
   readonly #connections = new WeakMap<Socket, Connection>()
 
-  constructor(site: Site, tls: TlsOptions | undefined, show: GatewayNode['show']) {
-    this.#site = site
+  constructor(state: ServerState, tls: TlsOptions | undefined, show: GatewayNode['show']) {
+    this.#state = state
     this.#show = show
     this.#server =
       tls === undefined
-        ? createServer((socket) => this.#greet(socket))
+        ? createServer((socket) => this.#detectProtocol(socket))
         : followRenewals(this.#secureServer(tls), tls)
     this.#server.maxConnections = connectionsMax
     this.#server.on('drop', () =>
-      site.warn('refused a client: too many connections', { connectionsMax }),
+      state.warn('refused a client: too many connections', { connectionsMax }),
     )
     this.#server.on('connection', (socket) => {
-      this.#sockets.add(socket.setNoDelay().setKeepAlive(true, probeAfterMs))
+      this.#sockets.add(socket.setNoDelay().setKeepAlive(true, keepAliveMs))
       socket.on('error', () => undefined).once('close', () => this.#sockets.delete(socket))
     })
     this.#http1.on('request', (input, output) => {
@@ -74,7 +74,7 @@ export class Listener {
       const begin = (status: number, head: Readonly<Record<string, string>>): void =>
         void output.writeHead(status, head)
       const exchange = { method, url, headers, input, output, begin }
-      serveHttp(site, this.#connections.get(socket) as Connection, exchange)
+      serveHttp(state, this.#connections.get(socket) as Connection, exchange)
     })
   }
 
@@ -92,21 +92,21 @@ export class Listener {
       throw new HostError('port-taken', text, { cause })
     }
     this.#server.on('error', ({ message }) =>
-      this.#site.warn('could not accept a client', { why: message }),
+      this.#state.warn('could not accept a client', { why: message }),
     )
     // Only this starts the timer that enforces `headersTimeout`.
     this.#http1.emit('listening')
     return (this.#server.address() as AddressInfo).port
   }
 
-  /** Takes no more connections, and tells clients to start no more calls. */
+  /** Stops accepting connections, and tells clients to start no new calls. */
   drain(): void {
     this.#server.close()
     for (const session of this.#sessions) session.close()
   }
 
-  /** Breaks all connections. */
-  cut(): void {
+  /** Destroys all connections. */
+  destroy(): void {
     this.#http1.close()
     for (const session of this.#sessions) session.destroy()
     for (const socket of this.#sockets) socket.destroy()
@@ -116,39 +116,39 @@ export class Listener {
     const options = {
       ...listeningOptions(tls),
       ALPNProtocols: ['h2', 'http/1.1'],
-      handshakeTimeout: greetingMs,
+      handshakeTimeout: handshakeTimeoutMs,
     }
     const refuse = (socket: TLSSocket, why: string): void => {
-      this.#site.warn('refused a client in the TLS handshake', { from: socket.remoteAddress, why })
+      this.#state.warn('refused a client in the TLS handshake', { from: socket.remoteAddress, why })
       socket.destroy()
     }
     return createTlsServer(options, (socket) => {
-      if (isAdmitted(socket, tls)) this.#greet(socket)
+      if (isAdmitted(socket, tls)) this.#detectProtocol(socket)
       else refuse(socket, String(socket.authorizationError))
     }).on('tlsClientError', (error: NodeJS.ErrnoException, socket) =>
       refuse(socket, error.code ?? error.message),
     )
   }
 
-  #greet(socket: Socket): void {
-    const silence = setTimeout(() => socket.destroy(), greetingMs)
-    socket.on('error', () => undefined).once('close', () => clearTimeout(silence))
-    const look = (): void => {
+  #detectProtocol(socket: Socket): void {
+    const timer = setTimeout(() => socket.destroy(), handshakeTimeoutMs)
+    socket.on('error', () => undefined).once('close', () => clearTimeout(timer))
+    const sniff = (): void => {
       const first = socket.read(preface.length) as Buffer | null
       if (first === null) return
       if (first.length < preface.length) return void socket.destroy()
-      clearTimeout(silence)
-      socket.off('readable', look).unshift(first)
+      clearTimeout(timer)
+      socket.off('readable', sniff).unshift(first)
       const connection = new Connection(socket, this.#show)
       if (first.toString() === preface) return this.#serveHttp2(socket, connection)
       this.#connections.set(socket, connection)
       this.#http1.emit('connection', socket)
     }
-    socket.on('readable', look)
+    socket.on('readable', sniff)
   }
 
   #serveHttp2(socket: Socket, connection: Connection): void {
-    const session = performServerHandshake(filtered(socket), http2Options)
+    const session = performServerHandshake(withAuthorityFilter(socket), http2Options)
     this.#sessions.add(session)
     session.on('error', () => undefined).once('close', () => this.#sessions.delete(session))
     session.once('connect', () => session.destroyed || session.setLocalWindowSize(4 * windowBytes))
@@ -165,13 +165,13 @@ export class Listener {
       headers['content-type']?.startsWith('application/grpc') === true &&
       headers.origin === undefined
     ) {
-      return serveGrpc(this.#site, connection, stream, headers)
+      return serveGrpc(this.#state, connection, stream, headers)
     }
     const { ':method': method = '', ':path': url = '' } = headers
     const begin = (status: number, head: Readonly<Record<string, string>>): void => {
       if (!stream.closed && !stream.destroyed) stream.respond({ ':status': status, ...head })
     }
-    serveHttp(this.#site, connection, {
+    serveHttp(this.#state, connection, {
       method,
       url,
       headers,

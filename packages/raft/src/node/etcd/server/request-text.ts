@@ -1,6 +1,6 @@
 const keyBytesMax = 120
 
-/** A request in a few words for people: its method, and the first key or lease that it names. */
+/** Summarizes a request for display: its method, and its first key or lease. */
 export function requestText(method: string, request: object): string {
   const subject = subjectOf(request)
   return subject === undefined ? method : `${method} ${subject}`

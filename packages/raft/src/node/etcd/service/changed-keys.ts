@@ -1,14 +1,14 @@
 import { keyOf, type Revision } from '../../../store/key-value.ts'
 import type { KeyRange } from '../../../store/range.ts'
 import type { Store } from '../../../store/store.ts'
-import { hasAny } from './watchers.ts'
+import { hasAny } from './watcher-index.ts'
 
-/** A span ends with the revision in which it reaches so many changes, or where a known span begins. */
+/** A span ends with the revision in which it reaches this many changes, or where a known span begins. */
 const changesMin = 512
-/** The most spans that one call skips. */
+/** The maximum number of spans that one call skips. */
 const skippedMax = 1000
 
-/** The revisions from `from` to just before `end`. */
+/** The revisions in `[from, end)`. */
 export interface Revisions {
   readonly from: Revision
   readonly end: Revision
@@ -33,13 +33,13 @@ export class ChangedKeys {
   }
 
   /**
-   * The next revisions from `from` on in which a key of a range may have changed. They are none, if there
-   * was more to skip than one call may. Indexes at most one span.
+   * The next revisions from `from` on in which a key of a range may have changed. The result is empty if the
+   * skip limit was reached. Indexes at most one span.
    */
   toScan(range: KeyRange, from: Revision): Revisions {
     // A watcher that is only a little behind is faster without the index.
     if (this.#store.history.countSince(from) < 2 * changesMin) return { from, end: Infinity }
-    const first = this.#placeOf(from)
+    const first = this.#indexOf(from)
     if ((this.#spans[first]?.from ?? Infinity) > from)
       this.#spans.splice(first, 0, this.#index(from, this.#spans[first]?.from ?? Infinity))
     let next = from
@@ -56,8 +56,8 @@ export class ChangedKeys {
     this.#spans = []
   }
 
-  /** The place of the first span that ends after a revision. */
-  #placeOf(revision: Revision): number {
+  /** The index of the first span that ends after a revision. */
+  #indexOf(revision: Revision): number {
     let low = 0
     for (let high = this.#spans.length; low < high; ) {
       const middle = (low + high) >>> 1

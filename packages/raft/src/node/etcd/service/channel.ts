@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** Who asks for a write. */
+/** The sender of a request. */
 export interface Caller {
   /** The same for all calls of one connection. Clients get equal shares. */
   readonly client: object
@@ -18,16 +18,16 @@ export interface LongResponse {
   readonly parts: () => Iterable<readonly object[]>
 }
 
-/** The way back to the client of one call, over gRPC or JSON. */
+/** The response channel of one call, over gRPC or JSON. */
 export interface Channel extends Caller {
-  /** Whether the client has yet to read what was sent. No request arrives meanwhile. */
+  /** Backpressure: whether the client has unread responses. No request is delivered meanwhile. */
   readonly isCongested: boolean
   /** Does nothing once the call has ended. */
   send(response: object): void
   /** Sends one response as fast as the client reads it. Resolves when it is sent, or the call has ended. */
   sendInParts(response: LongResponse): Promise<void>
   readonly hasEnded: boolean
-  /** When the client's own timeout is over, by `performance.now()`. */
+  /** The client's deadline, in `performance.now()` time. */
   readonly deadline: Milliseconds
   /** Ends the call of a client that reads too slowly, and drops what it has not read. */
   abort(): void
@@ -37,7 +37,7 @@ export interface Channel extends Caller {
   resume(): void
 }
 
-/** Takes the requests of one call. A method may throw a `StatusError`, which ends the call. */
+/** Handles the requests of one call. A method may throw a `StatusError`, which ends the call. */
 export interface Handler<Request = never> {
   /** While this is true, no further request arrives. */
   readonly isBusy?: boolean
@@ -48,7 +48,7 @@ export interface Handler<Request = never> {
   drained?(): void
   /** The call has ended. */
   closed?(): void
-  /** The leases that the call keeps alive and the keys that it watches, for people. */
+  /** The leases that the call keeps alive and the keys that it watches, for display. */
   leases?(): Iterable<string>
   watches?(): Iterable<string>
 }

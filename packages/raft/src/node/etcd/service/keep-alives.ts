@@ -4,14 +4,14 @@ import type { Member } from './member.ts'
 import { leaseOf } from './operations.ts'
 import { keepAlive } from './unary.ts'
 
-/** A client renews all its leases on one stream, and so many renewals may share a commit. */
+/** The limit on concurrent renewals. A client renews all its leases on one stream, and they may share a commit. */
 const openMax = 256
 
 /** A stream that renews leases. The responses come in the order of the requests. */
 export class KeepAlives implements Handler<LeaseRequest> {
   readonly #member: Member
   readonly #channel: Channel
-  #answered: Promise<void> = Promise.resolve()
+  #responded: Promise<void> = Promise.resolve()
   #open = 0
   #latest: number | undefined
 
@@ -31,7 +31,7 @@ export class KeepAlives implements Handler<LeaseRequest> {
       client: this.#channel.client,
       timeoutMs: this.#member.timeoutMs,
     })
-    this.#answered = Promise.all([renewed, this.#answered]).then(
+    this.#responded = Promise.all([renewed, this.#responded]).then(
       ([response]) => {
         this.#open--
         this.#channel.send(response)
@@ -42,7 +42,7 @@ export class KeepAlives implements Handler<LeaseRequest> {
   }
 
   finished(): void {
-    void this.#answered.then(() => this.#channel.end())
+    void this.#responded.then(() => this.#channel.end())
   }
 
   leases(): Iterable<string> {

@@ -1,5 +1,5 @@
 /**
- * A range that does not fit into one answer of the store. It is read in parts from a saved state, and its one
+ * A range that does not fit into one store response. It is read in pages from a snapshot, and its one
  * response is encoded in parts, as fast as the client reads. Meanwhile only references to the keys are held.
  */
 import { Semaphore } from '@lockstep/process/async'
@@ -14,36 +14,36 @@ import { heldKvBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { invalid } from '../wire/status.ts'
 import type { Channel } from './channel.ts'
-import { answerIn, valueOf } from './outcomes.ts'
-import type { Reads } from './reads.ts'
+import { storeOutcomeOf, valueOf } from './outcomes.ts'
+import type { ReadScheduler } from './read-scheduler.ts'
 import { kvResponseOf, responseOf } from './responses.ts'
 
-/** About how many bytes are encoded at a time. */
+/** The approximate number of bytes encoded at a time. */
 const partBytes = 256 * 1024
 /** A sort is one step, which must not take as long as an election timeout. */
 const sorted = { keysMax: 1_000_000, valueBytesMax: 64 * 1024 * 1024 }
 /** Further long ranges of a connection wait. */
 const perClientMax = 4
-/** All ranges may keep so much alive of what the store has compacted: a share of its quota, or at least some bytes. */
+/** How much compacted data all ranges together may pin: a fraction of the quota, with a minimum. */
 const stale = { shareOfQuota: 0.25, bytesMin: 32 * 1024 * 1024 }
 
 /** A range in flight. */
-interface Retained {
+interface PinnedRange {
   /** The bytes of its keys, as far as they are read. */
   bytes: number
-  /** What the store had compacted when the range began. */
+  /** The store's compacted bytes when the range began. */
   readonly compactedBytes: number
 }
 
 export class LongRanges {
   readonly #store: Store
-  readonly #reads: Reads
+  readonly #reads: ReadScheduler
   readonly #header: (revision: number) => object
   readonly #semaphores = new WeakMap<object, Semaphore>()
   /** The oldest first. */
-  readonly #inFlight = new Map<Channel, Retained>()
+  readonly #inFlight = new Map<Channel, PinnedRange>()
 
-  constructor(store: Store, reads: Reads, header: (revision: number) => object) {
+  constructor(store: Store, reads: ReadScheduler, header: (revision: number) => object) {
     this.#store = store
     this.#reads = reads
     this.#header = header
@@ -65,7 +65,7 @@ export class LongRanges {
     })
   }
 
-  /** Ends the ranges that are late, and the oldest ones while too much is kept alive. Called regularly. */
+  /** Aborts the ranges past their deadline, and the oldest ones while too much is pinned. Called periodically. */
   tick(): void {
     const { history, limits } = this.#store
     const { quotaBytes = 0 } = limits
@@ -77,12 +77,12 @@ export class LongRanges {
     }
   }
 
-  async #read(op: RangeOp, channel: Channel, retained: Retained): Promise<RangeResult> {
+  async #read(op: RangeOp, channel: Channel, retained: PinnedRange): Promise<RangeResult> {
     // This fails if the revision was compacted while the range waited.
     const { key, revision = 0 } = op
     const probe = { type: 'range', key, revision, countOnly: true } as const
     const read = await this.#reads.run(channel, () => {
-      valueOf(answerIn(probe, { type: 'ok', value: this.#store.query(probe) }))
+      valueOf(storeOutcomeOf(probe, { type: 'ok', value: this.#store.query(probe) }))
       return readerOf(this.#store.save(), this.#store)
     })
     let keys = 0
@@ -100,7 +100,7 @@ export class LongRanges {
   }
 }
 
-/** Later compactions do not reach a saved state. */
+/** Later compactions do not affect a snapshot. */
 function readerOf(state: StoreState, { limits }: Store): (op: RangeOp) => RangeResult {
   const history = new History()
   history.restore(state.history)

@@ -12,52 +12,54 @@ import { etcdError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller } from './channel.ts'
 import { LongRanges } from './long-range.ts'
-import { answerIn, valueOf } from './outcomes.ts'
-import { OwnPort } from './own-port.ts'
+import { storeOutcomeOf, valueOf } from './outcomes.ts'
+import { LeaderPort } from './leader-port.ts'
 import { ReadBarrier } from './read-barrier.ts'
-import { Reads } from './reads.ts'
-import { Writes } from './writes.ts'
+import { ReadScheduler } from './read-scheduler.ts'
+import { WriteForwarder } from './write-forwarder.ts'
 
-const publishAgainMs: Milliseconds = 2_000
+const publishRetryMs: Milliseconds = 2_000
 
-/** A node as a member of etcd. It reads from its own store, and sends writes to the leader. */
+/** A node as an etcd member. It reads from its own store, and sends writes to the leader. */
 export class Member {
   readonly node: StoreNode
   readonly barrier: ReadBarrier
-  readonly reads: Reads
+  readonly reads: ReadScheduler
   readonly longRanges: LongRanges
   readonly id: number
-  /** How long a request may take. etcd allows as much. */
+  /** The request timeout, as in etcd. */
   readonly timeoutMs: Milliseconds
   readonly #cluster: string
   readonly #hasTls: boolean
   readonly #warn: GatewayNode['warn']
-  readonly #port: OwnPort
-  readonly #writes: Writes
+  readonly #port: LeaderPort
+  readonly #writes: WriteForwarder
   #urls: MemberUrls | undefined
   #publishAt: Milliseconds = 0
   #hadLeader = false
 
-  constructor(beside: Omit<GatewayNode, 'listen'>, node: StoreNode) {
+  constructor(gatewayNode: Omit<GatewayNode, 'listen'>, node: StoreNode) {
     const { electionTimeoutMinMs, entryBytesMax, sessionWindow } = node.config
     this.node = node
-    this.reads = new Reads(node.store)
+    this.reads = new ReadScheduler(node.store)
     this.longRanges = new LongRanges(node.store, this.reads, (revision) => this.header(revision))
-    this.#cluster = beside.cluster
-    this.#hasTls = beside.tls !== undefined
-    this.#warn = beside.warn
+    this.#cluster = gatewayNode.cluster
+    this.#hasTls = gatewayNode.tls !== undefined
+    this.#warn = gatewayNode.warn
     this.id = this.idOf(node.id)
     this.timeoutMs = 5_000 + 2 * electionTimeoutMinMs
-    this.barrier = new ReadBarrier(beside.host, node, this.timeoutMs)
-    this.#port = new OwnPort(beside)
+    this.barrier = new ReadBarrier(gatewayNode.host, node, this.timeoutMs)
+    this.#port = new LeaderPort(gatewayNode)
     const options = {
-      nodes: [...new Set([node.id, ...node.config.nodes, ...Object.keys(beside.host.peers())])],
+      nodes: [
+        ...new Set([node.id, ...node.config.nodes, ...Object.keys(gatewayNode.host.peers())]),
+      ],
       timeoutMs: this.timeoutMs,
       attemptTimeoutMs: Math.max(500, electionTimeoutMinMs),
       pipelineMax: sessionWindow,
       entryBytesMax,
     }
-    this.#writes = new Writes(this.#port.port, node.store, options)
+    this.#writes = new WriteForwarder(this.#port.port, node.store, options)
   }
 
   get hasLeader(): boolean {
@@ -74,7 +76,7 @@ export class Member {
     return !this.isEmpty && !isMember(this.node.raft.log.configuration, this.node.id)
   }
 
-  /** Whether this member has no log. Its empty store is no earlier state of a cluster that may exist. */
+  /** Whether this member has no log. Its empty store is then not even a stale state of the cluster. */
   get isEmpty(): boolean {
     return this.node.raft.log.last === 0
   }
@@ -84,7 +86,7 @@ export class Member {
     return this.node.node.replica.limits !== undefined
   }
 
-  /** The id of a member follows from the names, so that all nodes agree on it. JavaScript can hold it. */
+  /** A member ID is derived from the cluster and node names, so that all nodes agree on it. It is a safe integer. */
   idOf(node: NodeId): number {
     const digest = createHash('sha256')
       .update(JSON.stringify([this.#cluster, node]))
@@ -110,7 +112,7 @@ export class Member {
     return membersOf(configuration).map((name) => {
       const urls = known.find((one) => one?.id === name)
       const address = configuration.addresses.find(({ id }) => id === name)?.address
-      // etcd's clients take a member without a name for one that has not started.
+      // etcd's clients treat a member without a name as unstarted.
       const isUnstarted = urls === undefined && address !== undefined
       return {
         ID: this.idOf(name),
@@ -122,24 +124,24 @@ export class Member {
     })
   }
 
-  /** Lets the leader carry out an operation. */
+  /** Proposes an operation through the leader. */
   async propose<Op extends StoreOp>(op: Op, caller: Caller): Promise<AnswerTo[Op['type']]> {
     const { entryBytesMax } = this.node.config
     // The store counts `é` as one byte, and etcd as two.
     if (opBytes(op, etcdLengthMax) > entryBytesMax && opBytes(op, etcdLength) > entryBytesMax)
       throw etcdError('too-large')
-    return valueOf(answerIn(op, await this.#writes.propose(op, caller)))
+    return valueOf(storeOutcomeOf(op, await this.#writes.propose(op, caller)))
   }
 
-  /** Says where this member is reached. The others hear of it once there is a leader. */
+  /** Sets this member's URLs. They are published once there is a leader. */
   advertise(clientUrls: readonly string[], address: string): void {
     this.#urls = { id: this.node.id, peerUrls: [this.#peerUrlOf(address)], clientUrls }
   }
 
-  /** Follows the peers, and publishes the URLs until the store has them. Called regularly. */
+  /** Refreshes the peer addresses, and publishes the URLs until the store has them. Called regularly. */
   tick(): void {
     this.#hadLeader ||= this.hasLeader
-    this.#port.follow()
+    this.#port.refresh()
     this.longRanges.tick()
     const member = this.#urls
     if (member === undefined || !this.hasLeader || !this.isUpgraded) return
@@ -165,7 +167,7 @@ export class Member {
       { type: 'publish', member },
       { client: this, timeoutMs: this.timeoutMs },
     )
-    this.#publishAt = performance.now() + publishAgainMs
+    this.#publishAt = performance.now() + publishRetryMs
     if (outcome.type === 'ok' || outcome.code === 'closed') return
     this.#warn('could not publish its client URLs', { why: outcome.text })
   }

@@ -6,12 +6,12 @@ import { KeepAlives } from './keep-alives.ts'
 import type { Member } from './member.ts'
 import * as unary from './unary.ts'
 import { WatchStream } from './watch-stream.ts'
-import type { Watching } from './watching.ts'
+import type { WatchScheduler } from './watch-scheduler.ts'
 
-/** What the calls of one gateway share. */
+/** The state shared by all calls of one gateway. */
 export interface Service {
   readonly member: Member
-  readonly watching: Watching
+  readonly watchScheduler: WatchScheduler
 }
 
 /** A call of etcd's API. */
@@ -24,16 +24,16 @@ export interface Method {
   open(service: Service, channel: Channel): Handler
 }
 
-type Serving = Pick<Method, 'isStream' | 'open'>
+type Implementation = Pick<Method, 'isStream' | 'open'>
 
-/** `answer` returns `undefined` if it has sent the response itself. */
-function once(
-  answer: (member: Member, request: never, channel: Channel) => Promise<object | undefined>,
-): Serving {
+/** `handle` returns `undefined` if it has sent the response itself. */
+function unaryMethod(
+  handle: (member: Member, request: never, channel: Channel) => Promise<object | undefined>,
+): Implementation {
   const open: Method['open'] = ({ member }, channel) => {
     const requests: never[] = []
     const respond = async (): Promise<void> => {
-      const response = await answer(member, requests[0] as never, channel)
+      const response = await handle(member, requests[0] as never, channel)
       if (response !== undefined) channel.send(response)
       channel.end()
     }
@@ -50,45 +50,57 @@ function once(
   return { isStream: false, open }
 }
 
-const watch: Serving = {
+const watch: Implementation = {
   isStream: true,
-  open: ({ member, watching }, channel) => new WatchStream(member, watching, channel),
+  open: ({ member, watchScheduler }, channel) => new WatchStream(member, watchScheduler, channel),
 }
-const keepAlive: Serving = {
+const keepAlive: Implementation = {
   isStream: true,
   open: ({ member }, channel) => new KeepAlives(member, channel),
 }
 
-/** The service and name in gRPC, the stem of the messages' names, the serving, and the paths in JSON. */
-const table: readonly (readonly [string, string, Serving, ...string[]])[] = [
-  ['KV/Range', 'Range', once(unary.range), 'kv/range'],
-  ['KV/Put', 'Put', once(unary.put), 'kv/put'],
-  ['KV/DeleteRange', 'DeleteRange', once(unary.deleteRange), 'kv/deleterange'],
-  ['KV/Txn', 'Txn', once(unary.txn), 'kv/txn'],
-  ['KV/Compact', 'Compaction', once(unary.compact), 'kv/compaction'],
+/** The gRPC service and method, the stem of the message names, the implementation, and the JSON paths. */
+const table: readonly (readonly [string, string, Implementation, ...string[]])[] = [
+  ['KV/Range', 'Range', unaryMethod(unary.range), 'kv/range'],
+  ['KV/Put', 'Put', unaryMethod(unary.put), 'kv/put'],
+  ['KV/DeleteRange', 'DeleteRange', unaryMethod(unary.deleteRange), 'kv/deleterange'],
+  ['KV/Txn', 'Txn', unaryMethod(unary.txn), 'kv/txn'],
+  ['KV/Compact', 'Compaction', unaryMethod(unary.compact), 'kv/compaction'],
   ['Watch/Watch', 'Watch', watch, 'watch'],
-  ['Lease/LeaseGrant', 'LeaseGrant', once(unary.grant), 'lease/grant'],
-  ['Lease/LeaseRevoke', 'LeaseRevoke', once(unary.revoke), 'lease/revoke', 'kv/lease/revoke'],
+  ['Lease/LeaseGrant', 'LeaseGrant', unaryMethod(unary.grant), 'lease/grant'],
+  [
+    'Lease/LeaseRevoke',
+    'LeaseRevoke',
+    unaryMethod(unary.revoke),
+    'lease/revoke',
+    'kv/lease/revoke',
+  ],
   ['Lease/LeaseKeepAlive', 'LeaseKeepAlive', keepAlive, 'lease/keepalive'],
   [
     'Lease/LeaseTimeToLive',
     'LeaseTimeToLive',
-    once(unary.timeToLive),
+    unaryMethod(unary.timeToLive),
     'lease/timetolive',
     'kv/lease/timetolive',
   ],
-  ['Lease/LeaseLeases', 'LeaseLeases', once(unary.leases), 'lease/leases', 'kv/lease/leases'],
-  ['Cluster/MemberList', 'MemberList', once(unary.memberList), 'cluster/member/list'],
-  ['Maintenance/Status', 'Status', once(unary.status), 'maintenance/status'],
-  ['Maintenance/Alarm', 'Alarm', once(unary.alarm), 'maintenance/alarm'],
-  ['Auth/AuthStatus', 'AuthStatus', once(unary.authStatus), 'auth/status'],
+  [
+    'Lease/LeaseLeases',
+    'LeaseLeases',
+    unaryMethod(unary.leases),
+    'lease/leases',
+    'kv/lease/leases',
+  ],
+  ['Cluster/MemberList', 'MemberList', unaryMethod(unary.memberList), 'cluster/member/list'],
+  ['Maintenance/Status', 'Status', unaryMethod(unary.status), 'maintenance/status'],
+  ['Maintenance/Alarm', 'Alarm', unaryMethod(unary.alarm), 'maintenance/alarm'],
+  ['Auth/AuthStatus', 'AuthStatus', unaryMethod(unary.authStatus), 'auth/status'],
 ]
 
 const byGrpcPath = new Map<string, Method>()
 const byJsonPath = new Map<string, Method>()
-for (const [path, stem, serving, ...jsonPaths] of table) {
+for (const [path, stem, implementation, ...jsonPaths] of table) {
   const [request, response] = [new Codec(`${stem}Request`), new Codec(`${stem}Response`)]
-  const method = { name: path.slice(path.indexOf('/') + 1), request, response, ...serving }
+  const method = { name: path.slice(path.indexOf('/') + 1), request, response, ...implementation }
   byGrpcPath.set(`/etcdserverpb.${path}`, method)
   for (const one of jsonPaths) byJsonPath.set(`/v3/${one}`, method).set(`/v3beta/${one}`, method)
 }
@@ -116,7 +128,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
 ]
 
 function unimplemented(path: string): StatusError {
-  // After this error, a client with a password goes on without it.
+  // After this error, a client with a password continues without it.
   if (/\/authenticate$/i.test(path)) return etcdError('no-auth')
   const remedy = remedies.find(([pattern]) => pattern.test(path))?.[1]
   const text = `lockstep: ${path.slice(0, 100)} is not implemented`

@@ -9,7 +9,7 @@ import type {
   TxnStep,
 } from '../../../store/operation.ts'
 import type { KeyRange } from '../../../store/range.ts'
-import { wrongWithStep } from '../../../store/txn.ts'
+import { validateStep } from '../../../store/txn.ts'
 import type {
   CompareRequest,
   DeleteRangeRequest,
@@ -23,18 +23,18 @@ import type {
 import { errorOf, etcdError, invalid } from '../wire/status.ts'
 import { textOfEnd, textOfEtcdBytes } from '../wire/text.ts'
 
-/** The greatest number that the store takes. No revision reaches it, and no lease has it as its id. */
-export const beyond: number = 2 ** 52 - 1
+/** The greatest number that the store accepts. No revision reaches it, and no lease has it as its id. */
+export const numberMax: number = 2 ** 52 - 1
 
 /** A revision or a limit. etcd reads a negative one as 0. */
 export function countOf(given: Int64): number {
-  return Math.min(Math.max(0, given.toNumber()), beyond)
+  return Math.min(Math.max(0, given.toNumber()), numberMax)
 }
 
-/** The id of a lease. One that the store cannot hold becomes one that it does not find. */
+/** Converts a lease ID. An out-of-range one maps to an ID that never exists. */
 export function leaseOf(given: Int64): number {
   const id = given.toNumber()
-  return id < 0 ? beyond : Math.min(id, beyond)
+  return id < 0 ? numberMax : Math.min(id, numberMax)
 }
 
 export function keyRangeOf({ key, range_end: end }: KeyRangeRequest): KeyRange {
@@ -68,7 +68,7 @@ export function rangeOf(request: RangeRequest): RangeOp {
 /** No key passes a negative maximum, and none has revision 1. */
 function maximumOf(given: Int64): number {
   const maximum = given.toNumber()
-  return maximum < 0 ? 1 : Math.min(maximum, beyond)
+  return maximum < 0 ? 1 : Math.min(maximum, numberMax)
 }
 
 function sortOf({ sort_order: order, sort_target: target }: RangeRequest): Sort | undefined {
@@ -96,7 +96,7 @@ export function deleteOf(request: DeleteRangeRequest): DeleteRangeStep {
   return { type: 'delete-range', ...keyRangeOf(request), ...(request.prev_kv && { prevKv: true }) }
 }
 
-/** The most conditions and steps on a way from a transaction into those within it. */
+/** The maximum number of comparisons or steps along one chain of nested transactions. */
 const operationsMax = 128
 
 export function txnOf(
@@ -113,14 +113,14 @@ export function txnOf(
   }
 }
 
-/** Whether the client lets this node answer a transaction from its own state. */
+/** Whether the client lets this node serve a transaction from its own state. */
 export function isSerializable({ success, failure }: TxnRequest): boolean {
   return [...success, ...failure].every((step) => step.request_range?.serializable === true)
 }
 
-/** Refuses a step that no state could accept. Of several mistakes, etcd names such a one first. */
+/** Rejects a step that is invalid in every state. etcd reports these errors before others. */
 export function checked<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
-  const code = wrongWithStep(step)
+  const code = validateStep(step)
   if (code !== undefined) throw errorOf({ code, text: code })
   return step
 }
@@ -159,8 +159,8 @@ function compareOf(request: CompareRequest): Compare {
   }
   const [target, field] = names
   const than = request[field]?.toNumber() ?? 0
-  if (than >= 0) return { ...range, is, target, than: Math.min(than, beyond) }
-  // All numbers of a key are greater than a negative one, and less than `beyond`.
+  if (than >= 0) return { ...range, is, target, than: Math.min(than, numberMax) }
+  // All numbers of a key are greater than a negative one, and less than `numberMax`.
   const isTrue = is === 'greater' || is === 'not-equal'
-  return { ...range, is: 'less', target, than: isTrue ? beyond : 0 }
+  return { ...range, is: 'less', target, than: isTrue ? numberMax : 0 }
 }

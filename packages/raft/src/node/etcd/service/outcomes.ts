@@ -1,10 +1,10 @@
 import { failed, type Outcome } from '../../../core/client/outcome.ts'
-import { answerTo, type StoreOutcome } from '../../../store/client/refused.ts'
+import { toOutcome, type StoreOutcome } from '../../../store/client/outcome.ts'
 import type { AnswerTo, StoreOp, StoreValue } from '../../../store/operation.ts'
 import { errorOf, etcdError } from '../wire/status.ts'
 
-/** The answer of the store to an operation, or its refusal as a failure. */
-export function answerIn<Op extends StoreOp>(
+/** Converts the store's response to an outcome, in which a refusal is a failure. */
+export function storeOutcomeOf<Op extends StoreOp>(
   op: Op,
   outcome: Outcome<StoreValue>,
 ): StoreOutcome<AnswerTo[Op['type']]> {
@@ -16,7 +16,7 @@ export function answerIn<Op extends StoreOp>(
       `the response would have more than ${value.max} bytes: ask for less at once`,
     )
   }
-  return answerTo<Op['type'], AnswerTo[Op['type']]>(op.type, outcome, (answer) => answer)
+  return toOutcome<Op['type'], AnswerTo[Op['type']]>(op.type, outcome, (response) => response)
 }
 
 /** The value of an outcome. Throws etcd's error if there is none. */

@@ -4,7 +4,7 @@ import { etcdError } from '../wire/status.ts'
 import type { Member } from './member.ts'
 
 /** The response to a probe. */
-export interface Report {
+export interface ProbeResponse {
   readonly status: number
   readonly type: string
   readonly body: string
@@ -19,14 +19,18 @@ const checks: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** `undefined` if the path is no probe. */
-export function probe(member: Member, path: string, query = ''): Promise<Report> | undefined {
+export function probe(
+  member: Member,
+  path: string,
+  query = '',
+): Promise<ProbeResponse> | undefined {
   if (path === '/health') return health(member, new URLSearchParams(query))
   const [, group = '', only] = /^\/(livez|readyz)(?:\/(\w+))?$/.exec(path) ?? []
   const names = checks[group]?.filter((name) => name === (only ?? name)) ?? []
   return names.length === 0 ? undefined : check(member, names, new URLSearchParams(query))
 }
 
-async function health(member: Member, query: URLSearchParams): Promise<Report> {
+async function health(member: Member, query: URLSearchParams): Promise<ProbeResponse> {
   const isFull = member.node.store.noSpace && !query.getAll('exclude').includes('NOSPACE')
   const isLocal = query.get('serializable') === 'true'
   const reason = isFull ? 'ALARM NOSPACE' : isLocal ? '' : await whyUnreadable(member)
@@ -38,10 +42,10 @@ async function check(
   member: Member,
   names: readonly string[],
   query: URLSearchParams,
-): Promise<Report> {
-  const asked = names.filter((name) => !query.getAll('exclude').includes(name))
-  const reason = asked.includes('linearizable_read') ? await whyUnreadable(member) : ''
-  const lines = asked.map((name) =>
+): Promise<ProbeResponse> {
+  const included = names.filter((name) => !query.getAll('exclude').includes(name))
+  const reason = included.includes('linearizable_read') ? await whyUnreadable(member) : ''
+  const lines = included.map((name) =>
     name === 'linearizable_read' && reason !== ''
       ? `[-]${name} failed: ${reason}\n`
       : `[+]${name} ok\n`,
@@ -56,7 +60,7 @@ async function whyUnreadable(member: Member): Promise<string> {
   if (member.isOutside) return 'NOT A MEMBER'
   if (!member.hasLeader) return 'RAFT NO LEADER'
   const late = (): Error => etcdError('timeout')
-  return await withDeadline(member.barrier.pass(), { timeoutMs, late }).then(
+  return await withDeadline(member.barrier.wait(), { timeoutMs, late }).then(
     () => '',
     (error: unknown) => `RANGE ERROR:${messageOf(error)}`,
   )

@@ -1,24 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { HostedNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
-import { Gathering } from '../../../core/gathering.ts'
+import { Batcher } from '../../../core/batcher.ts'
 import type { StoreNode } from '../../../store/node.ts'
 import { etcdError } from '../wire/status.ts'
 
-const askAgainMs: Milliseconds = 20
+const retryMs: Milliseconds = 20
 
-/** Takes the confirmation that serves a read. */
+/** Called with the confirmation that serves a read. */
 type Waiter = (confirmed: Promise<void>) => void
 
 /**
  * Makes reads of this node's own store linearizable (thesis §6.4). Reads that arrive together share one
- * confirmation by the leader, which is asked for after all of them have arrived.
+ * confirmation by the leader, which is requested after all of them have arrived.
  */
 export class ReadBarrier {
   readonly #host: HostedNode
   readonly #node: StoreNode
   readonly #timeoutMs: Milliseconds
-  readonly #gathering: Gathering<Waiter>
+  readonly #batcher: Batcher<Waiter>
   #linger: NodeJS.Timeout | undefined
   #isScheduled = false
   #isClosed = false
@@ -33,19 +33,19 @@ export class ReadBarrier {
       setTimer: (_: string, afterMs: Milliseconds) => {
         clearTimeout(this.#linger)
         this.#linger = setTimeout(() => {
-          this.#gathering.timedOut()
-          this.#askSoon()
+          this.#batcher.timedOut()
+          this.#schedule()
         }, afterMs)
       },
     }
-    this.#gathering = new Gathering(timers, 'linger', node.config.lingerMs)
+    this.#batcher = new Batcher(timers, 'linger', node.config.lingerMs)
   }
 
   /** Resolves once this node has applied all that is committed now. Rejects with etcd's error. */
-  pass(): Promise<void> {
+  wait(): Promise<void> {
     return new Promise((resolve) => {
-      this.#gathering.add(resolve)
-      this.#askSoon()
+      this.#batcher.add(resolve)
+      this.#schedule()
     })
   }
 
@@ -53,12 +53,12 @@ export class ReadBarrier {
     this.#isClosed = true
   }
 
-  #askSoon(): void {
+  #schedule(): void {
     if (this.#isScheduled) return
     this.#isScheduled = true
     setImmediate(() => {
       this.#isScheduled = false
-      const waiters = this.#gathering.take()
+      const waiters = this.#batcher.take()
       if (waiters.length === 0) return
       const confirmed = this.#confirm()
       for (const waiter of waiters) waiter(confirmed)
@@ -70,12 +70,12 @@ export class ReadBarrier {
     try {
       while (!(await this.#attempt(deadline - performance.now()))) {
         if (this.#isClosed) throw etcdError('closed')
-        if (performance.now() + askAgainMs >= deadline) throw etcdError('timeout')
-        await sleep(askAgainMs)
+        if (performance.now() + retryMs >= deadline) throw etcdError('timeout')
+        await sleep(retryMs)
       }
     } finally {
-      this.#gathering.done()
-      this.#askSoon()
+      this.#batcher.done()
+      this.#schedule()
     }
   }
 

@@ -1,4 +1,4 @@
-/** Turns the answers of the store into etcd's responses. */
+/** Converts the store's results to etcd responses. */
 import { unreachable } from '@lockstep/process'
 import type { KeyValue } from '../../../store/key-value.ts'
 import type { TxnStepResult } from '../../../store/operation.ts'

@@ -18,7 +18,7 @@ import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller, Channel } from './channel.ts'
 import type { Member } from './member.ts'
 import {
-  beyond,
+  numberMax,
   checked,
   countOf,
   deleteOf,
@@ -40,7 +40,7 @@ const ttlBeyondSeconds = 9e9 + 1
 
 const noSpace = 1
 
-/** Answers a request, or throws a `StatusError`. */
+/** Handles a request, or throws a `StatusError`. */
 export type Unary<Request> = (member: Member, request: Request, caller: Caller) => Promise<object>
 
 export async function range(
@@ -49,7 +49,7 @@ export async function range(
   channel: Channel,
 ): Promise<object | undefined> {
   const op = checked(rangeOf(request))
-  if (!request.serializable || member.isEmpty) await member.barrier.pass()
+  if (!request.serializable || member.isEmpty) await member.barrier.wait()
   const result = valueOf(await member.reads.query(op, channel))
   if (result.next === undefined) return responseOf(result, member.header(result.revision))
   await member.longRanges.send(op, channel)
@@ -71,9 +71,9 @@ async function write(member: Member, step: TxnStep, caller: Caller): Promise<obj
 export const txn: Unary<TxnRequest> = async (member, request, caller) => {
   const op = txnOf(request)
   const onlyReads = readIn(op) !== undefined
-  const wrong = onlyReads ? operation(op) : undefined
-  if (wrong !== undefined) throw invalid(wrongIn('the transaction', wrong))
-  if (onlyReads && (!isSerializable(request) || member.isEmpty)) await member.barrier.pass()
+  const problem = onlyReads ? operation(op) : undefined
+  if (problem !== undefined) throw invalid(wrongIn('the transaction', problem))
+  if (onlyReads && (!isSerializable(request) || member.isEmpty)) await member.barrier.wait()
   const result = onlyReads
     ? valueOf(await member.reads.query(op, caller))
     : await member.propose(op, caller)
@@ -92,8 +92,8 @@ export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
 ) => {
   // As in etcd, the server's ids keep clear of the small ones that clients choose.
   const lease = leaseOf(ID) || randomInt(2 ** 32, 2 ** 48)
-  if (lease === beyond)
-    throw invalid(`the id of a lease must be from 0 to ${beyond - 1}; 0 lets the server choose`)
+  if (lease === numberMax)
+    throw invalid(`the id of a lease must be from 0 to ${numberMax - 1}; 0 lets the server choose`)
   const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, TTL.toNumber()), ttlBeyondSeconds)
   const granted = await member.propose({ type: 'grant', lease, ttlMs }, caller)
   return {
@@ -135,13 +135,13 @@ function secondsOf(ms: Milliseconds): number {
 }
 
 export const leases: Unary<object> = async (member, _, caller) => {
-  await member.barrier.pass()
+  await member.barrier.wait()
   const list = valueOf(await member.reads.query({ type: 'leases' }, caller))
   return { header: member.header(list.revision), leases: list.leases.map((ID) => ({ ID })) }
 }
 
 export const memberList: Unary<{ readonly linearizable: boolean }> = async (member, request) => {
-  if (request.linearizable) await member.barrier.pass()
+  if (request.linearizable) await member.barrier.wait()
   return { header: member.header(0), members: member.members }
 }
 
@@ -173,12 +173,12 @@ export const authStatus: Unary<object> = async (member) => ({
 export const alarm: Unary<AlarmRequest> = async (member, request, caller) => {
   const action = (['get', 'raise', 'clear'] as const)[request.action]
   if (action === undefined) throw invalid('the action on an alarm is unknown')
-  const isMeant = request.alarm === noSpace || (action === 'get' && request.alarm === 0)
-  if (action === 'raise' && !isMeant) {
+  const isNoSpace = request.alarm === noSpace || (action === 'get' && request.alarm === 0)
+  if (action === 'raise' && !isNoSpace) {
     throw new StatusError('unimplemented', 'lockstep: the only alarm is NOSPACE')
   }
-  await member.barrier.pass()
-  const isListed = isMeant && (action === 'raise' || member.node.store.noSpace)
+  await member.barrier.wait()
+  const isListed = isNoSpace && (action === 'raise' || member.node.store.noSpace)
   if (isListed && action !== 'get') {
     if (!member.isUpgraded) throw invalid('alarms need all members to be upgraded')
     await member.propose({ type: 'alarm', noSpace: action === 'raise' }, caller)

@@ -6,7 +6,7 @@ import type { Channel, Handler } from './channel.ts'
 import type { Member } from './member.ts'
 import { eventResponseOf } from './responses.ts'
 import { type Batch, eventBytes, Watcher } from './watcher.ts'
-import type { Watching } from './watching.ts'
+import type { WatchScheduler } from './watch-scheduler.ts'
 
 /** The id of a response that belongs to no watch. */
 const noWatch = -1
@@ -16,20 +16,20 @@ const fragmentBytes = 1024 * 1024
 /** A stream with any number of watches. */
 export class WatchStream implements Handler<WatchRequest> {
   readonly #member: Member
-  readonly #watching: Watching
+  readonly #scheduler: WatchScheduler
   readonly #channel: Channel
   readonly #watchers = new Map<string, Watcher>()
   /** The watchers that may have events to send, in the order of their turns. */
   readonly #behind = new Set<Watcher>()
   #nextId = 0
-  /** How many progress requests have no answer yet. */
+  /** The number of pending progress requests. */
   #owedProgress = 0
 
-  constructor(member: Member, watching: Watching, channel: Channel) {
+  constructor(member: Member, watchScheduler: WatchScheduler, channel: Channel) {
     this.#member = member
-    this.#watching = watching
+    this.#scheduler = watchScheduler
     this.#channel = channel
-    watching.streams.add(this)
+    watchScheduler.streams.add(this)
   }
 
   receive({
@@ -37,22 +37,22 @@ export class WatchStream implements Handler<WatchRequest> {
     cancel_request: cancel,
     progress_request: progress,
   }: WatchRequest): void {
-    this.#watching.look()
+    this.#scheduler.poll()
     if (create !== null) this.#create(create)
     if (cancel !== null) this.#cancel(String(cancel.watch_id))
     if (progress !== null) this.#owedProgress++
-    this.#watching.serve(this)
+    this.#scheduler.serve(this)
   }
 
   drained(): void {
-    this.#watching.serve(this)
+    this.#scheduler.serve(this)
   }
 
   closed(): void {
     for (const watcher of this.#watchers.values()) this.#remove(watcher)
     this.#owedProgress = 0
-    this.#watching.streams.delete(this)
-    this.#watching.awaiting.delete(this)
+    this.#scheduler.streams.delete(this)
+    this.#scheduler.awaiting.delete(this)
   }
 
   *watches(): Iterable<string> {
@@ -63,13 +63,13 @@ export class WatchStream implements Handler<WatchRequest> {
   sendNext(): boolean {
     if (this.#channel.isCongested) return false
     const [watcher] = this.#behind
-    if (watcher === undefined) return this.#owedProgress > 0 && this.#answerProgress()
+    if (watcher === undefined) return this.#owedProgress > 0 && this.#sendProgress()
     this.#behind.delete(watcher)
     const { store } = this.#member.node
-    const batch = watcher.take(store, this.#watching.changedKeys)
+    const batch = watcher.take(store, this.#scheduler.changedKeys)
     if (batch === undefined) {
       this.#remove(watcher)
-      // Clients take a compaction at 0 for none.
+      // Clients treat a compact revision of 0 as none.
       const ending = { canceled: true, compact_revision: store.compacted || -1 }
       this.#send({ header: this.#member.header(0), watch_id: watcher.id, ...ending })
       return true
@@ -79,7 +79,7 @@ export class WatchStream implements Handler<WatchRequest> {
     return true
   }
 
-  /** Tells the quiet watchers that asked for it how far they have got. Called periodically. */
+  /** Sends a progress notification to the idle watchers that requested them. Called periodically. */
   notifyProgress(): void {
     for (const watcher of this.#watchers.values()) {
       const isDue = watcher.wantsProgress && watcher.isQuiet && !this.#channel.isCongested
@@ -94,7 +94,7 @@ export class WatchStream implements Handler<WatchRequest> {
     if (reason !== undefined) {
       return this.#send({ watch_id: noWatch, created: true, canceled: true, cancel_reason: reason })
     }
-    const { index } = this.#watching
+    const { index } = this.#scheduler
     const watcher = new Watcher(
       wanted === '0' ? this.#freeId() : wanted,
       request,
@@ -115,7 +115,7 @@ export class WatchStream implements Handler<WatchRequest> {
       return 'mvcc: duplicate watch ID provided on the WatchStream'
     if (this.#watchers.size >= watchersMax)
       return `lockstep: a stream has at most ${watchersMax} watches`
-    return this.#watching.refusalOf(key.length + end.length)
+    return this.#scheduler.refusalOf(key.length + end.length)
   }
 
   #freeId(): string {
@@ -125,7 +125,7 @@ export class WatchStream implements Handler<WatchRequest> {
 
   readonly #onBehind = (watcher: Watcher): void => {
     this.#behind.add(watcher)
-    this.#watching.due.add(this)
+    this.#scheduler.due.add(this)
   }
 
   #cancel(id: string): void {
@@ -138,21 +138,21 @@ export class WatchStream implements Handler<WatchRequest> {
   #remove(watcher: Watcher): void {
     this.#watchers.delete(watcher.id)
     this.#behind.delete(watcher)
-    this.#watching.index.delete(watcher)
+    this.#scheduler.index.delete(watcher)
   }
 
-  /** A client resumes behind the revision of a notification, so that must not lie before a watch's start. */
+  /** A client resumes after the revision of a notification, so that must not lie before a watch's start. */
   #isCurrent({ next, start }: Watcher): boolean {
-    return next === undefined && start <= this.#watching.index.seen + 1
+    return next === undefined && start <= this.#scheduler.index.seen + 1
   }
 
-  /** Returns whether the request got its answer. */
-  #answerProgress(): boolean {
+  /** Returns whether the response was sent. */
+  #sendProgress(): boolean {
     const isCurrent = [...this.#watchers.values()].every((watcher) => this.#isCurrent(watcher))
     if (isCurrent) {
       this.#owedProgress--
       this.#send({ watch_id: noWatch })
-    } else this.#watching.awaiting.add(this)
+    } else this.#scheduler.awaiting.add(this)
     return isCurrent
   }
 
@@ -172,7 +172,7 @@ export class WatchStream implements Handler<WatchRequest> {
   }
 
   #send(response: object): void {
-    this.#channel.send({ header: this.#member.header(this.#watching.index.seen), ...response })
+    this.#channel.send({ header: this.#member.header(this.#scheduler.index.seen), ...response })
   }
 }
 

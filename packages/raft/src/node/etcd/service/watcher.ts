@@ -6,9 +6,9 @@ import { eventOf, type WatchEvent, type WatchFilter } from '../../../store/watch
 import type { WatchCreateRequest } from '../wire/requests.ts'
 import type { ChangedKeys } from './changed-keys.ts'
 import { countOf, keyRangeOf } from './operations.ts'
-import type { Indexed } from './watchers.ts'
+import type { IndexedWatcher } from './watcher-index.ts'
 
-/** A response ends after the revision in which it reaches so many bytes, or has looked at so many changes. */
+/** A response ends after the revision in which it reaches this many bytes, or has scanned this many changes. */
 const batchBytes = 256 * 1024
 const batchChanges = 10_000
 
@@ -19,17 +19,17 @@ export interface Batch {
   readonly revision: Revision
 }
 
-/** About how many bytes an event takes in a response. */
+/** The approximate size of an event in a response. */
 export function eventBytes(event: WatchEvent): number {
   const own = event.type === 'put' ? heldKvBytes(event.kv) : event.key.length
   return own + heldKvBytes(event.prevKv ?? null)
 }
 
 /**
- * One watch of a stream. It has no buffer, only its place in the history of the store. So a client that
- * stops reading costs nothing, and loses its watch only if that place is compacted.
+ * One watch of a stream. It has no buffer, only its position in the history of the store. So a client that
+ * stops reading costs nothing, and loses its watch only if that position is compacted.
  */
-export class Watcher implements Indexed {
+export class Watcher implements IndexedWatcher {
   /** In decimal digits, because a client may choose any 64 bits. */
   readonly id: string
   readonly range: KeyRange
@@ -78,15 +78,15 @@ export class Watcher implements Indexed {
     if (next < compacted) return undefined
     const { from, end } = changed.toScan(this.range, next)
     const events: WatchEvent[] = []
-    let [bytes, looked, revision] = [0, 0, from - 1]
+    let [bytes, scanned, revision] = [0, 0, from - 1]
     for (const change of history.since(from)) {
-      const isOver = bytes >= batchBytes || looked >= batchChanges || change.revision >= end
+      const isOver = bytes >= batchBytes || scanned >= batchChanges || change.revision >= end
       if (change.revision > revision && isOver) {
         this.next = change.revision
         return { events, revision }
       }
       revision = change.revision
-      looked++
+      scanned++
       const event = eventOf(change, this.range, this.#filter)
       if (event === undefined) continue
       events.push(event)

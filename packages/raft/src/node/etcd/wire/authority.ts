@@ -1,11 +1,11 @@
 /**
  * Replaces the `:authority` in the requests of an HTTP/2 connection.
  *
- * etcd's Go clients put all sorts of texts there, such as the whole URL in `etcdctl endpoint status`. Go's
- * server does not look. Node's resets such a stream before any code sees it, and has no option against that.
+ * etcd's Go clients put all sorts of strings there, such as the whole URL in `etcdctl endpoint status`. Go's
+ * server ignores it. Node's resets such a stream before any code sees it, and has no option against that.
  *
- * The new value is never longer than the old one. So HPACK's dynamic table (RFC 7541, §2.3.2) holds at
- * least the entries that the client expects, under the same indices.
+ * The new value is never longer than the old one. So HPACK's dynamic table (RFC 7541, §2.3.2) holds at least
+ * the entries that the client expects, under the same indices.
  */
 
 const prefaceBytes = 24
@@ -18,14 +18,14 @@ const authorityIndex = 1
 /** A string of one character. */
 const replacement = Buffer.from('\x01a')
 
-/** Takes the bytes that a client sends, from its preface on. */
+/** Filters the bytes that a client sends, starting with its preface. */
 export class AuthorityFilter {
-  /** How many of the next bytes pass without a look. */
+  /** How many of the next bytes pass through uninspected. */
   #passing = prefaceBytes
   /** The beginning of a frame. */
   #held: Buffer | undefined
 
-  /** Returns the bytes that can go on. */
+  /** Returns the bytes to forward. */
   push(chunk: Buffer): Buffer {
     const bytes = this.#held === undefined ? chunk : Buffer.concat([this.#held, chunk])
     const parts: Buffer[] = []
@@ -50,7 +50,7 @@ export class AuthorityFilter {
   }
 }
 
-/** A HEADERS frame with the new authority; `undefined` if it does not spell one out. */
+/** A HEADERS frame with the new authority; `undefined` if it has no literal one. */
 function replaced(frame: Buffer): Buffer | undefined {
   const flags = frame[4] as number
   const end = frame.length - (flags & padded ? (frame[headBytes] ?? 0) : 0)
@@ -58,10 +58,10 @@ function replaced(frame: Buffer): Buffer | undefined {
   const integer = (bits: number): number => {
     const max = 2 ** bits - 1
     let value = (frame[at++] ?? 0) & max
-    for (let factor = 1, goesOn = value === max; goesOn && at < end; factor *= 128) {
+    for (let factor = 1, continues = value === max; continues && at < end; factor *= 128) {
       const byte = frame[at++] as number
       value += (byte & 0x7f) * factor
-      goesOn = byte >= 0x80
+      continues = byte >= 0x80
     }
     return value
   }

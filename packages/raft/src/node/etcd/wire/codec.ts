@@ -34,7 +34,7 @@ export class Codec {
     this.#type = root.lookupType(name)
   }
 
-  /** A number of 64 bits may be given as a number or in decimal digits. */
+  /** A 64-bit integer may be given as a number or in decimal digits. */
   encode(message: object): Uint8Array {
     return this.#type.encode(message).finish()
   }
@@ -48,7 +48,7 @@ export class Codec {
     }
   }
 
-  /** A message as etcd's JSON gateway shows it: without defaults, and with texts for bytes, enums and numbers. */
+  /** A message as etcd's JSON gateway shows it: without defaults, and with strings for bytes, enums and numbers. */
   json(message: object): object {
     const withoutDefaults = this.#type.decode(this.encode(message))
     return this.#type.toObject(withoutDefaults, { longs: String, bytes: String, enums: String })

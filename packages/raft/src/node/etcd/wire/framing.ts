@@ -1,7 +1,7 @@
-/** Cuts the body of a request into its messages, however it arrives in chunks. */
+/** Splits a request body into messages, regardless of chunk boundaries. */
 import { invalid, StatusError } from './status.ts'
 
-/** Takes the chunks of one body. */
+/** Splits one body into messages. */
 export interface Splitter {
   /** How many bytes of an incomplete message it holds. */
   readonly heldBytes: number
@@ -42,7 +42,7 @@ function tooLarge(bytes: number, bytesMax: number): StatusError {
 }
 
 /** Chunks as one buffer. It doubles when it is full, so tiny chunks cost no more than large ones. */
-class Pending {
+class ChunkBuffer {
   #buffer: Buffer = Buffer.alloc(0)
   #length = 0
 
@@ -76,7 +76,7 @@ const nothing = Buffer.alloc(0)
 
 /** Splits a body of gRPC. */
 export class FrameSplitter implements Splitter {
-  readonly #pending = new Pending()
+  readonly #pending = new ChunkBuffer()
   readonly #bytesMax: number
 
   constructor(bytesMax: number) {
@@ -107,7 +107,7 @@ const blanks = new Set(Buffer.from(' \t\r\n'))
 
 /** Splits a body of JSON objects, which may follow each other with or without white space. */
 export class JsonSplitter implements Splitter {
-  readonly #pending = new Pending()
+  readonly #pending = new ChunkBuffer()
   readonly #bytesMax: number
   #depth = 0
   #within: 'structure' | 'text' | 'escape' = 'structure'

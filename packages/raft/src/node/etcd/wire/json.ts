@@ -5,7 +5,7 @@ import type { Codec } from './codec.ts'
 import { invalid } from './status.ts'
 import { enums, type Field, messages } from './table.ts'
 
-/** Deeper than any transaction that the store takes. */
+/** Deeper than any transaction that the store accepts. */
 const depthMax = 40
 
 /**

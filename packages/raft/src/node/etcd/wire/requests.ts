@@ -1,6 +1,6 @@
 /** The requests as the codec decodes them. A field that was not sent has its default, and an enum is a number. */
 
-/** A number of 64 bits. */
+/** A 64-bit integer. */
 export interface Int64 {
   /** The nearest number. */
   toNumber(): number

@@ -26,7 +26,7 @@ export class StatusError extends Error {
   }
 }
 
-type Known =
+type EtcdErrorCode =
   | 'compacted'
   | 'future-revision'
   | 'ttl-too-large'
@@ -49,7 +49,7 @@ type Known =
   | 'closed'
 
 /** etcd's errors by our codes. Clients recognize an error by its exact text. */
-const known: Readonly<Record<Known, readonly [CodeName, string]>> = {
+const known: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> = {
   compacted: ['outOfRange', 'mvcc: required revision has been compacted'],
   'future-revision': ['outOfRange', 'mvcc: required revision is a future revision'],
   'ttl-too-large': ['outOfRange', 'too large lease TTL'],
@@ -73,7 +73,7 @@ const known: Readonly<Record<Known, readonly [CodeName, string]>> = {
 }
 
 /** The error that etcd gives for one of our codes. */
-export function etcdError(code: Known): StatusError {
+export function etcdError(code: EtcdErrorCode): StatusError {
   const [status, text] = known[code]
   return new StatusError(status, `etcdserver: ${text}`)
 }
@@ -83,7 +83,7 @@ export function invalid(text: string): StatusError {
   return new StatusError('invalidArgument', `lockstep: ${text}`)
 }
 
-/** Clients turn to another member after this code. */
+/** Clients fail over to another member after this code. */
 export function notAMember(): StatusError {
   return new StatusError('unavailable', 'lockstep: this node is not a member of its cluster')
 }
@@ -96,6 +96,6 @@ export function errorOf({
   readonly code: string
   readonly text: string
 }): StatusError {
-  if (Object.hasOwn(known, code)) return etcdError(code as Known)
+  if (Object.hasOwn(known, code)) return etcdError(code as EtcdErrorCode)
   return code === 'refused' ? new StatusError('unavailable', `lockstep: ${text}`) : invalid(text)
 }

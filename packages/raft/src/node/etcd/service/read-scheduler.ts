@@ -1,20 +1,20 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Milliseconds } from '@lockstep/process'
-import type { StoreOutcome } from '../../../store/client/refused.ts'
+import type { StoreOutcome } from '../../../store/client/outcome.ts'
 import type { AnswerTo, ReadOp } from '../../../store/operation.ts'
 import { valueBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import type { Caller } from './channel.ts'
 import { FairQueue } from './fair-queue.ts'
-import { answerIn } from './outcomes.ts'
+import { storeOutcomeOf } from './outcomes.ts'
 
-/** Reads may take so much of one turn of the event loop. Raft's heartbeats need the loop too. */
+/** The time budget for reads per turn of the event loop, which Raft's heartbeats need too. */
 const turnMs: Milliseconds = 10
-/** About how many bytes of an answer are encoded in a millisecond. */
+/** The approximate encoding speed of responses. */
 const bytesPerMs = 100_000
 
-/** Answers reads from the store of this node. Once they have to wait, connections take turns. */
-export class Reads {
+/** Serves reads from this node's store. Under load, connections are scheduled round-robin. */
+export class ReadScheduler {
   readonly #store: Store
   readonly #queue = new FairQueue(1)
   #spentMs: Milliseconds = 0
@@ -27,11 +27,11 @@ export class Reads {
     return this.run(caller, () => {
       const value = this.#store.query(op)
       this.#spentMs += valueBytes(value) / bytesPerMs
-      return answerIn(op, { type: 'ok', value })
+      return storeOutcomeOf(op, { type: 'ok', value })
     })
   }
 
-  /** Does some work for a read at once, unless reads have used up this turn. */
+  /** Runs work for a read immediately, unless this turn's budget is used up. */
   async run<Result>({ client }: Caller, work: () => Result): Promise<Result> {
     const turn = this.#queue.acquire(client)
     if (turn !== undefined) await turn

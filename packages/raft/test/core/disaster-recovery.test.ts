@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { refound } from '../../src/core/refounding.ts'
+import { refound } from '../../src/core/disaster-recovery.ts'
 import { paper } from '../../src/core/rules.ts'
 import { Cluster } from '../../src/core/testing/index.ts'
 

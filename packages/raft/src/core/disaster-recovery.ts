@@ -1,14 +1,13 @@
 /**
- * The way back after a majority of the disks is lost for good: a survivor founds a new cluster with
- * its own log.
+ * Disaster recovery after the permanent loss of a majority, like etcd's `--force-new-cluster`: a survivor
+ * starts a new cluster from its own log.
  *
- * The algorithm itself has no such way. No node may commit anything without a majority, so a person
- * has to decide that the others never come back. The survivor keeps every entry of its log, also
- * those that it did not know to be committed. Entries that only the lost nodes had are gone, and
- * nobody can tell how many there were.
+ * Raft itself commits nothing without a majority, so an operator must decide that the others will never
+ * return. The survivor keeps every entry of its log, committed or not. Entries that only the lost nodes had
+ * are gone, and their number is unknown.
  *
- * The new cluster gets a new founding. The other nodes must never start from their old disks again:
- * two of them could still be a majority of the old cluster.
+ * The new cluster gets a new cluster ID. The other nodes must never start from their old disks again: two of
+ * them could still be a majority of the old cluster.
  */
 import type { NodeId, RecoveredState } from '@lockstep/process'
 import type { Configuration } from './configuration.ts'
@@ -18,11 +17,14 @@ import type { SavedSnapshot } from './snapshot.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, type Term } from './term.ts'
 import { timeOf } from './versions.ts'
 
-/** What a survivor writes to its disk to found a new cluster, and what its disk held before. */
+/** The records that force a new cluster on a survivor's disk, and a summary of what the disk held before. */
 export interface Refounding {
   /** Records for the end of its write-ahead log, in this order. */
   readonly records: readonly WalEntry[]
-  /** The last entry of the old log. Of several survivors, the one with the highest term and then the highest index has the most. */
+  /**
+   * The last entry of the old log. Of several survivors, the one with the highest term and then the highest
+   * index is the most up to date.
+   */
   readonly last: LogIndex
   readonly lastTerm: Term
   /** The members of the old cluster, as far as this node knew. */
@@ -30,8 +32,8 @@ export interface Refounding {
 }
 
 /**
- * Plans a new cluster whose only member is the node with this disk. `founding` must be a new random
- * number. Returns `undefined` if the disk has no log: then there is nothing to keep.
+ * Plans a new cluster whose only member is the node with this disk. `founding` is its cluster ID, a new
+ * random number. Returns `undefined` if the disk has no log: then there is nothing to keep.
  */
 export function refound(
   saved: RecoveredState<WalEntry, SavedSnapshot>,

@@ -1,13 +1,13 @@
 import type { NodeId, Port, Signal } from '@lockstep/process'
 import { refusalsBy } from '@lockstep/process/replication'
 import type { KnownNodes } from './known-nodes.ts'
-import { type Failure, type FailureCode, hindered, type Obstacle } from './outcome.ts'
+import { type Failure, type FailureCode, stoppedBy, type StopReason } from './outcome.ts'
 
-/** The codes of calls that the client repeats until their time is over. */
-export const passingCodes: readonly string[] = ['not-leader', 'dropped', 'overloaded', 'timeout']
+/** The failure codes that the client retries until the deadline. */
+export const transientCodes: readonly string[] = ['not-leader', 'dropped', 'overloaded', 'timeout']
 
-/** Knows when more attempts are in vain, and says why. */
-export class Obstacles {
+/** Detects when retrying is pointless, and gives the reason. */
+export class StopConditions {
   readonly #port: Port
   readonly #nodes: KnownNodes
   readonly #signal: Pick<Signal, 'aborted'> | undefined
@@ -19,8 +19,8 @@ export class Obstacles {
     this.#signal = signal
   }
 
-  /** What ends a call with this signal now; `undefined` if the call may go on. */
-  to(signal: Signal | undefined): Obstacle | undefined {
+  /** Why a call with this signal must stop now; `undefined` if it may continue. */
+  to(signal: Signal | undefined): StopReason | undefined {
     if (signal?.aborted === true || this.#signal?.aborted === true)
       return { code: 'aborted', text: 'the call was aborted' }
     if (this.#port.isClosed === true) return { code: 'closed', text: 'the client is closed' }
@@ -33,14 +33,14 @@ export class Obstacles {
     return this.#port.refusalBy?.(node) !== undefined
   }
 
-  /** The failure of a call with its cause, if the client knows more than that no answer came. */
+  /** Adds the cause to a failure, if the client knows more than that no response came. */
   explained<Code extends string>(
     failure: Failure<Code>,
     signal: Signal | undefined,
   ): Failure<Code | FailureCode> {
-    if (!passingCodes.includes(failure.code)) return failure
-    const obstacle = this.to(signal)
-    if (obstacle !== undefined) return hindered(obstacle, failure.type === 'unknown')
+    if (!transientCodes.includes(failure.code)) return failure
+    const reason = this.to(signal)
+    if (reason !== undefined) return stoppedBy(reason, failure.type === 'unknown')
     return {
       ...failure,
       text: [failure.text, ...refusalsBy(this.#nodes.all, this.#port)].join('; '),

@@ -9,8 +9,8 @@ interface Revisions {
   readonly revision: Revision
 }
 
-/** What a step may name, and the most keys of a lease. */
-interface Held {
+/** The state that a step may refer to, and the limit on keys per lease. */
+interface StepContext {
   readonly revisions: Revisions
   readonly keys: Keys
   readonly leases: Leases
@@ -18,18 +18,18 @@ interface Held {
 }
 
 /** The refusal of a range whose revision is missing. */
-export function wrongRevision({ revision = 0 }: RangeOp, held: Revisions): RefusalCode | undefined {
+export function checkRevision({ revision = 0 }: RangeOp, held: Revisions): RefusalCode | undefined {
   if (revision === 0) return undefined
   if (revision > held.revision) return 'future-revision'
   return revision < held.compacted ? 'compacted' : undefined
 }
 
 /** The refusal of a step whose revision, key or lease is missing. */
-export function missedBy(
+export function checkPreconditions(
   step: Exclude<TxnStep, TxnOp>,
-  { revisions, keys, leases, removedKeysMax }: Held,
+  { revisions, keys, leases, removedKeysMax }: StepContext,
 ): RefusalCode | undefined {
-  if (step.type === 'range') return wrongRevision(step, revisions)
+  if (step.type === 'range') return checkRevision(step, revisions)
   if (step.type === 'delete-range') return undefined
   const { key, lease = 0, ignoreValue, ignoreLease } = step
   const held = keys.get(key)

@@ -2,8 +2,8 @@ import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import { AuthorityFilter } from '../wire/authority.ts'
 
-/** A connection of HTTP/2 as Node's server gets it: with an authority that it accepts. */
-export function filtered(socket: Socket): Duplex {
+/** Wraps an HTTP/2 socket to rewrite `:authority` into a form that Node's server accepts. */
+export function withAuthorityFilter(socket: Socket): Duplex {
   const filter = new AuthorityFilter()
   const duplex = new Duplex({
     read: () => void socket.resume(),

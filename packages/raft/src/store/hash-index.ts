@@ -4,59 +4,55 @@
  */
 const entries = 8
 const bucketNumbers = 2 * entries
-/**
- * How many places there are for each bucket. A bucket that is not split yet has up to twice as
- * many.
- */
+/** The load factor, in slots per bucket. A bucket that is not split yet has up to twice as many. */
 const load = 3
 
 /**
- * Guesses where the value of a key is: a hash table of places that may be wrong or incomplete. The
- * caller checks what it finds there, and has a slower way.
+ * A lossy hash index from keys to the slots of their values. The caller verifies each hit, and falls back to
+ * a slower lookup.
  *
- * So a full bucket may drop an entry. Keys that were chosen to collide cost no more than the slower
- * way. The table grows by one bucket at a time, which is split off another one. So no write waits
- * for a larger table (linear hashing: Litwin, 'Linear Hashing: A New Tool for File and Table
- * Addressing', 1980).
+ * So a full bucket may drop an entry. Keys that were chosen to collide cost no more than the fallback. The
+ * table grows by one bucket at a time, which is split off another one. So no write waits for a rehash (linear
+ * hashing: Litwin, 'Linear Hashing: A New Tool for File and Table Addressing', 1980).
  */
-export class Hints {
+export class HashIndex {
   /**
-   * Each entry is a hash, and a place plus 1; 0 is a free entry. A segment has as many buckets as
-   * all segments before it. So the table grows without a copy.
+   * Each entry is a hash, and a slot plus 1; 0 is a free entry. A segment has as many buckets as all segments
+   * before it. So the table grows without a copy.
    */
   readonly #segments: Int32Array[] = [new Int32Array(bucketNumbers)]
   #buckets = 1
   /** The greatest power of two up to the number of buckets. */
   #round = 1
-  /** The number of places that were seen so far. */
-  #places = 0
-  readonly #isAt: (key: string, place: number) => boolean
+  /** The number of slots that were seen so far. */
+  #slots = 0
+  readonly #isAt: (key: string, slot: number) => boolean
 
-  /** `isAt` says whether the value of a key is at a place. */
-  constructor(isAt: (key: string, place: number) => boolean) {
+  /** `isAt` says whether the value of a key is in a slot. */
+  constructor(isAt: (key: string, slot: number) => boolean) {
     this.#isAt = isAt
   }
 
-  /** The place of a key with this hash; `undefined` if the table does not know it. */
+  /** The slot of a key with this hash; `undefined` if the table does not know it. */
   find(key: string, hash: number): number | undefined {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
     const begin = beginOf(bucket)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       if (segment[at] !== hash) continue
-      const place = (segment[at + 1] as number) - 1
-      if (place >= 0 && this.#isAt(key, place)) return place
+      const slot = (segment[at + 1] as number) - 1
+      if (slot >= 0 && this.#isAt(key, slot)) return slot
     }
     return undefined
   }
 
-  /** Reads a number of the hash's bucket, which is in the cache from then on. */
-  look(hash: number): number {
+  /** Reads from the hash's bucket, to load it into the CPU cache. */
+  touch(hash: number): number {
     const bucket = this.#bucketOf(hash)
     return this.#segmentOf(bucket)[beginOf(bucket)] as number
   }
 
-  /** The place of some key with this hash; 0 if none is known. */
+  /** The slot of some key with this hash; 0 if none is known. */
   guess(hash: number): number {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
@@ -67,37 +63,34 @@ export class Hints {
     return 0
   }
 
-  /** Adds the place of a key with this hash, which is not in the table yet. */
-  add(hash: number, place: number): void {
-    this.#put(this.#bucketOf(hash), hash, place + 1)
-    this.#places = Math.max(this.#places, place + 1)
-    if (this.#places > this.#buckets * load) this.#split()
+  /** Adds the slot of a key with this hash, which is not in the table yet. */
+  add(hash: number, slot: number): void {
+    this.#put(this.#bucketOf(hash), hash, slot + 1)
+    this.#slots = Math.max(this.#slots, slot + 1)
+    if (this.#slots > this.#buckets * load) this.#split()
   }
 
-  /** Removes the place of a key with this hash. */
-  delete(hash: number, place: number): void {
+  /** Removes the slot of a key with this hash. */
+  delete(hash: number, slot: number): void {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
     const begin = beginOf(bucket)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
-      if (segment[at] !== hash || segment[at + 1] !== place + 1) continue
+      if (segment[at] !== hash || segment[at + 1] !== slot + 1) continue
       segment[at + 1] = 0
       return
     }
   }
 
-  /**
-   * Fills the first free entry of a bucket. In a full bucket it replaces an entry that the place
-   * chooses.
-   */
-  #put(bucket: number, hash: number, placed: number): void {
+  /** Fills the first free entry of a bucket. In a full bucket it evicts an entry chosen by the slot. */
+  #put(bucket: number, hash: number, stored: number): void {
     const segment = this.#segmentOf(bucket)
     const begin = beginOf(bucket)
     let at = begin
     while (at < begin + bucketNumbers && segment[at + 1] !== 0) at += 2
-    if (at === begin + bucketNumbers) at = begin + 2 * (placed % entries)
+    if (at === begin + bucketNumbers) at = begin + 2 * (stored % entries)
     segment[at] = hash
-    segment[at + 1] = placed
+    segment[at + 1] = stored
   }
 
   /** Adds a bucket, and moves the entries to it that belong there now. */
@@ -110,15 +103,15 @@ export class Hints {
     const begin = beginOf(from)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       const hash = segment[at] as number
-      const placed = segment[at + 1] as number
-      if (placed === 0 || this.#bucketOf(hash) !== to) continue
+      const stored = segment[at + 1] as number
+      if (stored === 0 || this.#bucketOf(hash) !== to) continue
       segment[at + 1] = 0
-      this.#put(to, hash, placed)
+      this.#put(to, hash, stored)
     }
   }
 
   #bucketOf(hash: number): number {
-    // The low bits of the hash do not depend on the high bits of the text.
+    // The low bits of the hash do not depend on the high bits of the string.
     const bucket = (hash ^ (hash >>> 16)) & (2 * this.#round - 1)
     return bucket < this.#buckets ? bucket : bucket - this.#round
   }

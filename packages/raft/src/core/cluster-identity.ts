@@ -1,9 +1,9 @@
 /**
- * Which founding of a cluster a node belongs to.
+ * The cluster ID (`founding` in messages and on disk), and the bootstrap that creates it.
  *
- * The first leader of a cluster draws a number, and writes it into the first entry. From then on the
- * number is a part of every configuration, so it is in each log and in each snapshot. Two clusters with
- * the same name and the same nodes have different numbers.
+ * The first leader picks a random ID and writes it into the first entry. It is then part of every
+ * configuration, and so of every log and snapshot. It distinguishes two clusters with the same name and
+ * nodes.
  */
 import type { Context, Milliseconds } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
@@ -19,28 +19,28 @@ import { logVersion } from './versions.ts'
 import type { VoterDisk } from './voter-disk.ts'
 
 /**
- * What the leader of a cluster without a number sends in its place. The first version drew none, and never
- * admits a disk. So followers wait for an admission only once that version is gone, and the log has limits.
+ * The placeholder that the leader of a cluster without an ID sends. Version 1 has no IDs and never admits a
+ * disk, so followers wait for admission only once that version is gone and the log has limits.
  */
-export const unnumbered = 1
+export const legacyClusterId = 1
 
-type Out = Pick<Context, 'random' | 'elapsed'>
+type Runtime = Pick<Context, 'random' | 'elapsed'>
 
-/** The founding that one node belongs to, or would begin. */
-export class Founding {
-  readonly #context: Out
+/** The cluster that a node belongs to, or would bootstrap. */
+export class ClusterIdentity {
+  readonly #context: Runtime
   readonly #options: RaftOptions
   readonly #state: NodeState
   readonly #persistent: PersistentState
   readonly #limits: ReplicaLimits
-  #drawn: number | undefined
-  /** When a candidate of an existing cluster last asked this node, which has no log. */
-  #askedAt: Milliseconds = 0
-  /** The oldest version of the log among the nodes that voted for this founding. */
+  #proposedId: number | undefined
+  /** When a candidate of an existing cluster last contacted this node, which has no log. */
+  #contactedAt: Milliseconds = 0
+  /** The oldest log version among the nodes that voted for this bootstrap. */
   #version: number = logVersion
 
   constructor(
-    context: Out,
+    context: Runtime,
     options: RaftOptions,
     parts: {
       readonly persistent: PersistentState
@@ -55,10 +55,10 @@ export class Founding {
     this.#persistent = parts.persistent
   }
 
-  /** Whether the founders are the voters of this node's cluster. */
+  /** Whether the cluster still has its initial voters. */
   get hasFirstVoters(): boolean {
     const { configuration, configurationIndex } = this.#state.log
-    // A founder that was started to join has no list of the founders.
+    // An initial voter that was started with `join` has no list of them.
     if (configurationIndex === 1) return true
     const voters = votersOf(configuration)
     const { nodes } = this.#options
@@ -68,7 +68,7 @@ export class Founding {
   /** Whether this node has no log, and gives an existing cluster time to reach it before it bootstraps. */
   get isDelayed(): boolean {
     const { bootstrapDelayMs = 0 } = this.#options
-    const waitedMs = this.#context.elapsed() - this.#askedAt
+    const waitedMs = this.#context.elapsed() - this.#contactedAt
     return this.#state.log.last === noIndex && waitedMs < bootstrapDelayMs
   }
 
@@ -78,32 +78,32 @@ export class Founding {
    */
   defers({ lastIndex }: { readonly lastIndex: LogIndex }): boolean {
     if (!this.isDelayed) return false
-    if (lastIndex > noIndex) this.#askedAt = this.#context.elapsed()
+    if (lastIndex > noIndex) this.#contactedAt = this.#context.elapsed()
     return lastIndex === noIndex
   }
 
-  /** The cluster of this node; `undefined` before its first entry. */
+  /** The cluster ID; `undefined` before this node's first entry. */
   get id(): number | undefined {
     return this.#state.log.configuration.founding
   }
 
-  /** The cluster in whose name this node asks for votes: its own, or the one that it would found. */
-  get asked(): number | undefined {
+  /** The cluster ID for this node's vote requests: its own, or the one that it would bootstrap. */
+  get campaignId(): number | undefined {
     if (this.#state.log.last > noIndex) return this.id
-    this.#drawn ??= drawFounding(this.#context)
-    return this.#drawn
+    this.#proposedId ??= drawFounding(this.#context)
+    return this.#proposedId
   }
 
-  /** A node voted for this one. A founder of version 2 names no version, and one of version 1 no disk. */
+  /** Records a voter's log version. Version 2 sends no `version`, and version 1 no `disk` either. */
   voted({ disk, version }: Pick<Vote, 'disk' | 'version'>): void {
     if (this.#state.log.last > noIndex) return
     this.#version = Math.min(this.#version, version ?? (disk === undefined ? 1 : 2))
   }
 
-  /** The first entry of a cluster, in the newest version that all of its founders read. */
+  /** The first entry of a cluster, in the newest version that all initial voters support. */
   get entry(): Command {
     const { configuration } = this.#state.log
-    const founding = this.#version > 1 ? this.#drawn : undefined
+    const founding = this.#version > 1 ? this.#proposedId : undefined
     const limits = this.#version > 3 ? this.#limits : limitsOfVersion3(this.#limits)
     return {
       type: 'configure',
@@ -112,19 +112,19 @@ export class Founding {
     }
   }
 
-  /** The founding that this node supports by its vote for a candidate; `undefined` if there is none. */
+  /** The ID of the cluster that a vote for this candidate would bootstrap, if any. */
   supportedBy(request: Pick<RequestVote, 'lastIndex' | 'founding'>): number | undefined {
-    const isFounding = request.lastIndex === noIndex && this.diskFor(request) === 'founder'
-    return isFounding ? request.founding : undefined
+    const isBootstrap = request.lastIndex === noIndex && this.diskFor(request) === 'founder'
+    return isBootstrap ? request.founding : undefined
   }
 
-  /** What this node's disk holds when it votes for itself. */
+  /** The state of this node's disk when it votes for itself. */
   get ownDisk(): VoterDisk {
     const { last: lastIndex } = this.#state.log
     return this.diskFor({ lastIndex })
   }
 
-  /** What this node's disk holds, beside a log of that cluster that ends at `lastIndex`. */
+  /** The state of this node's disk, relative to a peer with that cluster ID and last index. */
   diskFor({
     lastIndex,
     founding,

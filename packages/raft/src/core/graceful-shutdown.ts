@@ -3,28 +3,28 @@ import { hasQuorum } from '@lockstep/process/replication'
 import { isMember } from './configuration.ts'
 import type { Raft } from './raft.ts'
 
-type Stopped = Pick<Raft, 'role' | 'leader' | 'log' | 'transferTarget' | 'transfer'>
+type ShutdownTarget = Pick<Raft, 'role' | 'leader' | 'log' | 'transferTarget' | 'transfer'>
 
 /**
- * How a node stops in good order: a leader first transfers its leadership (thesis §3.10). Otherwise
- * the other nodes would notice only after an election timeout that the leader is gone.
+ * Graceful shutdown: a leader first transfers its leadership (thesis §3.10). Otherwise the other nodes would
+ * notice only after an election timeout that the leader is gone.
  *
- * The node has finished once it follows another leader. By then it has voted for the new leader and
- * answered its open requests, and it can tell its clients the name of the new leader. A node that
- * does not lead, or that no other node hears, has no leadership to transfer.
+ * The node has finished once it follows another leader. By then it has voted for the new leader and responded
+ * to its pending requests, and it can redirect its clients to the new leader. A node that does not lead, or
+ * is isolated, has no leadership to transfer.
  *
- * The node does not wait for a leader that cannot come: too many voters have hung up, or a whole
+ * The node does not wait for a leader that cannot come: too many voters have disconnected, or a whole
  * election timeout has passed without a leader.
  */
-export class Stopping {
-  readonly #raft: Stopped
-  /** This node, and the members that have spoken since they last hung up. */
+export class GracefulShutdown {
+  readonly #raft: ShutdownTarget
+  /** This node, and the members that have sent a message since they last disconnected. */
   readonly #present: Set<NodeId>
   /** Set once the node was asked to stop. */
   #finished: (() => void) | undefined
   #hasLed = false
 
-  constructor(id: NodeId, raft: Stopped) {
+  constructor(id: NodeId, raft: ShutdownTarget) {
     this.#raft = raft
     this.#present = new Set([id])
   }

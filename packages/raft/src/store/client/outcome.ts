@@ -1,6 +1,6 @@
 import {
   type AnswerTo,
-  answers,
+  isResultOf,
   type KvValue,
   type RefusalCode,
   type Refused,
@@ -30,27 +30,27 @@ const texts: Readonly<Record<RefusalCode, string>> = {
   'no-space': 'the store is full: compact its history or remove keys, and then clear the alarm',
 }
 
-/** How an operation of the store ended. */
+/** The outcome of a store operation. */
 export type StoreOutcome<Value = KvValue> = Outcome<Value, FailureCode | RefusalCode>
 
 /** The outcome of an operation on the empty key. */
 export const emptyKey: StoreOutcome<never> = failed('empty-key', texts['empty-key'])
 
-/** The outcome of an operation of a type. `pick` takes from the store's answer what the caller wants. */
-export function answerTo<Type extends StoreOp['type'], Value>(
+/** Converts the store's response to an outcome. `pick` extracts the caller's value. */
+export function toOutcome<Type extends StoreOp['type'], Value>(
   type: Type,
   outcome: Outcome<StoreValue>,
-  pick: (answer: AnswerTo[Type]) => Value,
+  pick: (response: AnswerTo[Type]) => Value,
 ): StoreOutcome<Value> {
   if (outcome.type !== 'ok') return outcome
   const { value } = outcome
   if (value.type === 'refused') return refusedOutcome(value)
-  return answers(value, type) ? { type: 'ok', value: pick(value) } : mismatched(type, value.type)
+  return isResultOf(value, type) ? { type: 'ok', value: pick(value) } : mismatched(type, value.type)
 }
 
-/** The outcome of an operation that got the answer to another type of operation. */
-export function mismatched(asked: string, answered: string): StoreOutcome<never> {
-  const text = `the cluster answered a ${asked} with a ${answered}: are its nodes of another version?`
+/** The outcome of an operation whose response has the wrong type. */
+export function mismatched(expected: string, actual: string): StoreOutcome<never> {
+  const text = `the cluster answered a ${expected} with a ${actual}: are its nodes of another version?`
   return { type: 'unknown', code: 'timeout', text }
 }
 

@@ -1,4 +1,4 @@
-/** A snapshot of a machine without `format.pieces`, in the form in which it can travel or be stored. */
+/** Serializes the snapshot of a machine without `format.pieces`, for transfer or storage. */
 import { fitsMessage, slicesOf, stateOfSlices } from '@lockstep/process/replication'
 import { isPlain, textBytes } from '@lockstep/process/validation'
 import { type Format, type Pieces, plainFormat } from './format.ts'
@@ -7,11 +7,11 @@ import { noSessions, tableOf } from './sessions.ts'
 import type { ReplicaState, SavedSession, Snapshot } from './snapshot.ts'
 import { pairsOf } from './tree.ts'
 
-/** What a leader cuts into parts. */
-export interface Cargo {
+/** A snapshot in the form that the leader splits into chunks. */
+export interface SnapshotPayload {
   readonly snapshot: Snapshot
   readonly format: Format
-  /** The hash of the text, if the pieces are slices of one. */
+  /** The hash of the JSON string, if the pieces are slices of one. */
   readonly text?: number
 }
 
@@ -27,19 +27,19 @@ export const slicePieces: Pieces<readonly string[], string> = {
   },
 }
 
-/** Whether the core must see to it that the state can travel, because the machine does not. */
-export function isUncut(format: Format): boolean {
+/** Whether the machine lacks its own `pieces`, so that the core must split its state. */
+export function hasDefaultPieces(format: Format): boolean {
   return format.pieces === plainFormat.pieces
 }
 
 /**
- * The snapshot as it is if it can travel so, which nodes of earlier releases understand too. Otherwise
- * the machine's state and the sessions become one text.
+ * Returns the snapshot unchanged if it fits a message, which earlier releases understand too. Otherwise the
+ * machine's state and the sessions become slices of one JSON string.
  *
- * @throws {InvalidOptionError} if JSON cannot say the state.
+ * @throws {InvalidOptionError} if the state cannot be represented in JSON.
  */
-export function cargoOf(snapshot: Snapshot, format: Format): Cargo {
-  if (!isUncut(format)) return { snapshot, format }
+export function payloadOf(snapshot: Snapshot, format: Format): SnapshotPayload {
+  if (!hasDefaultPieces(format)) return { snapshot, format }
   const { machine, sessions: table } = snapshot.state
   const sessions = Array.from(pairsOf(table.uses), ([session, uses]) => ({ session, uses }))
   const arePlain = sessions.every(({ uses }) =>
@@ -54,8 +54,8 @@ export function cargoOf(snapshot: Snapshot, format: Format): Cargo {
   }
 }
 
-/** What `cargoOf` has made a text of; `undefined` if these are not the slices of that text. */
-export function contentOf(
+/** Parses the slices from `payloadOf`; `undefined` if they do not match the hash. */
+export function parsePayload(
   slices: readonly string[],
   text: number,
 ): Pick<ReplicaState, 'machine' | 'sessions'> | undefined {

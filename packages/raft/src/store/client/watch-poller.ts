@@ -4,11 +4,11 @@ import type { Revision } from '../key-value.ts'
 import type { KeyRange } from '../range.ts'
 import type { WatchEvent, WatchFilter } from '../watch-event.ts'
 import type { Watch, WatchResult } from '../messages.ts'
-import { watchedIn, wrongWithWatch } from '../validate.ts'
+import { watchResultIn, validateWatch } from '../validate.ts'
 import type { KnownNodes } from '../../core/client/known-nodes.ts'
-import type { Obstacles } from '../../core/client/obstacles.ts'
+import type { StopConditions } from '../../core/client/stop-conditions.ts'
 
-/** How keys are watched. */
+/** Options of a watch. */
 export interface WatchOptions extends WatchFilter {
   /** The first revision whose events are wanted; if not given, the next one. */
   readonly fromRevision?: Revision
@@ -17,38 +17,38 @@ export interface WatchOptions extends WatchFilter {
   readonly signal?: Signal
 }
 
-/** An answer to a watcher. The events come in whole revisions, in order, each once. */
+/** A watch response. The events come in whole revisions, in order, each once. */
 export type WatchAnswer =
-  /** `revision`: all events up to here were given. */
+  /** `revision`: all events up to here were delivered. */
   | {
       readonly type: 'events'
       readonly revision: Revision
       readonly events: readonly WatchEvent[]
     }
-  /** All events up to here were given. */
+  /** All events up to here were delivered. */
   | { readonly type: 'progress'; readonly revision: Revision }
   /** The next events were compacted, and the watch ends. Read the keys, and watch on from there. */
   | { readonly type: 'compacted'; readonly compacted: Revision }
-  /** No node can answer the question, and the watch ends. `text` says why. */
+  /** No node can serve the request, and the watch ends. `text` says why. */
   | { readonly type: 'refused'; readonly text: string }
 
-/** The nodes that a watcher asks, and how patiently. */
-export interface WatchPatience {
+/** The nodes that a watcher polls, and its timeouts. */
+export interface PollOptions {
   readonly nodes: KnownNodes
-  readonly obstacles?: Obstacles
-  /** The cluster that is watched, if a leader has named it. */
+  readonly obstacles?: StopConditions
+  /** The ID of the watched cluster, if known. */
   readonly founding?: number | undefined
-  /** How long a node may hold a question without events. */
+  /** How long a node may hold a long poll without events. */
   readonly waitMs: Milliseconds
-  /** How long an answer may take beyond that. */
+  /** How long a response may take beyond that. */
   readonly attemptTimeoutMs: Milliseconds
   readonly backoffMs: Milliseconds
 }
 
-/** Asks the nodes of a cluster, one after another, for the events of some keys. */
-export class Watching {
+/** Long-polls for the events of some keys, failing over between nodes. */
+export class WatchPoller {
   readonly #port: Port
-  readonly #patience: WatchPatience
+  readonly #pollOptions: PollOptions
   readonly #range: KeyRange
   readonly #more: readonly KeyRange[]
   readonly #filter: WatchFilter
@@ -63,7 +63,7 @@ export class Watching {
   /** Begins at a revision. `more` are further ranges that are watched too. */
   constructor(
     port: Port,
-    patience: WatchPatience,
+    pollOptions: PollOptions,
     range: KeyRange,
     filter: WatchFilter,
     from: Revision,
@@ -71,13 +71,13 @@ export class Watching {
   ) {
     const { noPut = false, noDelete = false, prevKv = false } = filter
     this.#port = port
-    this.#patience = patience
+    this.#pollOptions = pollOptions
     this.#range = range
     this.#more = more
     this.#filter = { noPut, noDelete, prevKv }
-    this.#backoff = new Backoff(port, patience.backoffMs)
+    this.#backoff = new Backoff(port, pollOptions.backoffMs)
     this.#next = from
-    this.#target = Math.floor(port.random('watched node') * patience.nodes.members.length)
+    this.#target = Math.floor(port.random('watched node') * pollOptions.nodes.members.length)
   }
 
   /** The first revision that was not seen. */
@@ -86,17 +86,17 @@ export class Watching {
   }
 
   /**
-   * Asks one node, until it has given whole revisions. Returns `undefined` if the node has no
-   * answer; the next call asks another node.
+   * Polls one node until it has delivered whole revisions. Returns `undefined` if it fails; the next call
+   * tries another node.
    */
   async ask(): Promise<WatchAnswer | undefined> {
-    const { waitMs, founding, nodes, obstacles } = this.#patience
+    const { waitMs, founding, nodes, obstacles } = this.#pollOptions
     for (;;) {
       if (founding !== undefined && founding !== nodes.founding)
         return { type: 'refused', text: otherCluster }
       const obstacle = obstacles?.to(undefined)
       if (obstacle?.code === 'refused') return { type: 'refused', text: obstacle.text }
-      const question = {
+      const request = {
         type: 'Watch',
         range: this.#range,
         filter: this.#filter,
@@ -106,8 +106,8 @@ export class Watching {
         ...(this.#skip === 0 ? {} : { skip: this.#skip }),
         ...(this.#more.length === 0 ? {} : { more: this.#more }),
       } as const
-      const wrong = wrongWithWatch(question)
-      const result = wrong === undefined ? await this.#call(question) : malformed(wrong)
+      const problem = validateWatch(request)
+      const result = problem === undefined ? await this.#call(request) : malformed(problem)
       if (result?.type === 'malformed') return { type: 'refused', text: result.text }
       if (result?.type === 'watch-compacted') {
         return { type: 'compacted', compacted: result.compacted }
@@ -117,27 +117,27 @@ export class Watching {
         await this.#backoff.after(result?.type)
         return undefined
       }
-      const answer = this.#take(result)
-      if (answer !== undefined) return answer
+      const response = this.#take(result)
+      if (response !== undefined) return response
     }
   }
 
-  async #call(question: Omit<Watch, 'id'>): Promise<WatchResult | undefined> {
-    const { nodes, waitMs, attemptTimeoutMs } = this.#patience
+  async #call(request: Omit<Watch, 'id'>): Promise<WatchResult | undefined> {
+    const { nodes, waitMs, attemptTimeoutMs } = this.#pollOptions
     const node = inTurn(nodes.members, this.#target)
-    const reply = await this.#port.call(node, question, waitMs + attemptTimeoutMs)
-    const result = reply === undefined ? undefined : watchedIn(reply)
+    const reply = await this.#port.call(node, request, waitMs + attemptTimeoutMs)
+    const result = reply === undefined ? undefined : watchResultIn(reply)
     if (reply === undefined || result?.type === 'other-cluster') nodes.silent()
     return result
   }
 
-  /** Whether an answer leads on. A node that lags behind does not have the rest of a revision yet. */
+  /** Whether a response is usable. A node that lags behind does not have the rest of a revision yet. */
   #isProgress({ next, skip = 0 }: WatchResult & { type: 'watched' }): boolean {
     if (next !== this.#next) return next > this.#next
     return this.#skip === 0 || skip > this.#skip
   }
 
-  /** Takes events. Returns `undefined` while a revision is not complete. */
+  /** Collects events. Returns `undefined` while a revision is not complete. */
   #take({ events, next, skip = 0 }: WatchResult & { type: 'watched' }): WatchAnswer | undefined {
     const all = [...this.#part, ...events]
     this.#next = next

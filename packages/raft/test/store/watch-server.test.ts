@@ -2,14 +2,14 @@ import type { Context, NodeId } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KnownNodes } from '../../src/core/client/known-nodes.ts'
-import { Watching } from '../../src/store/client/watching.ts'
+import { WatchPoller } from '../../src/store/client/watch-poller.ts'
 import { type StoreConfig, storeDefaults } from '../../src/store/config.ts'
 import type { Watch, WatchEvent, WatchReply, WatchResult } from '../../src/index.ts'
 import type { StoreOp } from '../../src/store/operation.ts'
 import { everyKey, type KeyRange, prefixOf } from '../../src/store/range.ts'
 import { Store } from '../../src/store/store.ts'
 import { eventOf, revisionOf, type WatchFilter } from '../../src/store/watch-event.ts'
-import { Watches } from '../../src/store/watches.ts'
+import { WatchServer } from '../../src/store/watch-server.ts'
 import { mutant } from '../mutant.ts'
 
 const limits = { ...storeDefaults, historyRevisions: 1000, leaseTtlMinMs: 10 }
@@ -17,7 +17,7 @@ const limits = { ...storeDefaults, historyRevisions: 1000, leaseTtlMinMs: 10 }
 /** A node's store and its watchers, driven by the test. */
 class Node {
   readonly store = new Store(limits)
-  readonly watches: Watches
+  readonly watches: WatchServer
   readonly answers: { readonly to: NodeId; readonly reply: WatchReply }[] = []
   readonly marks: string[] = []
   timer: number | undefined
@@ -33,7 +33,7 @@ class Node {
       mark: (name) => void this.marks.push(name),
     }
     const all = { ...storeDefaults, ...config }
-    this.watches = new Watches(context as Context<WatchReply>, this.store, all)
+    this.watches = new WatchServer(context as Context<WatchReply>, this.store, all)
   }
 
   apply(op: StoreOp): void {
@@ -334,7 +334,7 @@ function watching(answers: readonly (WatchResult | undefined)[], want: WatchFilt
     return Promise.resolve()
   })
   const patience = { nodes, waitMs: 10, attemptTimeoutMs: 10, backoffMs: 1 }
-  return { asked, doubts, watcher: new Watching(port, patience, everyKey, want, 5) }
+  return { asked, doubts, watcher: new WatchPoller(port, patience, everyKey, want, 5) }
 }
 
 describe('a client that watches', () => {

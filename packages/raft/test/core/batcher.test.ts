@@ -1,11 +1,11 @@
 import { fc, test as property } from '@fast-check/vitest'
 import { describe, expect, test } from 'vitest'
-import { Gathering } from '../../src/core/gathering.ts'
+import { Batcher } from '../../src/core/batcher.ts'
 import { mutant } from '../mutant.ts'
 
 /** A gathering of numbers on a clock that goes on with its timer alone. */
 class Bench {
-  readonly held: Gathering<number>
+  readonly held: Batcher<number>
   now = 0
   #dueAt: number | undefined
 
@@ -19,7 +19,7 @@ class Bench {
       },
       elapsed: () => this.now,
     }
-    this.held = new Gathering<number>(context, 'linger', lingerMs)
+    this.held = new Batcher<number>(context, 'linger', lingerMs)
   }
 
   get timer(): boolean {
@@ -33,7 +33,7 @@ class Bench {
   }
 }
 
-function add(held: Gathering<number>, count: number): void {
+function add(held: Batcher<number>, count: number): void {
   for (let i = 0; i < count; i++) held.add(i)
 }
 

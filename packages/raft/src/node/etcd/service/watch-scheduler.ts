@@ -1,38 +1,38 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Store } from '../../../store/store.ts'
 import { ChangedKeys } from './changed-keys.ts'
-import { Watchers } from './watchers.ts'
+import { WatcherIndex } from './watcher-index.ts'
 
-/** Watches may take so much of one turn of the event loop. Raft's heartbeats need the loop too. */
+/** The time budget for watches per turn of the event loop, which Raft's heartbeats need too. */
 const turnMs: Milliseconds = 10
 const watchersMax = 100_000
 /** A watch keeps its range in memory, outside the quota of the store. */
 const rangeBytesMax = 4096
 
-/** What a stream of watches does when it is its turn. */
-interface Served {
+/** A watch stream, as the scheduler sees it. */
+interface ScheduledStream {
   /** Sends one response, and returns whether there may be another one. */
   sendNext(): boolean
   notifyProgress(): void
 }
 
-/** Gives the watch streams of a gateway their turns. They read the history of this node's own store. */
-export class Watching {
-  readonly index: Watchers
+/** Schedules a gateway's watch streams round-robin. They read the history of this node's store. */
+export class WatchScheduler {
+  readonly index: WatcherIndex
   readonly changedKeys: ChangedKeys
-  readonly streams: Set<Served> = new Set()
+  readonly streams: Set<ScheduledStream> = new Set()
   /** The streams that may have something to send, in the order of their turns. */
-  readonly due: Set<Served> = new Set()
+  readonly due: Set<ScheduledStream> = new Set()
   /** The streams that have something to send once the store reaches a later revision. */
-  readonly awaiting: Set<Served> = new Set()
+  readonly awaiting: Set<ScheduledStream> = new Set()
   #isScheduled = false
 
   constructor(store: Store) {
-    this.index = new Watchers(store)
+    this.index = new WatcherIndex(store)
     this.changedKeys = new ChangedKeys(store)
   }
 
-  /** Why there is no room for another watch, whose key and end have so many bytes. */
+  /** Why a new watch is rejected, if it is. `rangeBytes` is the size of its key and range end. */
   refusalOf(rangeBytes: number): string | undefined {
     if (rangeBytes > rangeBytesMax)
       return `lockstep: the range of a watch has at most ${rangeBytesMax} bytes`
@@ -42,21 +42,21 @@ export class Watching {
   }
 
   /** Sends the events of the changes since the last call. */
-  look(): void {
-    if (!this.index.look()) return
+  poll(): void {
+    if (!this.index.poll()) return
     for (const stream of this.awaiting) this.due.add(stream)
     this.awaiting.clear()
     this.#work()
   }
 
   /** Gives a stream a turn soon. */
-  serve(stream: Served): void {
+  serve(stream: ScheduledStream): void {
     this.due.add(stream)
     this.#workLater()
   }
 
   notifyProgress(): void {
-    this.look()
+    this.poll()
     for (const stream of this.streams) stream.notifyProgress()
   }
 
@@ -65,7 +65,7 @@ export class Watching {
     this.#isScheduled = true
     setImmediate(() => {
       this.#isScheduled = false
-      this.look()
+      this.poll()
       this.#work()
     })
   }

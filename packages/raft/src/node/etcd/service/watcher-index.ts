@@ -2,18 +2,18 @@ import { type Change, keyOf, type Revision } from '../../../store/key-value.ts'
 import { isIn, type KeyRange } from '../../../store/range.ts'
 import type { Store } from '../../../store/store.ts'
 
-/** What the index knows of a watcher. */
-export interface Indexed {
+/** A watcher, as the index sees it. */
+export interface IndexedWatcher {
   readonly range: KeyRange
   /** Its keys may have changed from this revision on. */
   wake(from: Revision): void
 }
 
 /** All watchers of a gateway, by their keys. A change costs little for those that it does not concern. */
-export class Watchers {
+export class WatcherIndex {
   readonly #store: Store
-  readonly #ofKeys = new Map<string, Set<Indexed>>()
-  readonly #ofRanges = new Set<Indexed>()
+  readonly #ofKeys = new Map<string, Set<IndexedWatcher>>()
+  readonly #ofRanges = new Set<IndexedWatcher>()
   #size = 0
   #seen: Revision
 
@@ -31,14 +31,14 @@ export class Watchers {
     return this.#seen
   }
 
-  add(watcher: Indexed): void {
+  add(watcher: IndexedWatcher): void {
     const { key, end } = watcher.range
     if (end === undefined) this.#ofKeys.set(key, (this.#ofKeys.get(key) ?? new Set()).add(watcher))
     else this.#ofRanges.add(watcher)
     this.#size++
   }
 
-  delete(watcher: Indexed): void {
+  delete(watcher: IndexedWatcher): void {
     const { key, end } = watcher.range
     const watchers = end === undefined ? this.#ofKeys.get(key) : this.#ofRanges
     if (watchers?.delete(watcher) === true) this.#size--
@@ -46,7 +46,7 @@ export class Watchers {
   }
 
   /** Wakes the watchers whose keys have changed since the last call. Returns whether the store has changed. */
-  look(): boolean {
+  poll(): boolean {
     const { revision, compacted, history } = this.#store
     const from = this.#seen + 1
     if (revision < from) return false

@@ -1,11 +1,11 @@
 /**
- * Following a leader: a follower checks entries (§5.3) and snapshots (§7) against its log before it
- * takes them. It answers once they are on its disk.
+ * The follower's side of replication. It checks entries (§5.3) and snapshots (§7) against its log before it
+ * accepts them, and responds once they are durable.
  */
 import { assert, type Context, type NodeId } from '@lockstep/process'
 import type { Commitment } from './commitment.ts'
-import { type Founding, unnumbered } from './founding.ts'
-import type { Marking } from './marks.ts'
+import { type ClusterIdentity, legacyClusterId } from './cluster-identity.ts'
+import type { MarkContext } from './marks.ts'
 import type { Membership } from './membership.ts'
 import type {
   AppendEntries,
@@ -20,30 +20,30 @@ import type { PersistentState } from './persistent-state.ts'
 import type { Rules } from './rules.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, noTerm } from './term.ts'
 
-type Out = Pick<Context, 'random'> & Marking
+type Runtime = Pick<Context, 'random'> & MarkContext
 
 const diskIdMax = 2 ** 48
 
-/** The part of a follower that changes its log as the leader says. */
-export class Following {
-  readonly #context: Out
+/** Applies the leader's messages to a follower's log. */
+export class Follower {
+  readonly #context: Runtime
   readonly #rules: Rules
   readonly #persistent: PersistentState
   readonly #commitment: Commitment
   readonly #membership: Membership
-  readonly #founding: Founding
+  readonly #identity: ClusterIdentity
   readonly #state: NodeState
   /** The id of this blank disk. After a restart it has another one, and the leader admits it again. */
   #diskId: number | undefined
 
   constructor(
-    context: Out,
+    context: Runtime,
     rules: Rules,
     parts: {
       readonly persistent: PersistentState
       readonly commitment: Commitment
       readonly membership: Membership
-      readonly founding: Founding
+      readonly identity: ClusterIdentity
       readonly state: NodeState
     },
   ) {
@@ -52,15 +52,15 @@ export class Following {
     this.#persistent = parts.persistent
     this.#commitment = parts.commitment
     this.#membership = parts.membership
-    this.#founding = parts.founding
+    this.#identity = parts.identity
     this.#state = parts.state
   }
 
   /**
-   * Does what a leader says, and returns the answer. The leader's term is not later than that of this
+   * Handles a leader's message, and returns the response. The leader's term is not later than that of this
    * node. Returns `undefined` if the message contradicts a committed entry, which no leader does.
    */
-  answerTo(
+  handle(
     from: NodeId,
     sent: FromLeader,
   ): AppendResult | SnapshotResult | LeaderConfirmed | undefined {
@@ -75,7 +75,8 @@ export class Following {
   /** An admission counts only for the disk that it names. A leader of an older version names none. */
   #takeAdmission({ until, disk }: AppendEntries | InstallSnapshot): void {
     if (until === undefined || (disk !== undefined && disk !== this.#diskId)) return
-    // A late refusal can cause a second admission. It must not take the vote of a node that has caught up.
+    // A late rejection can cause a second admission. It must not suspend the vote of a node that has caught
+    // up.
     this.#diskId = undefined
     this.#persistent.admit(until)
   }
@@ -85,73 +86,73 @@ export class Following {
    */
   #onAppendEntries(from: NodeId, sent: AppendEntries): AppendResult | undefined {
     const { log, term, commit } = this.#state
-    if (sent.term < term) return this.#rejects(sent)
-    if (!this.#mayTake(sent.founding, sent.prevIndex)) return this.#refusesAsBlank(sent.prevIndex)
+    if (sent.term < term) return this.#rejection(sent)
+    if (!this.#mayAccept(sent.founding, sent.prevIndex)) return this.#blankRejection(sent.prevIndex)
     const end = asIndex(sent.prevIndex + sent.entries.length)
-    if (end <= commit) return this.#matches(commit)
-    const append = behind(log.base, sent)
+    if (end <= commit) return this.#success(commit)
+    const append = withoutCompacted(log.base, sent)
     if (!this.#rules.matchesPrevious(log.termAt(append.prevIndex), append.prevTerm)) {
       this.#context.mark('rejected an append', { from, prevIndex: append.prevIndex })
-      return this.#rejects(append)
+      return this.#rejection(append)
     }
     const known = this.#replace(append)
     if (known === undefined) return undefined
     this.#membership.noteAfter(known)
     this.#commitment.commitUpTo(asIndex(Math.min(append.commit, end)))
-    return this.#matches(end)
+    return this.#success(end)
   }
 
-  /** Takes a part of a snapshot, if the snapshot brings something new. Returns the answer. */
+  /** Accepts a snapshot chunk, unless the log already covers the snapshot. Returns the response. */
   #onInstallSnapshot(from: NodeId, chunk: InstallSnapshot): AppendResult | SnapshotResult {
     const { log, term, commit } = this.#state
     const { index, lastTerm } = chunk
     const isOld = chunk.term < term
-    const founding = chunk.configuration.founding ?? (chunk.limits && unnumbered)
-    if (!isOld && !this.#mayTake(founding, noIndex)) return this.#refusesAsBlank(index)
+    const founding = chunk.configuration.founding ?? (chunk.limits && legacyClusterId)
+    if (!isOld && !this.#mayAccept(founding, noIndex)) return this.#blankRejection(index)
     const isInLog = log.termAt(index) === lastTerm
     if (isOld || this.#rules.needsSnapshot(index, commit, isInLog)) {
       const received = isOld ? 0 : this.#commitment.install(from, chunk)
       if (received !== undefined) return { type: 'SnapshotResult', term, index, received }
     } else this.#commitment.commitUpTo(index)
-    return this.#matches(this.#state.commit)
+    return this.#success(this.#state.commit)
   }
 
   /**
-   * Whether this node takes what follows `prevIndex`. A leader of the first version names no founding and
-   * admits nobody, so the start of its log is always taken.
+   * Whether this node accepts entries after `prevIndex`. A version 1 leader sends no cluster ID and no
+   * admissions, so the start of its log is always accepted.
    */
-  #mayTake(founding: number | undefined, prevIndex: LogIndex): boolean {
+  #mayAccept(founding: number | undefined, prevIndex: LogIndex): boolean {
     if (this.#state.log.last > noIndex) return true
     if (founding === undefined && prevIndex === noIndex) return true
-    const disk = this.#founding.diskFor({ lastIndex: asIndex(1), founding })
+    const disk = this.#identity.diskFor({ lastIndex: asIndex(1), founding })
     if (this.#rules.mayBeginLog(disk, this.#persistent.until)) return true
     this.#persistent.join()
     return false
   }
 
-  #refusesAsBlank(rejected: LogIndex): AppendResult {
+  #blankRejection(rejected: LogIndex): AppendResult {
     this.#diskId ??= 1 + Math.floor(diskIdMax * this.#context.random('disk'))
     const hint = { rejected, hintIndex: noIndex, hintTerm: asTerm(this.#diskId) }
     return { type: 'AppendResult', term: this.#state.term, success: false, ...hint, isBlank: true }
   }
 
-  /** The answer that the log equals the leader's up to an index. */
-  #matches(match: LogIndex): AppendResult {
+  /** The success response: the log matches the leader's up to an index. */
+  #success(match: LogIndex): AppendResult {
     return { type: 'AppendResult', term: this.#state.term, success: true, match }
   }
 
   /**
-   * The answer to an append that does not fit, with a hint where the leader should try next. The hint
+   * The rejection of an append that does not match, with a hint where the leader should try next. The hint
    * skips all entries of later terms, which the leader cannot have:
    *
    * ```
    * index     1 2 3 4 5 6
    * leader    1 1 1 3 3 3    sends the entries after 5, which has term 3
-   * follower  1 1 2 2 2      has term 2 at 5, and answers: try 5, of term 2
+   * follower  1 1 2 2 2      has term 2 at 5, and responds: try 5, of term 2
    * leader                   its last entry of term 2 or earlier is 3: it tries 3 next, not 4
    * ```
    */
-  #rejects({ prevIndex, prevTerm, founding }: AppendEntries): AppendResult {
+  #rejection({ prevIndex, prevTerm, founding }: AppendEntries): AppendResult {
     const { log, term } = this.#state
     const hintIndex = log.lastAtMost(prevTerm, prevIndex)
     const hintTerm = log.termAt(hintIndex) ?? noTerm
@@ -161,8 +162,8 @@ export class Following {
   }
 
   /**
-   * Cuts the entries that conflict with an append, and adds the new ones. Returns the last index
-   * that did not change; `undefined` if the append would replace a committed entry.
+   * Truncates the entries that conflict with an append, and adds the new ones. Returns the last index that
+   * did not change; `undefined` if the append would replace a committed entry.
    */
   #replace({ prevIndex, entries }: AppendEntries): LogIndex | undefined {
     const { log, commit } = this.#state
@@ -196,11 +197,8 @@ export class Following {
   }
 }
 
-/**
- * An append without the entries that this log has removed. They are committed, so they are equal on
- * both nodes.
- */
-function behind(base: LogIndex, append: AppendEntries): AppendEntries {
+/** Strips the entries that this log has compacted from an append. They are committed, so they match. */
+function withoutCompacted(base: LogIndex, append: AppendEntries): AppendEntries {
   const known = base - append.prevIndex
   if (known <= 0) return append
   const prevTerm = append.entries[known - 1]?.term ?? noTerm

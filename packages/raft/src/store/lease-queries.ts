@@ -4,18 +4,18 @@ import type { Leases } from './leases.ts'
 import type { ReadOp, StoreValue } from './operation.ts'
 import { leaseIdBytesMax, valueBytes } from './size.ts'
 
-/** The state in which a question about leases is answered. */
-interface Ground {
+/** The state that a lease query reads. */
+interface LeaseQueryState {
   readonly leases: Leases
   readonly revision: Revision
   /** The time of the log. */
   readonly now: Milliseconds
 }
 
-/** The answer to a question about leases; `undefined` if it would have more than `bytesMax`. */
-export function leaseAnswer(
+/** Serves a lease query; `undefined` if the response would exceed `bytesMax`. */
+export function queryLeases(
   op: Extract<ReadOp, { readonly type: 'time-to-live' | 'leases' }>,
-  { leases, revision, now }: Ground,
+  { leases, revision, now }: LeaseQueryState,
   bytesMax: number,
 ): StoreValue | undefined {
   if (op.type === 'leases') {
@@ -25,8 +25,8 @@ export function leaseAnswer(
   const lease = leases.get(op.lease)
   if (lease === undefined) return { type: 'time-to-live', revision, ttlMs: -1, grantedMs: 0 }
   const ttlMs = Math.max(0, leases.expiryOf(lease) - now)
-  const answer = { type: 'time-to-live', revision, ttlMs, grantedMs: lease.ttlMs } as const
-  if (op.keys !== true) return answer
-  const full = { ...answer, keys: leases.keysOf(op.lease) }
+  const response = { type: 'time-to-live', revision, ttlMs, grantedMs: lease.ttlMs } as const
+  if (op.keys !== true) return response
+  const full = { ...response, keys: leases.keysOf(op.lease) }
   return valueBytes(full) > bytesMax ? undefined : full
 }

@@ -6,8 +6,8 @@ import { storeShapes } from '../../../store/shapes.ts'
 /** A gateway calls only the leader, so its other links need not stay. */
 const idleMs: Milliseconds = 30_000
 
-/** The port over which a gateway reaches the leader. It follows the peers of its node. */
-export class OwnPort {
+/** The client port through which a gateway reaches the leader. It tracks its node's peers. */
+export class LeaderPort {
   readonly port: LiveClient
   readonly #host: GatewayNode['host']
   #peers = ''
@@ -24,11 +24,11 @@ export class OwnPort {
       tls,
       ...(secret !== undefined && { secret }),
     })
-    this.follow()
+    this.refresh()
   }
 
-  /** Takes over the addresses that the node knows now. */
-  follow(): void {
+  /** Adopts the node's current peer addresses. */
+  refresh(): void {
     const peers = this.#host.peers()
     const text = JSON.stringify(peers)
     if (text !== this.#peers) this.port.setNodes(peers)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hashOf } from '../../src/core/hash.ts'
-import { Hints } from '../../src/store/hints.ts'
+import { HashIndex } from '../../src/store/hash-index.ts'
 import { mutant } from '../mutant.ts'
 
 const action = fc.record({
@@ -10,7 +10,7 @@ const action = fc.record({
 })
 
 /** Whatever was added, a key that is found is found where it is, also among keys of one hash. */
-function neverMisleads(build: (isAt: (key: string, place: number) => boolean) => Hints) {
+function neverMisleads(build: (isAt: (key: string, place: number) => boolean) => HashIndex) {
   const hashes = fc.constantFrom(hashOf, (key: string) => hashOf(key) & 15)
   return fc.property(fc.array(action, { maxLength: 400, size: 'max' }), hashes, (actions, hash) => {
     const places = new Map<string, number>()
@@ -37,7 +37,7 @@ function neverMisleads(build: (isAt: (key: string, place: number) => boolean) =>
 /** The share of that many keys that are found after all were added. */
 function foundOf(keys: number, hash: (key: string) => number): number {
   const names = Array.from({ length: keys }, (_, key) => `/registry/pods/default/${key}`)
-  const hints = new Hints((key, place) => names[place] === key)
+  const hints = new HashIndex((key, place) => names[place] === key)
   for (const [place, name] of names.entries()) hints.add(hash(name), place)
   return names.filter((name, place) => hints.find(name, hash(name)) === place).length / keys
 }
@@ -45,7 +45,7 @@ function foundOf(keys: number, hash: (key: string) => number): number {
 describe('the hints', () => {
   it('are right or silent', () => {
     fc.assert(
-      neverMisleads((isAt) => new Hints(isAt)),
+      neverMisleads((isAt) => new HashIndex(isAt)),
       { numRuns: 60 },
     )
   })
@@ -53,7 +53,7 @@ describe('the hints', () => {
   it('are not if the caller does not check the key that it finds', () => {
     expect(
       fc.check(
-        neverMisleads(() => new Hints(() => true)),
+        neverMisleads(() => new HashIndex(() => true)),
         mutant,
       ).failed,
     ).toBe(true)
@@ -68,7 +68,7 @@ describe('the hints', () => {
   })
 
   it('have room again after keys were removed', () => {
-    const hints = new Hints(() => true)
+    const hints = new HashIndex(() => true)
     for (let key = 0; key < 10_000; key++) {
       if (key >= 10) hints.delete(hashOf(`key ${key - 10}`), key % 10)
       hints.add(hashOf(`key ${key}`), key % 10)

@@ -3,14 +3,14 @@ import type { NodeState } from './node-state.ts'
 import type { Progress } from './progress.ts'
 
 /**
- * Checks the invariants of a node at the end of every turn. They hold for every message that the
- * node may receive. A node that breaks one of them must end: it might acknowledge entries that it
- * does not have.
+ * Checks the invariants of a node at the end of every turn. They hold for every message that the node may
+ * receive. A node that breaks one of them must crash: it might acknowledge entries that it does not have.
  *
- * The invariants of a single step are checked in that step, in `Log`, `Commitment`, `Progress` and
- * `Raft`.
+ * The invariants of a single step are checked in that step, in `Log`, `Commitment`, `Progress` and `Raft`.
  */
-export function assertSound(node: NodeState & { readonly followers: readonly Progress[] }): void {
+export function assertInvariants(
+  node: NodeState & { readonly followers: readonly Progress[] },
+): void {
   const { log, role, commit, applied, followers } = node
   const { base, durable, last } = log
   assert(

@@ -1,8 +1,9 @@
 /**
- * Sends the writes of all clients to the leader. They travel in sessions, so that a retry after a failover is applied
- * once. A session keeps its answers until they have arrived, and refuses further writes once these are large. So only
- * writes with short answers share a session. Keep-alives have their own, and wait behind no other write. Costly
- * transactions go one at a time, because every node applies all committed entries in one step.
+ * Sends the writes of all clients to the leader. They use sessions, so that a retry after a failover is
+ * applied once. A session caches its responses until they are acknowledged, and rejects further writes once
+ * these are large. So only writes with small responses share a session. Keep-alives have their own, and wait
+ * behind no other write. Costly transactions go one at a time, because every node applies all committed
+ * entries in one step.
  */
 import { type Port, unreachable } from '@lockstep/process'
 import type { Outcome } from '../../../core/client/outcome.ts'
@@ -18,11 +19,11 @@ import { FairQueue } from './fair-queue.ts'
 
 type Session = TryRaftClient<StoreOp, StoreValue, ReadOp>
 
-/** The most writes in flight whose answers may be large. Each has a session to itself. */
+/** The limit on in-flight writes whose responses may be large. Each has its own session. */
 const exclusiveMax = 64
-/** A transaction that may look at more keys is costly. */
+/** A transaction that may scan more keys is costly. */
 const cheapKeysMax = 1000
-/** The most writes of one connection that wait in one queue. */
+/** The limit on queued writes per connection and queue. */
 const waitingMax = 10_000
 
 /** The writes of one kind. */
@@ -31,7 +32,7 @@ interface Lane {
   readonly propose: Session['propose']
 }
 
-export class Writes {
+export class WriteForwarder {
   readonly #short: Lane
   readonly #keepAlives: Lane
   readonly #large: Lane
@@ -84,19 +85,19 @@ export class Writes {
 
   #laneOf(op: StoreOp): Lane {
     if (op.type === 'keep-alive') return this.#keepAlives
-    if (op.type === 'txn' && keysLookedAt(op, this.#store) > cheapKeysMax) return this.#costly
+    if (op.type === 'txn' && keysScanned(op, this.#store) > cheapKeysMax) return this.#costly
     const mayBeLarge =
       op.type === 'txn' ? returnsValues(op) : op.type === 'time-to-live' && op.keys === true
     return mayBeLarge ? this.#large : this.#short
   }
 }
 
-/** About how many keys and changes a step looks at now, in the costlier of its branches. */
-function keysLookedAt(step: TxnStep, store: Store): number {
+/** Estimates how many keys and changes a step would scan now, in the costlier of its branches. */
+function keysScanned(step: TxnStep, store: Store): number {
   const count = (range: KeyRange): number =>
     range.end === undefined ? 0 : countIn(store.state.keys, range)
   const sum = (steps: readonly TxnStep[]): number =>
-    steps.reduce((keys, one) => keys + keysLookedAt(one, store), 0)
+    steps.reduce((keys, one) => keys + keysScanned(one, store), 0)
   switch (step.type) {
     case 'txn': {
       const compared = step.compare.reduce((keys, one) => keys + count(one), 0)

@@ -9,8 +9,8 @@ import { kvBytes } from './size.ts'
 import type { Store } from './store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from './watch-event.ts'
 
-/** A watcher's question that waits for events. */
-interface Held {
+/** A long poll that waits for events. */
+interface LongPoll {
   readonly client: NodeId
   readonly watch: Watch
   /** The first revision that the watcher has not seen. */
@@ -19,7 +19,7 @@ interface Held {
 }
 
 /** How many changes of its next revision a watcher has seen. */
-function skippedBy({ from, watch }: Held): number {
+function skippedBy({ from, watch }: LongPoll): number {
   return from === watch.fromRevision ? (watch.skip ?? 0) : 0
 }
 
@@ -27,7 +27,7 @@ function watched(events: readonly WatchEvent[], next: Revision, skip: number): W
   return { type: 'watched', events, next, ...(skip === 0 ? {} : { skip }) }
 }
 
-/** The event of a change for a question; `undefined` if nobody who shares it wants the change. */
+/** The event of a change for a request; `undefined` if none of its watchers wants it. */
 function eventFor(
   change: Change,
   { range, more = [], filter }: Pick<Watch, 'range' | 'more' | 'filter'>,
@@ -39,12 +39,12 @@ function eventFor(
 }
 
 /** Whether a watcher wants one of the changes, which are sorted by their keys. */
-function isNewsFor({ from, watch }: Held, byKey: readonly Change[]): boolean {
+function hasEventsFor({ from, watch }: LongPoll, byKey: readonly Change[]): boolean {
   const { range, more = [], filter } = watch
-  return [range, ...more].some((one) => isNewsIn(one, from, filter, byKey))
+  return [range, ...more].some((one) => hasEventsIn(one, from, filter, byKey))
 }
 
-function isNewsIn(
+function hasEventsIn(
   range: KeyRange,
   from: Revision,
   filter: WatchFilter,
@@ -69,25 +69,25 @@ function eventBytes({ before, after }: Change, { prevKv }: WatchFilter): number 
   return 32 + kvBytes(after) + (prevKv === true ? kvBytes(before) : 0)
 }
 
-/** The timer that ends the wait of a watcher. */
+/** The timer that expires long polls. */
 export const watchTimer = 'watch'
 
-/** The longest time that a question waits. */
+/** The maximum duration of a long poll. */
 const waitMaxMs = 60_000
 
 /**
- * The questions of watchers. Each asks for the events of some keys since a revision.
+ * Serves watches as long polls, each for the events of some keys since a revision.
  *
- * Any node answers from its own state, in which all entries are committed. It answers at once if
- * there are events, otherwise after the next event, or when the time is up. An answer holds whole
- * revisions and names the next revision. The watcher continues from there, at any node. So the
- * watcher misses no event and sees none twice, and no node has to remember the watcher.
+ * Any node serves them from its own committed state. It responds immediately if there are events, and
+ * otherwise at the next event or on timeout. A response has whole revisions and the next revision, from which
+ * the watcher continues at any node. So the watcher sees every event exactly once, and nodes keep no state
+ * between polls.
  */
-export class Watches {
+export class WatchServer {
   readonly #context: Context<WatchReply>
   readonly #store: Store
   readonly #config: Pick<StoreConfig, 'watchesMax' | 'watchBytesMax'>
-  readonly #held = new Set<Held>()
+  readonly #polls = new Set<LongPoll>()
   /** The revision up to which all waiting watchers have seen the events. */
   #seen: Revision
   #timerAt: Milliseconds | undefined
@@ -103,118 +103,118 @@ export class Watches {
     this.#seen = store.revision
   }
 
-  /** How many questions wait. */
+  /** The number of pending polls. */
   get size(): number {
-    return this.#held.size
+    return this.#polls.size
   }
 
-  /** Takes a question. `founding` is the cluster of this node. */
+  /** Handles a watch request. `founding` is this node's cluster ID. */
   receive(client: NodeId, watch: Watch, founding: number | undefined): void {
     const { watchesMax } = this.#config
     const dueAt = this.#context.elapsed() + Math.min(waitMaxMs, watch.waitMs)
-    const held: Held = { client, watch, from: watch.fromRevision, dueAt }
+    const poll: LongPoll = { client, watch, from: watch.fromRevision, dueAt }
     // Another cluster has other events under the same revisions.
     if (watch.founding !== undefined && watch.founding !== founding)
-      return this.#reply(held, { type: 'other-cluster' })
-    if (this.#answer(held)) return
-    if (this.#held.size >= watchesMax) {
-      this.#mark('refused an overload', { watches: this.#held.size })
-      return this.#reply(held, { type: 'overloaded' })
+      return this.#reply(poll, { type: 'other-cluster' })
+    if (this.#respond(poll)) return
+    if (this.#polls.size >= watchesMax) {
+      this.#mark('refused an overload', { watches: this.#polls.size })
+      return this.#reply(poll, { type: 'overloaded' })
     }
-    this.#held.add(held)
+    this.#polls.add(poll)
     this.#awaitTime(dueAt)
   }
 
-  /** Answers the watchers that have events since the last call. Called at the end of a turn. */
+  /** Responds to the watchers that have events since the last call. Called at the end of a turn. */
   flush(): void {
     const { revision, compacted } = this.#store
     if (revision === this.#seen) return
     const from = this.#seen + 1
     this.#seen = revision
-    if (this.#held.size === 0) return
-    if (from >= compacted) return this.#show([...this.#store.history.since(from)])
+    if (this.#polls.size === 0) return
+    if (from >= compacted) return this.#notify([...this.#store.history.since(from)])
     // The store was restored from a snapshot, whose history lacks some of the events.
-    for (const held of this.#held) if (this.#answer(held)) this.#held.delete(held)
+    for (const poll of this.#polls) if (this.#respond(poll)) this.#polls.delete(poll)
   }
 
-  /** Answers the questions whose time is up. Without a leader, silence does not mean that nothing has happened. */
+  /** Responds to expired polls. Without a leader, having no events does not prove that there were none. */
   timedOut(knowsLeader: boolean): void {
     this.#timerAt = undefined
     const now = this.#context.elapsed()
-    for (const held of this.#held) {
-      if (held.dueAt > now) this.#awaitTime(held.dueAt)
+    for (const poll of this.#polls) {
+      if (poll.dueAt > now) this.#awaitTime(poll.dueAt)
       else {
-        this.#held.delete(held)
-        const progress = watched([], this.#next(held), skippedBy(held))
-        this.#reply(held, knowsLeader ? progress : { type: 'no-leader' })
+        this.#polls.delete(poll)
+        const progress = watched([], this.#next(poll), skippedBy(poll))
+        this.#reply(poll, knowsLeader ? progress : { type: 'no-leader' })
       }
     }
   }
 
-  #show(changes: readonly Change[]): void {
+  #notify(changes: readonly Change[]): void {
     const byKey = changes.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
-    for (const held of this.#held) {
-      if (isNewsFor(held, byKey) && this.#answer(held)) this.#held.delete(held)
-      else held.from = this.#next(held)
+    for (const poll of this.#polls) {
+      if (hasEventsFor(poll, byKey) && this.#respond(poll)) this.#polls.delete(poll)
+      else poll.from = this.#next(poll)
     }
   }
 
-  /** Answers if there are events, if they were compacted, or if the watcher has half a revision. */
-  #answer(held: Held): boolean {
+  /** Responds if there are events, if they were compacted, or if the watcher has half a revision. */
+  #respond(poll: LongPoll): boolean {
     const { compacted, revision } = this.#store
-    if (held.from < compacted) {
-      this.#mark('cancelled a watch of a compacted revision', { from: held.from, compacted })
-      this.#reply(held, { type: 'watch-compacted', compacted })
+    if (poll.from < compacted) {
+      this.#mark('cancelled a watch of a compacted revision', { from: poll.from, compacted })
+      this.#reply(poll, { type: 'watch-compacted', compacted })
       return true
     }
-    const { events, next, skip } = this.#eventsFor(held)
+    const { events, next, skip } = this.#eventsFor(poll)
     // A node that lags behind may not have the revision that the watcher saw a part of.
-    const isAwaited = skippedBy(held) > 0 && held.from <= revision
+    const isAwaited = skippedBy(poll) > 0 && poll.from <= revision
     if (events.length === 0 && !isAwaited) {
-      held.from = this.#next(held)
+      poll.from = this.#next(poll)
       return false
     }
     if (next <= revision) this.#mark('answered a watch in parts', { upTo: next - 1, revision })
-    this.#reply(held, watched(events, next, skip))
+    this.#reply(poll, watched(events, next, skip))
     return true
   }
 
   /**
-   * The events of whole revisions, up to about the bytes of one answer, and the revision after them.
-   * If the first revision with events is too large, then only its first events: `skip` says how
-   * many changes of the revision `next` they cover.
+   * The events of whole revisions, up to about the size of one response, and the revision after them. If the
+   * first revision with events is too large, then only its first events: `skip` says how many changes of the
+   * revision `next` they cover.
    */
-  #eventsFor(held: Held): { events: WatchEvent[]; next: Revision; skip: number } {
-    const { watch } = held
+  #eventsFor(poll: LongPoll): { events: WatchEvent[]; next: Revision; skip: number } {
+    const { watch } = poll
     const events: WatchEvent[] = []
     let bytes = 0
-    /** How many changes of the current revision were looked at. */
-    let looked = 0
-    let revision = held.from
+    /** How many changes of the current revision were scanned. */
+    let scanned = 0
+    let revision = poll.from
     /** How many events belong to earlier revisions. */
     let whole = 0
-    for (const change of this.#store.history.since(held.from)) {
+    for (const change of this.#store.history.since(poll.from)) {
       if (change.revision !== revision) {
         revision = change.revision
-        looked = 0
+        scanned = 0
         whole = events.length
       }
-      looked++
-      if (revision === held.from && looked <= skippedBy(held)) continue
+      scanned++
+      if (revision === poll.from && scanned <= skippedBy(poll)) continue
       const event = eventFor(change, watch)
       if (event === undefined) continue
       bytes += eventBytes(change, watch.filter)
       if (bytes > this.#config.watchBytesMax && events.length > 0) {
-        if (whole === 0) return { events, next: revision, skip: looked - 1 }
+        if (whole === 0) return { events, next: revision, skip: scanned - 1 }
         return { events: events.slice(0, whole), next: revision, skip: 0 }
       }
       events.push(event)
     }
-    return { events, next: Math.max(held.from, this.#store.revision + 1), skip: 0 }
+    return { events, next: Math.max(poll.from, this.#store.revision + 1), skip: 0 }
   }
 
-  /** The next revision for a question without events so far. */
-  #next({ from }: Held): Revision {
+  /** The next revision for a poll without events so far. */
+  #next({ from }: LongPoll): Revision {
     return Math.max(from, this.#store.revision + 1)
   }
 
@@ -224,7 +224,7 @@ export class Watches {
     this.#context.setTimer(watchTimer, Math.max(1, dueAt - this.#context.elapsed()))
   }
 
-  #reply({ client, watch }: Held, result: WatchResult): void {
+  #reply({ client, watch }: LongPoll, result: WatchResult): void {
     this.#context.send(client, { type: 'ClientReply', re: watch.id, result })
   }
 

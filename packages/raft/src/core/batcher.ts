@@ -1,0 +1,115 @@
+import type { Context, Milliseconds } from '@lockstep/process'
+
+type Timers = Pick<Context, 'setTimer' | 'clearTimer' | 'elapsed'>
+
+/** The fraction of the expected requests that a batch waits for, since some clients send no more. */
+const awaitedFraction = 0.9
+
+/** Expected requests are already in transit, so the wait ends after a gap of this fraction of `lingerMs`. */
+const gapFraction = 0.1
+
+/**
+ * Delays requests to batch them: proposals share an append and a sync, and reads share a ReadIndex round.
+ *
+ * Clients whose requests commit together get their responses together, and most send their next requests
+ * together. If the first of these were sent alone, the rest would wait for the next batch. Two groups would
+ * alternate, each half as large as it could be:
+ *
+ * ```
+ * alone     a is sent | b c d wait       | a waits | b c d are sent | ...
+ * together  a waits for b c d            | a b c d are sent         | ...
+ * ```
+ *
+ * So requests wait until the in-flight batch is done, and then until there are about as many as were in
+ * flight or queued before. A single client is never delayed: after a batch of one, one request is enough.
+ */
+export class Batcher<Item> {
+  readonly #context: Timers
+  readonly #timer: string
+  readonly #lingerMs: Milliseconds
+  #items: Item[] = []
+  /** The size of the in-flight batch; 0 without one. */
+  #inFlight = 0
+  /** How many requests the next batch waits for. */
+  #awaited = 1
+  #isOverdue = false
+  /** What the timer limits, if it is set: the wait for the in-flight batch, or for more requests. */
+  #timed: 'batch' | 'requests' | undefined
+  /** How many requests were queued when the timer was set to wait for more. */
+  #seen = 0
+  /** When the wait for more requests began. */
+  #waitsSince: Milliseconds = 0
+
+  /**
+   * No request waits longer than `lingerMs`. It waits for others only while they keep coming, each
+   * within a tenth of that time. `timer` is the name of the timer that ends the wait.
+   */
+  constructor(context: Timers, timer: string, lingerMs: Milliseconds) {
+    this.#context = context
+    this.#timer = timer
+    this.#lingerMs = lingerMs
+  }
+
+  /** The number of queued requests. */
+  get size(): number {
+    return this.#items.length
+  }
+
+  add(item: Item): void {
+    this.#items.push(item)
+  }
+
+  /** Returns all queued requests if the batch is due. Otherwise returns none, and sets the timer. */
+  take(): readonly Item[] {
+    if (this.#items.length === 0) return this.#items
+    const isTime = this.#inFlight === 0 && this.#items.length >= this.#awaited
+    if (isTime || this.#isOverdue || this.#lingerMs === 0) return this.#drain()
+    const waitsFor = this.#inFlight > 0 ? 'batch' : 'requests'
+    if (this.#timed === waitsFor) return []
+    this.#timed = waitsFor
+    if (waitsFor === 'batch') this.#context.setTimer(this.#timer, this.#lingerMs)
+    else {
+      this.#waitsSince = this.#context.elapsed()
+      this.#awaitNext()
+    }
+    return []
+  }
+
+  /** The last batch was committed or served. */
+  done(): void {
+    this.#awaited = Math.max(1, awaitedFraction * (this.#inFlight + this.#items.length))
+    this.#inFlight = 0
+  }
+
+  /** The timer fired: the next `take` takes all, unless more requests came meanwhile. */
+  timedOut(): void {
+    const waited = this.#context.elapsed() - this.#waitsSince
+    const isComing = this.#timed === 'requests' && this.#items.length > this.#seen
+    if (isComing && waited < this.#lingerMs) return this.#awaitNext()
+    this.#timed = undefined
+    this.#isOverdue = true
+  }
+
+  /** Resets the batcher, and returns the queued requests. */
+  clear(): readonly Item[] {
+    const items = this.#drain()
+    this.#inFlight = 0
+    this.#awaited = 1
+    return items
+  }
+
+  #awaitNext(): void {
+    this.#seen = this.#items.length
+    this.#context.setTimer(this.#timer, gapFraction * this.#lingerMs)
+  }
+
+  #drain(): readonly Item[] {
+    const items = this.#items
+    this.#items = []
+    this.#inFlight = items.length
+    this.#isOverdue = false
+    if (this.#timed !== undefined) this.#context.clearTimer(this.#timer)
+    this.#timed = undefined
+    return items
+  }
+}
