@@ -1,7 +1,7 @@
 import { assert } from '@lockstep/process'
 import type { ZabConfig } from './config.ts'
 
-/** The requests that wait for an answer: those of one client, or of one server. */
+/** The outstanding requests of one client or one server. */
 export interface Load {
   count: number
   bytes: number
@@ -17,35 +17,35 @@ export function mayWait(
 }
 
 /**
- * Decides which requests a server passes on to its leader.
+ * Admission control for the requests that a server forwards to its leader.
  *
- * Every request goes while less is open than a leader can have pending. Beyond that, each client gets an
- * equal share of that amount, and at least one request. So a client with many requests cannot starve one
- * with few. At the hard limits nothing goes.
+ * All are admitted while the outstanding load is below the leader's pending limit. Beyond that, each client
+ * gets an equal share of that limit, and at least one request, so a busy client cannot starve others. At the
+ * hard limits, none is admitted.
  */
 export class Admission {
   readonly #config: ZabConfig
   readonly #total: Load = { count: 0, bytes: 0 }
-  /** How many clients have an open request. */
+  /** How many clients have an outstanding request. */
   #clients = 0
 
   constructor(config: ZabConfig) {
     this.#config = config
   }
 
-  /** Whether a client with this load may open a request of so many bytes. */
+  /** Whether a client with this load may add a request of this size. */
   admits(client: Load, bytes: number): boolean {
     if (!mayWait(this.#total, bytes, this.#config)) return false
     return this.#isWithin(this.#total, 1) || this.#isWithin(client, this.#clients)
   }
 
-  /** A request of a client is open. */
+  /** Counts an admitted request. */
   open(client: Load, bytes: number): void {
     if (client.count === 0) this.#clients++
     this.#add(client, 1, bytes)
   }
 
-  /** A request of a client has its answer. */
+  /** Releases a completed request. */
   close(client: Load, bytes: number): void {
     this.#add(client, -1, -bytes)
     if (client.count === 0) this.#clients--

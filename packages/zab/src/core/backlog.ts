@@ -14,10 +14,10 @@ interface Queued {
 type Limits = Pick<ZabConfig, 'waitingMax' | 'waitingBytesMax'>
 
 /**
- * The operations for which a leader has no room yet, in the order of their arrival.
+ * The FIFO queue of operations that a leader cannot propose yet.
  *
- * Each server may have here what its `Admission` lets in. So only a server with higher limits than its
- * leader is refused, and it takes no room from the others.
+ * Each server may queue as much as its `Admission` allows. So only a server with higher limits than its
+ * leader is rejected, and it cannot crowd out the others.
  */
 export class Backlog {
   readonly #limits: Limits
@@ -37,7 +37,7 @@ export class Backlog {
     return this.#urgent.size > 0
   }
 
-  /** Returns false if too much of that server waits already. */
+  /** Returns false if the origin server has exhausted its quota. */
   add(op: unknown, origin: Origin, isUrgent: boolean): boolean {
     const load = this.#loadOf(origin)
     const bytes = sizeOf(op)

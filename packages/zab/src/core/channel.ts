@@ -1,20 +1,19 @@
 /**
- * A channel between two servers: packets arrive once and in their order, over a network that loses,
- * doubles and reorders messages.
+ * A reliable FIFO channel between two servers, over a network that loses, duplicates and reorders messages.
  *
- * ZAB needs this (§3 of the paper, 'prefix property'). ZooKeeper takes TCP for it. Here the packets
- * have numbers. The receiver keeps early packets until those before them are there, and the sender
- * repeats what nobody confirmed.
+ * ZAB needs this (§3 of the paper, 'prefix property'), and ZooKeeper gets it from TCP. Here packets have
+ * sequence numbers: the receiver buffers out-of-order packets, and the sender retransmits unacknowledged
+ * ones.
  *
- * Each end has a number that never comes again. So a packet of an earlier channel, or of an earlier
- * run of a server, belongs to no channel.
+ * Each end has an ID that is never reused, so a packet from an earlier channel or incarnation matches no
+ * channel.
  */
 import { assert, type Context, type Milliseconds, type NodeId } from '@lockstep/process'
 import type { ZabConfig } from './config.ts'
-import type { Link, Linked, Packet } from './messages.ts'
+import type { Link, ChannelMessage, Packet } from './messages.ts'
 
-/** A packet that the other end has not confirmed. */
-interface Flying {
+/** An unacknowledged packet. */
+interface InFlightPacket {
   readonly packet: Packet
   readonly number: number
   readonly bytes: number
@@ -24,95 +23,94 @@ interface Flying {
 
 type Limits = Pick<ZabConfig, 'resendMs' | 'inFlightMax' | 'inFlightBytesMax'>
 
-type World = Pick<Context<Linked>, 'send' | 'elapsed'>
+type Runtime = Pick<Context<ChannelMessage>, 'send' | 'elapsed'>
 
 /** One end of a channel. */
 export class Channel {
   readonly peer: NodeId
-  /** The number of this end. */
+  /** This end's ID. */
   readonly own: number
-  readonly #world: World
+  readonly #runtime: Runtime
   readonly #config: Limits
-  /** The number of the other end; 0 while it is not known. */
-  #theirs: number
+  #peerEnd: number
   /** Whether the other end opened the channel. Its first packets cannot name this end. */
-  readonly #isAnswer: boolean
-  readonly #flying: Flying[] = []
-  #flyingBytes = 0
+  readonly #isInbound: boolean
+  readonly #inFlight: InFlightPacket[] = []
+  #inFlightBytes = 0
   #sent = 0
   #received = 0
   readonly #early = new Map<number, Packet>()
-  #heardAt: Milliseconds
-  #movedAt: Milliseconds
+  #receivedAt: Milliseconds
+  #progressAt: Milliseconds
 
   constructor(
-    world: World,
+    runtime: Runtime,
     config: Limits,
     peer: NodeId,
     ends: { readonly own: number; readonly theirs: number },
   ) {
     this.peer = peer
     this.own = ends.own
-    this.#theirs = ends.theirs
-    this.#isAnswer = ends.theirs !== 0
-    this.#world = world
+    this.#peerEnd = ends.theirs
+    this.#isInbound = ends.theirs !== 0
+    this.#runtime = runtime
     this.#config = config
-    this.#heardAt = world.elapsed()
-    this.#movedAt = this.#heardAt
+    this.#receivedAt = runtime.elapsed()
+    this.#progressAt = this.#receivedAt
   }
 
-  /** The number of the other end; 0 while it is not known. */
+  /** The other end's ID; 0 while it is unknown. */
   get theirs(): number {
-    return this.#theirs
+    return this.#peerEnd
   }
 
-  /** Whether another packet may leave. If not, the sender waits until some are confirmed. */
+  /** Whether the send window has room for another packet. */
   get hasRoom(): boolean {
     const { inFlightMax, inFlightBytesMax } = this.#config
-    return this.#flying.length < inFlightMax && this.#flyingBytes < inFlightBytesMax
+    return this.#inFlight.length < inFlightMax && this.#inFlightBytes < inFlightBytesMax
   }
 
   /** Whether the other end has every packet. */
   get isConfirmed(): boolean {
-    return this.#flying.length === 0
+    return this.#inFlight.length === 0
   }
 
-  /** How long the other end said nothing. */
+  /** The time since the last message from the other end. */
   get silence(): Milliseconds {
-    return this.#world.elapsed() - this.#heardAt
+    return this.#runtime.elapsed() - this.#receivedAt
   }
 
-  /** How long the other end may have heard nothing: it is silent, or the oldest packet is not confirmed. */
+  /** How long the other end may have received nothing: its silence, or the age of the oldest unacknowledged packet. */
   get unheardMs(): Milliseconds {
-    const now = this.#world.elapsed()
-    return Math.max(this.silence, now - (this.#flying[0]?.firstSentAt ?? now))
+    const now = this.#runtime.elapsed()
+    return Math.max(this.silence, now - (this.#inFlight[0]?.firstSentAt ?? now))
   }
 
-  /** How long ago a packet arrived in its order, or was confirmed. */
+  /** The time since a packet was delivered or acknowledged. */
   get idle(): Milliseconds {
-    return this.#world.elapsed() - this.#movedAt
+    return this.#runtime.elapsed() - this.#progressAt
   }
 
-  /** Sends a packet. `bytes` is about the size of what is in it, if that can be large. */
+  /** Sends a packet. `bytes` is its approximate payload size, if that can be large. */
   send(packet: Packet, bytes = 0): void {
-    const sentAt = this.#world.elapsed()
-    const flying = { packet, number: ++this.#sent, bytes, firstSentAt: sentAt, sentAt }
-    this.#flying.push(flying)
-    this.#flyingBytes += bytes
-    this.#transmit(flying)
+    const sentAt = this.#runtime.elapsed()
+    const inFlight = { packet, number: ++this.#sent, bytes, firstSentAt: sentAt, sentAt }
+    this.#inFlight.push(inFlight)
+    this.#inFlightBytes += bytes
+    this.#transmit(inFlight)
   }
 
   /** Whether a message belongs to this channel. */
   isFor({ from, to }: Link): boolean {
-    const knowsThis = to === this.own || (to === 0 && this.#isAnswer)
-    return knowsThis && (from === this.#theirs || this.#theirs === 0)
+    const knowsThis = to === this.own || (to === 0 && this.#isInbound)
+    return knowsThis && (from === this.#peerEnd || this.#peerEnd === 0)
   }
 
-  /** Takes a message of this channel. Returns the packets whose turn it is now. */
-  receive(message: Linked): readonly Packet[] {
+  /** Handles a message of this channel. Returns the packets that can now be delivered in order. */
+  receive(message: ChannelMessage): readonly Packet[] {
     const { link } = message
-    this.#theirs = link.from
-    this.#heardAt = this.#world.elapsed()
+    this.#peerEnd = link.from
+    this.#receivedAt = this.#runtime.elapsed()
     this.#confirm(link.received)
     const isLate = link.number <= this.#received
     const isTooEarly = link.number > this.#received + this.#config.inFlightMax
@@ -122,27 +120,27 @@ export class Channel {
     return []
   }
 
-  /** Says that this end is there, and repeats what may be lost. */
+  /** Retransmits overdue packets, or sends a ping. */
   tick(): void {
-    const now = this.#world.elapsed()
-    const lost = this.#flying.filter(({ sentAt }) => now - sentAt >= this.#config.resendMs)
-    for (const flying of lost) {
-      flying.sentAt = now
-      this.#transmit(flying)
+    const now = this.#runtime.elapsed()
+    const lost = this.#inFlight.filter(({ sentAt }) => now - sentAt >= this.#config.resendMs)
+    for (const inFlight of lost) {
+      inFlight.sentAt = now
+      this.#transmit(inFlight)
     }
     // A first packet must open the channel, so nothing else goes before it.
-    if (lost.length === 0 && this.#theirs !== 0) {
-      this.#world.send(this.peer, { type: 'Ping', link: this.#link(0) })
+    if (lost.length === 0 && this.#peerEnd !== 0) {
+      this.#runtime.send(this.peer, { type: 'Ping', link: this.#link(0) })
     }
   }
 
-  /** Tells the other end that this one is over, so that it need not wait in vain. */
+  /** Notifies the other end, so that it need not wait for a timeout. */
   close(): void {
-    if (this.#theirs === 0) return
-    this.#world.send(this.peer, { type: 'Closed', link: this.#link(0) })
+    if (this.#peerEnd === 0) return
+    this.#runtime.send(this.peer, { type: 'Closed', link: this.#link(0) })
   }
 
-  /** The packet whose turn it is, and the early ones that follow it. */
+  /** The next expected packet, and the buffered ones that follow it. */
   #from(first: Packet): readonly Packet[] {
     const packets: Packet[] = []
     for (
@@ -153,24 +151,24 @@ export class Channel {
       this.#early.delete(++this.#received)
       packets.push(next)
     }
-    this.#movedAt = this.#heardAt
+    this.#progressAt = this.#receivedAt
     return packets
   }
 
   #confirm(received: number): void {
-    while (this.#flying[0] !== undefined && this.#flying[0].number <= received) {
-      this.#flyingBytes -= this.#flying[0].bytes
-      this.#flying.shift()
-      this.#movedAt = this.#heardAt
+    while (this.#inFlight[0] !== undefined && this.#inFlight[0].number <= received) {
+      this.#inFlightBytes -= this.#inFlight[0].bytes
+      this.#inFlight.shift()
+      this.#progressAt = this.#receivedAt
     }
-    assert(!this.isConfirmed || this.#flyingBytes === 0, 'no packet in flight, no byte in flight')
+    assert(!this.isConfirmed || this.#inFlightBytes === 0, 'no packet in flight, no byte in flight')
   }
 
-  #transmit({ packet, number }: Flying): void {
-    this.#world.send(this.peer, { ...packet, link: this.#link(number) })
+  #transmit({ packet, number }: InFlightPacket): void {
+    this.#runtime.send(this.peer, { ...packet, link: this.#link(number) })
   }
 
   #link(number: number): Link {
-    return { from: this.own, to: this.#theirs, number, received: this.#received }
+    return { from: this.own, to: this.#peerEnd, number, received: this.#received }
   }
 }

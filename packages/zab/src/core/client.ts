@@ -21,7 +21,7 @@ import { resultIn } from './validate.ts'
 import { ZabError } from './zab-error.ts'
 import { compareZxids, noZxid, type Zxid } from './zxid.ts'
 
-/** How an operation or a question ended. */
+/** The outcome of a write or a query. */
 export type Outcome<Value> =
   | { readonly type: 'ok'; readonly value: Value; readonly zxid: Zxid }
   /** It certainly had no effect. */
@@ -39,13 +39,13 @@ export interface ZabClientOptions {
   readonly nodes: readonly NodeId[]
   /** How long an operation may take, with all attempts. 5000 by default. */
   readonly timeoutMs?: Milliseconds
-  /** How long the client waits for one answer. 1000 by default. */
+  /** The timeout of one attempt. 1000 by default. */
   readonly attemptTimeoutMs?: Milliseconds
 }
 
 const time: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
 
-/** The rules for the options of a client. */
+/** Validation rules for the options of a client. */
 export const clientRules: OptionRules<ZabClientOptions> = {
   nodes: option.required(option.list),
   timeoutMs: time,
@@ -54,7 +54,7 @@ export const clientRules: OptionRules<ZabClientOptions> = {
 
 /** Options of one call. */
 export interface ZabCallOptions {
-  /** Ends the call at once: as `unknown` if a write is under way, and as `failed` otherwise. */
+  /** Cancels the call immediately: as `unknown` if a write is in flight, and as `failed` otherwise. */
   readonly signal?: Signal
 }
 
@@ -62,7 +62,7 @@ export interface ZabCallOptions {
 interface Call {
   readonly signal: Signal | undefined
   /** Whether a server may have its operation now. */
-  isUnderWay: boolean
+  isInFlight: boolean
 }
 
 const texts: Readonly<Record<RefusalCode | 'no-answer', string>> = {
@@ -74,7 +74,7 @@ const texts: Readonly<Record<RefusalCode | 'no-answer', string>> = {
   'no-answer': 'no server answers',
 }
 
-type Question = Message & Readonly<Record<string, unknown>>
+type RequestMessage = Message & Readonly<Record<string, unknown>>
 type Result = ClientResult | { readonly type: 'refused'; readonly code: 'no-answer' }
 type Attempt = (left: Milliseconds) => Promise<Result>
 
@@ -84,16 +84,16 @@ const aborted = { type: 'failed', code: 'aborted', text: 'the call was aborted' 
 
 const closed = { type: 'failed', code: 'no-answer', text: 'the client is closed' } as const
 
-/** The mean pause after all servers refused. It doubles while they have too much to do. */
+/** The mean backoff after all servers have refused. It doubles while they are overloaded. */
 const pauseMs = 20
 
 /**
- * A client of a replicated machine. It uses one server, and goes to the next one when that server is
+ * A client of a replicated machine. It uses one server, and fails over to the next one when that server is
  * gone or has no leader.
  *
- * The client has at most one operation under way; others wait for it. It never repeats an operation
- * that may have happened. `propose` and `query` reject with a `ZabError`, as those of Raft's client do
- * with theirs. `write` and `read` never reject, and their outcomes have the zxid.
+ * The client has at most one operation in flight; others wait for it. It never retries an operation that may
+ * have happened. `propose` and `query` reject with a `ZabError`, as those of Raft's client do with theirs.
+ * `write` and `read` never reject, and their outcomes have the zxid.
  */
 export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   readonly #port: Port
@@ -103,7 +103,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   /** When the server last showed that it knows the connection. */
   #confirmedAt: Milliseconds = 0
   #seen: Zxid = noZxid
-  readonly #turns = new Semaphore()
+  readonly #mutex = new Semaphore()
 
   constructor(port: Port, options: ZabClientOptions) {
     checkOptions(options, clientRules)
@@ -112,31 +112,31 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     this.#options = { nodes, timeoutMs, attemptTimeoutMs }
   }
 
-  /** Like `write`, but resolves with the machine's answer. */
+  /** Like `write`, but resolves with the machine's result. */
   async propose(command: Operation, options?: ZabCallOptions): Promise<Answer> {
     return this.#valueOf(await this.write(command, options))
   }
 
-  /** Like `read`, but resolves with the machine's answer. A query of `undefined` is sent as `null`. */
+  /** Like `read`, but resolves with the machine's result. A query of `undefined` is sent as `null`. */
   async query(query: Query, options?: ZabCallOptions): Promise<Answer> {
     return this.#valueOf(await this.read((query ?? null) as Query, options))
   }
 
-  /** Carries out an operation on all servers. */
+  /** Broadcasts an operation, which all servers apply. */
   write(op: Operation, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
-    const call = { signal, isUnderWay: false }
-    return this.#inTurn(call, (left) => this.#write(op, left, call))
+    const call = { signal, isInFlight: false }
+    return this.#serialized(call, (left) => this.#write(op, left, call))
   }
 
   /**
-   * Asks the server of this client. Its state may be older than that of others, but it is never older
-   * than what this client has seen.
+   * Queries this client's server. Its state may be older than that of others, but it is never older than what
+   * this client has seen.
    */
   read(query: Query, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
-    return this.#inTurn({ signal, isUnderWay: false }, async (left) => {
+    return this.#serialized({ signal, isInFlight: false }, async (left) => {
       if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
       const read = { type: 'Read', seen: this.#seen, query }
-      return (await this.#ask(read, left)) ?? { type: 'refused', code: 'no-answer' }
+      return (await this.#request(read, left)) ?? { type: 'refused', code: 'no-answer' }
     })
   }
 
@@ -147,18 +147,18 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     throw new ZabError(outcome.code, outcome.text)
   }
 
-  /** An aborted call keeps its turn until its last attempt has ended, so no later one overtakes it. */
-  async #inTurn(call: Call, attempt: Attempt): Promise<Outcome<Answer>> {
-    const ending = this.#turns.run(() => this.#until(attempt, call.signal))
-    const outcome = await unlessAborted(ending, call.signal)
+  /** An aborted call holds the mutex until its last attempt has ended, so no later one overtakes it. */
+  async #serialized(call: Call, attempt: Attempt): Promise<Outcome<Answer>> {
+    const pending = this.#mutex.run(() => this.#retry(attempt, call.signal))
+    const outcome = await unlessAborted(pending, call.signal)
     if (outcome !== undefined) return outcome
-    return call.isUnderWay
+    return call.isInFlight
       ? { type: 'unknown', text: 'the call was aborted after the write had left' }
       : aborted
   }
 
   /** Tries one server after the other, until one does not refuse. */
-  async #until(attempt: Attempt, signal: Signal | undefined): Promise<Outcome<Answer>> {
+  async #retry(attempt: Attempt, signal: Signal | undefined): Promise<Outcome<Answer>> {
     const deadline = this.#port.elapsed() + this.#options.timeoutMs
     const backoff = new Backoff(this.#port, pauseMs)
     for (let refusals = 1; ; refusals++) {
@@ -185,26 +185,26 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     // A write over a connection that the server forgot ends as `unknown`. So an old one is not trusted.
     const isOld = this.#port.elapsed() - this.#confirmedAt > this.#options.attemptTimeoutMs
     if (this.#connection === undefined || isOld) {
-      const connected = await this.#ask({ type: 'Connect' }, left)
+      const connected = await this.#request({ type: 'Connect' }, left)
       if (connected === undefined) return { type: 'refused', code: 'no-answer' }
       if (connected.type !== 'connected') return connected
       this.#connection = connected.connection
     }
     if (call.signal?.aborted === true) return { type: 'refused', code: 'no-answer' }
-    call.isUnderWay = true
-    const answer = await this.#ask({ type: 'Write', connection: this.#connection, op }, left)
-    if (answer !== undefined && isCertain(answer)) {
-      call.isUnderWay = answer.type !== 'refused'
+    call.isInFlight = true
+    const response = await this.#request({ type: 'Write', connection: this.#connection, op }, left)
+    if (response !== undefined && isCertain(response)) {
+      call.isInFlight = response.type !== 'refused'
       this.#confirmedAt = this.#port.elapsed()
-      return answer
+      return response
     }
-    // The operation may be under way. Whatever comes next goes to another server.
+    // The operation may be in flight. The next request goes to another server.
     this.#connection = undefined
     this.#node++
     return { type: 'unknown' }
   }
 
-  async #ask(request: Question, left: Milliseconds): Promise<ClientResult | undefined> {
+  async #request(request: RequestMessage, left: Milliseconds): Promise<ClientResult | undefined> {
     const { nodes, attemptTimeoutMs } = this.#options
     const node = inTurn(nodes, this.#node)
     const reply = await this.#port.call(
@@ -217,14 +217,16 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
 }
 
 /**
- * Whether an answer tells what became of a write. `not-connected` speaks for one copy of the message only:
+ * Whether a response determines a write's outcome. `not-connected` applies to one copy of the message only:
  *
- * 1. The network doubles the write, and the server passes the first copy on to the leader.
+ * 1. The network duplicates the write, and the server forwards the first copy to the leader.
  * 2. The server restarts, and forgets the connection.
  * 3. It refuses the second copy. A client that wrote again now would have its write applied twice.
  *
- * Every other refusal comes from a server that knows the connection, and so takes no other copy.
+ * Every other refusal comes from a server that knows the connection, and so accepts no other copy.
  */
-function isCertain(answer: ClientResult): boolean {
-  return answer.type === 'refused' ? answer.code !== 'not-connected' : answer.type !== 'unknown'
+function isCertain(response: ClientResult): boolean {
+  return response.type === 'refused'
+    ? response.code !== 'not-connected'
+    : response.type !== 'unknown'
 }

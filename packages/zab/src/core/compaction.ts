@@ -3,14 +3,14 @@ import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
 import type { Storage } from './storage.ts'
 
-/** The log may take this share of a state that is much larger than `snapshotBytes`. */
+/** The log may grow to this fraction of a state that is much larger than `snapshotBytes`. */
 const logShareOfState = 0.25
 
 /**
  * Keeps the history of a server short, in memory and on disk.
  *
- * The memory needs only what late followers may ask for, and forgets the rest soon. The disk needs
- * everything since the last snapshot. A snapshot costs as much as the whole state, so it comes rarely.
+ * Memory keeps only what lagging followers may need. The disk needs everything since the last snapshot. A
+ * snapshot costs as much as the whole state, so it is taken rarely.
  */
 export class Compaction {
   readonly #context: Pick<NodeContext, 'mark'>
@@ -20,8 +20,8 @@ export class Compaction {
   /** What was applied since the last snapshot. */
   #txns = 0
   #bytes = 0
-  /** How many transactions were applied since the memory last forgot some. */
-  #unforgotten = 0
+  /** How many transactions were applied since the in-memory history was last trimmed. */
+  #sinceTrim = 0
 
   constructor(
     context: Pick<NodeContext, 'mark'>,
@@ -35,23 +35,23 @@ export class Compaction {
   }
 
   /**
-   * Hears that the last `count` transactions were just applied. Followers still need those after the index
-   * `needed`. These outlast one snapshot, so only a follower that is late by a whole interval starts over.
+   * Called after `count` transactions were applied. Followers still need those after the index `needed`.
+   * These outlast one snapshot, so only a follower that lags by a whole interval starts over.
    */
   applied(count: number, needed: number): void {
     const { index } = this.#replica.applied
     this.#txns += count
     this.#bytes += this.#storage.history.bytesBetween(index - count, index)
-    this.#unforgotten += count
+    this.#sinceTrim += count
     if (this.#isSnapshotDue) {
       const unsent = Math.min(index - needed, this.#txns)
       this.#storage.compact(this.#replica.stateToStore, Math.max(this.#keep, unsent))
       this.#context.mark('took a snapshot', { index })
       this.#txns = 0
       this.#bytes = 0
-    } else if (this.#unforgotten >= this.#config.forgetTxns) {
+    } else if (this.#sinceTrim >= this.#config.forgetTxns) {
       this.#storage.forgetUpTo(Math.min(index - this.#keep, needed))
-      this.#unforgotten = 0
+      this.#sinceTrim = 0
     }
   }
 
@@ -61,7 +61,7 @@ export class Compaction {
     return this.#txns >= snapshotTxns && this.#bytes >= logSizeFactor * this.#replica.bytes
   }
 
-  /** How many applied transactions stay for late followers. */
+  /** How many applied transactions are retained for lagging followers. */
   get #keep(): number {
     const { snapshotBytes, snapshotSizeFactor, keepTxns } = this.#config
     const { history } = this.#storage

@@ -3,71 +3,74 @@ import { InvalidOptionError, option, type OptionRules } from '@lockstep/process/
 import { withDefaults } from '@lockstep/process/replication'
 import { halfMax } from './zxid.ts'
 
-/** No server takes a larger operation, so no client sends one. */
+/** No server accepts a larger operation, so no client sends one. */
 export const operationBytesMax: number = 1024 * 1024
 
 /** Settings of a server. All servers of an ensemble have the same. */
 export interface ZabConfig {
-  /** How often the two ends of a channel say that they are there. */
+  /** The heartbeat interval of a channel. */
   readonly tickMs: Milliseconds
-  /** A packet that the other end has not confirmed after this time is sent again. */
+  /** The retransmission timeout for unacknowledged packets. */
   readonly resendMs: Milliseconds
   /**
-   * How long an election, or the start of a leader with its followers, may go on without any
-   * progress. Then the server begins a new election.
+   * How long an election, or a new leader's discovery and synchronization, may make no progress before a new
+   * election starts.
    */
   readonly initLimitMs: Milliseconds
-  /** A server that was not heard for this long counts as gone. */
+  /** A server that sends nothing for this long is considered down. */
   readonly syncLimitMs: Milliseconds
   /** How long a server waits for a better vote after a majority agrees on its own. */
   readonly finalizeWaitMs: Milliseconds
-  /** A server that is still looking for a leader repeats its vote after this time, then after twice that. */
+  /** The initial interval at which a LOOKING server resends its vote. It doubles each time. */
   readonly voteMs: Milliseconds
-  /** The longest pause between two votes. */
+  /** The maximum interval between vote notifications. */
   readonly voteMaxMs: Milliseconds
-  /** The most packets on their way to one server. */
+  /** The maximum number of in-flight packets to one server. */
   readonly inFlightMax: number
-  /** About the most bytes on their way to one server. A larger packet travels alone. */
+  /** The approximate limit on in-flight bytes to one server. A larger packet is sent alone. */
   readonly inFlightBytesMax: number
-  /** The most transactions in one packet. */
+  /** The maximum number of transactions per packet. */
   readonly batchTxns: number
-  /** About the most bytes of the transactions in one packet. A larger operation travels alone. */
+  /** The approximate size limit of a packet's transactions. A larger operation is sent alone. */
   readonly batchBytesMax: number
   /**
-   * Whether a follower may commit the last transaction by itself, once only its own disk is missing in a
-   * majority. Its client then waits for two messages less. ZooKeeper does not do this.
+   * Whether a follower may commit the last transaction by itself, once its own sync completes the quorum. Its
+   * client then saves two message delays. ZooKeeper does not do this.
    */
   readonly commitsEarly: boolean
-  /** The most transactions that a leader has not committed. Further operations wait in their order. */
+  /** The maximum number of uncommitted proposals on a leader. Further operations are queued. */
   readonly pendingMax: number
-  /** About the most bytes of the transactions that a leader has not committed. */
+  /** The approximate size limit of a leader's uncommitted proposals. */
   readonly pendingBytesMax: number
-  /** The most requests that a server has open. It refuses others as `overloaded`. */
+  /** The maximum number of outstanding requests per server. More are rejected as `overloaded`. */
   readonly waitingMax: number
-  /** About the most bytes of the requests that a server has open. */
+  /** The approximate size limit of a server's outstanding requests. */
   readonly waitingBytesMax: number
-  /** The most transactions that a server applies in one turn. */
+  /** The maximum number of transactions applied per turn of the event loop. */
   readonly applyTxns: number
-  /** About the most bytes of an operation: 1 MiB, or less. */
+  /** The approximate size limit of an operation; at most 1 MiB. */
   readonly operationBytesMax: number
-  /** The most clients that a server knows. The client that was silent longest must connect again. */
+  /**
+   * The maximum number of client connections per server. Beyond it, the least recently active client must
+   * reconnect.
+   */
   readonly connectionsMax: number
   /** How many transactions are applied between two snapshots of a small state. */
   readonly snapshotTxns: number
-  /** A large state gets a snapshot once the log is so many times as large. The machine must tell its `bytes`. */
+  /** A large state gets a snapshot once the log is this many times as large. The machine must report its `bytes`. */
   readonly logSizeFactor: number
-  /** How many applied transactions stay in the history, for followers that are late. */
+  /** How many applied transactions the history retains for lagging followers. */
   readonly keepTxns: number
-  /** After so many transactions, the memory forgets the older ones. */
+  /** The in-memory history is trimmed at this interval, in transactions. */
   readonly forgetTxns: number
-  /** About the most bytes of transactions between two snapshots, unless a quarter of the state is more. */
+  /** The approximate limit on transaction bytes between two snapshots, unless a quarter of the state is more. */
   readonly snapshotBytes: number
   /**
-   * The history keeps about this share of the state's size. So a late follower of a large
-   * state gets DIFF, and not SNAP. The machine must tell its `bytes`.
+   * The history keeps about this fraction of the state's size. So a lagging follower of a large state gets
+   * DIFF, and not SNAP. The machine must report its `bytes`.
    */
   readonly snapshotSizeFactor: number
-  /** The last number in an epoch. The leader then begins the next epoch, without an election. */
+  /** The highest zxid counter of an epoch. The leader then begins the next epoch, without an election. */
   readonly counterMax: number
 }
 
@@ -75,13 +78,13 @@ export interface ZabConfig {
 export interface ZabOptions extends Partial<ZabConfig> {
   /** The servers that vote. A majority of them must agree. */
   readonly voters: readonly NodeId[]
-  /** The servers that serve clients, and for which no majority waits. None by default. */
+  /** The servers that serve clients but count in no quorum. None by default. */
   readonly observers?: readonly NodeId[]
   /** With `false`, this server never helps to bootstrap an ensemble, even with an empty disk. */
   readonly bootstrap?: boolean
   /**
-   * How long the first leader of an ensemble waits for observers that it has not heard. One of them may
-   * hold the history that all voters have lost. Default: 0; at most half of `initLimitMs` counts.
+   * How long the first leader of an ensemble waits for observers to connect. One of them may hold the history
+   * that all voters have lost. Default: 0; at most half of `initLimitMs` counts.
    */
   readonly bootstrapDelayMs?: Milliseconds
 }
@@ -96,7 +99,7 @@ export function areSameVoters(own: readonly NodeId[], others: readonly NodeId[])
   return own.length === others.length && own.every((id) => others.includes(id))
 }
 
-/** Defaults for an ensemble in one place, with disks that sync in a few milliseconds. */
+/** Defaults for an ensemble in one data centre, with disks that sync in a few milliseconds. */
 export const zabDefaults: ZabConfig = {
   tickMs: 100,
   resendMs: 150,
@@ -142,7 +145,7 @@ const rules: Partial<OptionRules<ZabOptions>> = {
 /**
  * Fills in the defaults.
  *
- * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function completeConfig(options: ZabOptions): ZabConfig & ZabOptions {
   const config = withDefaults(zabDefaults, options, rules)

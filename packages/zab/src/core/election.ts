@@ -1,9 +1,9 @@
 /**
  * Fast leader election, as in ZooKeeper (`FastLeaderElection`).
  *
- * Each server votes for itself first, and tells all others. A server that hears a better vote takes
- * it over and tells all others again. So all soon vote for the server with the latest history. When a
- * majority has the same vote, the servers wait a moment for a better one, and then the election is over.
+ * Each server votes for itself first, and notifies all others. A server that receives a better vote adopts it
+ * and notifies them again. So all soon vote for the server with the latest history. When a majority has the
+ * same vote, the servers wait a moment for a better one, and then the election is over.
  *
  * The election may go wrong: votes get lost, and two servers may believe that they won. Safety does not
  * depend on it, because the leader must still get a majority for its epoch.
@@ -11,19 +11,19 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
 import { areSameVoters, type ZabConfig, type ZabOptions } from './config.ts'
-import { ensembleOf, type Memory } from './founding.ts'
+import { clusterIdOf, type EpochState } from './epoch-state.ts'
 import type { Notification, Vote } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Rules } from './rules.ts'
 import { isSameZxid } from './zxid.ts'
 
 /**
- * The last round. A liar can make all servers reach it. Then every election has this round, and a late
- * vote of an earlier election may count, which costs nothing but time.
+ * The last round. A malicious peer can make all servers reach it. Then every election has this round, and a
+ * late vote of an earlier election may count, which costs nothing but time.
  */
 const roundMax = 2 ** 52 - 1
 
-/** The timer that repeats the vote. */
+/** The timer that resends the vote. */
 export const voteTimer = 'vote'
 /** The timer that ends an election in which a majority agrees. */
 export const decideTimer = 'decide'
@@ -34,16 +34,16 @@ export class Election {
   readonly #config: ZabConfig & ZabOptions
   readonly #rules: Rules
   #round = 0
-  /** The vote for this server itself; `null` for a server without a vote. */
+  /** This server's vote for itself; `null` for a server that cannot vote. */
   #own: Vote | null = null
   #vote: Vote | null = null
   /** The votes of this round, this server's too. */
   readonly #votes = new Map<NodeId, Vote>()
-  /** What servers with a leader say. */
-  readonly #settled = new Map<NodeId, Notification>()
+  /** Notifications from servers that already follow or lead. */
+  readonly #outOfElection = new Map<NodeId, Notification>()
   #pauseMs: Milliseconds = 0
-  /** The voters that were heard to belong to another ensemble. */
-  readonly #strangers = new Set<NodeId>()
+  /** The voters known to belong to another ensemble. */
+  readonly #foreignVoters = new Set<NodeId>()
 
   constructor(context: NodeContext, config: ZabConfig & ZabOptions, rules: Rules) {
     this.#context = context
@@ -59,7 +59,7 @@ export class Election {
     return this.#vote
   }
 
-  /** The voters of this round that have the vote of this server. */
+  /** The voters that agree with this server's vote in this round. */
   get supporters(): readonly NodeId[] {
     return [...this.#votes].flatMap(([id, vote]) => (isSame(vote, this.#vote) ? [id] : []))
   }
@@ -77,7 +77,7 @@ export class Election {
   /** Begins an election with the vote for this server itself. */
   begin(own: Vote | null): void {
     this.#own = own
-    this.#settled.clear()
+    this.#outOfElection.clear()
     this.#enter(Math.min(this.#round + 1, roundMax), own)
     this.#context.mark('started an election', { round: this.#round })
     this.#announce()
@@ -89,11 +89,11 @@ export class Election {
     this.#context.clearTimer(decideTimer)
   }
 
-  /** The leader begins an epoch. Servers that look for a leader must hear the same epoch from all. */
-  enterEpoch(memory: Memory): void {
+  /** The leader begins an epoch. LOOKING servers must get the same epoch from all. */
+  enterEpoch(memory: EpochState): void {
     const { currentEpoch: epoch } = memory
     if (this.#vote === null || this.#vote.epoch === epoch) return
-    this.#vote = { ...this.#vote, epoch, founding: ensembleOf(memory) }
+    this.#vote = { ...this.#vote, epoch, founding: clusterIdOf(memory) }
   }
 
   /** This server follows a leader that others chose. */
@@ -102,30 +102,30 @@ export class Election {
     this.#round = round
   }
 
-  /** Takes a vote. Returns the leader if the server knows now. */
-  receive(from: NodeId, heard: Notification): NodeId | undefined {
+  /** Handles a notification. Returns the leader once it is known. */
+  receive(from: NodeId, received: Notification): NodeId | undefined {
     const { voters } = this.#config
-    if (!voters.includes(from) || heard.vote === null) return undefined
-    const { leader, founding } = heard.vote
-    const isSameFounding = this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)
-    if (!isSameFounding || !areSameVoters(voters, heard.voters)) {
-      if (!this.#strangers.has(from)) this.#context.mark('met another ensemble', { from })
-      this.#strangers.add(from)
+    if (!voters.includes(from) || received.vote === null) return undefined
+    const { leader, founding } = received.vote
+    const isSameCluster = this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)
+    if (!isSameCluster || !areSameVoters(voters, received.voters)) {
+      if (!this.#foreignVoters.has(from)) this.#context.mark('met another ensemble', { from })
+      this.#foreignVoters.add(from)
       return undefined
     }
-    if (!voters.includes(leader) || !this.#maySupport(heard.vote)) return undefined
-    if (heard.standing !== 'looking') return this.#onSettled(from, heard)
-    this.#onVote(from, heard)
+    if (!voters.includes(leader) || !this.#maySupport(received.vote)) return undefined
+    if (received.standing !== 'looking') return this.#onOutOfElection(from, received)
+    this.#onVote(from, received)
     return undefined
   }
 
-  /** A timer of the election ended. Returns the leader if the server knows now. */
+  /** Handles an election timer. Returns the leader once it is known. */
   timedOut(timer: string): NodeId | undefined {
     if (timer === voteTimer) this.#announce()
     return timer === decideTimer && this.#isAgreed ? this.#vote?.leader : undefined
   }
 
-  /** Tells a server that looks for a leader what this server knows. */
+  /** Sends this server's state and vote to another server. */
   answer(to: NodeId, standing: Notification['standing']): void {
     this.#context.send(to, this.#notification(standing))
   }
@@ -148,34 +148,36 @@ export class Election {
       this.#context.mark('joined a later round', { round })
       this.#announce()
     } else if (this.#isBetter(vote, this.#vote)) {
-      this.#take(vote)
+      this.#adopt(vote)
       this.#context.mark('changed its vote', { leader: vote.leader })
       this.#announce()
     } else if (!isSame(vote, this.#vote)) this.answer(from, 'looking')
-    this.#note(from, vote)
+    this.#record(from, vote)
   }
 
   /**
-   * A server that has a leader tells its vote. If a majority follows a leader, and the leader itself says
-   * that it leads, this server joins.
+   * Handles the vote of a server that already follows or leads. If a majority follows a leader, and the
+   * leader itself says that it leads, this server joins.
    */
-  #onSettled(from: NodeId, heard: Notification): NodeId | undefined {
-    const { vote, round } = heard
-    this.#settled.set(from, heard)
+  #onOutOfElection(from: NodeId, received: Notification): NodeId | undefined {
+    const { vote, round } = received
+    this.#outOfElection.set(from, received)
     if (vote === null) return undefined
     // The server has decided already, and this one may have missed its vote.
-    if (round === this.#round) this.#note(from, vote)
+    if (round === this.#round) this.#record(from, vote)
     const isOf = ({ vote: other }: Notification): boolean =>
       other?.leader === vote.leader && other.epoch === vote.epoch
     const { voters } = this.#config
-    const agreeing = [...this.#settled].filter(([id, one]) => voters.includes(id) && isOf(one))
+    const agreeing = [...this.#outOfElection].filter(
+      ([id, one]) => voters.includes(id) && isOf(one),
+    )
     if (agreeing.length < this.needed) return undefined
-    if (this.#settled.get(vote.leader)?.standing !== 'leading') return undefined
+    if (this.#outOfElection.get(vote.leader)?.standing !== 'leading') return undefined
     this.join(vote, round)
     return vote.leader
   }
 
-  #note(from: NodeId, vote: Vote): void {
+  #record(from: NodeId, vote: Vote): void {
     if (this.#own === null || !this.#config.voters.includes(from)) return
     this.#votes.set(from, vote)
     if (this.#isAgreed) this.#context.setTimer(decideTimer, this.#config.finalizeWaitMs)
@@ -184,10 +186,10 @@ export class Election {
   #enter(round: number, vote: Vote | null): void {
     this.#round = round
     this.#votes.clear()
-    this.#take(vote)
+    this.#adopt(vote)
   }
 
-  #take(vote: Vote | null): void {
+  #adopt(vote: Vote | null): void {
     this.#vote = vote
     if (this.#own !== null && vote !== null) this.#votes.set(this.#context.id, vote)
     this.#pauseMs = this.#config.voteMs

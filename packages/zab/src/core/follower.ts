@@ -1,40 +1,40 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { Channel } from './channel.ts'
 import type { Feed } from './feed.ts'
-import type { Memory } from './founding.ts'
+import type { EpochState } from './epoch-state.ts'
 import type { AckEpoch } from './messages.ts'
 
-/** A server that wants to follow this leader. */
+/** The leader's record of a connected follower or observer, like ZooKeeper's `LearnerHandler`. */
 export interface Follower {
   readonly id: NodeId
   readonly isVoter: boolean
   readonly channel: Channel
-  /** What its disk remembered when it came. */
-  memory: Memory | undefined
-  /** It lost its disk, and takes part again once this transaction is committed. */
+  /** The epochs and cluster ID that it reported on connecting. */
+  memory: EpochState | undefined
+  /** After disk loss, it may rejoin once this transaction is committed. */
   returnsAt: number | undefined
-  isInvited: boolean
+  hasLeaderInfo: boolean
   /** The last transaction that it got in the last epoch of this leader, in which it served clients. */
   sentBefore: number | undefined
-  /** Its answer to the new epoch. */
-  recency: AckEpoch | undefined
-  /** What it gets, once the epoch is sure. */
+  /** Its response to the new epoch. */
+  ackEpoch: AckEpoch | undefined
+  /** Its packet stream, once a quorum has accepted the epoch. */
   feed: Feed | undefined
   /** The last transaction that it has on disk; `undefined` until it belongs to the epoch. */
   acked: number | undefined
 }
 
-/** The leader begins another epoch. A follower of its last one remembers what the leader does. */
-export function beginAnew(follower: Follower, memory: Memory): void {
+/** Resets a follower for an epoch rollover. Its epoch state then equals the leader's. */
+export function resetForEpoch(follower: Follower, memory: EpochState): void {
   follower.memory = memory
   follower.sentBefore = follower.feed?.sent
-  follower.isInvited = false
-  follower.recency = undefined
+  follower.hasLeaderInfo = false
+  follower.ackEpoch = undefined
   follower.feed = undefined
   follower.acked = undefined
 }
 
-/** What a leader knows of a follower. */
+/** A follower's progress, for display. */
 export interface FollowerView {
   readonly id: NodeId
   /** Whether it is connected, and has the history with which the epoch began. */
@@ -43,11 +43,9 @@ export interface FollowerView {
   readonly acked: number
   /** The index of the last transaction that was sent to it. */
   readonly sent: number
-  /** How long ago it said something. */
+  /** The time since its last message. */
   readonly silenceMs: Milliseconds
 }
-
-/** What people see of a follower. */
 export function viewOfFollower({ id, acked, feed, channel }: Follower): FollowerView {
   const isInEpoch = acked !== undefined
   return { id, isInEpoch, acked: acked ?? 0, sent: feed?.sent ?? 0, silenceMs: channel.silence }

@@ -2,21 +2,21 @@ import { type Milliseconds, unreachable } from '@lockstep/process'
 import type { Leaps } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig } from './config.ts'
-import { ensembleOf } from './founding.ts'
-import type { Place } from './history.ts'
-import type { Ending, Parts } from './leading.ts'
+import { clusterIdOf } from './epoch-state.ts'
+import type { Position } from './history.ts'
+import type { ExitReason, Components } from './leading.ts'
 import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { IncomingState, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import { Settled } from './settled.ts'
+import { NonTxnOutcomes } from './non-txn-outcomes.ts'
 import { countWithin, sizeOf } from './size.ts'
 import type { Storage } from './storage.ts'
 import type { Txn } from './txn.ts'
 import { compareZxids, follows, isSameZxid, type Zxid, zxidText } from './zxid.ts'
 
 /** A packet that waits for the disk. */
-interface Held {
+interface HeldPacket {
   readonly position: number
   readonly packet: () => Packet
 }
@@ -24,17 +24,17 @@ interface Held {
 /** Such a leader has lost data, and a server that obeyed it would lose that data too. */
 const lacksCommitted = 'its leader lacks a committed transaction'
 
-/** A server while it follows, or tries to. An observer does the same, and its leader does not count it. */
+/** The FOLLOWING state, including discovery and synchronization. An observer does the same, but counts in no quorum. */
 export class Following {
   readonly channel: Channel
-  readonly settled: Settled = new Settled()
+  readonly settled: NonTxnOutcomes = new NonTxnOutcomes()
   readonly #context: NodeContext
   readonly #config: ZabConfig
   readonly #rules: Rules
   readonly #storage: Storage
   readonly #replica: Replica
-  readonly #leaps: Leaps
-  #held: Held[] = []
+  readonly #epochJumps: Leaps
+  #held: HeldPacket[] = []
   /** The operations of clients that are not sent yet, the urgent ones first. */
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
   /** How many of these are urgent. */
@@ -42,23 +42,23 @@ export class Following {
   #incoming: IncomingState | undefined
   /**
    * After a snapshot that this server did not need: the index up to which the leader has sent its history.
-   * `undefined` once this server has nothing behind that.
+   * `undefined` once this server has nothing after that.
    */
   #compared: number | undefined
   #committed: number
-  #beginning: number | undefined
+  #servingFrom: number | undefined
   #isInEpoch = false
   /** The index up to which the leader knows that this disk has everything. */
   #acked = 0
-  /** The index up to which only this disk is missing in a majority. */
-  #entrusted = 0
+  /** The index up to which this server's own sync completes the quorum. */
+  #earlyCommit = 0
   #needsSnapshot: boolean
 
   constructor(
     context: NodeContext,
     config: ZabConfig,
     rules: Rules,
-    { storage, replica, leaps }: Parts,
+    { storage, replica, leaps }: Components,
     { channel, needsSnapshot }: { readonly channel: Channel; readonly needsSnapshot: boolean },
   ) {
     this.#context = context
@@ -66,37 +66,34 @@ export class Following {
     this.#rules = rules
     this.#storage = storage
     this.#replica = replica
-    this.#leaps = leaps
+    this.#epochJumps = leaps
     this.channel = channel
     this.#needsSnapshot = needsSnapshot
     this.#committed = replica.applied.index
     channel.send({ type: 'FollowerInfo', ...storage.memory })
   }
 
-  /** The index up to which everything is committed, as far as the leader told. */
+  /** The commit index, as far as this server knows. */
   get committed(): number {
     return this.#committed
   }
 
-  /**
-   * The index up to which everything was committed when this server had the history of its leader. With
-   * this state it may serve clients.
-   */
+  /** The commit index at UPTODATE. Once that is applied, this server may serve clients. */
   get beginning(): number | undefined {
-    return this.#beginning
+    return this.#servingFrom
   }
 
-  /** How long the leader may have heard nothing of this server. */
+  /** How long the leader may have received nothing from this server. */
   get unheardMs(): Milliseconds {
     return this.channel.unheardMs
   }
 
-  /** The history of this server does not fit that of its leader, so it needs a whole snapshot. */
+  /** The history of this server does not match that of its leader, so it needs a whole snapshot. */
   get needsSnapshot(): boolean {
     return this.#needsSnapshot
   }
 
-  receive(packet: Packet): Ending {
+  receive(packet: Packet): ExitReason {
     switch (packet.type) {
       case 'LeaderInfo':
         return this.#onLeaderInfo(packet)
@@ -135,21 +132,21 @@ export class Following {
     }
   }
 
-  tick(): Ending {
+  tick(): ExitReason {
     const { channel } = this
     const { initLimitMs, syncLimitMs } = this.#config
     channel.tick()
     const isLate =
-      this.#beginning !== undefined ? channel.silence > syncLimitMs : channel.idle > initLimitMs
+      this.#servingFrom !== undefined ? channel.silence > syncLimitMs : channel.idle > initLimitMs
     return isLate ? 'it does not hear its leader' : undefined
   }
 
-  /** This server follows no more. */
+  /** Stops following. */
   end(): void {
     this.channel.close()
   }
 
-  /** Passes an operation on to the leader, at the end of the turn. */
+  /** Forwards an operation to the leader, at the end of the turn. */
   forward(request: Forwarded): void {
     const unsent = { request, bytes: sizeOf(request.op) }
     if (this.#replica.isUrgent(request.op)) this.#unsent.splice(this.#urgent++, 0, unsent)
@@ -159,8 +156,8 @@ export class Following {
   /** Sends what waited for the disk, and then the operations of clients. */
   flush(): void {
     this.#acknowledge()
-    // What the leader would count, this server counts too.
-    this.#committed = Math.max(this.#committed, Math.min(this.#entrusted, this.#acked))
+    // Early commit: this server counts its own acknowledgement as the leader would.
+    this.#committed = Math.max(this.#committed, Math.min(this.#earlyCommit, this.#acked))
     while (this.#unsent.length > 0 && this.channel.hasRoom) {
       const count = countWithin(this.#unsent, this.#config.batchBytesMax, (one) => one.bytes)
       const batch = this.#unsent.splice(0, count)
@@ -172,7 +169,7 @@ export class Following {
 
   #acknowledge(): void {
     const { syncedTo, durable, history } = this.#storage
-    const isReady = ({ position }: Held): boolean => this.#rules.mayAnswer(position, syncedTo)
+    const isReady = ({ position }: HeldPacket): boolean => this.#rules.mayAnswer(position, syncedTo)
     const ready = this.#held.filter(isReady)
     if (ready.length > 0) {
       this.#held = this.#held.filter((one) => !isReady(one))
@@ -184,18 +181,19 @@ export class Following {
     this.channel.send({ type: 'Ack', zxid: history.place(acked).zxid })
   }
 
-  #onLeaderInfo({ epoch, founding }: LeaderInfo): Ending {
+  #onLeaderInfo({ epoch, founding }: LeaderInfo): ExitReason {
     const storage = this.#storage
     const { memory, syncedTo } = storage
     const { acceptedEpoch, currentEpoch } = memory
-    if (!this.#rules.isSameEnsemble(ensembleOf(memory), founding)) {
+    if (!this.#rules.isSameEnsemble(clusterIdOf(memory), founding)) {
       return 'its leader belongs to another ensemble'
     }
-    if (!this.#leaps.believes(epoch, acceptedEpoch)) return `it does not believe epoch ${epoch}`
+    if (!this.#epochJumps.believes(epoch, acceptedEpoch))
+      return `it does not believe epoch ${epoch}`
     const isNew = this.#rules.mayAcceptEpoch(epoch, acceptedEpoch)
     const isAccepted = epoch === acceptedEpoch && founding === memory.founding
     if (!isNew && !isAccepted) return `epoch ${epoch} is over`
-    const answer: Packet = {
+    const response: Packet = {
       type: 'AckEpoch',
       currentEpoch: isNew ? currentEpoch : null,
       last: storage.history.last.zxid,
@@ -203,27 +201,27 @@ export class Following {
     }
     const position = isNew ? storage.acceptEpoch(epoch, founding) : syncedTo
     if (isNew) this.#context.mark('accepted an epoch', { epoch })
-    this.#held.push({ position, packet: () => answer })
+    this.#held.push({ position, packet: () => response })
     return undefined
   }
 
-  #onTrunc(after: Zxid): Ending {
-    const place = this.#storage.history.placeOf(after)
-    return place === undefined ? this.#mismatch(after) : this.#truncate(place.index)
+  #onTrunc(after: Zxid): ExitReason {
+    const at = this.#storage.history.placeOf(after)
+    return at === undefined ? this.#mismatch(after) : this.#truncate(at.index)
   }
 
   /** Removes the transactions after an index, unless one of them is committed. */
-  #truncate(index: number): Ending {
+  #truncate(index: number): ExitReason {
     if (index < this.#committed) return lacksCommitted
     const { history } = this.#storage
-    const place = history.place(index)
+    const at = history.place(index)
     const removed = history.last.index - index
-    this.#storage.truncate(place)
-    this.#context.mark('truncated its history', { removed, after: zxidText(place.zxid) })
+    this.#storage.truncate(at)
+    this.#context.mark('truncated its history', { removed, after: zxidText(at.zxid) })
     return undefined
   }
 
-  #onSnap({ at, parts, isText, isLast }: Snap): Ending {
+  #onSnap({ at, parts, isText, isLast }: Snap): ExitReason {
     const incoming = (this.#incoming ??= this.#replica.receive({ at, ...(isText && { isText }) }))
     for (const part of parts) incoming.add(part)
     if (!isLast) return undefined
@@ -243,11 +241,11 @@ export class Following {
     return undefined
   }
 
-  #onTxns(txns: readonly Txn[]): Ending {
+  #onTxns(txns: readonly Txn[]): ExitReason {
     for (const txn of txns) {
       if (this.#hasNext(txn.zxid)) continue
-      const ending = this.#endComparison()
-      if (ending !== undefined) return ending
+      const reason = this.#endComparison()
+      if (reason !== undefined) return reason
       if (!follows(txn.zxid, this.#storage.history.last.zxid)) return this.#mismatch(txn.zxid)
       this.#storage.append(txn)
     }
@@ -264,19 +262,19 @@ export class Following {
     return has
   }
 
-  /** The history of the leader has nothing more of this one, so the rest goes. */
-  #endComparison(): Ending {
+  /** Truncates the rest of the kept history, which the leader does not have. */
+  #endComparison(): ExitReason {
     const compared = this.#compared
     this.#compared = undefined
     const isLonger = compared !== undefined && compared < this.#storage.history.last.index
     return isLonger ? this.#truncate(compared) : undefined
   }
 
-  /** Enters the epoch, and says so once the disk has its history. */
-  #onNewLeader({ epoch }: NewLeader): Ending {
+  /** Enters the epoch, and acknowledges once the disk has its history. */
+  #onNewLeader({ epoch }: NewLeader): ExitReason {
     if (epoch !== this.#storage.acceptedEpoch) return `epoch ${epoch} is not the one it accepted`
-    const ending = this.#endComparison()
-    if (ending !== undefined) return ending
+    const reason = this.#endComparison()
+    if (reason !== undefined) return reason
     const { index, zxid } = this.#storage.history.last
     const position = this.#storage.enterEpoch(epoch)
     const enter = (): Packet => {
@@ -288,35 +286,35 @@ export class Following {
     return undefined
   }
 
-  #onUpToDate(zxid: Zxid): Ending {
-    const ending = this.#commit(zxid)
-    if (ending !== undefined) return ending
-    this.#beginning ??= this.#committed
+  #onUpToDate(zxid: Zxid): ExitReason {
+    const reason = this.#commit(zxid)
+    if (reason !== undefined) return reason
+    this.#servingFrom ??= this.#committed
     this.#context.mark('became up to date', { epoch: this.#storage.currentEpoch })
     return undefined
   }
 
-  #commit(zxid: Zxid): Ending {
-    const place = this.#committedPlace(zxid)
-    if (place === undefined) return this.#mismatch(zxid)
-    this.#committed = Math.max(this.#committed, place.index)
+  #commit(zxid: Zxid): ExitReason {
+    const at = this.#committedPosition(zxid)
+    if (at === undefined) return this.#mismatch(zxid)
+    this.#committed = Math.max(this.#committed, at.index)
     return undefined
   }
 
-  #onCommitOnceSynced(zxid: Zxid): Ending {
-    const place = this.#committedPlace(zxid)
-    if (place === undefined) return this.#mismatch(zxid)
-    this.#entrusted = place.index
+  #onCommitOnceSynced(zxid: Zxid): ExitReason {
+    const at = this.#committedPosition(zxid)
+    if (at === undefined) return this.#mismatch(zxid)
+    this.#earlyCommit = at.index
     return undefined
   }
 
-  /** A server that commits early may have forgotten a transaction by the time its leader commits it. */
-  #committedPlace(zxid: Zxid): Place | undefined {
+  /** A server that commits early may have trimmed a transaction by the time its leader commits it. */
+  #committedPosition(zxid: Zxid): Position | undefined {
     const { history } = this.#storage
     return compareZxids(zxid, history.base.zxid) < 0 ? history.base : history.placeOf(zxid)
   }
 
-  #mismatch(zxid: Zxid): Ending {
+  #mismatch(zxid: Zxid): ExitReason {
     this.#needsSnapshot = true
     return `its history does not fit at ${zxidText(zxid)}`
   }

@@ -3,53 +3,53 @@ import { sizeOf } from './size.ts'
 import type { Txn } from './txn.ts'
 import { compareZxids, follows, isSameZxid, noZxid, type Zxid } from './zxid.ts'
 
-/** About how many bytes a transaction takes without its operation. */
+/** The approximate overhead of a transaction, in bytes. */
 const headBytes = 32
 
-/** A place in a history. `index` counts the transactions up to this place, from the first one ever. */
-export interface Place {
+/** A position in a history. `index` counts the transactions up to it, from the first one ever. */
+export interface Position {
   readonly index: number
   readonly zxid: Zxid
 }
 
-/** The place before the first transaction. */
-export const start: Place = { index: 0, zxid: noZxid }
+/** The position before the first transaction. */
+export const start: Position = { index: 0, zxid: noZxid }
 
 /**
  * The transactions that a server has accepted, in their order. The paper calls them the history.
  *
- * The transactions up to the base are gone, because the state has their result. Equal zxids have
- * equal transactions before them: one leader made both, and it has one history.
+ * The transactions up to the base are trimmed, because the state reflects them. Equal zxids have equal
+ * transactions before them: one leader made both, and it has one history.
  */
 export class History {
-  #base: Place = start
+  #base: Position = start
   /** `txns[i]` has the index `base.index + 1 + i`. */
   #txns: Txn[] = []
   /** `ends[i]` says how many bytes the transactions up to `txns[i]` take, counted from the first one ever. */
   #ends: number[] = []
   #baseEnd = 0
 
-  get base(): Place {
+  get base(): Position {
     return this.#base
   }
 
-  /** The place of the last transaction. */
-  get last(): Place {
+  /** The position of the last transaction. */
+  get last(): Position {
     return this.place(this.#base.index + this.#txns.length)
   }
 
-  /** The place with this index; `base.index <= index <= last.index`. */
-  place(index: number): Place {
+  /** The position with this index; `base.index <= index <= last.index`. */
+  place(index: number): Position {
     if (index === this.#base.index) return this.#base
     const txn = this.#txns[index - this.#base.index - 1]
     assert(txn !== undefined, 'the history has the transaction whose place is needed')
     return { index, zxid: txn.zxid }
   }
 
-  /** The last place whose zxid is not after `zxid`; `undefined` if it is before the base. */
-  placeUpTo(zxid: Zxid): Place | undefined {
+  /** The last position whose zxid is not after `zxid`; `undefined` if it is before the base. */
+  placeUpTo(zxid: Zxid): Position | undefined {
     if (compareZxids(zxid, this.#base.zxid) < 0) return undefined
-    // The counters of an epoch have no gaps, so a place in the last epoch needs no search.
+    // The counters of an epoch have no gaps, so a position in the last epoch needs no search.
     const { last } = this
     if (zxid.epoch === last.zxid.epoch)
       return this.place(last.index - Math.max(0, last.zxid.counter - zxid.counter))
@@ -63,30 +63,30 @@ export class History {
     return this.place(this.#base.index + low)
   }
 
-  /** The place of a transaction, or of the base; `undefined` if the history does not have it. */
-  placeOf(zxid: Zxid): Place | undefined {
-    const place = this.placeUpTo(zxid)
-    return place !== undefined && isSameZxid(place.zxid, zxid) ? place : undefined
+  /** The position of a transaction, or of the base; `undefined` if the history does not have it. */
+  placeOf(zxid: Zxid): Position | undefined {
+    const position = this.placeUpTo(zxid)
+    return position !== undefined && isSameZxid(position.zxid, zxid) ? position : undefined
   }
 
-  /** The transactions after an index, at most `most` of them; `base.index <= after`. */
-  after(after: number, most: number = Number.POSITIVE_INFINITY): readonly Txn[] {
+  /** The transactions after an index, at most `max` of them; `base.index <= after`. */
+  after(after: number, max: number = Number.POSITIVE_INFINITY): readonly Txn[] {
     const from = after - this.#base.index
     assert(from >= 0, 'transactions are read behind the base')
-    return this.#txns.slice(from, from + most)
+    return this.#txns.slice(from, from + max)
   }
 
-  /** About how many bytes the transactions after an index take; `base.index <= after`. */
+  /** The approximate size of the transactions after an index; `base.index <= after`. */
   bytesAfter(after: number): number {
     return (this.#ends.at(-1) ?? this.#baseEnd) - this.#endOf(after)
   }
 
-  /** About how many bytes the transactions after one index take, up to another one. */
+  /** The approximate size of the transactions in `(after, upTo]`. */
   bytesBetween(after: number, upTo: number): number {
     return this.#endOf(upTo) - this.#endOf(after)
   }
 
-  /** How many of the last transactions up to an index take at most so many bytes together. */
+  /** How many of the last transactions up to an index fit into `bytesMax`. */
   countBack(upTo: number, bytesMax: number): number {
     let after = upTo
     while (after > this.#base.index && this.bytesBetween(after - 1, upTo) <= bytesMax) after--
@@ -107,7 +107,7 @@ export class History {
     this.#ends.length = this.#txns.length
   }
 
-  /** Forgets the transactions up to an index, whose result the state has. */
+  /** Trims the applied transactions up to an index. */
   forgetUpTo(index: number): void {
     if (index <= this.#base.index) return
     const base = this.place(index)
@@ -117,8 +117,8 @@ export class History {
     this.#base = base
   }
 
-  /** Begins anew after a place. */
-  reset(base: Place): void {
+  /** Empties the history, and sets its base. */
+  reset(base: Position): void {
     this.#base = base
     this.#txns = []
     this.#ends = []

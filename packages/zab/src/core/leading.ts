@@ -1,17 +1,17 @@
-/** The three phases of a leader share its followers and its epoch, so they stand in one file. */
+/** The three phases of a leader share its followers and its epoch, so they are in one file. */
 import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
-import { beginAnew, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
-import { awaitsObservers, ensembleOf, onlyObserverHas } from './founding.ts'
+import { resetForEpoch, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
+import { awaitsObservers, clusterIdOf, onlyObserverHas } from './epoch-state.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
-import { Ordering } from './ordering.ts'
+import { Proposer } from './proposer.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import { Settled } from './settled.ts'
+import { NonTxnOutcomes } from './non-txn-outcomes.ts'
 import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
 import { halfMax, type Zxid } from './zxid.ts'
@@ -22,66 +22,66 @@ import { halfMax, type Zxid } from './zxid.ts'
  */
 export type Phase = 'discovery' | 'synchronization' | 'broadcast'
 
-/** Why a server cannot go on with its leader, or as one; `undefined` if it can. */
-export type Ending = string | undefined
+/** Why a server must stop following or leading; `undefined` if it can continue. */
+export type ExitReason = string | undefined
 
-/** The parts of a server that a leader and a follower work with. */
-export interface Parts {
+/** The server components that leaders and followers use. */
+export interface Components {
   readonly storage: Storage
   readonly replica: Replica
   readonly leaps: Leaps
 }
 
-/** A server while it leads, or tries to. */
+/** The LEADING state, including discovery and synchronization. */
 export class Leading {
-  /** What became of requests of this server's own clients. */
-  readonly settled: Settled = new Settled()
+  /** The outcomes of local requests that did not become transactions. */
+  readonly settled: NonTxnOutcomes = new NonTxnOutcomes()
   readonly #context: NodeContext
   readonly #config: ZabConfig & ZabOptions
   readonly #rules: Rules
   readonly #storage: Storage
   readonly #replica: Replica
-  readonly #leaps: Leaps
+  readonly #epochJumps: Leaps
   readonly #followers = new Map<NodeId, Follower>()
-  /** The last view of each follower that is gone, and when it was taken. */
+  /** The last view of each disconnected follower, and when it was taken. */
   readonly #gone = new Map<NodeId, { readonly view: FollowerView; readonly at: Milliseconds }>()
   #phase: Phase = 'discovery'
   #epoch = 0
-  /** The ensemble that this server leads, or begins now. */
-  #founding = 0
+  /** The ID of the ensemble that this server leads or bootstraps. */
+  #clusterId = 0
   /** Whether the ensemble has no epoch yet. */
-  #isFounder: boolean
-  /** Where the disk has the promise to lead this epoch, and later the entry into it. */
+  #isBootstrap: boolean
+  /** The log position of this epoch's `acceptedEpoch` record, and later of its `currentEpoch` record. */
   #epochAt = Number.POSITIVE_INFINITY
   #committed: number
-  #beginning: number | undefined
+  #servingFrom: number | undefined
   #isRetired = false
   #movedAt: Milliseconds
-  readonly #ordering: Ordering
-  /** Since when the epoch has no numbers left. */
+  readonly #proposer: Proposer
+  /** When the epoch ran out of zxid counters. */
   #exhaustedAt: Milliseconds | undefined
 
   constructor(
     context: NodeContext,
     config: ZabConfig & ZabOptions,
     rules: Rules,
-    { storage, replica, leaps }: Parts,
+    { storage, replica, leaps }: Components,
   ) {
     this.#context = context
     this.#config = config
     this.#rules = rules
     this.#storage = storage
     this.#replica = replica
-    this.#leaps = leaps
-    this.#ordering = new Ordering(context, config, rules, { storage, replica })
-    this.#isFounder = ensembleOf(storage.memory) === null
+    this.#epochJumps = leaps
+    this.#proposer = new Proposer(context, config, rules, { storage, replica })
+    this.#isBootstrap = clusterIdOf(storage.memory) === null
     this.#movedAt = context.elapsed()
     this.#committed = replica.applied.index
   }
 
   /** The index up to which everything was committed when this leader was established. */
   get beginning(): number | undefined {
-    return this.#beginning
+    return this.#servingFrom
   }
 
   get phase(): Phase {
@@ -97,7 +97,7 @@ export class Leading {
     return this.#committed
   }
 
-  /** The followers, also those that are gone: people want to see these most. */
+  /** The followers, including disconnected ones, which matter most to an operator. */
   get followers(): readonly FollowerView[] {
     const gone = Array.from(this.#gone.values(), ({ view, at }) => ({
       ...view,
@@ -113,7 +113,7 @@ export class Leading {
     return inEpoch - majority(this.#config.voters.length)
   }
 
-  /** How long ago this leader last heard a majority. */
+  /** How long ago this leader last heard from a majority. */
   get unheardMs(): Milliseconds {
     const silences = this.#config.voters.map((id) =>
       id === this.#context.id ? 0 : (this.channelTo(id)?.silence ?? Number.POSITIVE_INFINITY),
@@ -134,12 +134,12 @@ export class Leading {
     return this.#followers.get(id)?.channel
   }
 
-  /** Begins to lead. A server without others is a majority. */
-  begin(): Ending {
+  /** Starts leading. A sole voter is already a quorum. */
+  begin(): ExitReason {
     return this.#chooseEpoch()
   }
 
-  /** A server opened a channel. An earlier channel of it is over. */
+  /** Registers a server's new channel, replacing any earlier one. */
   open(channel: Channel): void {
     const { peer: id } = channel
     this.#gone.delete(id)
@@ -149,18 +149,18 @@ export class Leading {
       channel,
       memory: undefined,
       returnsAt: undefined,
-      isInvited: false,
+      hasLeaderInfo: false,
       sentBefore: undefined,
-      recency: undefined,
+      ackEpoch: undefined,
       feed: undefined,
       acked: undefined,
     })
   }
 
-  /** This server leads no more. */
+  /** Stops leading. */
   end(): void {
-    this.#ordering.end()
-    this.#answer()
+    this.#proposer.end()
+    this.#deliverOutcomes()
     for (const { channel } of this.#followers.values()) channel.close()
   }
 
@@ -172,7 +172,7 @@ export class Leading {
     this.#followers.delete(id)
   }
 
-  receive(from: NodeId, packet: Packet): Ending {
+  receive(from: NodeId, packet: Packet): ExitReason {
     const follower = this.#followers.get(from)
     if (follower === undefined) return undefined
     switch (packet.type) {
@@ -207,34 +207,34 @@ export class Leading {
     }
   }
 
-  /** Looks for followers that are gone, and for a majority. */
-  tick(): Ending {
+  /** Drops timed-out followers, and checks that a quorum remains. */
+  tick(): ExitReason {
     const { voters, syncLimitMs, initLimitMs } = this.#config
     for (const { id, channel } of this.#followers.values()) {
       if (channel.silence > syncLimitMs) this.close(id)
       else channel.tick()
     }
-    // A voter without its disk can acknowledge nothing until the others have let it in.
-    const heard = 1 + this.#countVoters((one) => one.isInvited || !this.#isBlank(one))
-    if (this.#beginning !== undefined && heard < majority(voters.length)) {
+    // A voter that lost its disk can acknowledge nothing until the others have readmitted it.
+    const present = 1 + this.#countVoters((one) => one.hasLeaderInfo || !this.#isBlank(one))
+    if (this.#servingFrom !== undefined && present < majority(voters.length)) {
       return 'it hears no majority'
     }
     if (this.#phase === 'broadcast') {
-      if (this.#isReady) this.#ordering.tick()
+      if (this.#isReady) this.#proposer.tick()
       return undefined
     }
-    if (this.#isFounder && this.#epoch === 0) this.#chooseEpoch()
+    if (this.#isBootstrap && this.#epoch === 0) this.#chooseEpoch()
     const busy = [...this.#followers.values()].filter(({ feed }) => feed !== undefined)
     const idle = busy.map(({ channel }) => channel.idle)
     const isLate = Math.min(this.#context.elapsed() - this.#movedAt, ...idle) > initLimitMs
     if (!isLate) return undefined
-    const blank = this.#isFounder ? undefined : [...this.#followers.values()].find(this.#isBlank)
+    const blank = this.#isBootstrap ? undefined : [...this.#followers.values()].find(this.#isBlank)
     return blank === undefined
       ? 'no majority came in time'
       : `${blank.id} has lost its disk, and the others are not a majority`
   }
 
-  /** Takes no more operations, so that this server can stop. */
+  /** Accepts no more operations, so that this server can stop. */
   retire(): void {
     this.#isRetired = true
   }
@@ -242,42 +242,42 @@ export class Leading {
   /** Whether every follower knows that everything is committed. */
   get isDone(): boolean {
     const { index } = this.#storage.history.last
-    const isTold = ({ acked, feed, channel }: Follower): boolean =>
-      acked === undefined || (feed?.told === index && channel.isConfirmed)
-    const isOrdered = this.#ordering.queued === 0
-    return isOrdered && this.#committed === index && [...this.#followers.values()].every(isTold)
+    const isUpToDate = ({ acked, feed, channel }: Follower): boolean =>
+      acked === undefined || (feed?.commitSent === index && channel.isConfirmed)
+    const isOrdered = this.#proposer.queued === 0
+    return isOrdered && this.#committed === index && [...this.#followers.values()].every(isUpToDate)
   }
 
-  /** Orders an operation of the machine now or later. Returns the reason if this leader never will. */
+  /** Proposes an operation of the machine now or later. Returns the reason if this leader never will. */
   take(op: unknown, origin: Origin): RefusalCode | undefined {
     if (!this.#isReady) return 'not-serving'
-    return this.#ordering.take(op, origin) ? undefined : 'overloaded'
+    return this.#proposer.take(op, origin) ? undefined : 'overloaded'
   }
 
-  /** Whether the machine has everything of earlier leaders, so that it may get something new. */
+  /** Whether all transactions of earlier leaders are applied, so that new operations may be prepared. */
   get #isReady(): boolean {
     const { applied } = this.#replica
-    return applied.index >= (this.#beginning ?? Number.POSITIVE_INFINITY) && !this.#isRetired
+    return applied.index >= (this.#servingFrom ?? Number.POSITIVE_INFINITY) && !this.#isRetired
   }
 
-  /** Passes on what became of requests that are not transactions. */
-  #answer(): void {
-    for (const { server, settlement } of this.#ordering.takeAnswers()) {
+  /** Delivers the outcomes of requests that did not become transactions. */
+  #deliverOutcomes(): void {
+    for (const { server, settlement } of this.#proposer.takeOutcomes()) {
       if (server === this.#context.id) this.settled.add(settlement)
       else this.#followers.get(server)?.channel.send(settlement)
     }
   }
 
-  /** Goes on with everything that waited for the disk or for followers. */
-  flush(): Ending {
-    // A leader orders nothing in the turn that establishes it, so no transaction precedes its leader.
+  /** Continues everything that waited for the disk or for followers. */
+  flush(): ExitReason {
+    // A leader proposes nothing in the turn that establishes it, so no transaction precedes its leader.
     const wasEstablished = this.#phase === 'broadcast'
     this.#readmit()
     if (this.#phase !== 'discovery') this.#count()
-    if (wasEstablished) this.#ordering.advance(this.#committed)
-    this.#answer()
+    if (wasEstablished) this.#proposer.advance(this.#committed)
+    this.#deliverOutcomes()
     if (this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)) {
-      this.#invite()
+      this.#sendLeaderInfo()
       if (this.#phase === 'discovery') this.#synchronize()
     }
     const committed = this.#phase === 'broadcast' ? this.#committed : undefined
@@ -286,23 +286,23 @@ export class Leading {
       const isFed = feed?.pump(this.#storage.history, progress, acked)
       if (isFed === false) this.close(id)
     }
-    if (this.#config.commitsEarly && committed !== undefined) this.#entrust()
-    return this.#phase === 'broadcast' && !this.#ordering.hasNumber ? this.#rollOver() : undefined
+    if (this.#config.commitsEarly && committed !== undefined) this.#allowEarlyCommit()
+    return this.#phase === 'broadcast' && !this.#proposer.hasZxid ? this.#rollOver() : undefined
   }
 
   // Discovery
 
-  #onFollowerInfo(follower: Follower, info: FollowerInfo): Ending {
+  #onFollowerInfo(follower: Follower, info: FollowerInfo): ExitReason {
     const { acceptedEpoch, currentEpoch, founding } = info
     const own = this.#storage.memory
-    const isSame = this.#rules.isSameEnsemble(ensembleOf(own), ensembleOf(info))
-    if (!isSame || !this.#leaps.believes(acceptedEpoch, own.acceptedEpoch)) {
+    const isSame = this.#rules.isSameEnsemble(clusterIdOf(own), clusterIdOf(info))
+    if (!isSame || !this.#epochJumps.believes(acceptedEpoch, own.acceptedEpoch)) {
       this.#context.mark('refused a follower', { follower: follower.id })
       this.close(follower.id)
       return undefined
     }
     follower.memory = { acceptedEpoch, currentEpoch, founding }
-    if (this.#isFounder && this.#phase === 'discovery' && currentEpoch > 0) {
+    if (this.#isBootstrap && this.#phase === 'discovery' && currentEpoch > 0) {
       return follower.isVoter ? `${follower.id} has a later history` : onlyObserverHas(follower.id)
     }
     if (this.#epoch === 0) return this.#chooseEpoch()
@@ -312,97 +312,97 @@ export class Leading {
   }
 
   /** Chooses the epoch once enough voters have said which epochs they accepted. */
-  #chooseEpoch(): Ending {
+  #chooseEpoch(): ExitReason {
     const voters = this.#config.voters.map((id) =>
       id === this.#context.id ? this.#storage.memory : this.#followers.get(id)?.memory,
     )
-    const heard = voters.filter((one) => one !== undefined)
-    const founding = ensembleOf(this.#storage.memory)
+    const present = voters.filter((one) => one !== undefined)
+    const founding = clusterIdOf(this.#storage.memory)
     const isEnough =
       founding === null
         ? this.#rules.mayFound(voters) &&
           !awaitsObservers(this.#config, this.#followers, this.#context.elapsed() - this.#movedAt)
-        : heard.filter((one) => this.#rules.remembers(one, founding)).length >=
+        : present.filter((one) => this.#rules.remembers(one, founding)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
-    this.#founding = founding ?? drawFounding(this.#context)
-    return this.#proposeEpochAfter(heard.map(({ acceptedEpoch }) => acceptedEpoch))
+    this.#clusterId = founding ?? drawFounding(this.#context)
+    return this.#proposeEpochAfter(present.map(({ acceptedEpoch }) => acceptedEpoch))
   }
 
   /**
-   * The epoch has no numbers left, so this leader takes its followers through all phases of the next one.
-   * ZooKeeper holds an election here (ZOOKEEPER-4883). Without one, open requests keep their places.
+   * The epoch is out of zxid counters, so this leader takes its followers through all phases of the next one.
+   * ZooKeeper holds an election here (ZOOKEEPER-4883). Without one, requests keep their order.
    */
-  #rollOver(): Ending {
+  #rollOver(): ExitReason {
     const now = this.#context.elapsed()
     this.#exhaustedAt ??= now
-    const invited = [...this.#followers.values()].filter(({ isInvited }) => isInvited)
+    const invited = [...this.#followers.values()].filter(({ hasLeaderInfo }) => hasLeaderInfo)
     const late = invited.filter(({ acked }) => acked === undefined)
     if (late.length > 0 && now - this.#exhaustedAt < this.#config.syncLimitMs) return undefined
-    // Their answers to this epoch must not count for the next one.
+    // Their acknowledgements of this epoch must not count for the next one.
     for (const { id } of late) this.close(id)
-    for (const follower of invited) beginAnew(follower, this.#storage.memory)
+    for (const follower of invited) resetForEpoch(follower, this.#storage.memory)
     this.#exhaustedAt = undefined
     this.#phase = 'discovery'
     this.#movedAt = now
     return this.#proposeEpochAfter([this.#epoch])
   }
 
-  #proposeEpochAfter(accepted: readonly number[]): Ending {
+  #proposeEpochAfter(accepted: readonly number[]): ExitReason {
     const epoch = this.#rules.nextEpoch(accepted)
     if (epoch > halfMax) return 'there are no epochs left'
     this.#epoch = epoch
-    this.#epochAt = this.#storage.acceptEpoch(epoch, this.#founding)
+    this.#epochAt = this.#storage.acceptEpoch(epoch, this.#clusterId)
     this.#context.mark('proposed an epoch', { epoch })
     return undefined
   }
 
-  #invite(): void {
+  #sendLeaderInfo(): void {
     for (const follower of this.#followers.values()) {
-      if (follower.isInvited || !this.#mayJoin(follower)) continue
+      if (follower.hasLeaderInfo || !this.#mayJoin(follower)) continue
       const { channel } = follower
-      channel.send({ type: 'LeaderInfo', epoch: this.#epoch, founding: this.#founding })
-      follower.isInvited = true
+      channel.send({ type: 'LeaderInfo', epoch: this.#epoch, founding: this.#clusterId })
+      follower.hasLeaderInfo = true
     }
   }
 
   #mayJoin(follower: Follower): boolean {
     const { memory, returnsAt } = follower
     if (memory === undefined) return false
-    const isBeginning = this.#isFounder && this.#phase === 'discovery'
+    const isBeginning = this.#isBootstrap && this.#phase === 'discovery'
     if (isBeginning || !this.#isBlank(follower)) return true
     return returnsAt !== undefined && this.#rules.mayReturn(returnsAt, this.#committed)
   }
 
-  /** Whether a voter has forgotten what it promised to this ensemble. */
+  /** Whether a voter has lost its disk, and with it its promises to this ensemble. */
   readonly #isBlank = ({ isVoter, memory }: Follower): boolean =>
-    isVoter && memory !== undefined && !this.#rules.remembers(memory, this.#founding)
+    isVoter && memory !== undefined && !this.#rules.remembers(memory, this.#clusterId)
 
-  /** Orders a transaction of its own for voters that lost their disks. They wait until it is committed. */
+  /** Proposes an empty transaction for voters that lost their disks. They wait until it is committed. */
   #readmit(): void {
-    if (!this.#ordering.hasNumber) return
+    if (!this.#proposer.hasZxid) return
     const back = [...this.#followers.values()].filter(
       (one) =>
-        !one.isInvited &&
+        !one.hasLeaderInfo &&
         one.memory !== undefined &&
         one.returnsAt === undefined &&
         !this.#mayJoin(one),
     )
     if (back.length === 0) return
-    this.#ordering.proposeEmpty()
+    this.#proposer.proposeEmpty()
     for (const one of back) {
       one.returnsAt = this.#storage.history.last.index
       this.#context.mark('found a lost disk', { follower: one.id })
     }
   }
 
-  #onAckEpoch(follower: Follower, recency: AckEpoch): Ending {
-    follower.recency = recency
+  #onAckEpoch(follower: Follower, ackEpoch: AckEpoch): ExitReason {
+    follower.ackEpoch = ackEpoch
     if (this.#phase !== 'discovery') {
-      this.#feed(follower, recency)
+      this.#feed(follower, ackEpoch)
       return undefined
     }
-    const { currentEpoch, last } = recency
+    const { currentEpoch, last } = ackEpoch
     const own = { epoch: this.#storage.currentEpoch, zxid: this.#storage.history.last.zxid }
     const isLater =
       currentEpoch !== null && this.#rules.isLater({ epoch: currentEpoch, zxid: last }, own)
@@ -411,22 +411,22 @@ export class Leading {
 
   /** Ends the discovery once a majority has accepted the epoch. No later leader can have an earlier one. */
   #synchronize(): void {
-    const acks = 1 + this.#countVoters((one) => typeof one.recency?.currentEpoch === 'number')
+    const acks = 1 + this.#countVoters((one) => typeof one.ackEpoch?.currentEpoch === 'number')
     const { length } = this.#config.voters
-    if (acks < (this.#isFounder ? length : majority(length))) return
+    if (acks < (this.#isBootstrap ? length : majority(length))) return
     this.#phase = 'synchronization'
     this.#movedAt = this.#context.elapsed()
     this.#epochAt = this.#storage.enterEpoch(this.#epoch)
     for (const one of this.#followers.values()) {
-      if (one.recency !== undefined) this.#feed(one, one.recency)
+      if (one.ackEpoch !== undefined) this.#feed(one, one.ackEpoch)
     }
   }
 
   // Synchronization
 
-  #feed(follower: Follower, recency: AckEpoch): void {
+  #feed(follower: Follower, ackEpoch: AckEpoch): void {
     const { history } = this.#storage
-    const plan = this.#rules.synchronize(history, recency)
+    const plan = this.#rules.synchronize(history, ackEpoch)
     const { id, channel, isVoter } = follower
     // A snapshot would skip transactions whose clients wait there, so the follower must start over.
     if (plan.way === 'snap' && follower.sentBefore !== undefined) return this.close(id)
@@ -439,13 +439,13 @@ export class Leading {
 
   // Broadcast
 
-  #onAck(follower: Follower, zxid: Zxid): Ending {
-    const place = this.#storage.history.placeUpTo(zxid)
-    follower.acked = Math.max(follower.acked ?? 0, place?.index ?? 0)
+  #onAck(follower: Follower, zxid: Zxid): ExitReason {
+    const position = this.#storage.history.placeUpTo(zxid)
+    follower.acked = Math.max(follower.acked ?? 0, position?.index ?? 0)
     return undefined
   }
 
-  #onRequest({ id, channel }: Follower, { requests }: Request): Ending {
+  #onRequest({ id, channel }: Follower, { requests }: Request): ExitReason {
     for (const { request, op } of requests) {
       const isValid = this.#replica.isOperation(op)
       const code = isValid ? this.take(op, { server: id, request }) : 'bad-operation'
@@ -460,17 +460,17 @@ export class Leading {
     if (reached < 0) return
     assert(reached <= this.#storage.history.last.index, 'a leader commits only what it has')
     this.#committed = Math.max(this.#committed, reached)
-    this.#beginning ??= this.#committed
+    this.#servingFrom ??= this.#committed
     if (this.#phase === 'synchronization') {
       this.#phase = 'broadcast'
-      this.#isFounder = false
-      this.#ordering.enter(this.#epoch, this.#committed)
+      this.#isBootstrap = false
+      this.#proposer.enter(this.#epoch, this.#committed)
       this.#context.mark('became leader', { epoch: this.#epoch })
     }
   }
 
-  /** Lets the server of the last transaction commit it, if only its own disk is missing. */
-  #entrust(): void {
+  /** Lets the origin server of the last transaction commit it, if its own sync completes the quorum. */
+  #allowEarlyCommit(): void {
     const { history } = this.#storage
     const { last } = history
     if (last.index <= this.#committed) return
@@ -479,7 +479,8 @@ export class Leading {
     const others = this.#config.voters
       .filter((id) => id !== follower.id)
       .map((id) => this.#ackedBy(id))
-    if (this.#rules.committedWithOneMore(others) >= last.index) follower.feed?.entrust(last)
+    if (this.#rules.committedWithOneMore(others) >= last.index)
+      follower.feed?.allowEarlyCommit(last)
   }
 
   /** The index up to which a voter has everything on disk; -1 if it does not belong to the epoch. */

@@ -11,7 +11,7 @@ export type Machine<Operation = unknown, Answer = unknown, Query = unknown> =
 const raftHooks = ['refuse', 'advance', 'deadline', 'useLimits']
 
 /**
- * The machine as the core sees it. The state of a `ReplicatedMachine` is the only part of its snapshot.
+ * Adapts a machine to ZAB's interface. The state of a `ReplicatedMachine` is the only part of its snapshot.
  *
  * @throws {InvalidOptionError} if the machine relies on a hook of Raft.
  */

@@ -1,4 +1,4 @@
-/** The interesting states that a server notes in the trace; each is a verb whose subject is the server. */
+/** The named events that a server records in the trace; each is a verb whose subject is the server. */
 export const marks = [
   'started an election',
   'changed its vote',
@@ -22,6 +22,4 @@ export const marks = [
   'met another ensemble',
   'found a lost disk',
 ] as const
-
-/** The name of such a state. */
 export type Mark = (typeof marks)[number]

@@ -1,34 +1,33 @@
 import type { Message, NodeId, Reply } from '@lockstep/process'
-import type { Memory } from './founding.ts'
-import type { Place } from './history.ts'
+import type { EpochState } from './epoch-state.ts'
+import type { Position } from './history.ts'
 import type { Txn } from './txn.ts'
 import type { Zxid } from './zxid.ts'
 
 /**
- * What the servers say. The names are those of ZooKeeper, and the comments name the messages of the
- * paper: Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup
- * systems', 2011.
+ * The protocol's messages. The names are those of ZooKeeper, and the comments name the messages of the paper:
+ * Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup systems', 2011.
  */
 
-/** For whom a server votes: the server with the latest history that it knows of. */
+/** A server's vote, for the candidate with the latest history that it knows of. */
 export interface Vote {
   readonly leader: NodeId
   /** The epoch in which the candidate last followed or led. */
   readonly epoch: number
   /** The last transaction of the candidate. */
   readonly zxid: Zxid
-  /** The ensemble of the candidate; `null` before its first epoch. */
+  /** The candidate's cluster ID; `null` before its first epoch. */
   readonly founding: number | null
 }
 
-/** What a server does in an ensemble. */
-export type Standing = 'looking' | 'following' | 'leading' | 'observing'
+/** A server's state in its ensemble, as in ZooKeeper's `ServerState`. */
+export type ServerState = 'looking' | 'following' | 'leading' | 'observing'
 
-/** A vote on its way. Votes may get lost, so a server repeats them. */
+/** A vote notification. It may be lost, so a server resends it. */
 export interface Notification {
   readonly type: 'Notification'
-  readonly standing: Standing
-  /** Counts the elections. Votes of different rounds do not mix. */
+  readonly standing: ServerState
+  /** The election round (logical clock). Votes of different rounds do not mix. */
   readonly round: number
   /** `null` from a server that has no vote, and asks for those of others. */
   readonly vote: Vote | null
@@ -36,12 +35,12 @@ export interface Notification {
   readonly voters: readonly NodeId[]
 }
 
-/** CEPOCH: a server wants to follow, and says what its disk remembers. */
-export interface FollowerInfo extends Memory {
+/** CEPOCH: a server wants to follow, and reports its epochs and cluster ID. */
+export interface FollowerInfo extends EpochState {
   readonly type: 'FollowerInfo'
 }
 
-/** NEWEPOCH: the epoch of the new leader, and the ensemble that it belongs to. */
+/** NEWEPOCH: the new leader's epoch and cluster ID. */
 export interface LeaderInfo {
   readonly type: 'LeaderInfo'
   readonly epoch: number
@@ -73,9 +72,9 @@ interface Trunc {
 /** A part of a snapshot. */
 export interface Snap {
   readonly type: 'Snap'
-  readonly at: Place
+  readonly at: Position
   readonly parts: readonly unknown[]
-  /** The parts are slices of one JSON text. */
+  /** The parts are slices of one JSON string. */
   readonly isText?: true
   readonly isLast: boolean
 }
@@ -123,27 +122,27 @@ interface Commit {
 }
 
 /**
- * Beyond the paper: everything up to `zxid` is committed once the follower's own disk has it, because
- * enough others have it. So the follower can answer its client without another round trip.
+ * Beyond the paper: everything up to `zxid` is committed once the follower's own disk has it, because enough
+ * others have it. So the follower can respond to its client without another round trip.
  */
 interface CommitOnceSynced {
   readonly type: 'CommitOnceSynced'
   readonly zxid: Zxid
 }
 
-/** The operation of a client, with the number that its server gave it. */
+/** A client's operation, with the request ID that its server assigned. */
 export interface Forwarded {
   readonly request: number
   readonly op: unknown
 }
 
-/** A follower passes the operations of one turn on to the leader. */
+/** A follower forwards a batch of operations to the leader. */
 export interface Request {
   readonly type: 'Request'
   readonly requests: readonly Forwarded[]
 }
 
-/** The leader did not take a request. */
+/** The leader rejected a request. */
 export interface Declined {
   readonly type: 'Declined'
   readonly request: number
@@ -151,8 +150,8 @@ export interface Declined {
 }
 
 /**
- * The request changes nothing. The server answers its client once it has applied everything up to
- * `after`. This is the answer to SYNC in ZooKeeper.
+ * The request changes nothing. The server responds to its client once it has applied everything up to
+ * `after`. This is the response to SYNC in ZooKeeper.
  */
 export interface Unchanged {
   readonly type: 'Unchanged'
@@ -160,7 +159,7 @@ export interface Unchanged {
   readonly after: Zxid
 }
 
-/** What a server sends over a channel to the server that it leads, or that leads it. */
+/** A packet between a leader and a follower or observer. */
 export type Packet =
   | FollowerInfo
   | LeaderInfo
@@ -180,19 +179,19 @@ export type Packet =
   | Declined
   | Unchanged
 
-/** Which channel a packet belongs to, and its place there. */
+/** A packet's channel header. */
 export interface Link {
-  /** The sender's end of the channel. Each end has a number that never comes again. */
+  /** The ID of the sender's end. IDs are never reused. */
   readonly from: number
   /** The receiver's end; 0 while the sender does not know it. */
   readonly to: number
-  /** The place of the packet, from 1; 0 for a message that needs no place. */
+  /** The sequence number, from 1; 0 for an unsequenced message. */
   readonly number: number
-  /** The sender has every packet of the receiver up to this one. */
+  /** The cumulative acknowledgement: the sender has every packet up to this one. */
   readonly received: number
 }
 
-/** The sender is there, and confirms what it received. */
+/** A heartbeat, which also carries the acknowledgement. */
 interface Ping {
   readonly type: 'Ping'
 }
@@ -202,10 +201,10 @@ interface Closed {
   readonly type: 'Closed'
 }
 
-/** Everything that belongs to a channel. */
-export type Linked = (Packet | Ping | Closed) & { readonly link: Link }
+/** Any message with a channel header. */
+export type ChannelMessage = (Packet | Ping | Closed) & { readonly link: Link }
 
-/** A client wants to use this server. `id` numbers the questions of a client. */
+/** A client connects to this server. `id` numbers a client's requests. */
 interface Connect extends Message {
   readonly type: 'Connect'
   readonly id: number
@@ -219,32 +218,32 @@ export interface Write extends Message {
   readonly op: unknown
 }
 
-/** A question of a client, for the state of this server. */
+/** A client's query of this server's local state. */
 export interface Read extends Message {
   readonly type: 'Read'
   readonly id: number
-  /** The last transaction whose effect the client has seen. An older state cannot answer. */
+  /** The last transaction whose effect the client has seen. A server that is behind it must refuse. */
   readonly seen: Zxid
   readonly query: unknown
 }
 
-/** What a server answers to a client. */
+/** A server's response to a client. */
 export type ClientResult =
   | { readonly type: 'connected'; readonly connection: number }
-  /** `zxid` is the last transaction in the state that gave this answer. */
+  /** `zxid` is the last transaction that the response reflects. */
   | { readonly type: 'ok'; readonly value: unknown; readonly zxid: Zxid }
   /** The server did nothing. */
   | { readonly type: 'refused'; readonly code: RefusalCode }
   /** The server lost its leader. The operation may have happened, or may still happen. */
   | { readonly type: 'unknown' }
 
-/** Every reason why a server may do nothing. */
+/** The reasons for which a server rejects a request. */
 export const refusalCodes = [
   // The server has no leader, or is not up to date with it.
   'not-serving',
   // The server does not know the connection.
   'not-connected',
-  // Too many requests are open.
+  // Too many requests are outstanding.
   'overloaded',
   // The state of the server is older than what the client has seen.
   'behind',
@@ -252,17 +251,15 @@ export const refusalCodes = [
   'bad-operation',
 ] as const
 
-/** Why a server did nothing. */
+/** Why a server rejected a request. */
 export type RefusalCode = (typeof refusalCodes)[number]
-
-/** The answer to a client. */
 interface ClientReply extends Reply {
   readonly type: 'ClientReply'
   readonly result: ClientResult
 }
 
-/** What clients send to servers. */
+/** A message from a client to a server. */
 export type ClientMessage = Connect | Write | Read
 
 /** Every message of this package. */
-export type ZabMessage = Notification | Linked | ClientMessage | ClientReply
+export type ZabMessage = Notification | ChannelMessage | ClientMessage | ClientReply

@@ -3,8 +3,8 @@ import type { Mark } from './marks.ts'
 import type { ZabMessage } from './messages.ts'
 import type { DiskRecord, SavedSnapshot } from './storage.ts'
 
-/** The world of a server: messages, a disk, timers and clocks. */
+/** A server's access to its runtime: network, disk, timers and clocks. */
 export type NodeContext = Omit<Context<ZabMessage, DiskRecord, SavedSnapshot>, 'mark'> & {
-  /** Notes an interesting state in the trace. */
+  /** Records a named event in the trace. */
   mark(name: Mark, data?: unknown): void
 }

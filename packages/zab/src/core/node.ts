@@ -8,13 +8,13 @@ import {
 import { InvalidOptionError } from '@lockstep/process/async'
 import { Admission } from './admission.ts'
 import { completeConfig, isMember, type ZabConfig, type ZabOptions } from './config.ts'
-import type { Backstage, Front } from './front.ts'
+import type { ServerContext, RequestProcessor } from './request-processor.ts'
 import { adapted, type Machine } from './machine-adapter.ts'
 import type { NodeContext } from './node-context.ts'
 import { Replica } from './replica.ts'
 import { Requests } from './requests.ts'
 import { type Rules, zab } from './rules.ts'
-import { assertSound } from './soundness.ts'
+import { assertInvariants } from './invariants.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { DiskRecord, SavedSnapshot } from './storage.ts'
 import { isFromServer } from './validate.ts'
@@ -24,19 +24,19 @@ import { Zab } from './zab.ts'
 /**
  * A server that replicates a state machine: ZAB, this server's copy of the machine, and its clients.
  *
- * The world must guarantee, besides the contract of `Context`, that a server whose disk was lost comes
- * back with an empty one, and not with an old copy. A majority of the others has kept theirs.
+ * The runtime must guarantee, besides the contract of `Context`, that a server whose disk was lost comes back
+ * with an empty one, and not with an old copy. A majority of the others has kept theirs.
  */
 export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
   readonly id: NodeId
   readonly zab: Zab
   readonly replica: Replica
   readonly #context: NodeContext
-  readonly #stage: Backstage
-  /** The front for Lockstep's own clients, and then those of gateways. */
-  readonly #fronts: Front[]
+  readonly #serverContext: ServerContext
+  /** The request processor for Lockstep's own clients, and then those of gateways. */
+  readonly #processors: RequestProcessor[]
   #refused = 0
-  /** Says that this server may end, once it was asked to. */
+  /** Called when a requested shutdown is complete. */
   #finished: (() => void) | undefined
 
   constructor(
@@ -44,7 +44,8 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     config: ZabConfig & ZabOptions,
     rules: Rules,
     machine: StateMachine,
-    front: (stage: Backstage) => Front = (stage) => new Requests(stage),
+    processor: (serverContext: ServerContext) => RequestProcessor = (serverContext) =>
+      new Requests(serverContext),
   ) {
     if (!isMember(config, context.id)) {
       throw new InvalidOptionError(
@@ -56,19 +57,26 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     this.replica = new Replica(machine, config)
     this.zab = new Zab(context, config, rules, this.replica)
     const admission = new Admission(config)
-    this.#stage = { context, config, rules, zab: this.zab, replica: this.replica, admission }
-    this.#fronts = [front(this.#stage)]
+    this.#serverContext = {
+      context,
+      config,
+      rules,
+      zab: this.zab,
+      replica: this.replica,
+      admission,
+    }
+    this.#processors = [processor(this.#serverContext)]
   }
 
   /**
-   * Adds a front for the clients of a gateway. Call it between two steps.
+   * Adds a request processor for the clients of a gateway. Call it between two steps.
    *
    * @internal
    */
-  addFront<Added extends Front>(make: (stage: Backstage) => Added): Added {
-    const front = make(this.#stage)
-    this.#fronts.push(front)
-    return front
+  addFront<Added extends RequestProcessor>(make: (serverContext: ServerContext) => Added): Added {
+    const processor = make(this.#serverContext)
+    this.#processors.push(processor)
+    return processor
   }
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
@@ -77,7 +85,8 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   receive(from: NodeId, message: Message): void {
     if (!isFromServer(message)) {
-      for (const front of this.#fronts) if (front.receive?.(from, message) === true) return
+      for (const processor of this.#processors)
+        if (processor.receive?.(from, message) === true) return
       this.#refused++
       this.#context.mark('refused a message', { from })
     } else if (message.type !== 'Notification') this.zab.onLinked(from, message)
@@ -86,7 +95,7 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 
   timeout(timer: string): void {
     this.zab.timeout(timer)
-    for (const front of this.#fronts) front.timeout?.(timer)
+    for (const processor of this.#processors) processor.timeout?.(timer)
   }
 
   hungUp(peer: NodeId): void {
@@ -101,27 +110,27 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     this.zab.flush()
     const delivered = this.zab.takeDelivered()
     const settled = this.zab.takeSettled()
-    for (const front of this.#fronts) {
-      front.answer(delivered)
-      for (const one of settled) front.settle(one)
-      if (!this.zab.isServing) front.leave()
-      front.flush?.()
+    for (const processor of this.#processors) {
+      processor.answer(delivered)
+      for (const one of settled) processor.settle(one)
+      if (!this.zab.isServing) processor.leave()
+      processor.flush?.()
     }
-    assertSound(this.zab, this.replica.applied.index)
+    assertInvariants(this.zab, this.replica.applied.index)
     if (this.#open === 0 && this.zab.isDone) this.#finished?.()
   }
 
   get #open(): number {
-    return this.#fronts.reduce((sum, { open }) => sum + open, 0)
+    return this.#processors.reduce((sum, { open }) => sum + open, 0)
   }
 
-  /** Ends what clients have begun. So no client has to wonder what became of its operation. */
+  /** Drains outstanding requests, so that no client is left with an unknown outcome. */
   stop(finished: () => void): void {
     this.#finished = finished
     this.zab.retire()
   }
 
-  /** The place of the last applied transaction, and then the parts of the machine's snapshot. */
+  /** The position of the last applied transaction, and then the parts of the machine's snapshot. */
   backup(): readonly unknown[] {
     if (!this.zab.isServing) {
       throw new Refusal('not-serving', 'it has no leader now, so its state may be out of date')
@@ -138,10 +147,10 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
 }
 
 /**
- * Makes a replicated machine of one that knows nothing of other servers. The simulator and `startNode`
- * run what this returns. Every server gets a machine of its own, and a new one whenever it starts.
+ * Replicates a state machine with ZAB. Returns a server factory for the simulator or `startNode`. Every
+ * server gets a machine of its own, and a new one whenever it starts.
  *
- * @throws {InvalidOptionError} when the settings cannot work, or do not name the server.
+ * @throws {InvalidOptionError} if the settings are invalid, or do not name the server.
  */
 export function broadcast<Operation, Answer, Query>(
   machine: () => Machine<Operation, Answer, Query>,

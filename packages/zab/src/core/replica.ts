@@ -1,19 +1,19 @@
 import { fitsMessage, slicesForDisk, slicesOf, stateOfSlices } from '@lockstep/process/replication'
 import { operationBytesMax, type ZabConfig } from './config.ts'
-import type { History, Place } from './history.ts'
+import type { History, Position } from './history.ts'
 import { start } from './history.ts'
 import { fits } from './size.ts'
 import type { Now, Primary, Restoring, StateMachine } from './state-machine.ts'
 import type { MachineState, OutgoingState } from './storage.ts'
 import type { Txn } from './txn.ts'
 
-/** A transaction that was applied, and the answer of the machine. */
+/** An applied transaction and the state machine's result. */
 export interface Delivered {
   readonly txn: Txn
   readonly value: unknown
 }
 
-/** A part within a text. JSON can leave out a field that is `undefined`, but not an element. */
+/** Wraps a part for JSON, which can omit an `undefined` field but not an array element. */
 interface Boxed {
   readonly part?: unknown
 }
@@ -41,7 +41,7 @@ export class IncomingState {
 export class Replica {
   readonly #machine: StateMachine
   readonly #config: Pick<ZabConfig, 'operationBytesMax'>
-  #applied: Place = start
+  #applied: Position = start
 
   constructor(machine: StateMachine, config: Pick<ZabConfig, 'operationBytesMax'>) {
     this.#machine = machine
@@ -53,11 +53,11 @@ export class Replica {
   }
 
   /** The last transaction whose effect the machine has. */
-  get applied(): Place {
+  get applied(): Position {
     return this.#applied
   }
 
-  /** About how many bytes a snapshot would take; 0 if the machine does not tell. */
+  /** The approximate size of a snapshot; 0 if the machine does not report it. */
   get bytes(): number {
     return this.#machine.bytes ?? 0
   }
@@ -67,9 +67,10 @@ export class Replica {
   }
 
   /**
-   * The state in parts that each fit into a message. Servers of earlier releases understand it if it is no text.
+   * The state in parts that each fit into a message. Servers of earlier releases understand it unless
+   * `isText` is set.
    *
-   * @throws {InvalidOptionError} if JSON cannot say the state.
+   * @throws {InvalidOptionError} if the state cannot be represented in JSON.
    */
   get stateToSend(): OutgoingState {
     if (this.#machine.isStrict === true) return this.#strictState
@@ -92,9 +93,8 @@ export class Replica {
   }
 
   /**
-   * Whether the machine knows what to do with an operation. The server of the client asks, and the
-   * leader asks again: an operation that the machine cannot apply would stop every server for ever
-   * (ZOOKEEPER-2623).
+   * Whether the machine accepts an operation. Both the client's server and the leader check this: an
+   * operation that the machine cannot apply would stop every server for ever (ZOOKEEPER-2623).
    */
   isOperation(op: unknown): boolean {
     if (fits(op, this.#config.operationBytesMax)) return this.#machine.isOperation?.(op) !== false
@@ -109,7 +109,7 @@ export class Replica {
     return this.#machine.isUrgent?.(op) === true
   }
 
-  /** Whether the machine can answer a question. */
+  /** Whether the machine accepts a query. */
   isQuery(query: unknown): boolean {
     const isPlain = fits(query, this.#config.operationBytesMax)
     return isPlain && this.#machine.isQuery?.(query) !== false
@@ -120,7 +120,7 @@ export class Replica {
     return this.#machine.lead?.(now)
   }
 
-  /** Answers a question from the state as it is here. */
+  /** Serves a query from the local state. */
   query(query: unknown): unknown {
     return this.#machine.query(query)
   }
@@ -131,12 +131,12 @@ export class Replica {
     this.#applied = at
   }
 
-  /** Begins to take the parts of a leader's snapshot. */
+  /** Starts receiving a leader's snapshot. */
   receive(of: Omit<MachineState, 'parts'>): IncomingState {
     return new IncomingState(of, of.isText ? undefined : this.#machine.restoreLazily?.())
   }
 
-  /** Goes on from a snapshot whose parts have all arrived. */
+  /** Installs a snapshot whose parts have all arrived. */
   install({ of, parts, restoring }: IncomingState): void {
     if (restoring === undefined) return this.restore({ ...of, parts })
     restoring.finish()

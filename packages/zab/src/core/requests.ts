@@ -2,56 +2,54 @@ import type { Message, NodeId } from '@lockstep/process'
 import type { Load } from './admission.ts'
 import type { ZabConfig } from './config.ts'
 import type { ClientResult, Read, RefusalCode, Write } from './messages.ts'
-import type { Backstage, Front } from './front.ts'
+import type { ServerContext, RequestProcessor } from './request-processor.ts'
 import type { NodeContext } from './node-context.ts'
-import { OpenRequests } from './open-requests.ts'
+import { OutstandingRequests } from './outstanding-requests.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import type { Settlement } from './settled.ts'
+import type { NonTxnOutcome } from './non-txn-outcomes.ts'
 import { isFromClient } from './validate.ts'
 import type { Zab } from './zab.ts'
 
 /** A client that uses this server. */
 interface Connection {
   readonly client: NodeId
-  /** The last question that this server took. A lower number is a copy from the network. */
+  /** The last accepted request ID. An ID up to this one is a duplicate. */
   lastId: number
   readonly load: Load
 }
 
 /** A client that waits for its operation. */
-interface Waiting {
+interface Pending {
   readonly client: NodeId
   readonly id: number
 }
 
 /**
- * The clients of one server.
+ * The request processor for `ZabClient`.
  *
- * A client connects first. A copy of its operation that the network made can then do nothing: this
- * server knows the numbers that it took, and a server that started again does not know the connection.
+ * A client connects first, which makes duplicated messages harmless: this server knows the request IDs that
+ * it accepted, and a restarted server does not know the connection.
  */
-export class Requests implements Front {
+export class Requests implements RequestProcessor {
   readonly #context: NodeContext
   readonly #config: ZabConfig
   readonly #rules: Rules
   readonly #zab: Zab
   readonly #replica: Replica
-  /** By number, the one that was silent longest first. */
+  /** By connection ID, least recently active first. */
   readonly #connections = new Map<number, Connection>()
-  readonly #waiting: OpenRequests<Waiting>
+  readonly #waiting: OutstandingRequests<Pending>
 
-  constructor(stage: Backstage) {
-    const { context, config, rules, zab, replica } = stage
+  constructor(serverContext: ServerContext) {
+    const { context, config, rules, zab, replica } = serverContext
     this.#context = context
     this.#config = config
     this.#rules = rules
     this.#zab = zab
     this.#replica = replica
-    this.#waiting = new OpenRequests(stage)
+    this.#waiting = new OutstandingRequests(serverContext)
   }
-
-  /** How many operations wait for an answer. */
   get open(): number {
     return this.#waiting.size
   }
@@ -65,7 +63,7 @@ export class Requests implements Front {
     return true
   }
 
-  /** Answers the clients whose operations were applied. */
+  /** Responds to the clients whose operations were applied. */
   answer(delivered: readonly Delivered[]): void {
     for (const { txn, value } of delivered) {
       const { origin, zxid } = txn
@@ -74,14 +72,12 @@ export class Requests implements Front {
     }
   }
 
-  /** The leader did not take an operation, or it changes nothing. */
-  settle(one: Settlement): void {
+  /** The leader rejected an operation, or it changes nothing. */
+  settle(one: NonTxnOutcome): void {
     const { zxid } = this.#replica.applied
     if (one.type === 'Declined') this.#settle(one.request, { type: 'refused', code: one.code })
     else this.#settle(one.request, { type: 'ok', value: null, zxid })
   }
-
-  /** The server lost its leader. Nobody knows what becomes of the open operations. */
   leave(): void {
     for (const request of this.#waiting.abandoned()) this.#settle(request, { type: 'unknown' })
   }
@@ -107,7 +103,7 @@ export class Requests implements Front {
     const connection = this.#connections.get(number)
     if (connection?.client !== from) return this.#refuse(from, id, 'not-connected')
     if (id <= connection.lastId) return
-    // From now on a copy of this message does nothing, also if the operation is refused.
+    // From now on a duplicate of this message is ignored, even if the operation is refused.
     connection.lastId = id
     this.#connections.delete(number)
     this.#connections.set(number, connection)

@@ -1,16 +1,16 @@
 import type { Milliseconds } from '@lockstep/process'
 import { majorityIndex } from '@lockstep/process/replication'
-import type { Memory } from './founding.ts'
+import type { EpochState } from './epoch-state.ts'
 import type { AckEpoch, Vote } from './messages.ts'
-import type { History, Place } from './history.ts'
+import type { History, Position } from './history.ts'
 import { compareZxids, isSameZxid, type Zxid } from './zxid.ts'
 
 /** How a follower gets the history of its leader. */
 export type Synchronization =
   /** The follower keeps its history, and gets what comes after it. */
-  | { readonly way: 'diff'; readonly after: Place }
+  | { readonly way: 'diff'; readonly after: Position }
   /** The follower removes what its leader does not have, and gets what comes after that. */
-  | { readonly way: 'trunc'; readonly after: Place }
+  | { readonly way: 'trunc'; readonly after: Position }
   /** The follower gets the whole state, and what comes after it. */
   | { readonly way: 'snap' }
 
@@ -21,14 +21,14 @@ interface Recency {
 }
 
 /**
- * Every safety decision of the core, each a pure function with its place in the literature. 'Paper'
- * is Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup systems',
- * 2011. Where ZooKeeper does something else, the name of its class follows.
+ * Every safety decision of the core, each a pure function that cites its source. 'Paper' is Junqueira, Reed
+ * and Serafini, 'Zab: High-performance broadcast for primary-backup systems' (2011). Where ZooKeeper differs,
+ * its class is named.
  */
 export interface Rules {
   /**
-   * FastLeaderElection, `totalOrderPredicate`: the later epoch wins, then the later transaction, then
-   * the name. So the winner of a majority has every committed transaction.
+   * FastLeaderElection, `totalOrderPredicate`: the later epoch wins, then the later transaction, then the
+   * server ID. So the winner of a majority has every committed transaction.
    */
   isBetterVote(vote: Vote, than: Vote): boolean
 
@@ -44,24 +44,23 @@ export interface Rules {
   mayAcceptEpoch(epoch: number, accepted: number): boolean
 
   /**
-   * Beyond the paper: whether a server believes an epoch that is `ahead` epochs after its own.
-   * `sinceMs` is the time since it last believed such a leap.
+   * Beyond the paper: whether a server accepts an epoch that is `ahead` epochs after its own. `sinceMs` is
+   * the time since it last accepted such a jump.
    *
-   * Epochs have 32 bits, and no later one exists. A liar must not use them up. So a leap has at most
-   * 2 ** 20 epochs, and the next one must wait for a minute: the epochs last for nearly three days of
-   * lies without a pause.
+   * Epochs have 32 bits, and a malicious peer must not exhaust them. So a jump is at most 2 ** 20 epochs, at
+   * most once a minute, and the epochs survive nearly three days of continuous attack.
    */
   mayLeap(ahead: number, sinceMs: Milliseconds): boolean
 
   /**
-   * Beyond the paper: whether two servers belong to one ensemble. `null` stands for a server that has
-   * not entered any epoch, and can still join each.
+   * Beyond the paper: whether two servers belong to one ensemble. `null` stands for a server that has not
+   * entered any epoch, and can still join any ensemble.
    */
   isSameEnsemble(own: number | null, other: number | null): boolean
 
   /**
-   * Beyond the paper: whether a voter remembers what it promised to an ensemble. Only then it counts
-   * when a leader begins an epoch. A voter that lost its disk does not:
+   * Beyond the paper: whether a voter remembers what it promised to an ensemble. Only then does it count when
+   * a leader begins an epoch. A voter that lost its disk does not:
    *
    * ```
    * n1   x = 1, x = 2   has committed x = 2 together with n2, and is cut off now
@@ -69,21 +68,21 @@ export interface Rules {
    * n3   x = 1          would lead with the help of n2, and lose x = 2
    * ```
    */
-  remembers(voter: Memory, founding: number): boolean
+  remembers(voter: EpochState, founding: number): boolean
 
   /**
-   * Beyond the paper: an ensemble begins when all voters are there, and none of them has entered an
-   * epoch. So two servers that lost their disks cannot begin a new ensemble beside the third.
-   * `undefined` stands for a voter that was not heard.
+   * Beyond the paper: an ensemble is bootstrapped only when all voters are present, and none of them has
+   * entered an epoch. So two servers that lost their disks cannot begin a new ensemble beside the third.
+   * `undefined` stands for a voter that has not connected.
    */
-  mayFound(voters: readonly (Memory | undefined)[]): boolean
+  mayFound(voters: readonly (EpochState | undefined)[]): boolean
 
   /**
-   * Beyond the paper: whether a voter that lost its disk may take part again. The others first commit
-   * a transaction, `returnsAt`, that their leader ordered after the voter came back.
+   * Beyond the paper: whether a voter that lost its disk may take part again. The others first commit a
+   * transaction, `returnsAt`, that their leader proposed after the voter came back.
    *
-   * The voter may have accepted a later epoch, and forgotten it. The leader of that epoch still needs
-   * one of the others. It would find this transaction there, and give up, because it lacks it.
+   * The voter may have accepted a later epoch, and forgotten it. The leader of that epoch still needs one of
+   * the others. It would find this transaction there, and give up, because it lacks it.
    */
   mayReturn(returnsAt: number, committed: number): boolean
 
@@ -118,19 +117,20 @@ export interface Rules {
    *
    * | the follower's last transaction | it gets |
    * |---|---|
-   * | is the leader's too | what comes after it |
-   * | is later than all of the leader's | an order to remove the surplus |
-   * | is missing in the leader's history, which has earlier ones of that epoch | an order to remove the surplus, and what comes after |
-   * | is from an epoch of which the leader has nothing, or older than the leader's history | a snapshot |
+   * | is the leader's too | DIFF: what comes after it |
+   * | is later than all of the leader's | TRUNC of the surplus |
+   * | is missing in the leader's history, which has earlier ones of that epoch | TRUNC of the surplus, and what comes after |
+   * | is from an epoch of which the leader has nothing, or older than the leader's history | SNAP |
    *
    * One leader made all transactions of an epoch. So two histories that share one of them are equal up to
-   * there, and it is safe to cut behind the last shared one.
+   * there, and it is safe to truncate after the last shared one.
    */
   synchronize(history: History, follower: Pick<AckEpoch, 'last' | 'needsSnapshot'>): Synchronization
 
   /**
-   * Beyond the paper, where a follower replaces its history in one atomic step (f.2.1): what a follower
-   * does with the snapshot at a place. If it has that place already, it skips the snapshot and keeps its history.
+   * Beyond the paper, where a follower replaces its history in one atomic step (f.2.1): what a follower does
+   * with the snapshot at a position. If it has that position already, it skips the snapshot and keeps its
+   * history.
    *
    * A snapshot ends at what the leader has applied, and the rest of the history comes later:
    *
@@ -140,11 +140,11 @@ export interface Rules {
    * n3   x = 1          n2 and n3 elect a leader without x = 2
    * ```
    *
-   * A history that lacks the place ends before it or has left it before, so all that it has of committed
-   * transactions is in the snapshot. Only a leader that lost data sends one that differs from what the follower
-   * knows to be `committed`, and the follower refuses it.
+   * A history that lacks the position ends or diverges before it, so all its committed transactions are in
+   * the snapshot. Only a leader that lost data sends one that differs from what the follower knows to be
+   * `committed`, and the follower refuses it.
    */
-  useOfSnapshot(history: History, committed: number, at: Place): 'install' | 'skip' | 'refuse'
+  useOfSnapshot(history: History, committed: number, at: Position): 'install' | 'skip' | 'refuse'
 
   /**
    * ZooKeeper's 'single system image': a client that comes from another server never sees an older
@@ -153,8 +153,8 @@ export interface Rules {
   mayRead(applied: Zxid, seen: Zxid): boolean
 
   /**
-   * The name of the next transaction; `undefined` if the epoch has no numbers left. Then the leader must
-   * begin a new epoch, because its numbers may not run into that one (ZOOKEEPER-1277).
+   * The next zxid; `undefined` if the epoch's counter is exhausted. The leader must then begin a new epoch,
+   * because the counter must not overflow into the epoch (ZOOKEEPER-1277).
    */
   nextZxid(last: Zxid, counterMax: number): Zxid | undefined
 }

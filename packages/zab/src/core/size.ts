@@ -3,7 +3,7 @@ import { isPlain, isRecord, textBytes } from '@lockstep/process/validation'
 /** The deepest nesting of an operation. Transactions and snapshots add some levels of their own. */
 const levelsMax = 64
 
-/** About how many bytes plain data takes in a message, and never fewer than the texts in it. */
+/** The approximate wire size of plain data; never less than that of its strings. */
 export function sizeOf(value: unknown): number {
   if (typeof value === 'string') return 2 + textBytes(value)
   if (!isRecord(value)) return typeof value === 'number' ? 9 : 5
@@ -13,7 +13,7 @@ export function sizeOf(value: unknown): number {
   return size
 }
 
-/** Whether a value of unknown origin is plain data of at most so many bytes. */
+/** Whether an untrusted value is plain data of at most `bytesMax` bytes. */
 export function fits(value: unknown, bytesMax: number): boolean {
   return isPlain(value, levelsMax) && sizeOf(value) <= bytesMax
 }
@@ -22,12 +22,12 @@ export function fits(value: unknown, bytesMax: number): boolean {
 export function countWithin<Item>(
   items: readonly Item[],
   bytesMax: number,
-  bytesOf: (item: Item, place: number) => number,
+  bytesOf: (item: Item, index: number) => number,
 ): number {
   let left = bytesMax
-  const end = items.findIndex((item, place) => {
-    left -= bytesOf(item, place)
-    return left < 0 && place > 0
+  const end = items.findIndex((item, index) => {
+    left -= bytesOf(item, index)
+    return left < 0 && index > 0
   })
   return end === -1 ? items.length : end
 }

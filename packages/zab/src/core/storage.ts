@@ -1,8 +1,8 @@
 import { assert, type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
 import { snapshotList } from '@lockstep/process/internal'
 import { isRecord } from '@lockstep/process/validation'
-import type { Memory } from './founding.ts'
-import { History, type Place } from './history.ts'
+import type { EpochState } from './epoch-state.ts'
+import { History, type Position } from './history.ts'
 import type { Txn } from './txn.ts'
 import { follows, type Zxid, zxidText } from './zxid.ts'
 
@@ -21,13 +21,13 @@ export type DiskRecord =
 
 /** The state of a machine after a transaction. */
 export interface MachineState {
-  readonly at: Place
+  readonly at: Position
   readonly parts: readonly unknown[]
-  /** The parts are slices of one JSON text, which holds the machine's own parts. */
+  /** The parts are slices of one JSON string, which holds the machine's own parts. */
   readonly isText?: true
 }
 
-/** A state whose parts may be made while they are read, which is possible only once. */
+/** A state whose parts may be generated lazily, and so can be iterated only once. */
 export interface OutgoingState extends Omit<MachineState, 'parts'> {
   readonly parts: Iterable<unknown>
 }
@@ -38,8 +38,8 @@ export interface SavedSnapshot extends MachineState {
   readonly currentEpoch: number
   readonly founding: number
   readonly voters: readonly NodeId[]
-  /** The history begins after this place. */
-  readonly base: Place
+  /** The history begins after this position. */
+  readonly base: Position
 }
 
 const replace = 'records are lost, so this server must get an empty disk'
@@ -57,12 +57,11 @@ type Disk = Pick<
 >
 
 /**
- * What a server must not forget: the two epochs and the history (§4 of the paper: `f.p`, `f.a` and
- * `hf`).
+ * A server's persistent state: the two epochs and the history (§4 of the paper: `f.p`, `f.a` and `hf`).
  *
- * The disk keeps one order of all records. So a server that writes transactions first, then the
- * epoch, and answers after the sync, can never have the epoch without the transactions.
- * ZooKeeper has files of their own for the epochs, and lost transactions by this (ZOOKEEPER-4643).
+ * The disk keeps one order of all records. So a server that writes transactions first, then the epoch, and
+ * acknowledges after the sync, can never have the epoch without the transactions. ZooKeeper keeps the epochs
+ * in separate files, which has lost transactions (ZOOKEEPER-4643).
  */
 export class Storage {
   readonly history: History = new History()
@@ -71,7 +70,7 @@ export class Storage {
   #positions: number[] = []
   #acceptedEpoch = 0
   #currentEpoch = 0
-  #founding: number | null = null
+  #clusterId: number | null = null
   #voters: readonly NodeId[]
   #end = 0
   #syncedTo = -1
@@ -93,15 +92,15 @@ export class Storage {
     return this.#acceptedEpoch
   }
 
-  /** The last epoch whose first history this server had completely (`f.a`). */
+  /** The last epoch whose initial history this server had completely (`f.a`). */
   get currentEpoch(): number {
     return this.#currentEpoch
   }
 
-  /** What this server shows to a leader. */
-  get memory(): Memory {
+  /** The epochs and cluster ID that this server reports to a leader. */
+  get memory(): EpochState {
     const { acceptedEpoch, currentEpoch } = this
-    return { acceptedEpoch, currentEpoch, founding: this.#founding }
+    return { acceptedEpoch, currentEpoch, founding: this.#clusterId }
   }
 
   /** The index of the last transaction that is on disk, with all before it. */
@@ -115,7 +114,7 @@ export class Storage {
   }
 
   /**
-   * Reads what the disk kept.
+   * Replays the snapshot and the log.
    *
    * @throws {Refusal} `foreign-disk` if another protocol wrote the disk.
    */
@@ -132,7 +131,7 @@ export class Storage {
       this.#voters = snapshot.voters
       this.#acceptedEpoch = snapshot.acceptedEpoch
       this.#currentEpoch = snapshot.currentEpoch
-      this.#founding = snapshot.founding
+      this.#clusterId = snapshot.founding
       this.history.reset(snapshot.base)
     }
     this.#end = first
@@ -148,11 +147,11 @@ export class Storage {
   acceptEpoch(epoch: number, founding: number): number {
     assert(epoch >= this.#acceptedEpoch, 'the accepted epoch never goes back')
     this.#acceptedEpoch = epoch
-    this.#founding = founding
+    this.#clusterId = founding
     return this.#write({ type: 'accepted-epoch', epoch, founding, voters: this.#voters })
   }
 
-  /** Belongs to an epoch from now on. Everything that was written before is a part of its history. */
+  /** Sets `currentEpoch`. Everything written before is part of that epoch's history. */
   enterEpoch(epoch: number): number {
     assert(epoch === this.#acceptedEpoch, 'a server enters only the epoch that it accepted last')
     this.#currentEpoch = epoch
@@ -164,8 +163,8 @@ export class Storage {
     this.#positions.push(this.#write(txn))
   }
 
-  /** Removes the transactions after a place of the history. */
-  truncate({ index, zxid }: Place): void {
+  /** Removes the transactions after a position in the history. */
+  truncate({ index, zxid }: Position): void {
     this.#cut(index)
     this.#write({ type: 'truncate', after: zxid })
   }
@@ -176,11 +175,11 @@ export class Storage {
     this.#positions = []
     this.#durable = state.at.index
     // The log must not be empty, so the epoch is written once more.
-    const keepFrom = this.#promiseAgain()
+    const keepFrom = this.#rewriteAcceptedEpoch()
     this.#disk.saveSnapshot(this.#snapshotOf(state), keepFrom)
   }
 
-  /** Forgets the transactions up to an index, which are applied. The disk keeps them until `compact`. */
+  /** Drops the applied transactions up to an index from memory. The disk keeps them until `compact`. */
   forgetUpTo(index: number): void {
     // A server may apply what its own disk lacks. It must still name its last durable transaction.
     const base = Math.max(this.history.base.index, Math.min(index, this.#durable))
@@ -191,7 +190,7 @@ export class Storage {
   /** Replaces the start of the history by a state, and keeps the last `keep` transactions before it. */
   compact(state: OutgoingState, keep: number): void {
     this.forgetUpTo(state.at.index - keep)
-    const keepFrom = this.#positions[0] ?? this.#promiseAgain()
+    const keepFrom = this.#positions[0] ?? this.#rewriteAcceptedEpoch()
     this.#disk.compact(this.#snapshotOf(state), keepFrom)
   }
 
@@ -209,7 +208,7 @@ export class Storage {
   #redo(record: DiskRecord): void {
     if (record.type === 'accepted-epoch') {
       this.#acceptedEpoch = Math.max(this.#acceptedEpoch, record.epoch)
-      this.#founding = record.founding
+      this.#clusterId = record.founding
       this.#voters = record.voters
     } else if (record.type === 'current-epoch') {
       this.#currentEpoch = Math.max(this.#currentEpoch, record.epoch)
@@ -222,10 +221,10 @@ export class Storage {
       this.history.append(record)
       this.#positions.push(this.#end)
     } else {
-      const place = this.history.placeOf(record.after)
-      if (place === undefined)
+      const at = this.history.placeOf(record.after)
+      if (at === undefined)
         throw new Error(`the disk cuts after ${zxidText(record.after)}, which it lacks: ${replace}`)
-      this.#cut(place.index)
+      this.#cut(at.index)
     }
   }
 
@@ -235,18 +234,18 @@ export class Storage {
     this.#durable = Math.min(this.#durable, index)
   }
 
-  #promiseAgain(): number {
-    return this.acceptEpoch(this.#acceptedEpoch, this.#foundingKnown)
+  #rewriteAcceptedEpoch(): number {
+    return this.acceptEpoch(this.#acceptedEpoch, this.#knownClusterId)
   }
 
-  get #foundingKnown(): number {
-    assert(this.#founding !== null, 'a server with a history has a cluster ID')
-    return this.#founding
+  get #knownClusterId(): number {
+    assert(this.#clusterId !== null, 'a server with a history has a cluster ID')
+    return this.#clusterId
   }
 
   #snapshotOf(state: OutgoingState): SavedSnapshot {
     const { acceptedEpoch, currentEpoch, voters } = this
-    const founding = this.#foundingKnown
+    const founding = this.#knownClusterId
     const { base } = this.history
     // The disk gives an array back.
     const parts = snapshotList(this.#disk, state.parts) as readonly unknown[]

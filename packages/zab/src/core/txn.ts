@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/process'
 import type { Zxid } from './zxid.ts'
 
-/** Which request became a transaction. The server that took the request answers the client. */
+/** The request behind a transaction. The server that received it responds to the client. */
 export interface Origin {
   readonly server: NodeId
-  /** Unique among all requests that this server ever took. */
+  /** Unique among all requests that this server ever received. */
   readonly request: number
 }
 
-/** A transaction: a change with its place in the order of all changes. */
+/** A transaction: a state change with its zxid. */
 export interface Txn {
   /** A transaction is a record of the log too, so one encoding serves the followers and the disk. */
   readonly type: 'txn'

@@ -18,14 +18,14 @@ import {
 import {
   type ClientMessage,
   type ClientResult,
-  type Linked,
+  type ChannelMessage,
   type Notification,
   refusalCodes,
 } from './messages.ts'
 import { halfMax } from './zxid.ts'
 
-/** What servers say to each other. */
-type FromServer = Notification | Linked
+/** A message between servers. */
+type FromServer = Notification | ChannelMessage
 
 /** A check for each field of each record of a union. The compiler finds a field without a check. */
 export type ChecksOf<Of extends { readonly type: string }> = {
@@ -36,7 +36,7 @@ export type ChecksOf<Of extends { readonly type: string }> = {
   }
 }
 
-/** A good value, or `null`. */
+/** Also accepts `null`. */
 export function orNull(check: Check): Check {
   return (value) => (value === null ? undefined : check(value))
 }
@@ -44,11 +44,9 @@ export function orNull(check: Check): Check {
 const half = such((value) => isCount(value) && value <= halfMax, ' must fit into 32 bits')
 const name = shortText(200)
 const plain = such((value) => isPlain(value), ' must be plain data')
-/** The server looks at such a value later, and tells the client what is wrong with it. */
+/** The server validates such a value later, so that it can tell the client what is wrong. */
 const given = such((value) => value !== undefined, ' must be given')
 const code = oneOf(...refusalCodes)
-
-/** The name of a transaction. */
 export const zxid: Check = record({ epoch: half, counter: half })
 
 const origin = orNull(record({ server: name, request: count }))
@@ -113,7 +111,7 @@ export function isFromClient(message: Message): message is ClientMessage {
   return passes(fromClient, message)
 }
 
-/** The result that a reply carries; `undefined` if no client understands it. */
+/** Extracts a reply's result; `undefined` if it is malformed. */
 export function resultIn(reply: Reply): ClientResult | undefined {
   const { result } = reply as Reply & { readonly result?: unknown }
   return passes(clientResult, result) ? (result as ClientResult) : undefined

@@ -1,16 +1,16 @@
 import type { NodeId } from '@lockstep/process'
-import type { Standing } from './messages.ts'
+import type { ServerState } from './messages.ts'
 import type { FollowerView } from './follower.ts'
 import type { Phase } from './leading.ts'
 import type { Zab } from './zab.ts'
 import { type Zxid, zxidText } from './zxid.ts'
 
-/** How many transactions people see at most. */
+/** The maximum number of transactions in a view. */
 const shownMax = 50
 
-/** What people may see of a server. */
+/** The state of a server, for display. */
 export interface ZabView {
-  readonly standing: Standing
+  readonly standing: ServerState
   /** `null` while the server does not lead. */
   readonly phase: Phase | null
   readonly isServing: boolean

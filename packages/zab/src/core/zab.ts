@@ -1,15 +1,15 @@
 /**
- * ZAB, the atomic broadcast of ZooKeeper: what a server does with each message, timer and sync. The
- * phases have files of their own: `election.ts`, `leading.ts` and `following.ts`. They return whether
- * the server can go on, and `Zab` acts on it. No part calls back.
+ * ZAB, the atomic broadcast of ZooKeeper: what a server does with each message, timer and sync. The phases
+ * have files of their own: `election.ts`, `leading.ts` and `following.ts`. They return whether the server can
+ * continue, and `Zab` acts on it. No part calls back.
  *
- * The problem: a primary turns the operations of clients into transactions, and every backup applies
- * them in the order of the primary, although servers crash and messages get lost. A new primary first
- * has everything that earlier ones committed. So a transaction can build on the one before it.
+ * The problem: a primary turns the operations of clients into transactions, and every backup applies them in
+ * the order of the primary, although servers crash and messages get lost. A new primary first has everything
+ * that earlier ones committed. So a transaction can build on the one before it.
  *
- * The source: Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup
- * systems', 2011. As in ZooKeeper, the election finds the server with the latest history, so that
- * history is the leader's own and travels in one direction only.
+ * The source: Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup systems',
+ * 2011. As in ZooKeeper, the election finds the server with the latest history, so that history is the
+ * leader's own and travels in one direction only.
  */
 import {
   assert,
@@ -24,13 +24,20 @@ import { Compaction } from './compaction.ts'
 import { areSameVoters, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import { decideTimer, Election, voteTimer } from './election.ts'
 import { Following } from './following.ts'
-import { ensembleOf } from './founding.ts'
-import { type Ending, Leading, type Parts } from './leading.ts'
-import type { Link, Linked, Notification, RefusalCode, Standing, Vote } from './messages.ts'
+import { clusterIdOf } from './epoch-state.ts'
+import { type ExitReason, Leading, type Components } from './leading.ts'
+import type {
+  Link,
+  ChannelMessage,
+  Notification,
+  RefusalCode,
+  ServerState,
+  Vote,
+} from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import type { Settlement } from './settled.ts'
+import type { NonTxnOutcome } from './non-txn-outcomes.ts'
 import { type DiskRecord, type SavedSnapshot, Storage } from './storage.ts'
 
 /** The timer of all channels. */
@@ -39,7 +46,7 @@ const tickTimer = 'tick'
 /** The timer of a server that has more to apply than one turn may take. */
 const applyTimer = 'apply'
 
-/** How many numbers for channels one incarnation of a server has. */
+/** The number of channel IDs per incarnation. */
 const channelsMax = 2 ** 32
 
 /** One server of the ensemble: it turns operations into one order that all servers share. */
@@ -50,17 +57,17 @@ export class Zab {
   readonly #config: ZabConfig & ZabOptions
   readonly #rules: Rules
   readonly #replica: Replica
-  readonly #leaps: Leaps
+  readonly #epochJumps: Leaps
   readonly #compaction: Compaction
-  /** What the server does with others; `undefined` while it looks for a leader. */
-  #work: Leading | Following | undefined
+  /** The current role; `undefined` while LOOKING. */
+  #role: Leading | Following | undefined
   /** The first packets of servers that chose this one before it knew that it won. */
-  readonly #early = new Map<NodeId, Linked>()
+  readonly #early = new Map<NodeId, ChannelMessage>()
   #needsSnapshot = false
   #channels: number
   #delivered: Delivered[] = []
   #isRetired = false
-  #gaveUp: Ending
+  #gaveUp: ExitReason
 
   constructor(
     context: NodeContext,
@@ -72,52 +79,52 @@ export class Zab {
     this.#config = config
     this.#rules = rules
     this.#replica = replica
-    this.#leaps = new Leaps(context, rules)
+    this.#epochJumps = new Leaps(context, rules)
     this.storage = new Storage(context, config.voters)
     this.#compaction = new Compaction(context, config, { storage: this.storage, replica })
     this.election = new Election(context, config, rules)
-    // After the loss of a disk the incarnations begin anew, so each one begins at a place of its own.
+    // Incarnation numbers restart after disk loss, so each incarnation starts at a random offset.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
     this.#channels = context.incarnation * channelsMax + first
   }
 
-  get standing(): Standing {
-    if (this.#work instanceof Leading) return 'leading'
-    if (this.#work === undefined) return 'looking'
+  get standing(): ServerState {
+    if (this.#role instanceof Leading) return 'leading'
+    if (this.#role === undefined) return 'looking'
     return this.#isVoter ? 'following' : 'observing'
   }
 
-  /** What this server leads; `undefined` if it does not lead. */
+  /** This server's leader state; `undefined` if it does not lead. */
   get leading(): Leading | undefined {
-    return this.#work instanceof Leading ? this.#work : undefined
+    return this.#role instanceof Leading ? this.#role : undefined
   }
 
   /** The leader that this server follows. */
   get following(): NodeId | undefined {
-    return this.#work instanceof Following ? this.#work.channel.peer : undefined
+    return this.#role instanceof Following ? this.#role.channel.peer : undefined
   }
 
   /** Why this server failed as a leader, if that is the last thing that it tried. */
-  get gaveUp(): Ending {
+  get gaveUp(): ExitReason {
     return this.#gaveUp
   }
 
   /** Whether clients may use this server: it has a leader, and the leader's history. */
   get isServing(): boolean {
-    return this.#replica.applied.index >= (this.#work?.beginning ?? Number.POSITIVE_INFINITY)
+    return this.#replica.applied.index >= (this.#role?.beginning ?? Number.POSITIVE_INFINITY)
   }
 
   /** How long this server may have been out of touch with its ensemble, although it still serves. */
   get unheardMs(): Milliseconds {
-    return this.#work?.unheardMs ?? 0
+    return this.#role?.unheardMs ?? 0
   }
 
   /** The index up to which everything is committed, as far as this server knows. */
   get committed(): number {
-    return Math.max(this.#work?.committed ?? 0, this.#replica.applied.index)
+    return Math.max(this.#role?.committed ?? 0, this.#replica.applied.index)
   }
 
-  // Called by the world
+  // Called by the runtime
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
     this.storage.replay(saved)
@@ -127,44 +134,44 @@ export class Zab {
       throw new Refusal('other-voters', text)
     }
     if (saved.snapshot !== undefined) this.#replica.restore(saved.snapshot)
-    this.#look()
+    this.#startElection()
   }
 
   onNotification(from: NodeId, notification: Notification): void {
-    if (this.#work === undefined) this.#decide(this.election.receive(from, notification))
+    if (this.#role === undefined) this.#decide(this.election.receive(from, notification))
     else if (notification.standing === 'looking') this.election.answer(from, this.standing)
   }
 
-  onLinked(from: NodeId, message: Linked): void {
+  onLinked(from: NodeId, message: ChannelMessage): void {
     const channel = this.#channelOf(from, message)
     if (channel === undefined) return
-    const work = this.#work
+    const role = this.#role
     if (message.type === 'Closed') return this.hungUp(from)
     for (const packet of channel.receive(message)) {
-      if (work === undefined || this.#work !== work) return
-      this.#end(work instanceof Leading ? work.receive(from, packet) : work.receive(packet))
+      if (role === undefined || this.#role !== role) return
+      this.#end(role instanceof Leading ? role.receive(from, packet) : role.receive(packet))
     }
   }
 
   timeout(timer: string): void {
     if (timer === voteTimer || timer === decideTimer) this.#decide(this.election.timedOut(timer))
-    if (timer !== tickTimer || this.#work === undefined) return
+    if (timer !== tickTimer || this.#role === undefined) return
     this.#context.setTimer(tickTimer, this.#config.tickMs)
-    this.#end(this.#work.tick())
+    this.#end(this.#role.tick())
   }
 
   /** The connection to a server closed. Without its leader, this server looks for another one. */
   hungUp(peer: NodeId): void {
-    if (this.#work instanceof Leading) this.#work.close(peer)
+    if (this.#role instanceof Leading) this.#role.close(peer)
     else if (this.following === peer) this.#end('its leader hung up')
   }
 
   /** Sends what waited, and applies what is committed. */
   flush(): void {
-    const work = this.#work
-    if (work instanceof Following) work.flush()
-    else this.#end(work?.flush())
-    if (this.#work?.beginning === undefined) return
+    const role = this.#role
+    if (role instanceof Following) role.flush()
+    else this.#end(role?.flush())
+    if (this.#role?.beginning === undefined) return
     this.election.enterEpoch(this.storage.memory)
     const { committed } = this
     const upTo = Math.min(committed, this.#replica.applied.index + this.#config.applyTxns)
@@ -175,41 +182,41 @@ export class Zab {
     this.#compaction.applied(delivered.length, this.leading?.sentToAll ?? upTo)
   }
 
-  /** Takes no more operations of clients. Those that it took still end. */
+  /** Stops accepting client operations. Those already accepted still complete. */
   retire(): void {
     this.#isRetired = true
     this.leading?.retire()
   }
 
-  /** Whether nobody waits for something that only this server can tell. */
+  /** Whether this server can stop without leaving others waiting for it. */
   get isDone(): boolean {
     return this.leading?.isDone ?? true
   }
 
   // Called for the clients of the server
 
-  /** Whether this server takes operations. */
+  /** Whether this server accepts operations. */
   get isOpen(): boolean {
     return this.isServing && !this.#isRetired
   }
 
   /**
-   * Hands an operation of the machine to the leader, which may be this server. Returns the reason if the
-   * server did not take it. The caller bounds how many it has open.
+   * Submits an operation to the leader, which may be this server. Returns the reason if it is rejected. The
+   * caller bounds the number of outstanding requests.
    */
   submit(op: unknown, request: number): RefusalCode | undefined {
-    const work = this.#work
-    if (work === undefined || !this.isOpen) return 'not-serving'
-    if (work instanceof Following) {
-      work.forward({ request, op })
+    const role = this.#role
+    if (role === undefined || !this.isOpen) return 'not-serving'
+    if (role instanceof Following) {
+      role.forward({ request, op })
       return undefined
     }
-    return work.take(op, { server: this.#context.id, request })
+    return role.take(op, { server: this.#context.id, request })
   }
 
-  /** What became of requests that are not transactions, since the last call. */
-  takeSettled(): readonly Settlement[] {
-    return this.#work?.settled.take(this.#replica.applied.zxid) ?? []
+  /** The outcomes of requests that did not become transactions, since the last call. */
+  takeSettled(): readonly NonTxnOutcome[] {
+    return this.#role?.settled.take(this.#replica.applied.zxid) ?? []
   }
 
   /** The transactions that this server applied since the last call. */
@@ -219,20 +226,20 @@ export class Zab {
     return delivered
   }
 
-  // Standings
+  // State transitions
 
   get #isVoter(): boolean {
     return this.#config.voters.includes(this.#context.id)
   }
 
-  get #parts(): Parts {
-    return { storage: this.storage, replica: this.#replica, leaps: this.#leaps }
+  get #parts(): Components {
+    return { storage: this.storage, replica: this.#replica, leaps: this.#epochJumps }
   }
 
-  #look(): void {
+  #startElection(): void {
     const { currentEpoch: epoch, history, memory } = this.storage
     const { zxid } = history.last
-    const own: Vote = { leader: this.#context.id, epoch, zxid, founding: ensembleOf(memory) }
+    const own: Vote = { leader: this.#context.id, epoch, zxid, founding: clusterIdOf(memory) }
     this.#early.clear()
     this.#context.clearTimer(tickTimer)
     this.election.begin(this.#isVoter ? own : null)
@@ -240,34 +247,34 @@ export class Zab {
 
   /** The election is over, and this server leads or follows. */
   #decide(leader: NodeId | undefined): void {
-    if (leader === undefined || this.#work !== undefined) return
+    if (leader === undefined || this.#role !== undefined) return
     this.election.end()
     this.#context.mark('chose a leader', { leader, round: this.election.round })
     this.#context.setTimer(tickTimer, this.#config.tickMs)
     if (leader === this.#context.id) {
-      this.#work = new Leading(this.#context, this.#config, this.#rules, this.#parts)
-      if (this.#isRetired) this.#work.retire()
+      this.#role = new Leading(this.#context, this.#config, this.#rules, this.#parts)
+      if (this.#isRetired) this.#role.retire()
       // Without others, this server is a majority.
-      this.#end(this.#work.begin())
+      this.#end(this.#role.begin())
       for (const [from, first] of this.#early) this.onLinked(from, first)
       return
     }
     const channel = this.#open(leader, 0)
     const link = { channel, needsSnapshot: this.#needsSnapshot }
-    this.#work = new Following(this.#context, this.#config, this.#rules, this.#parts, link)
+    this.#role = new Following(this.#context, this.#config, this.#rules, this.#parts, link)
   }
 
   /** Leaves the leader, or stops leading, and looks for a leader again. */
-  #end(ending: Ending): void {
-    const work = this.#work
-    if (ending === undefined || work === undefined) return
-    if (work instanceof Following) this.#needsSnapshot = work.needsSnapshot
-    this.#gaveUp = work instanceof Leading ? ending : undefined
-    const name = work instanceof Leading ? 'stopped leading' : 'left its leader'
-    this.#context.mark(name, { reason: ending })
-    work.end()
-    this.#work = undefined
-    this.#look()
+  #end(reason: ExitReason): void {
+    const role = this.#role
+    if (reason === undefined || role === undefined) return
+    if (role instanceof Following) this.#needsSnapshot = role.needsSnapshot
+    this.#gaveUp = role instanceof Leading ? reason : undefined
+    const name = role instanceof Leading ? 'stopped leading' : 'left its leader'
+    this.#context.mark(name, { reason: reason })
+    role.end()
+    this.#role = undefined
+    this.#startElection()
   }
 
   // Channels
@@ -279,19 +286,19 @@ export class Zab {
   }
 
   /** The channel of a message. A first packet opens one if this server leads. */
-  #channelOf(from: NodeId, message: Linked): Channel | undefined {
+  #channelOf(from: NodeId, message: ChannelMessage): Channel | undefined {
     const { type, link } = message
-    const work = this.#work
-    const known = work instanceof Leading ? work.channelTo(from) : work?.channel
+    const role = this.#role
+    const known = role instanceof Leading ? role.channelTo(from) : role?.channel
     if (known !== undefined && known.peer === from && known.isFor(link)) return known
     const isFirst =
       type === 'FollowerInfo' && link.to === 0 && link.number === 1 && isMember(this.#config, from)
-    if (isFirst && work instanceof Leading && link.from > (known?.theirs ?? 0)) {
+    if (isFirst && role instanceof Leading && link.from > (known?.theirs ?? 0)) {
       const channel = this.#open(from, link.from)
-      work.open(channel)
+      role.open(channel)
       return channel
     }
-    if (isFirst && work === undefined) this.#early.set(from, message)
+    if (isFirst && role === undefined) this.#early.set(from, message)
     else if (type !== 'Closed') this.#refuse(from, link)
     return undefined
   }

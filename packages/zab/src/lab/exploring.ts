@@ -9,7 +9,7 @@ import type {
   SearchSpace,
 } from '@lockstep/sim'
 import { voteTimer } from '../core/election.ts'
-import type { Place } from '../core/history.ts'
+import type { Position } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
 import type { LabServer, Submit } from './lab-server.ts'
 import { english } from './reports.ts'
@@ -29,7 +29,7 @@ export interface ZabLook {
   readonly zxids: readonly Zxid[]
   /** The index up to which its disk has the history. */
   readonly durable: number
-  readonly applied: Place
+  readonly applied: Position
   /** The state of the machine, as text. */
   readonly state: string
 }

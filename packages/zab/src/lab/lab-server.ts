@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '@lockstep/process'
-import type { Backstage, Front } from '../core/front.ts'
+import type { ServerContext, RequestProcessor } from '../core/request-processor.ts'
 import { ZabNode } from '../core/node.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import type { Zab } from '../core/zab.ts'
@@ -28,14 +28,14 @@ function view(this: ZabNode): LabView {
 }
 
 /** Takes the writes of a search, and counts what its bounds limit. Nobody waits for an answer. */
-class SearchFront implements Front {
+class SearchFront implements RequestProcessor {
   readonly open = 0
   readonly incarnation: number
   readonly #zab: Zab
   #isLooking = false
   #elections = 0
 
-  constructor({ context, zab }: Backstage) {
+  constructor({ context, zab }: ServerContext) {
     this.incarnation = context.incarnation
     this.#zab = zab
   }

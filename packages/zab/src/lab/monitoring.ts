@@ -1,9 +1,9 @@
 import type { Journal, Measure, Measures } from '@lockstep/sim'
 import type { Mark } from '../core/marks.ts'
-import type { Standing } from '../core/messages.ts'
+import type { ServerState } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 
-const standings: readonly Standing[] = ['looking', 'following', 'leading', 'observing']
+const standings: readonly ServerState[] = ['looking', 'following', 'leading', 'observing']
 
 /** The state of a server in numbers. A server is ready while it serves clients. */
 export function measuresOf(seen: unknown): Measures {

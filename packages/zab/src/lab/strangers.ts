@@ -1,5 +1,5 @@
 import { nodeIds, type Stranger } from '@lockstep/sim'
-import type { Linked, Notification } from '../core/messages.ts'
+import type { ChannelMessage, Notification } from '../core/messages.ts'
 import { halfMax } from '../core/zxid.ts'
 
 /** The first packet of a channel. A stranger knows the number of no other one. */
@@ -29,7 +29,7 @@ export const strangers: readonly Stranger[] = [
   {
     name: 'follower-of-a-far-epoch',
     text: 'A liar wants to follow, and says that it accepted the last epoch that there is.',
-    message: (): Linked => ({
+    message: (): ChannelMessage => ({
       type: 'FollowerInfo',
       link: first,
       acceptedEpoch: halfMax,
@@ -40,12 +40,17 @@ export const strangers: readonly Stranger[] = [
   {
     name: 'leader-of-a-far-epoch',
     text: 'A liar claims to lead the last epoch that there is.',
-    message: (): Linked => ({ type: 'LeaderInfo', link: first, epoch: halfMax, founding: 1 }),
+    message: (): ChannelMessage => ({
+      type: 'LeaderInfo',
+      link: first,
+      epoch: halfMax,
+      founding: 1,
+    }),
   },
   {
     name: 'follower-without-a-disk',
     text: 'A liar wants to follow, and says that it lost its disk.',
-    message: (): Linked => ({
+    message: (): ChannelMessage => ({
       type: 'FollowerInfo',
       link: first,
       acceptedEpoch: 0,

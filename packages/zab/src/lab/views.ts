@@ -1,5 +1,5 @@
 import type { FollowerLog, Legend, LogRow, Summary } from '@lockstep/sim'
-import type { Standing } from '../core/messages.ts'
+import type { ServerState } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 import { zxidText } from '../core/zxid.ts'
 import { operationText } from './console.ts'
@@ -27,14 +27,14 @@ export const legend: Legend = {
   around: 'The bar below a server shows its log: end, durable, committed, applied.',
 }
 
-const shapes: Readonly<Record<Standing, Summary['shape']>> = {
+const shapes: Readonly<Record<ServerState, Summary['shape']>> = {
   looking: 'dotted',
   following: 'circle',
   leading: 'double-ring',
   observing: 'small-circle',
 }
 
-const roles: Readonly<Record<Standing, string>> = {
+const roles: Readonly<Record<ServerState, string>> = {
   looking: 'looking',
   following: 'follower',
   leading: 'leader',

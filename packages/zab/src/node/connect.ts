@@ -11,7 +11,7 @@ import { treeShapes } from '../tree/shapes.ts'
 /** The link to a server that the session has left stays this long. During an election it is soon used again. */
 const idleMs = 2000
 
-/** Where an ensemble is, and how patient its client is. */
+/** An ensemble's addresses and credentials, and the client's timeouts. */
 export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 'secret'> {
   /** The name that the servers got as `cluster`. */
   readonly cluster: string
@@ -25,11 +25,11 @@ export interface ConnectTreeOptions extends Omit<TreeClientOptions, 'nodes' | 's
 
 /**
  * Connects to an ensemble and opens a session at a random server. Other servers are dialled only when that
- * one fails. The connections close when the session ends. The client gets a name that nobody can guess,
- * because servers know a client by its name.
+ * one fails. The connections close when the session ends. The client gets an unguessable ID, because servers
+ * identify a client by it.
  *
  * @throws {TreeError} if all servers refuse the client, or if none opens a session within `timeoutMs`.
- * @throws {InvalidOptionError} when the options cannot work.
+ * @throws {InvalidOptionError} if the options are invalid.
  */
 export async function connectTree(given: ConnectTreeOptions): Promise<TreeClient> {
   checkOptions(given, {
@@ -52,8 +52,8 @@ export async function connectTree(given: ConnectTreeOptions): Promise<TreeClient
   let client: TreeClient | undefined
   try {
     const first = randomInt(2 ** 32)
-    const turned = Object.keys(nodes).map((_, i, ids) => inTurn(ids, first + i))
-    client = new TreeClient(port, { ...options, nodes: turned, secret: randomUUID() })
+    const rotated = Object.keys(nodes).map((_, i, ids) => inTurn(ids, first + i))
+    client = new TreeClient(port, { ...options, nodes: rotated, secret: randomUUID() })
     client.ended.addEventListener('abort', () => void port.close())
     orThrow(await client.exists('/'))
     return client

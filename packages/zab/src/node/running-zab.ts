@@ -16,8 +16,8 @@ export class RunningZab {
   /** The address on which the node listens. */
   readonly address: string
   /**
-   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that
-   * ended it, such as a full disk. Its client is closed then.
+   * Resolves when the node is down: with `undefined` after `stop`, otherwise with the error that stopped it,
+   * such as a full disk. Its client is closed then.
    */
   readonly ended: Promise<Error | undefined>
   readonly #node: ZabNode
@@ -52,22 +52,22 @@ export class RunningZab {
     return this.leader === this.id
   }
 
-  /** The state of the server, for people. */
+  /** The state of the server, for display. */
   view(): ZabView {
     return this.#node.view()
   }
 
   /**
-   * Resolves once the cluster works and this node takes part.
+   * Resolves once the cluster works and this node has joined it.
    *
-   * @throws `ZabError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of
-   * the peers refuse this node.
+   * @throws `ZabError` with code `timeout`, `aborted` or `closed`; with `refused` as soon as half of the
+   * peers refuse this node.
    */
   ready(options?: ReadyOptions): Promise<void> {
     return this.#embedded.ready(options)
   }
 
-  /** Ends the session of `tree`, so that its ephemeral znodes go at once, and then the server. */
+  /** Closes the session of `tree`, which deletes its ephemeral znodes immediately, and then stops the server. */
   async stop(): Promise<void> {
     const closed = Promise.resolve(this.#tree?.close())
     await endsWithin(closed, { timeoutMs: closeWithinMs })

@@ -23,7 +23,7 @@ import { treeClientRules } from '../tree/client/options.ts'
 import { treeDefaults } from '../tree/config.ts'
 import { RunningZab } from './running-zab.ts'
 
-/** Says which server to run. All servers give the same `peers`. The default name of an ensemble is `zab`. */
+/** Options of `startZab`. All servers must pass the same `peers`. The default name of an ensemble is `zab`. */
 export interface StartZabOptions extends EmbeddedOptions {
   /** The `peers` that serve clients but do not vote. None by default. */
   readonly observers?: readonly NodeId[]
@@ -33,9 +33,9 @@ export interface StartZabOptions extends EmbeddedOptions {
   readonly client?: Omit<TreeClientOptions, 'nodes'>
 }
 
-/** Says which server to run, and which state machine it replicates in the place of the tree. */
+/** Options of a server that replicates your own state machine instead of the tree. */
 export interface MachineNodeOptions<Command, Result, Query> extends StartZabOptions {
-  /** The machine of this server alone, in its first state. */
+  /** This server's own instance of the machine, in its initial state. */
   readonly machine: Machine<Command, Result, Query>
   readonly client?: Omit<ZabClientOptions, 'nodes'>
 }
@@ -43,10 +43,10 @@ export interface MachineNodeOptions<Command, Result, Query> extends StartZabOpti
 const rules = { observers: option.any, client: option.any, machine: option.having('apply') }
 
 /**
- * Runs one server of an ensemble in this process, with a client that prefers this server: `tree`, or
- * `client` for a machine of your own. Resolves when the server listens. `ready` waits for the others.
+ * Runs one server of an ensemble in this process, with a client that prefers this server: `tree`, or `client`
+ * for a machine of your own. Resolves when the server listens. `ready` waits for the others.
  *
- * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ * @throws `InvalidOptionError` if the options are invalid, and the `HostError`s of `startNode`.
  */
 export function startZab<Command, Result, Query>(
   options: MachineNodeOptions<Command, Result, Query>,
@@ -61,21 +61,23 @@ export async function startZab(
   checkEmbedded(options, rules, { ...zabDefaults, ...treeDefaults, superDigest: undefined })
   const { id, peers, machine, config = {} } = options
   const ensemble = { ...config, ...membersOf(options) }
-  const asking = { ...options.client, nodes: [...new Set([id, ...Object.keys(peers)])] }
+  const clientOptions = { ...options.client, nodes: [...new Set([id, ...Object.keys(peers)])] }
   if (machine !== undefined) {
-    checkOptions<ZabClientOptions>(asking, clientRules)
+    checkOptions<ZabClientOptions>(clientOptions, clientRules)
     const own = adapted(machine)
     const started = await embed(
       options,
       { name: 'zab', shapes: [] },
       broadcast(() => own, ensemble),
     )
-    return Object.assign(new RunningZab(started), { client: new ZabClient(started.port, asking) })
+    return Object.assign(new RunningZab(started), {
+      client: new ZabClient(started.port, clientOptions),
+    })
   }
-  checkOptions(asking, treeClientRules)
+  checkOptions(clientOptions, treeClientRules)
   const build = treeServer({ ...ensemble, tree: config })
   const started = await embed(options, { name: 'zab', shapes: treeShapes }, build)
-  const tree = new TreeClient(started.port, { secret: randomUUID(), ...asking })
+  const tree = new TreeClient(started.port, { secret: randomUUID(), ...clientOptions })
   return Object.assign(new RunningZab(started, tree), { tree })
 }
 

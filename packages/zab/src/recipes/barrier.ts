@@ -3,7 +3,7 @@ import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { orThrow } from '../tree/client/outcome.ts'
 import { enter, entriesOf, leave } from './entries.ts'
-import { ensure, insist, waitFor } from './steps.ts'
+import { ensure, retry, waitFor } from './steps.ts'
 
 /**
  * Waits until `count` callers wait at this path. A caller that gave up, or whose session ended, no longer
@@ -27,7 +27,7 @@ export async function waitAtBarrier(
       client,
       signal,
       async (watch) =>
-        orThrow(await insist(() => client.exists(open, watch), { signal })) ?? undefined,
+        orThrow(await retry(() => client.exists(open, watch), { signal })) ?? undefined,
     )
   } finally {
     void leave(client, own)

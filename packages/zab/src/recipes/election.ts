@@ -5,13 +5,13 @@ import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failedWith, orThrow, TreeError } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
 import { enter, entriesOf, leave } from './entries.ts'
-import { insist, shared, waitFor } from './steps.ts'
+import { retry, shared, waitFor } from './steps.ts'
 
-/** What an elected client works with. */
+/** The fencing token and abort signal of an elected client. */
 export interface Leadership {
   /**
-   * Higher than the token of every earlier leader at this path. A resource can so refuse old leaders. It
-   * is the zxid that created the leader's node, as one number.
+   * The fencing token: higher than that of every earlier leader at this path, so a resource can reject old
+   * leaders. It is the zxid that created the leader's node, as one number.
    */
   readonly token: number
   /**
@@ -23,12 +23,13 @@ export interface Leadership {
 
 /**
  * Waits until the client is elected, does some work, and resigns. Candidates lead in the order of their
- * arrival. Each watches only the one in front of it, so a resignation wakes one client.
+ * arrival. Each watches only its predecessor, so a resignation wakes one client.
  *
- * A leader that stands still hears too late that another one leads. Only the token protects against that.
- * The signal in the options ends the wait, and not the work.
+ * A paused leader learns too late that another one leads. Only the token protects against that. The signal in
+ * the options ends the wait, and not the work.
  *
- * @throws {TreeError} if the session ends, or the tree refuses a step. Throws the reason of an aborted signal.
+ * @throws {TreeError} if the session ends, or the tree refuses a step. Throws the reason of an aborted
+ * signal.
  */
 export async function lead<Value>(
   client: TreeClient,
@@ -38,12 +39,12 @@ export async function lead<Value>(
 ): Promise<Value> {
   const own = await enter(client, path, '', { signal })
   const deposed = new Cancellation()
-  const hear: Listener = ({ type }) => {
+  const onEvent: Listener = ({ type }) => {
     if (type === 'deleted') deposed.cancel(gone(own))
   }
   try {
-    orThrow(await insist(() => client.watch(own, hear), { signal }))
-    const czxid = orThrow(await insist(() => client.exists(own), { signal }))?.czxid
+    orThrow(await retry(() => client.watch(own, onEvent), { signal }))
+    const czxid = orThrow(await retry(() => client.exists(own), { signal }))?.czxid
     if (czxid === undefined) throw gone(own)
     const disconnected = await untilFirst(client, path, own, signal)
     const depose = (): void => deposed.cancel(disconnected.reason)
@@ -55,12 +56,12 @@ export async function lead<Value>(
       disconnected.removeEventListener('abort', depose)
     }
   } finally {
-    void client.unwatch(hear)
+    void client.unwatch(onEvent)
     void leave(client, own)
   }
 }
 
-/** Returns the end of the connection over which the candidate was seen in front. */
+/** Waits until the candidate is first. Returns the disconnect signal of the connection on which it saw that. */
 async function untilFirst(
   client: TreeClient,
   path: string,
@@ -68,12 +69,12 @@ async function untilFirst(
   signal: Signal | undefined,
 ): Promise<Signal> {
   for (;;) {
-    // The answer counts only for the connection that was there before the question.
+    // The response counts only for the connection that existed before the request.
     const { disconnected } = client
     const candidates = await entriesOf(client, path, { signal })
-    const place = candidates.indexOf(nameOf(own))
-    if (place === -1) throw gone(own)
-    if (place > 0) await untilGone(client, `${path}/${candidates[place - 1]}`, signal)
+    const index = candidates.indexOf(nameOf(own))
+    if (index === -1) throw gone(own)
+    if (index > 0) await untilGone(client, `${path}/${candidates[index - 1]}`, signal)
     else if (disconnected?.aborted === false) return shared(disconnected)
   }
 }
@@ -84,7 +85,7 @@ async function untilGone(
   signal: Signal | undefined,
 ): Promise<void> {
   await waitFor(client, signal, async (watch) => {
-    const node = await insist(() => client.get(path, watch), { signal })
+    const node = await retry(() => client.get(path, watch), { signal })
     if (failedWith(node, 'no-node')) return true
     orThrow(node)
     return undefined

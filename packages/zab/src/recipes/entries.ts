@@ -1,15 +1,15 @@
-/** Entries are the ephemeral sequential nodes by which clients stand in a line. */
+/** Entries are the ephemeral sequential znodes with which clients queue. */
 import { orAborted } from '@lockstep/process'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { Listener } from '../tree/client/listeners.ts'
 import {
   failedWith,
-  isPassing,
+  isTransient,
   orThrow,
   TreeError,
   type TreeOutcome,
 } from '../tree/client/outcome.ts'
-import { ensure, insist, type Patience, uniqueName } from './steps.ts'
+import { ensure, retry, type RetryLimits, uniqueName } from './steps.ts'
 
 /** The number at the end of an entry's name. Other children, such as the path of another recipe, have none. */
 const sequence = /-\d{10,}$/
@@ -18,34 +18,34 @@ const sequence = /-\d{10,}$/
 export async function entriesOf(
   client: TreeClient,
   parent: string,
-  patience: Patience,
+  limits: RetryLimits,
   watch?: Listener,
 ): Promise<readonly string[]> {
-  const whole = await insist(() => client.children(parent, watch), patience)
+  const whole = await retry(() => client.children(parent, watch), limits)
   const names = failedWith(whole, 'too-large')
-    ? await inPages(client, parent, patience, watch)
+    ? await inPages(client, parent, limits, watch)
     : orThrow(whole)
   const numberOf = (name: string): number => Number(name.slice(name.lastIndexOf('-') + 1))
   return names.filter((name) => sequence.test(name)).toSorted((a, b) => numberOf(a) - numberOf(b))
 }
 
-/** The pages have every child that was there throughout. The watch hears of all others. */
+/** The pages have every child that was there throughout. The watch reports all others. */
 async function inPages(
   client: TreeClient,
   parent: string,
-  patience: Patience,
+  limits: RetryLimits,
   watch: Listener | undefined,
 ): Promise<readonly string[]> {
   const names: string[] = []
   for (;;) {
     const options = { after: names.at(-1), watch }
-    const page = orThrow(await insist(() => client.childrenPage(parent, options), patience))
+    const page = orThrow(await retry(() => client.childrenPage(parent, options), limits))
     names.push(...page.names)
     if (!page.hasMore) return names
   }
 }
 
-/** How often a parent is made again that somebody tidies away before it gets its child. */
+/** How often to create a parent that is deleted again before it gets its child. */
 const parentsMax = 5
 
 /** Creates exactly one entry below a parent. Returns its path. */
@@ -53,15 +53,15 @@ export async function enter(
   client: TreeClient,
   parent: string,
   data: string,
-  patience: Patience,
+  limits: RetryLimits,
 ): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     try {
-      await ensure(client, parent, patience)
-      return await createProtected(client, parent, data, patience)
+      await ensure(client, parent, limits)
+      return await createProtected(client, parent, data, limits)
     } catch (error) {
-      const isTidied = error instanceof TreeError && error.code === 'no-node'
-      if (!isTidied || attempt === parentsMax) throw error
+      const isParentGone = error instanceof TreeError && error.code === 'no-node'
+      if (!isParentGone || attempt === parentsMax) throw error
     }
   }
 }
@@ -70,7 +70,7 @@ async function createProtected(
   client: TreeClient,
   parent: string,
   data: string,
-  patience: Patience,
+  limits: RetryLimits,
 ): Promise<string> {
   const start = `${uniqueName(client)}-`
   const options = { mode: 'ephemeral', sequential: true } as const
@@ -78,29 +78,29 @@ async function createProtected(
     let isDecided = false
     try {
       const creating = client.create(`${parent}/${start}`, data, options)
-      const made = await orAborted(creating, patience.signal)
-      isDecided = !isPassing(made)
-      const own = isDecided ? orThrow(made).path : await find(client, parent, start, patience)
+      const made = await orAborted(creating, limits.signal)
+      isDecided = !isTransient(made)
+      const own = isDecided ? orThrow(made).path : await find(client, parent, start, limits)
       if (own !== undefined) return own
     } catch (error) {
-      // The node may still come into being, and must not keep others waiting.
+      // The node may still be created, and must not keep others waiting.
       if (!isDecided) void withdraw(client, parent, start)
       throw error
     }
   }
 }
 
-/** After a lost answer the client finds its node by the start of the name. Curator calls this protection. */
+/** After a lost response, finds the znode by its unique name prefix, like Curator's protected mode. */
 async function find(
   client: TreeClient,
   parent: string,
   start: string,
-  patience: Patience,
+  limits: RetryLimits,
 ): Promise<string | undefined> {
   // The leader may have the write, and the server of this client not yet.
-  orThrow(await insist(() => client.sync(), patience))
+  orThrow(await retry(() => client.sync(), limits))
   const first = { after: start, limit: 1 }
-  const [name] = orThrow(await insist(() => client.childrenPage(parent, first), patience)).names
+  const [name] = orThrow(await retry(() => client.childrenPage(parent, first), limits)).names
   return name?.startsWith(start) === true ? `${parent}/${name}` : undefined
 }
 
@@ -114,7 +114,7 @@ async function withdraw(client: TreeClient, parent: string, start: string): Prom
   }
 }
 
-/** Deletes a node whose path never comes again. It tries for as long as the session lives. */
+/** Deletes a znode whose path is never reused, retrying as long as the session lives. */
 export function leave(client: TreeClient, path: string): Promise<TreeOutcome<unknown>> {
-  return insist(() => client.delete(path))
+  return retry(() => client.delete(path))
 }

@@ -1,21 +1,21 @@
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
-import { failedWith, isPassing, orThrow } from '../tree/client/outcome.ts'
+import { failedWith, isTransient, orThrow } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
 import { enter, entriesOf, leave } from './entries.ts'
-import { checkRecipe, ensure, insist, waitFor } from './steps.ts'
+import { checkRecipe, ensure, retry, waitFor } from './steps.ts'
 
-/** A member of a group, with what it said when it joined: an address, for example. */
+/** A member of a group, with the data that it registered: an address, for example. */
 export interface GroupMember {
   readonly id: string
   readonly data: string
 }
 
 /**
- * The clients that are alive. A member disappears when it leaves, or when its session ends.
+ * Group membership: the set of live clients. A member disappears when it leaves, or when its session ends.
  *
- * Methods throw a `TreeError` if the session ends or the tree refuses a step, and the reason of an
- * aborted signal. `join` and `leave` also throw once no server has answered for a session timeout.
+ * Methods throw a `TreeError` if the session ends or the tree refuses a step, and the reason of an aborted
+ * signal. `join` and `leave` also throw once no server has responded for a session timeout.
  */
 export class Group {
   readonly #client: TreeClient
@@ -37,9 +37,9 @@ export class Group {
   async leave({ id }: GroupMember): Promise<void> {
     const client = this.#client
     const path = `${this.#path}/${id}`
-    const outcome = await insist(() => client.delete(path), { boundBy: client })
+    const outcome = await retry(() => client.delete(path), { boundBy: client })
     // The session may live after all, and then the member must still go.
-    if (isPassing(outcome)) void leave(client, path)
+    if (isTransient(outcome)) void leave(client, path)
     if (!failedWith(outcome, 'no-node')) orThrow(outcome)
   }
 
@@ -55,7 +55,7 @@ export class Group {
       })
       const found = await Promise.all(
         ids.map(async (id) => {
-          const node = await insist(() => client.get(`${this.#path}/${id}`), { signal })
+          const node = await retry(() => client.get(`${this.#path}/${id}`), { signal })
           return failedWith(node, 'no-node') ? [] : [{ id, data: orThrow(node).data }]
         }),
       )

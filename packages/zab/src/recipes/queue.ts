@@ -1,7 +1,7 @@
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failed, failedWith, orThrow, TreeError } from '../tree/client/outcome.ts'
-import { checkRecipe, ensure, insist, type Patience, waitFor } from './steps.ts'
+import { checkRecipe, ensure, retry, type RetryLimits, waitFor } from './steps.ts'
 import { writeOnce } from './write-once.ts'
 
 /** How many of the oldest items a consumer tries before it lists again. Others may take them first. */
@@ -11,13 +11,13 @@ const candidates = 32
 const prefix = 'item-'
 
 /**
- * A queue for many producers and consumers. Each item is added once and taken once, also if answers get
- * lost. An item is gone once it is taken, even if its consumer crashes then. A `take` lists only the
- * oldest items, so it costs the same however long the queue is.
+ * A queue for many producers and consumers. Each item is added once and taken once, even if responses are
+ * lost. An item is gone once it is taken, even if its consumer crashes then. A `take` lists only the oldest
+ * items, so it costs the same however long the queue is.
  *
- * Methods throw a `TreeError` if the session ends or the tree refuses a step, and the reason of an
- * aborted signal. A signal does not end a write that has begun, because nobody would know its result.
- * Such a write throws `unknown` once no server has answered for a session timeout.
+ * Methods throw a `TreeError` if the session ends or the tree refuses a step, and the reason of an aborted
+ * signal. A signal does not cancel an in-flight write, whose outcome would then be unknown. Such a write
+ * throws `unknown` once no server has responded for a session timeout.
  */
 export class Queue {
   readonly #client: TreeClient
@@ -51,10 +51,10 @@ export class Queue {
     await this.#prepare({ signal })
     return waitFor(client, signal, async (watch) => {
       const oldest = { after: prefix, limit: candidates, watch }
-      const page = await insist(() => client.childrenPage(this.#items, oldest), { signal })
+      const page = await retry(() => client.childrenPage(this.#items, oldest), { signal })
       for (const name of orThrow(page).names) {
         const path = `${this.#items}/${name}`
-        const item = await insist(() => client.get(path), { signal })
+        const item = await retry(() => client.get(path), { signal })
         if (failedWith(item, 'no-node')) continue
         const { data } = orThrow(item)
         const removal = { type: 'delete', path, version: null } as const
@@ -64,9 +64,9 @@ export class Queue {
     })
   }
 
-  async #prepare(patience: Patience): Promise<void> {
+  async #prepare(limits: RetryLimits): Promise<void> {
     await Promise.all(
-      [this.#items, this.#receipts].map((path) => ensure(this.#client, path, patience)),
+      [this.#items, this.#receipts].map((path) => ensure(this.#client, path, limits)),
     )
   }
 }

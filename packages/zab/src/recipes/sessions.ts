@@ -4,11 +4,11 @@ import type { TreeCallOptions } from '../tree/client/options.ts'
 import { TreeError } from '../tree/client/outcome.ts'
 
 /**
- * Does some work in a session, and begins it again in a new one whenever the session has expired. The
- * work should create the ephemeral nodes and watches that it needs, and must return or throw once
- * `client.ended` is aborted, as all recipes do. Each client is closed afterwards.
+ * Runs work in a session, and restarts it in a new one whenever the session has expired. The work should
+ * create the ephemeral nodes and watches that it needs, and must return or throw once `client.ended` is
+ * aborted, as all recipes do. Each client is closed afterwards.
  *
- * The signal closes the present client, and then rejects with its reason. An error of `connect` ends it too.
+ * The signal closes the current client, and then rejects with its reason. An error of `connect` ends it too.
  */
 export async function acrossSessions<Value>(
   connect: () => TreeClient | Promise<TreeClient>,

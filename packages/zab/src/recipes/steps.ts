@@ -1,16 +1,16 @@
 /**
- * The steps that recipes are made of. The hard part of every recipe is a write whose answer got lost.
- * Each step finds out what happened, for as long as the session may live.
+ * The steps that recipes are made of. The hard part of every recipe is a write whose response was lost. Each
+ * step finds out what happened, for as long as the session may live.
  */
 import { Cancellation, orAborted, type Signal, throwIfAborted } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { Listener } from '../tree/client/listeners.ts'
-import { failedWith, isPassing, orThrow, type TreeOutcome } from '../tree/client/outcome.ts'
+import { failedWith, isTransient, orThrow, type TreeOutcome } from '../tree/client/outcome.ts'
 import { parentOf } from '../tree/path.ts'
 
-/** What ends a step before its outcome is final. */
-export interface Patience {
+/** When to stop retrying a step. */
+export interface RetryLimits {
   readonly signal?: Signal | undefined
   /** For a call that waits for no other client. It ends once the session of this client may have expired. */
   readonly boundBy?: TreeClient
@@ -47,23 +47,23 @@ export function checkRecipe(client: TreeClient, path: string): void {
   checkOptions({ client, path }, rules)
 }
 
-/** Repeats an operation until its outcome is final. It must do no harm if it happens twice. */
-export async function insist<Value>(
+/** Retries an idempotent operation until its outcome is final. */
+export async function retry<Value>(
   operation: () => Promise<TreeOutcome<Value>>,
-  { signal, boundBy }: Patience = {},
+  { signal, boundBy }: RetryLimits = {},
 ): Promise<TreeOutcome<Value>> {
   for (;;) {
     throwIfAborted(signal)
     const outcome = await orAborted(operation(), signal)
-    if (!isPassing(outcome) || boundBy?.mayHaveExpired === true) return outcome
+    if (!isTransient(outcome) || boundBy?.mayHaveExpired === true) return outcome
   }
 }
 
 /** Creates a node and the nodes above it, unless they exist. */
-export async function ensure(client: TreeClient, path: string, patience: Patience): Promise<void> {
-  if (orThrow(await insist(() => client.exists(path), patience)) !== null) return
-  await ensure(client, parentOf(path), patience)
-  const made = await insist(() => client.create(path), patience)
+export async function ensure(client: TreeClient, path: string, limits: RetryLimits): Promise<void> {
+  if (orThrow(await retry(() => client.exists(path), limits)) !== null) return
+  await ensure(client, parentOf(path), limits)
+  const made = await retry(() => client.create(path), limits)
   if (!failedWith(made, 'node-exists')) orThrow(made)
 }
 

@@ -1,12 +1,12 @@
 import { type Signal, throwIfAborted } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
 import type { TreeClient } from '../tree/client/client.ts'
-import { failed, failedWith, isPassing, TreeError } from '../tree/client/outcome.ts'
+import { failed, failedWith, isTransient, TreeError } from '../tree/client/outcome.ts'
 import type { Write } from '../tree/operation.ts'
 import { leave } from './entries.ts'
 import { uniqueName } from './steps.ts'
 
-/** The most receipts of one client at a time. They count among the ephemeral nodes of its session. */
+/** The maximum number of concurrent receipts per client. They count among the ephemeral nodes of its session. */
 const receiptsMax = 256
 
 const permits = new WeakMap<TreeClient, Semaphore>()
@@ -15,7 +15,7 @@ const permits = new WeakMap<TreeClient, Semaphore>()
  * Does a write exactly once. The same transaction creates a receipt below `receipts`, so a second attempt
  * fails if the first one worked. Returns false if the node of the write, or its parent, does not exist.
  *
- * @throws {TreeError} with the code `unknown` if an answer got lost, and the session ended or may have.
+ * @throws {TreeError} with the code `unknown` if a response was lost, and the session ended or may have.
  */
 export function writeOnce(
   client: TreeClient,
@@ -43,7 +43,7 @@ async function attempt(
       const isDone = outcome.type === 'ok' || failedWith(outcome, 'node-exists')
       mayExist ||= isDone || outcome.type === 'unknown'
       if (isDone) return true
-      if (outcome.type !== 'failed' || isPassing(outcome)) continue
+      if (outcome.type !== 'failed' || isTransient(outcome)) continue
       if (outcome.code === 'no-node' && outcome.write === 1) return false
       throw new TreeError(mayExist && outcome.write === 0 ? undecided : outcome)
     }

@@ -1,4 +1,4 @@
-/** The rights to a node: the access control lists of ZooKeeper. A child inherits nothing. */
+/** ZooKeeper's access control lists. Children do not inherit them. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import ipaddr from 'ipaddr.js'
@@ -6,7 +6,7 @@ import ipaddr from 'ipaddr.js'
 /** Everything that an ACL can allow. */
 export const allPermissions = ['read', 'write', 'create', 'delete', 'admin'] as const
 
-/** One right to a node. `create` and `delete` are about its children, and `admin` is about its ACL. */
+/** A permission on a znode. `create` and `delete` apply to its children, and `admin` to its ACL. */
 export type Permission = (typeof allPermissions)[number]
 
 /**
@@ -28,10 +28,10 @@ export interface AclEntry {
 /** An access control list, with 1 to 16 entries. A client may do what any entry allows it. */
 export type Acl = readonly AclEntry[]
 
-/** What a server found out about a client when the client connected. */
+/** A client's identity, established when it connected. */
 export interface Identity {
   readonly digests: readonly string[]
-  /** `null` in a world without addresses. */
+  /** `null` in a runtime without addresses. */
   readonly address: string | null
   /** Whether one of the digests is the `superDigest` of the servers. */
   readonly isSuper: boolean
@@ -39,24 +39,24 @@ export interface Identity {
   readonly isOutside?: true
 }
 
-/** The most entries of an ACL, and the most credentials of a client. */
+/** The maximum number of entries in an ACL, and of credentials per client. */
 export const entriesMax = 16
 
-/** The most characters of an id in an ACL. */
+/** The maximum length of an ID in an ACL. */
 export const idLengthMax = 129
 
-/** Everybody may do everything. A node has this ACL unless it gets another one. */
+/** Grants all permissions to everyone. This is the default ACL. */
 export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: allPermissions }]
 
 /**
- * The id of `user:password` in an ACL: the user, a colon, and the SHA-256 of the whole text in hexadecimal
- * digits. The hash is quick, so the password must be long and random.
+ * The id of `user:password` in an ACL: the user, a colon, and the SHA-256 of the whole string in hexadecimal
+ * digits. The hash is fast, so the password must be long and random.
  */
 export function digestOf(credential: string): string {
   return `${userOf(credential)}:${bytesToHex(sha256(utf8ToBytes(credential)))}`
 }
 
-/** Whether a text has the form that `digestOf` returns. */
+/** Whether a string has the form that `digestOf` returns. */
 export function isDigest(id: string): boolean {
   return /^[\w.@-]{1,64}:[\da-f]{64}$/.test(id)
 }
@@ -100,7 +100,7 @@ function isValidEntry({ scheme, id }: AclEntry): boolean {
   return scheme === 'world' ? id === 'anyone' : scheme === 'digest' && isDigest(id)
 }
 
-/** The parser also takes `127.1` and octal or hexadecimal numbers, with which a reader would see another address. */
+/** The parser also accepts `127.1` and octal or hexadecimal numbers, with which a reader would see another address. */
 function isNetwork(id: string): boolean {
   if (!ipaddr.isValid(id) && !ipaddr.isValidCIDR(id)) return false
   const last = id.replace(/^.*:|\/\d+$/g, '')
@@ -110,7 +110,7 @@ function isNetwork(id: string): boolean {
 function names({ scheme, id }: AclEntry, { digests, address }: Identity): boolean {
   if (scheme !== 'ip') return scheme === 'world' || digests.includes(id)
   if (address === null || !ipaddr.isValid(address)) return false
-  // A socket of IPv6 shows a client of IPv4 as ::ffff:10.0.0.7.
+  // An IPv6 socket reports an IPv4 client as ::ffff:10.0.0.7.
   const own = ipaddr.process(address)
   if (!id.includes('/')) return own.toString() === ipaddr.process(id).toString()
   const [network, bits] = ipaddr.parseCIDR(id)

@@ -15,9 +15,9 @@ import {
 /** An open session. */
 export interface Session {
   readonly timeoutMs: Milliseconds
-  /** Whoever knows this text may continue the session. */
+  /** The password that a client needs to resume the session. */
   readonly secret: string
-  /** The transaction of the last connection, as text. Earlier connections are over. */
+  /** The zxid of the latest connection, as a string. Earlier connections are invalid. */
   readonly connection: string
   /** The client of this connection. */
   readonly who: Identity
@@ -33,7 +33,7 @@ export type NodeChange = { readonly path: string } & (
       readonly type: 'create'
       /** Left out for a persistent node. */
       readonly lifetime?: Lifetime
-      /** Left out if everybody may do everything. */
+      /** Omitted for the open ACL. */
       readonly acl?: Acl
     })
   | (Content & { readonly type: 'set'; readonly version: number })
@@ -54,15 +54,15 @@ export function timeless(zxid: Zxid): Stamp {
   return { zxid, wall: 0 }
 }
 
-/** Whether a client has asked for this change itself. */
-export function isAsked({ type }: NodeChange): boolean {
+/** Whether a client requested this change, rather than it being a side effect. */
+export function isRequested({ type }: NodeChange): boolean {
   return type !== 'children' && type !== 'usage'
 }
 
 /**
- * What the leader makes of an operation. Changes hold new contents, and never a difference to the old
- * ones. So a server may apply a change again, or to a state that already has later ones, and the end
- * result is the same. ZooKeeper calls such transactions idempotent.
+ * The state change that the leader computes from an operation. Changes hold new contents, and never a delta.
+ * So a server may apply a change again, or to a state that already has later ones, and the end result is the
+ * same. ZooKeeper calls such transactions idempotent.
  */
 export type TreeChange =
   | { readonly type: 'write'; readonly wall: Milliseconds; readonly nodes: readonly NodeChange[] }
@@ -75,7 +75,7 @@ export type TreeChange =
     }
   | { readonly type: 'read'; readonly query: TreeQuery; readonly who: Identity }
   | { readonly type: 'refused'; readonly code: TreeRefusal; readonly write: number }
-  /** The leader deletes a node that nobody needs. */
+  /** The leader deletes an empty container or an expired TTL node. */
   | { readonly type: 'reap'; readonly nodes: readonly NodeChange[] }
 
 /** The record of a node after a change; `undefined` if there is no node. */

@@ -5,29 +5,29 @@ import { isDigest } from './acl.ts'
 
 /** Settings of the tree. All servers of an ensemble have the same. */
 export interface TreeConfig {
-  /** The shortest time after which a silent session ends. It must be longer than an election. */
+  /** The minimum session timeout. It must be longer than an election. */
   readonly sessionMinMs: Milliseconds
   readonly sessionMaxMs: Milliseconds
-  /** The most open sessions of the ensemble. */
+  /** The maximum number of sessions in the ensemble. */
   readonly sessionsMax: number
   /**
-   * The most ephemeral nodes of a session. One transaction deletes all of them, so a session never gets more
-   * than fit into one: about 24,000 with short paths, and 1,900 with paths of 1 KiB.
+   * The maximum number of ephemeral znodes per session. One transaction deletes all of them, so a session
+   * never gets more than fit into one: about 24,000 with short paths, and 1,900 with paths of 1 KiB.
    */
   readonly ephemeralsMax: number
-  /** How often the leader looks for containers and nodes with a time to live that nobody needs. */
+  /** How often the leader checks for empty containers and expired TTL nodes. */
   readonly reapEveryMs: Milliseconds
-  /** About the most bytes of a reply. A longer list of children is refused. */
+  /** The approximate size limit of a reply. A longer list of children is refused. */
   readonly answerMax: number
-  /** The most requests of one connection that a server has open. */
+  /** The maximum number of outstanding requests per connection. */
   readonly openMax: number
-  /** The most nodes that one connection watches. */
+  /** The maximum number of watched znodes per connection. */
   readonly watchesMax: number
-  /** The most events that a server keeps for a client that does not confirm them. */
+  /** The maximum number of unacknowledged events that a server buffers per client. */
   readonly newsMax: number
   /** How many events a server remembers for clients that come from another server. */
   readonly eventsKept: number
-  /** The `digestOf` a user whom no ACL stops, and who can so mend a wrong ACL. Nobody by default. */
+  /** The `digestOf` the superuser, who bypasses all ACLs and so can fix a wrong one. None by default. */
   readonly superDigest?: string
 }
 
@@ -48,7 +48,7 @@ export const treeDefaults: TreeConfig = {
 /**
  * Fills in the defaults.
  *
- * @throws {InvalidOptionError} when the settings cannot work, with a sentence that says why.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function completeTreeConfig(options: Partial<TreeConfig>): TreeConfig {
   const config = withDefaults(treeDefaults, options, {

@@ -1,8 +1,8 @@
 import { textBytes } from '@lockstep/process/validation'
 
 /**
- * What `data` stands for if it is no text. ZooKeeper's clients write any bytes, and also `null`, which they
- * tell from the empty array.
+ * The encoding of `data` if it is not a UTF-8 string. ZooKeeper's clients write any bytes, and also `null`,
+ * which they distinguish from the empty array.
  *
  * | encoding | `data` |
  * |---|---|
@@ -11,13 +11,13 @@ import { textBytes } from '@lockstep/process/validation'
  */
 export type Encoding = 'base64' | 'null'
 
-/** The data of a znode. A text has no `encoding`, so it is stored as all releases store it. */
+/** The data of a znode. A plain string has no `encoding`, so it is stored as all releases store it. */
 export interface Content {
   readonly data: string
   readonly encoding?: Encoding
 }
 
-/** How many bytes the data stands for. */
+/** The decoded length of the data, in bytes. */
 export function lengthOf({ data, encoding }: Content): number {
   if (encoding !== 'base64') return textBytes(data)
   const padding = data.endsWith('==') ? 2 : Number(data.endsWith('='))
@@ -30,7 +30,7 @@ export function isEncoded({ data, encoding }: Content): boolean {
   return encoding === undefined || data === ''
 }
 
-/** A record with an encoding. That of a text stays as it is. */
+/** Adds the encoding to a record, if there is one. */
 export function withEncoding<Plain extends object>(
   plain: Plain,
   encoding: Encoding | undefined,

@@ -5,7 +5,7 @@ import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
 import type { SessionId, Usage, Znode } from './znode.ts'
 
-/** A tree with some changes that nobody else sees. It checks the writes of one operation one after the other. */
+/** A private overlay on a tree, in which the writes of one operation are checked in sequence. */
 export class Draft {
   readonly stamp: Stamp
   /** The changes so far, in their order. */

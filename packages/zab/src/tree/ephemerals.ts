@@ -2,7 +2,7 @@
 import { textBytes } from '@lockstep/process/validation'
 import type { SessionId, Usage, Znode } from './znode.ts'
 
-/** The most bytes of the transaction that ends a session. It must fit into a message, which has 8 MiB. */
+/** The size limit of the transaction that ends a session. It must fit into a message, which has 8 MiB. */
 const endingBytesMax = 6 * 1024 * 1024
 
 /** The usage of a session without ephemeral nodes. */
@@ -17,7 +17,7 @@ export function withEphemeral({ nodes, bytes }: Usage, path: string, change: 1 |
   return { nodes: nodes + change, bytes: bytes + change * (200 + 3 * textBytes(path)) }
 }
 
-/** Whether a session may have so much. */
-export function canEnd({ nodes, bytes }: Usage, ephemeralsMax: number): boolean {
+/** Whether a session's ephemeral znodes are within the limits. */
+export function isWithinLimits({ nodes, bytes }: Usage, ephemeralsMax: number): boolean {
   return nodes <= ephemeralsMax && bytes <= endingBytesMax
 }

@@ -2,27 +2,27 @@ import type { Zxid } from '../core/zxid.ts'
 import type { Acl } from './acl.ts'
 import type { Znode } from './znode.ts'
 
-/** What happened to a node. ZooKeeper's names are NodeCreated and so on. */
+/** A watch event. ZooKeeper's names are NodeCreated and so on. */
 export interface TreeEvent {
   readonly type:
     | 'created'
     | 'deleted'
     | 'data-changed'
     | 'children-changed'
-    /** The client was away for too long, and nobody knows what happened. It should read again. */
+    /** The client was disconnected for too long, and events may be lost. It should read again. */
     | 'missed'
   readonly path: string
   /** The transaction that did it. */
   readonly zxid: Zxid
 }
 
-/** An event with the ACL of its node. Only clients that may read the node hear of it. */
+/** An event with the ACL of its node. Only clients that may read the node receive it. */
 export interface GuardedEvent {
   readonly event: TreeEvent
   readonly acl: Acl | null
 }
 
-/** What a watcher of a node hears when one record takes the place of another. */
+/** The event type for a change from one znode record to another. */
 export function changeOf(
   before: Znode | undefined,
   after: Znode | undefined,

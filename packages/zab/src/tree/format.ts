@@ -19,18 +19,18 @@ import {
 import { type ChecksOf, orNull, zxid } from '../core/validate.ts'
 import { allPermissions, entriesMax, idLengthMax } from './acl.ts'
 import { type Content, isEncoded } from './data.ts'
-import type { Ask, TreeRequest } from './messages.ts'
+import type { SessionRequest, TreeRequest } from './messages.ts'
 import type { TreeOperation, Write } from './operation.ts'
 import { problemOfPath } from './path.ts'
 
-/** The most writes in one operation. */
+/** The maximum number of writes per operation. */
 export const writesMax = 1000
 
-/** The most watches in one message. */
+/** The maximum number of watches per message. */
 export const watchesInMessage = 500
 
-/** The most requests in one message. */
-export const asksInMessage = 64
+/** The maximum number of requests per message. */
+export const requestsInMessage = 64
 
 const name = shortText(64)
 const span = such(
@@ -112,7 +112,7 @@ const operation = oneOfTypes({
   sync: {},
 } satisfies ChecksOf<TreeOperation>)
 
-const ask = oneOfTypes({
+const sessionRequest = oneOfTypes({
   write: { writes },
   read: { query, watch: flag },
   'read-latest': { query },
@@ -121,11 +121,11 @@ const ask = oneOfTypes({
   rewatch: { watches: listOf(watch, watchesInMessage), since: orNull(zxid) },
   unwatch: { watch },
   close: {},
-} satisfies ChecksOf<Ask>)
+} satisfies ChecksOf<SessionRequest>)
 
-/** What a client may give as the secret of its session. */
+/** Validates a session's password. */
 export const secret: Check = shortText(256)
-/** What a client may give as its identities. */
+/** Validates a client's credentials. */
 export const credentials: Check = listOf(
   such(
     (value) => isText(value) && /^[\w.@-]{1,64}:.{1,256}$/.test(value),
@@ -141,7 +141,7 @@ const request = oneOfTypes({
     connection: name,
     turn: positive,
     heard: count,
-    asks: listOf(ask, asksInMessage),
+    asks: listOf(sessionRequest, requestsInMessage),
   },
   TreeListen: { id: count, connection: name, heard: count, waitMs: span, again: flag },
 } satisfies ChecksOf<TreeRequest>)
@@ -157,7 +157,7 @@ export function isTreeRequest(message: Message): message is TreeRequest {
 }
 
 /** Why a server would drop a request; `undefined` if it would not. */
-export function problemOfAsk(value: Ask): string | undefined {
-  const found = ask(value)
+export function problemOfRequest(value: SessionRequest): string | undefined {
+  const found = sessionRequest(value)
   return found && wrongIn('the request', found)
 }

@@ -3,7 +3,7 @@ import { sizeOf } from '../core/size.ts'
 import type { Now, Primary, Restoring, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
-import { timeless, isAsked, type NodeChange, type Stamp, type TreeChange } from './change.ts'
+import { timeless, isRequested, type NodeChange, type Stamp, type TreeChange } from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import { withEncoding } from './data.ts'
 import type { GuardedEvent } from './event.ts'
@@ -11,8 +11,8 @@ import { isTreeOperation } from './format.ts'
 import type {
   DueOperation,
   Page,
-  Reading,
-  TreeAnswer,
+  IdentifiedQuery,
+  TreeResponse,
   TreeOperation,
   Written,
 } from './operation.ts'
@@ -21,15 +21,15 @@ import { addPart, type Part, partsOf } from './snapshot.ts'
 import { Tree } from './tree.ts'
 import { statOf } from './znode.ts'
 
-/** What a server gets when it applies a change: the answer for its client, and the events for watchers. */
+/** The result of applying a change: the response for its client, and the events for watchers. */
 export interface Applied {
-  readonly answer: TreeAnswer
+  readonly answer: TreeResponse
   readonly events: readonly GuardedEvent[]
 }
 
 /** The tree of ZooKeeper as a state machine for ZAB. */
 export class TreeMachine
-  implements StateMachine<TreeOperation | DueOperation, Applied, Reading, TreeChange>
+  implements StateMachine<TreeOperation | DueOperation, Applied, IdentifiedQuery, TreeChange>
 {
   readonly isStrict = true
   readonly #config: TreeConfig
@@ -59,10 +59,10 @@ export class TreeMachine
   apply(change: TreeChange, zxid: Zxid): Applied {
     this.#zxid = zxid
     const events: GuardedEvent[] = []
-    return { answer: this.#carryOut(change, zxid, events), events }
+    return { answer: this.#applyChange(change, zxid, events), events }
   }
 
-  query(reading: Reading): Applied {
+  query(reading: IdentifiedQuery): Applied {
     return { answer: this.#find(reading), events: [] }
   }
 
@@ -75,7 +75,7 @@ export class TreeMachine
     return type === 'touch' || type === 'attach' || type === 'open'
   }
 
-  /** ZooKeeper takes requests of 1 MiB. They are larger here, with field names and Base64. */
+  /** ZooKeeper accepts requests of 1 MiB. They are larger here, with field names and Base64. */
   mayBeLarge(op: TreeOperation | DueOperation): boolean {
     return op.type === 'write' && op.who?.isOutside === true
   }
@@ -99,8 +99,8 @@ export class TreeMachine
     return { add: (part) => addPart(tree, part as Part), finish: () => void (this.#tree = tree) }
   }
 
-  /** Returns the answer for the client, and adds the events for watchers. */
-  #carryOut(change: TreeChange, zxid: Zxid, events: GuardedEvent[]): TreeAnswer {
+  /** Returns the response for the client, and adds the events for watchers. */
+  #applyChange(change: TreeChange, zxid: Zxid, events: GuardedEvent[]): TreeResponse {
     switch (change.type) {
       case 'write':
         return {
@@ -127,20 +127,20 @@ export class TreeMachine
     }
   }
 
-  /** Returns each node that a client has asked for, as it is just after its change. */
+  /** Applies changes. Returns the result of each one that the client requested. */
   #redo(changes: readonly NodeChange[], stamp: Stamp, events: GuardedEvent[]): readonly Written[] {
     const results: Written[] = []
     for (const change of changes) {
       const event = this.#tree.redo(change, stamp)
       if (event !== undefined) events.push(event)
-      if (!isAsked(change)) continue
+      if (!isRequested(change)) continue
       const node = this.#tree.node(change.path)
       results.push({ path: change.path, stat: node === undefined ? null : statOf(node) })
     }
     return results
   }
 
-  #find({ query: { type, path, page }, who }: Reading): TreeAnswer {
+  #find({ query: { type, path, page }, who }: IdentifiedQuery): TreeResponse {
     const node = this.#tree.node(path)
     if (type === 'exists') return { type: 'stat', stat: node === undefined ? null : statOf(node) }
     if (node === undefined) return { type: 'refused', code: 'no-node', write: 0 }
@@ -157,7 +157,7 @@ export class TreeMachine
     return hasMore ? { type: 'refused', code: 'too-large', write: 0 } : { type, names, stat }
   }
 
-  /** The children that fit into an answer. A page has at least one, so that its reader gets on. */
+  /** The children that fit into a response. A page has at least one, so that its reader makes progress. */
   #list(path: string, page: Page | undefined): { names: readonly string[]; hasMore: boolean } {
     const names: string[] = []
     let left = this.#config.answerMax

@@ -4,21 +4,21 @@ import type { Acl, Identity } from './acl.ts'
 import type { Content, Encoding } from './data.ts'
 import type { Quota, QuotaLimits, SessionId, Stat } from './znode.ts'
 
-/** How long a new node stays. */
+/** The create mode, which determines a znode's lifetime. */
 export type Mode = 'persistent' | 'ephemeral' | 'container' | { readonly ttlMs: Milliseconds }
 
-/** One write. A `version` of `null` fits every version. */
+/** One write. A `version` of `null` matches every version. */
 export type Write =
   | {
       readonly type: 'create'
       readonly path: string
       readonly data: string
-      /** Left out if `data` is a text. */
+      /** Omitted if `data` is a plain string. */
       readonly encoding?: Encoding
       readonly mode: Mode
-      /** Whether the path gets a number that no other child of this parent ever had. */
+      /** Whether to append a sequence number that is unique under this parent. */
       readonly sequential: boolean
-      /** Without an ACL, everybody may do everything with the node. */
+      /** The open ACL by default. */
       readonly acl?: Acl
     }
   | { readonly type: 'delete'; readonly path: string; readonly version: number | null }
@@ -41,14 +41,14 @@ export type Write =
   /** Writes nothing. The other writes of the same operation need this version. */
   | { readonly type: 'check'; readonly path: string; readonly version: number | null }
 
-/** Some of the children of a node: at most `limit`, and no more than fit into one answer. */
+/** Some of the children of a node: at most `limit`, and no more than fit into one response. */
 export interface Page {
   /** The page begins after this name. */
   readonly after: string
   readonly limit: number
 }
 
-/** A question that the state of one server answers. */
+/** A read-only query of one server's state. */
 export interface TreeQuery {
   readonly type: 'get' | 'exists' | 'children' | 'acl' | 'quota'
   readonly path: string
@@ -56,13 +56,13 @@ export interface TreeQuery {
   readonly page?: Page
 }
 
-/** A question, and the client that asks it. */
-export interface Reading {
+/** A query with its client's identity. */
+export interface IdentifiedQuery {
   readonly query: TreeQuery
   readonly who: Identity
 }
 
-/** Why the leader did not carry out an operation. Each code has an error of ZooKeeper as its model. */
+/** Why the leader rejected an operation. The codes are modelled on ZooKeeper's errors. */
 export type TreeRefusal =
   | 'no-node'
   | 'node-exists'
@@ -70,12 +70,12 @@ export type TreeRefusal =
   | 'not-empty'
   /** Ephemeral nodes have no children. */
   | 'no-children-for-ephemerals'
-  /** The path is not valid, or nobody may delete this node. */
+  /** The path is invalid, or this znode cannot be deleted. */
   | 'bad-arguments'
   /** The session has too many ephemeral nodes. One transaction must be able to delete all of them. */
   | 'too-many-ephemerals'
   | 'too-many-sessions'
-  /** The names of the children do not fit into one answer. */
+  /** The names of the children do not fit into one response. */
   | 'too-large'
   /** The ACL does not allow this. */
   | 'no-auth'
@@ -83,19 +83,19 @@ export type TreeRefusal =
   | 'quota-exceeded'
   /** A node above or below has a quota. */
   | 'nested-quota'
-  /** The session is over, or its secret is another one. */
+  /** The session has ended, or the secret is wrong. */
   | 'session-expired'
   /** The session uses another connection now. */
   | 'session-moved'
 
-/** What became of one write. `stat` is `null` if the node is gone. */
+/** The result of one write. `stat` is `null` if the node is gone. */
 export interface Written {
   readonly path: string
   readonly stat: Stat | null
 }
 
-/** The answer to an operation or a question. */
-export type TreeAnswer =
+/** The response to an operation or a query. */
+export type TreeResponse =
   /** All writes happened, and this is the result of each. */
   | { readonly type: 'written'; readonly results: readonly Written[] }
   | (Content & { readonly type: 'node'; readonly stat: Stat })
@@ -122,7 +122,7 @@ export type TreeAnswer =
       readonly zxid?: Zxid
     }
   | { readonly type: 'closed' }
-  /** Nothing happened. `write` is the place of the write that failed, from 0. */
+  /** Nothing happened. `write` is the index of the write that failed, from 0. */
   | { readonly type: 'refused'; readonly code: TreeRefusal; readonly write: number }
 
 /** An operation of a session, over one of its connections. */
@@ -137,7 +137,7 @@ export interface Reserved {
   readonly acl?: Acl
 }
 
-/** What a server hands to its leader for the clients. */
+/** An operation that a server forwards to its leader for its clients. */
 export type TreeOperation =
   /** Opens a session. */
   | {
@@ -148,7 +148,7 @@ export type TreeOperation =
       /** Those that are missing are created, each after its parent. */
       readonly reserved?: readonly Reserved[]
     }
-  /** A session comes to another server, or back. Its earlier connection is over. */
+  /** A session reconnects, to any server. This invalidates its earlier connection. */
   | {
       readonly type: 'attach'
       readonly session: SessionId
@@ -164,17 +164,17 @@ export type TreeOperation =
       readonly writes: readonly Write[]
       readonly who?: Identity
     } & OfSession)
-  /** A question that sees everything that was answered before. */
+  /** A linearizable read. */
   | ({ readonly type: 'read'; readonly query: TreeQuery } & OfSession)
-  /** These sessions were heard. */
+  /** Heartbeats of these sessions. */
   | { readonly type: 'touch'; readonly sessions: readonly SessionId[] }
-  /** Changes nothing. Its answer comes after all changes that the leader knows of. */
+  /** Changes nothing. Its response comes after all changes that the leader knows of. */
   | { readonly type: 'sync' }
 
-/** What a leader does without a client. */
+/** An operation that the leader initiates itself. */
 export type DueOperation =
   | { readonly type: 'expire'; readonly session: SessionId }
-  /** Deletes a container or a node with a time to live, if nobody needs it. */
+  /** Deletes an empty container or an expired TTL node. */
   | { readonly type: 'reap'; readonly path: string }
   /** Sets or removes a quota that a setting of the leader asks for. */
   | { readonly type: 'limit'; readonly path: string; readonly limits: QuotaLimits | null }

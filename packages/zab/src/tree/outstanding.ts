@@ -7,8 +7,8 @@ import { isWithin } from './path.ts'
 import type { Tree, TreeView } from './tree.ts'
 import type { SessionId, Usage, Znode } from './znode.ts'
 
-/** What one outstanding change writes. */
-interface Written {
+/** The records that one outstanding change writes. */
+interface WriteSet {
   readonly zxid: Zxid
   readonly nodes: readonly string[]
   readonly sessions: readonly SessionId[]
@@ -25,13 +25,13 @@ interface Pending<Kept> {
 const noSessions: ReadonlyMap<SessionId, Session> = new Map()
 
 /**
- * The tree as it will be once all changes of this leader are committed. ZooKeeper calls the difference to
- * the tree of today the outstanding changes.
+ * The tree as it will be once all changes of this leader are committed. ZooKeeper calls the difference to the
+ * current tree the outstanding changes.
  */
-export class Outstanding implements TreeView {
+export class OutstandingChanges implements TreeView {
   readonly #tree: Tree
   /** The oldest change first. */
-  readonly #changes = new Set<Written>()
+  readonly #changes = new Set<WriteSet>()
   readonly #nodes = new Map<string, Pending<Znode>>()
   readonly #sessions = new Map<SessionId, Pending<Session>>()
   readonly #ephemeralUsages = new Map<SessionId, Pending<Usage>>()
@@ -67,7 +67,7 @@ export class Outstanding implements TreeView {
     }
   }
 
-  /** At least as many as the sessions that there will be. */
+  /** An upper bound on the resulting number of sessions. */
   get sessionsBound(): number {
     return this.#tree.sessions.size + this.#sessions.size
   }

@@ -1,9 +1,9 @@
 import { textBytes } from '@lockstep/process/validation'
 
-/** The most bytes of a path. A service registry puts a whole URL into one name. */
+/** The size limit of a path. A service registry puts a whole URL into one name. */
 const pathMax = 16 * 1024
 
-/** The most names in a path. Each write looks at all ancestors of its node, for quotas and watches. */
+/** The maximum depth of a path. Each write looks at all ancestors of its node, for quotas and watches. */
 const depthMax = 512
 
 /**
@@ -11,11 +11,9 @@ const depthMax = 512
  * bits.
  */
 const forbidden = /[\p{Cc}\ud800-\uf8ff\ufff0-\u{10ffff}]/u
-
-/** The path of the node that everything is below. */
 export const root = '/'
 
-/** Why a text is not a path; `undefined` if it is one. */
+/** Why a string is not a valid path; `undefined` if it is one. */
 export function problemOfPath(path: string): string | undefined {
   if (path === root) return undefined
   if (!path.startsWith('/')) return `a path begins with '/'`
@@ -29,7 +27,7 @@ export function problemOfPath(path: string): string | undefined {
     : undefined
 }
 
-/** The path of the parent. The root has none, and is its own answer. */
+/** The parent's path. For the root, this is the root. */
 export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || root
 }
@@ -44,7 +42,7 @@ export function isWithin(path: string, top: string): boolean {
   return path === top || top === root || path.startsWith(`${top}/`)
 }
 
-/** The path of a sequential node: ten digits follow what the client asked for. */
+/** The path of a sequential znode: the requested path followed by ten digits. */
 export function numbered(path: string, number: number): string {
   return `${path}${String(number).padStart(10, '0')}`
 }

@@ -6,11 +6,11 @@ import { timeless, type Session, type TreeChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
 import type { DueOperation, Reserved, TreeOperation, TreeRefusal, Write } from './operation.ts'
-import { Outstanding } from './outstanding.ts'
+import { OutstandingChanges } from './outstanding.ts'
 import { Reaper } from './reaper.ts'
-import { SessionClocks } from './session-clocks.ts'
+import { SessionTracker } from './session-tracker.ts'
 import type { Tree } from './tree.ts'
-import { carryOut, removeFrom, reserve } from './write.ts'
+import { applyWrite, removeFrom, reserve } from './write.ts'
 import type { SessionId } from './znode.ts'
 
 type OfSession = Extract<TreeOperation, { readonly connection: string }>
@@ -19,25 +19,25 @@ const refused = (code: TreeRefusal, write = 0): TreeChange => ({ type: 'refused'
 
 const leader: Identity = { digests: [], address: null, isSuper: true }
 
-/** The clock of the sessions. A stall of the leader is no silence of its clients. */
-const listened = ({ elapsed, stalledMs = 0 }: Now): Milliseconds => elapsed - stalledMs
+/** The session clock. It excludes the leader's own pauses, which must not expire sessions. */
+const sessionTime = ({ elapsed, stalledMs = 0 }: Now): Milliseconds => elapsed - stalledMs
 
-/** What the leader does for the tree: it checks the operations, and ends silent sessions. */
+/** The leader's side of the tree: it validates operations, and expires sessions. */
 export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeChange> {
   readonly #tree: Tree
   readonly #config: TreeConfig
   /** The last transaction that the tree has. */
   readonly #applied: () => Zxid
-  readonly #outstanding: Outstanding
-  readonly #clocks: SessionClocks
+  readonly #outstanding: OutstandingChanges
+  readonly #clocks: SessionTracker
   readonly #reaper: Reaper
 
   constructor(tree: Tree, applied: () => Zxid, config: TreeConfig, now: Now) {
     this.#tree = tree
     this.#config = config
     this.#applied = applied
-    this.#outstanding = new Outstanding(tree)
-    this.#clocks = new SessionClocks(tree.sessions.keys(), listened(now))
+    this.#outstanding = new OutstandingChanges(tree)
+    this.#clocks = new SessionTracker(tree.sessions.keys(), sessionTime(now))
     this.#reaper = new Reaper(config.reapEveryMs, now.elapsed)
   }
 
@@ -45,7 +45,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     this.#outstanding.settle(this.#applied())
     switch (op.type) {
       case 'touch':
-        for (const id of op.sessions) this.#clocks.touch(id, listened(now))
+        for (const id of op.sessions) this.#clocks.touch(id, sessionTime(now))
         return undefined
       case 'sync':
         return undefined
@@ -68,10 +68,10 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     }
   }
 
-  /** The sessions that were silent for too long, and the nodes that nobody needs. */
+  /** The expired sessions, empty containers and expired TTL nodes. */
   due(now: Now): readonly DueOperation[] {
     const silent = this.#clocks.silent(
-      listened(now),
+      sessionTime(now),
       (id) => this.#outstanding.session(id)?.timeoutMs,
     )
     const unused = this.#reaper.unused(this.#tree, now.elapsed)
@@ -88,7 +88,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     if (this.#outstanding.sessionsBound >= sessionsMax) return refused('too-many-sessions')
     const timeoutMs = this.#granted(op.timeoutMs)
     const id = zxidText(zxid)
-    this.#clocks.touch(id, listened(now))
+    this.#clocks.touch(id, sessionTime(now))
     const session = { timeoutMs, secret: op.secret, connection: id, who: op.who }
     return this.#session(id, session, zxid, op.reserved)
   }
@@ -96,7 +96,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #attach(op: Extract<TreeOperation, { type: 'attach' }>, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined || session.secret !== op.secret) return refused('session-expired')
-    this.#clocks.touch(op.session, listened(now))
+    this.#clocks.touch(op.session, sessionTime(now))
     const timeoutMs = op.timeoutMs === undefined ? session.timeoutMs : this.#granted(op.timeoutMs)
     const moved = { ...session, timeoutMs, connection: zxidText(zxid), who: op.who }
     return this.#session(op.session, moved, zxid)
@@ -131,9 +131,9 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #serve(op: OfSession, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined) return refused('session-expired')
-    // A client that moved may have left requests on the way. They must not overtake its later ones.
+    // A client that moved may have left requests in flight. They must not overtake its later ones.
     if (session.connection !== op.connection) return refused('session-moved')
-    this.#clocks.touch(op.session, listened(now))
+    this.#clocks.touch(op.session, sessionTime(now))
     if (op.type === 'close') return this.#end(op.session, zxid)
     const { who } = session
     return op.type === 'read'
@@ -152,7 +152,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     const draft = new Draft(this.#outstanding, { zxid, wall })
     const writer = { session, who, ephemeralsMax: this.#config.ephemeralsMax }
     for (const [i, write] of writes.entries()) {
-      const code = carryOut(draft, write, writer)
+      const code = applyWrite(draft, write, writer)
       if (code !== undefined) return refused(code, i)
     }
     this.#outstanding.add(zxid, draft)

@@ -9,28 +9,28 @@ interface Unused {
 }
 
 /**
- * Finds the containers and the nodes with a time to live that nobody needs.
+ * Finds empty containers and expired TTL nodes.
  *
- * The time to live is measured by the leader itself, and not by the timestamps of the node: a wall clock
- * that was wrong for a moment must not delete data. So a new leader gives each node its full time again.
+ * The time to live is measured by the leader itself, and not by the timestamps of the node: a wall clock that
+ * was wrong for a moment must not delete data. So a new leader restarts every TTL.
  */
 export class Reaper {
   readonly #everyMs: Milliseconds
-  #lookedAt: Milliseconds
+  #checkedAt: Milliseconds
   #unused = new Map<string, Unused>()
 
   constructor(everyMs: Milliseconds, now: Milliseconds) {
     this.#everyMs = everyMs
-    this.#lookedAt = now
+    this.#checkedAt = now
   }
 
   /** The paths whose time is up. */
   unused(tree: Tree, now: Milliseconds): readonly string[] {
-    if (now - this.#lookedAt < this.#everyMs) return []
-    this.#lookedAt = now
+    if (now - this.#checkedAt < this.#everyMs) return []
+    this.#checkedAt = now
     const before = this.#unused
     this.#unused = new Map()
-    return [...tree.mortal].filter((path) => {
+    return [...tree.reapable].filter((path) => {
       const node = tree.node(path)
       if (node === undefined || node.children > 0) return false
       const { lifetime } = node

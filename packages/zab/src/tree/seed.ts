@@ -1,6 +1,6 @@
-/** From the tree of one ensemble to the disks of a new one: what a backup keeps, and how it is restored. */
+/** Backup and restore: from one ensemble's tree to the disks of a new one. */
 import type { Milliseconds, NodeId, Process } from '@lockstep/process'
-import type { Place } from '../core/history.ts'
+import type { Position } from '../core/history.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { Storage } from '../core/storage.ts'
 import { TreeMachine } from './machine.ts'
@@ -8,7 +8,7 @@ import type { Part } from './snapshot.ts'
 import type { SessionId, Znode } from './znode.ts'
 
 /**
- * The old ensemble may have gone on for some epochs after its backup, but not for this many. So no zxid is
+ * The old ensemble may have advanced by some epochs after its backup, but not for this many. So no zxid is
  * used twice, and fencing tokens keep rising.
  */
 const epochGap = 10_000
@@ -23,7 +23,7 @@ export type TreeItem =
   | { readonly type: 'session'; readonly id: SessionId; readonly timeoutMs: Milliseconds }
 
 /**
- * What a backup keeps of one part of a tree's snapshot.
+ * The backup items in one part of a tree's snapshot.
  *
  * @internal
  */
@@ -35,7 +35,7 @@ export function treeItemsOf(snapshotPart: unknown): readonly TreeItem[] {
 }
 
 /**
- * The ensemble that begins with a backup.
+ * The ensemble to restore from a backup.
  *
  * @internal
  */
@@ -44,14 +44,14 @@ export interface TreeSeedOptions {
   /** The cluster ID, from 1 to 2^32, which tells the new ensemble from all others. */
   readonly founding: number
   /** The last transaction of the backup. */
-  readonly at: Place
+  readonly at: Position
 }
 
 /**
  * Collects the items of a backup, and writes them to the empty disks of a new ensemble.
  *
- * Nobody can continue a restored session. It expires after its timeout and takes its ephemeral znodes
- * along, so the holder of a lock has its usual time to notice the loss.
+ * No client can resume a restored session. It expires after its timeout and takes its ephemeral znodes along,
+ * so the holder of a lock has its usual time to notice the loss.
  *
  * @internal
  */

@@ -4,7 +4,7 @@ import type { NodeContext } from '../core/node-context.ts'
 import { zab } from '../core/rules.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import { TreeMachine } from './machine.ts'
-import { TreeFront } from './serving/front.ts'
+import { TreeProcessor } from './serving/processor.ts'
 
 /** The settings of a server with a tree. */
 export interface TreeOptions extends ZabOptions {
@@ -12,10 +12,10 @@ export interface TreeOptions extends ZabOptions {
 }
 
 /**
- * Makes servers that share a tree of nodes, as ZooKeeper does. The simulator and `startNode` run what
- * this returns. `TreeClient` is their client.
+ * Returns a factory of servers that replicate a znode tree, for the simulator or `startNode`. `TreeClient` is
+ * their client.
  *
- * @throws {InvalidOptionError} when the settings cannot work.
+ * @throws {InvalidOptionError} if the settings are invalid.
  */
 export function treeServer({
   tree = {},
@@ -29,6 +29,6 @@ export function treeServer({
       config,
       zab,
       new TreeMachine(tree),
-      (stage) => new TreeFront(stage, settings),
+      (serverContext) => new TreeProcessor(serverContext, settings),
     )
 }

@@ -2,7 +2,7 @@ import type { Shapes } from '@lockstep/process'
 
 /**
  * The objects in creates, sets and gets, with their keys in the order of the code. Give them to `startNode`
- * and `connectClient` as `shapes`, and messages become smaller and quicker.
+ * and `connectClient` as `shapes`, and messages become smaller and faster.
  */
 export const treeShapes: Shapes = [
   ['epoch', 'counter'],

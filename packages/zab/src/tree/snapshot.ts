@@ -10,10 +10,10 @@ export type Part =
   | { readonly nodes: readonly (readonly [path: string, node: Znode])[] }
   | { readonly sessions: readonly (readonly [id: SessionId, session: Session])[] }
 
-/** A part of a snapshot ends once it has so many bytes. */
+/** A part of a snapshot ends once it has this many bytes. */
 const partBytes = 16 * 1024
 
-/** The keys and the values of a map. V8 copies them without a look at any of them. */
+/** The keys and the values of a map. V8 copies them without dereferencing them. */
 type Copied<Key, Value> = readonly [keys: readonly Key[], values: readonly Value[]]
 
 /** The parts of a tree as it is now. Records never change, so only the references are copied at once. */

@@ -14,37 +14,37 @@ export class SortedSet {
   }
 
   add(value: string): void {
-    const { index, run, place } = this.#find(value)
+    const { index, run, offset } = this.#find(value)
     if (run === undefined) this.#runs.push([value])
-    else if (run[place] !== value) {
-      run.splice(place, 0, value)
+    else if (run[offset] !== value) {
+      run.splice(offset, 0, value)
       if (run.length > runMax) this.#runs.splice(index + 1, 0, run.splice(runMax / 2))
     }
   }
 
   delete(value: string): void {
-    const { index, run, place } = this.#find(value)
-    if (run?.[place] !== value) return
-    run.splice(place, 1)
+    const { index, run, offset } = this.#find(value)
+    if (run?.[offset] !== value) return
+    run.splice(offset, 1)
     if (run.length === 0) this.#runs.splice(index, 1)
   }
 
   /** The strings above this one, which need not be in the set. */
   *after(value: string): Iterable<string> {
     const found = this.#find(value)
-    let place = found.run?.[found.place] === value ? found.place + 1 : found.place
-    for (let { index } = found; index < this.#runs.length; index++, place = 0) {
+    let offset = found.run?.[found.offset] === value ? found.offset + 1 : found.offset
+    for (let { index } = found; index < this.#runs.length; index++, offset = 0) {
       const run = this.#runs[index] as readonly string[]
-      for (; place < run.length; place++) yield run[place] as string
+      for (; offset < run.length; offset++) yield run[offset] as string
     }
   }
 
-  /** Where a string stands, or would stand. Only an empty set has no run for it. */
-  #find(value: string): { index: number; run: string[] | undefined; place: number } {
+  /** The position of a string, or its insertion point. Only an empty set has no run for it. */
+  #find(value: string): { index: number; run: string[] | undefined; offset: number } {
     const runs = this.#runs
     const index = countBelow(runs.length - 1, value, (i) => runs[i]?.at(-1))
     const run = runs[index]
-    return { index, run, place: countBelow(run?.length ?? 0, value, (i) => run?.[i]) }
+    return { index, run, offset: countBelow(run?.length ?? 0, value, (i) => run?.[i]) }
   }
 }
 

@@ -6,7 +6,7 @@ import { nameOf, parentOf, root } from './path.ts'
 import { SortedSet } from './sorted-set.ts'
 import { newNode, persistent, type SessionId, sizeOfNode, type Usage, type Znode } from './znode.ts'
 
-/** What a leader must know of a tree to check operations. */
+/** The read access that a leader needs to validate operations. */
 export interface TreeView {
   node(path: string): Znode | undefined
   session(id: SessionId): Session | undefined
@@ -21,8 +21,8 @@ const rootNode = newNode({ data: '', lifetime: persistent, czxid: noZxid, ctime:
 const none: ReadonlySet<string> = new Set()
 
 /**
- * The nodes and the sessions of one server. The children, the ephemeral nodes of each session and the
- * mortal nodes follow from the nodes themselves.
+ * One server's znodes and sessions. The indexes of children, ephemeral znodes, and container and TTL nodes
+ * are derived from the znodes.
  */
 export class Tree implements TreeView {
   readonly #nodes = new Map<string, Znode>()
@@ -31,7 +31,7 @@ export class Tree implements TreeView {
   readonly #children = new Map<string, SortedSet>()
   readonly #ephemerals = new Map<SessionId, { readonly paths: Set<string>; usage: Usage }>()
   /** The containers, and the nodes with a time to live. */
-  readonly #mortal = new Set<string>()
+  readonly #reapable = new Set<string>()
   #bytes = 0
 
   constructor() {
@@ -46,13 +46,13 @@ export class Tree implements TreeView {
     return this.#sessions
   }
 
-  /** About how many bytes the nodes take in a snapshot. */
+  /** The approximate size of the znodes in a snapshot. */
   get bytes(): number {
     return this.#bytes
   }
 
-  get mortal(): ReadonlySet<string> {
-    return this.#mortal
+  get reapable(): ReadonlySet<string> {
+    return this.#reapable
   }
 
   node(path: string): Znode | undefined {
@@ -71,7 +71,7 @@ export class Tree implements TreeView {
     return this.#ephemerals.get(session)?.usage ?? noEphemerals
   }
 
-  /** The names of the children of a node, in the order of the alphabet: all, or those after a name. */
+  /** The names of the children of a node, sorted: all, or those after a name. */
   *childrenOf(path: string, after = ''): Iterable<string> {
     const start = `${path === root ? '' : path}/${after}`
     for (const child of this.#children.get(path)?.after(start) ?? none) yield nameOf(child)
@@ -86,7 +86,7 @@ export class Tree implements TreeView {
     }
   }
 
-  /** Applies a change of a transaction. Returns what a watcher of the node hears. */
+  /** Applies a change of a transaction. Returns its watch event, if any. */
   redo(change: NodeChange, stamp: Stamp): GuardedEvent | undefined {
     const { path } = change
     const before = this.#nodes.get(path)
@@ -109,7 +109,7 @@ export class Tree implements TreeView {
     if (path !== root) this.#adopt(path)
     const { lifetime } = node
     if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, 1)
-    else if (lifetime.type !== 'persistent') this.#mortal.add(path)
+    else if (lifetime.type !== 'persistent') this.#reapable.add(path)
   }
 
   putSession(id: SessionId, session: Session | null): void {
@@ -139,7 +139,7 @@ export class Tree implements TreeView {
   /** Removes a node from the lists of its lifetime. */
   #unlist(path: string, { lifetime }: Znode): void {
     if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, -1)
-    else this.#mortal.delete(path)
+    else this.#reapable.delete(path)
   }
 
   /** A session gains or loses an ephemeral node. */

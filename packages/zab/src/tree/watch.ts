@@ -21,7 +21,7 @@ export function isOneShot({ kind }: Watch): boolean {
   return kind === 'data' || kind === 'children'
 }
 
-/** The watch that hears when a question gets another answer. */
+/** The watch that fires when a query's result changes. */
 export function watchOf({ type, path }: TreeQuery): Watch {
   return { kind: type === 'children' ? 'children' : 'data', path }
 }

@@ -1,12 +1,12 @@
 /**
- * What each write does to the tree, or why the leader refuses it. The order of the checks is that of
+ * Validates each write on the leader, and computes its changes. The order of the checks is that of
  * ZooKeeper's `PrepRequestProcessor`.
  */
 import { unreachable } from '@lockstep/process'
 import { allows, type Identity, type Permission, resolveAcl } from './acl.ts'
 import { lengthOf, withEncoding } from './data.ts'
 import type { Draft } from './draft.ts'
-import { canEnd, withEphemeral } from './ephemerals.ts'
+import { isWithinLimits, withEphemeral } from './ephemerals.ts'
 import type { Mode, Reserved, TreeRefusal, Write } from './operation.ts'
 import { numbered, parentOf, problemOfPath, root } from './path.ts'
 import { charge, usageOf } from './quota.ts'
@@ -22,8 +22,8 @@ export interface Writer {
 /** The reason why nothing is written; `undefined` if the draft has the write. */
 export type WriteRefusal = TreeRefusal | undefined
 
-/** Carries out one write in a draft. */
-export function carryOut(draft: Draft, write: Write, writer: Writer): WriteRefusal {
+/** Applies one write to a draft. */
+export function applyWrite(draft: Draft, write: Write, writer: Writer): WriteRefusal {
   const isSequential = write.type === 'create' && write.sequential
   // The number may be the whole name.
   const path = isSequential ? numbered(write.path, 0) : write.path
@@ -60,26 +60,27 @@ function create(
   { session, who, ephemeralsMax }: Writer,
   isPath: boolean,
 ): WriteRefusal {
-  const { path: asked, data, mode, sequential, acl: given } = write
+  const { path: requested, data, mode, sequential, acl: given } = write
   const acl = given === undefined ? null : resolveAcl(given, who)
   if (acl === undefined) return 'invalid-acl'
-  const parentPath = parentOf(asked)
+  const parentPath = parentOf(requested)
   const parent = guarded(draft, parentPath, who, 'create')
   if ('code' in parent) return parent.code
   if (!isPath) return 'bad-arguments'
-  const path = sequential ? numbered(asked, parent.created) : asked
+  const path = sequential ? numbered(requested, parent.created) : requested
   if (draft.node(path) !== undefined) return 'node-exists'
   if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'
   if (
     mode === 'ephemeral' &&
-    !canEnd(withEphemeral(draft.ephemeralUsageOf(session), path, 1), ephemeralsMax)
+    !isWithinLimits(withEphemeral(draft.ephemeralUsageOf(session), path, 1), ephemeralsMax)
   ) {
     return 'too-many-ephemerals'
   }
   if (!charge(draft, parentPath, { nodes: 1, bytes: lengthOf(write) })) return 'quota-exceeded'
-  const birth = withEncoding({ type: 'create', path, data } as const, write.encoding)
-  const mortal = mode === 'persistent' ? birth : { ...birth, lifetime: lifetimeOf(mode, session) }
-  draft.change(acl === null ? mortal : { ...mortal, acl })
+  const creation = withEncoding({ type: 'create', path, data } as const, write.encoding)
+  const reapable =
+    mode === 'persistent' ? creation : { ...creation, lifetime: lifetimeOf(mode, session) }
+  draft.change(acl === null ? reapable : { ...reapable, acl })
   const { created, children } = parent
   draft.change({ type: 'children', path: parentPath, created: created + 1, children: children + 1 })
   return undefined
@@ -169,23 +170,23 @@ export function removeFrom(draft: Draft, path: string): void {
   draft.change({ type: 'children', path: parentPath, created, children: children - 1 })
 }
 
-type Found = Znode | { readonly code: TreeRefusal }
+type Lookup = Znode | { readonly code: TreeRefusal }
 
 /** The node, if its ACL gives the client a permission. */
-function guarded(draft: Draft, path: string, who: Identity, permission: Permission): Found {
+function guarded(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
   const node = draft.node(path)
   if (node === undefined) return { code: 'no-node' }
   return allows(node.acl, who, permission) ? node : { code: 'no-auth' }
 }
 
 /** The node, if the ACL of its parent gives the client a permission. */
-function childOfGuarded(draft: Draft, path: string, who: Identity, permission: Permission): Found {
+function childOfGuarded(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
   const parent = guarded(draft, parentOf(path), who, permission)
   return 'code' in parent ? parent : (draft.node(path) ?? { code: 'no-node' })
 }
 
 /** The node, if it has the version that the client expects. */
-function versioned(node: Found, version: number | null): Found {
+function versioned(node: Lookup, version: number | null): Lookup {
   return 'code' in node || version === null || version === node.version
     ? node
     : { code: 'bad-version' }

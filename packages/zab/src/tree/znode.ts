@@ -3,35 +3,35 @@ import type { Zxid } from '../core/zxid.ts'
 import type { Acl } from './acl.ts'
 import { type Content, lengthOf } from './data.ts'
 
-/** The name of a session: the transaction that opened it, as text. */
+/** A session ID: the zxid that opened the session, as a string. */
 export type SessionId = string
 
-/** When a node disappears without an order of a client. */
+/** When a znode is deleted automatically. */
 export type Lifetime =
   | { readonly type: 'persistent' }
   /** With the session that made it. */
   | { readonly type: 'ephemeral'; readonly session: SessionId }
   /** Some time after its last child has disappeared. */
   | { readonly type: 'container' }
-  /** After so long without a change and without children. */
+  /** After this long without a change and without children. */
   | { readonly type: 'ttl'; readonly ms: Milliseconds }
 
-/** What a node and all nodes below it may take together. With `null` the usage is only counted. */
+/** The limits of a subtree. With `null` the usage is only counted. */
 export interface QuotaLimits {
   readonly nodesMax: number | null
   readonly bytesMax: number | null
 }
 
-/** A number of nodes, and the bytes of their data. A text counts as UTF-8. */
+/** A number of nodes, and the bytes of their data. A string counts as UTF-8. */
 export interface Usage {
   readonly nodes: number
   readonly bytes: number
 }
 
-/** The limits of a subtree, and what the subtree takes now. */
+/** A subtree's limits and current usage. */
 export interface Quota extends QuotaLimits, Usage {}
 
-/** A node of the tree. Records never change; a new one takes their place. */
+/** An immutable znode record. */
 export interface Znode extends Content {
   readonly lifetime: Lifetime
   /** The transaction that created the node. */
@@ -48,20 +48,20 @@ export interface Znode extends Content {
   readonly created: number
   /** How many children there are. */
   readonly children: number
-  /** `null` if everybody may do everything. */
+  /** `null` for the open ACL. */
   readonly acl: Acl | null
   readonly aversion: number
   readonly quota: Quota | null
 }
 
-/** What a new node has. The other fields follow from it. */
-type Birth = Pick<Znode, 'data' | 'lifetime' | 'czxid' | 'ctime' | 'acl'>
+/** The initial fields of a znode. The others are derived from them. */
+type InitialFields = Pick<Znode, 'data' | 'lifetime' | 'czxid' | 'ctime' | 'acl'>
 
 /** Most nodes share this one record. */
 export const persistent: Lifetime = { type: 'persistent' }
 
 /** A node just after its creation. */
-export function newNode({ data, lifetime, czxid, ctime, acl }: Birth): Znode {
+export function newNode({ data, lifetime, czxid, ctime, acl }: InitialFields): Znode {
   return {
     data,
     lifetime,
@@ -79,7 +79,7 @@ export function newNode({ data, lifetime, czxid, ctime, acl }: Birth): Znode {
   }
 }
 
-/** What clients see of a node beside its data. The names are those of ZooKeeper. */
+/** A znode's metadata, with ZooKeeper's field names. */
 export interface Stat {
   readonly czxid: Zxid
   readonly mzxid: Zxid
@@ -92,14 +92,12 @@ export interface Stat {
   readonly cversion: number
   /** How often the ACL was set after the creation. */
   readonly aversion: number
-  /** The session with which the node disappears; `null` for all other nodes. */
+  /** The session that owns an ephemeral znode; `null` for all others. */
   readonly ephemeralOwner: SessionId | null
-  /** In bytes. A text counts as UTF-8. */
+  /** In bytes. A string counts as UTF-8. */
   readonly dataLength: number
   readonly numChildren: number
 }
-
-/** What clients see of a node. */
 export function statOf(node: Znode): Stat {
   const { czxid, mzxid, pzxid, ctime, mtime, version, created, children, lifetime } = node
   return {
@@ -117,7 +115,7 @@ export function statOf(node: Znode): Stat {
   }
 }
 
-/** About how many bytes a node takes in a snapshot. Texts beyond ASCII take up to three times as many. */
+/** The approximate size of a znode in a snapshot. Non-ASCII strings take up to three times as much. */
 export function sizeOfNode(path: string, { data, acl }: Znode): number {
   return 100 + path.length + data.length + 200 * (acl?.length ?? 0)
 }

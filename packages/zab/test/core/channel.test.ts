@@ -1,20 +1,20 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Channel } from '../../src/core/channel.ts'
-import type { Linked, Packet } from '../../src/core/messages.ts'
+import type { ChannelMessage, Packet } from '../../src/core/messages.ts'
 
 const limits = { resendMs: 10, inFlightMax: 4, inFlightBytesMax: 1000 }
 
 /** Two ends of a channel, and the messages between them in the hand of the test. */
 class Wire {
   now = 0
-  readonly onWay: { readonly to: 'a' | 'b'; readonly message: Linked }[] = []
+  readonly onWay: { readonly to: 'a' | 'b'; readonly message: ChannelMessage }[] = []
   readonly arrived: Packet[] = []
   readonly a = this.end('b', { own: 1, theirs: 0 })
   readonly b = this.end('a', { own: 2, theirs: 1 })
 
   end(peer: 'a' | 'b', ends: { readonly own: number; readonly theirs: number }): Channel {
-    const send = (to: string, message: Linked): void => {
+    const send = (to: string, message: ChannelMessage): void => {
       this.onWay.push({ to: to as 'a' | 'b', message })
     }
     return new Channel({ send, elapsed: () => this.now }, limits, peer, ends)

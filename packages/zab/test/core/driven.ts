@@ -1,6 +1,6 @@
 import type { Message, NodeId, RecoveredState } from '@lockstep/process'
 import type { ZabOptions } from '../../src/core/config.ts'
-import type { Linked, Packet, ZabMessage } from '../../src/core/messages.ts'
+import type { ChannelMessage, Packet, ZabMessage } from '../../src/core/messages.ts'
 import { broadcast, type ZabNode } from '../../src/core/node.ts'
 import type { NodeContext } from '../../src/core/node-context.ts'
 import type { StateMachine } from '../../src/core/state-machine.ts'
@@ -115,7 +115,7 @@ export class Driven {
     const numbers = heard.map(({ link }) => (link.from === to ? link.number : 0))
     const received = Math.max(0, ...numbers)
     const link = { from: 7, to, number, received }
-    const message: Linked = { ...packet, link }
+    const message: ChannelMessage = { ...packet, link }
     this.receive(from, message)
   }
 
@@ -125,7 +125,7 @@ export class Driven {
   }
 
   /** What a peer got from n1 in its channel. */
-  heard(peer: NodeId): readonly Linked[] {
+  heard(peer: NodeId): readonly ChannelMessage[] {
     return this.sent.flatMap(({ to, message }) =>
       to === peer && 'link' in message ? [message] : [],
     )

@@ -3,14 +3,17 @@ import { Channel } from '../../src/core/channel.ts'
 import { zabDefaults } from '../../src/core/config.ts'
 import { Feed } from '../../src/core/feed.ts'
 import { start } from '../../src/core/history.ts'
-import type { Linked } from '../../src/core/messages.ts'
+import type { ChannelMessage } from '../../src/core/messages.ts'
 import { epochOf, historyOf } from './histories.ts'
 
 /** A leader of epoch 2 with a history of epoch 1, and what one follower gets. */
 function feeding(isVoter: boolean, limits: { batchBytesMax?: number; inFlightMax?: number } = {}) {
-  const sent: Linked[] = []
+  const sent: ChannelMessage[] = []
   const config = { ...zabDefaults, ...limits }
-  const world = { send: (_: string, message: Linked) => void sent.push(message), elapsed: () => 0 }
+  const world = {
+    send: (_: string, message: ChannelMessage) => void sent.push(message),
+    elapsed: () => 0,
+  }
   const channel = new Channel(world, config, 'n2', { own: 1, theirs: 2 })
   const follower = { isVoter, target: 3 }
   const none = () => ({ at: start, parts: [] })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Linked } from '../../src/core/messages.ts'
+import type { ChannelMessage } from '../../src/core/messages.ts'
 import { zab } from '../../src/core/rules.ts'
 import type { DiskRecord } from '../../src/core/storage.ts'
 import { halfMax, noZxid } from '../../src/core/zxid.ts'
@@ -40,7 +40,7 @@ describe('a leader', () => {
     n1.follow()
     expect(n1.node.view()).toMatchObject({ phase: 'broadcast', last: 0 })
     // n3 starts again, without its disk.
-    const first: Linked = { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } }
+    const first: ChannelMessage = { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } }
     n1.receive('n3', first)
     expect(n1.node.view()).toMatchObject({ last: 1, committed: 0 })
     expect(n1.heard('n3').at(-1)?.type).not.toBe('LeaderInfo')
@@ -53,7 +53,7 @@ describe('a leader', () => {
     const n1 = new Driven()
     n1.elect()
     n1.follow()
-    const first: Linked = { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } }
+    const first: ChannelMessage = { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } }
     n1.receive('n3', first)
     n1.node.hungUp('n2')
     n1.pass(100)
@@ -71,7 +71,10 @@ describe('a leader', () => {
       { id: 'n3', isInEpoch: false, silenceMs: 500 },
     ]
     expect(n1.node.view()).toMatchObject({ spare: 0, followers })
-    n1.receive('n3', { ...blank, link: { from: 8, to: 0, number: 1, received: 0 } } as Linked)
+    n1.receive('n3', {
+      ...blank,
+      link: { from: 8, to: 0, number: 1, received: 0 },
+    } as ChannelMessage)
     expect(n1.node.view()).toMatchObject({ followers: [{ id: 'n2' }, { id: 'n3', silenceMs: 0 }] })
   })
 
@@ -257,7 +260,7 @@ describe('a leader', () => {
     n1.elect()
     n1.follow()
     const { founding } = n1.node.zab.storage.memory
-    const back: Linked = {
+    const back: ChannelMessage = {
       type: 'FollowerInfo',
       acceptedEpoch: 1,
       currentEpoch: 1,
@@ -310,18 +313,24 @@ describe('a leader', () => {
     n1.follow()
     const { founding } = n1.node.zab.storage.memory
     const link = { from: 8, to: 0, number: 1, received: 0 }
-    const back: Linked = { type: 'FollowerInfo', acceptedEpoch: 0, currentEpoch: 0, founding, link }
+    const back: ChannelMessage = {
+      type: 'FollowerInfo',
+      acceptedEpoch: 0,
+      currentEpoch: 0,
+      founding,
+      link,
+    }
     n1.receive('n3', back)
     const to = n1.heard('n3').at(-1)?.link.from ?? 0
     n1.node.zab.submit('last', 1)
     for (let round = 0; round < 3; round++) {
       n1.say('n2', { type: 'Ping' })
-      const ping: Linked = { type: 'Ping', link: { ...link, to, number: 0 } }
+      const ping: ChannelMessage = { type: 'Ping', link: { ...link, to, number: 0 } }
       n1.receive('n3', ping)
       n1.pass(400)
     }
     expect(n1.node.view()).toMatchObject({ phase: 'discovery', acceptedEpoch: 2 })
-    const answer: Linked = {
+    const answer: ChannelMessage = {
       type: 'AckEpoch',
       currentEpoch: 0,
       last: noZxid,

@@ -124,19 +124,19 @@ test('an event that the next server sends again is heard once, and a further equ
   let heard = 0
   const listeners = new Listeners(() => {})
   const wish = { watch: { kind: 'persistent', path: '/a' }, listener: () => void heard++ } as const
-  listeners.wish(wish)
+  listeners.register(wish)
   listeners.settle(wish, true)
   listeners.complete(at(4))
   const counts = [1, 1, 2].map((copies) => {
     expect(listeners.move()).toMatchObject([{ since: at(4) }])
-    for (let i = 0; i < copies; i++) listeners.tell(changeAt(5))
+    for (let i = 0; i < copies; i++) listeners.dispatch(changeAt(5))
     return heard
   })
   expect(counts).toEqual([1, 1, 2])
   // No server sends this event again, so the client keeps no record that would hold it back.
   listeners.complete(at(5))
   listeners.move()
-  listeners.tell(changeAt(5))
+  listeners.dispatch(changeAt(5))
   expect(heard).toBe(3)
 })
 

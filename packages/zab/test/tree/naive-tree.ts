@@ -1,5 +1,5 @@
 import type { Acl, Permission, QuotaLimits } from '../../src/index.ts'
-import type { TreeAnswer, TreeRefusal, Write } from '../../src/tree/operation.ts'
+import type { TreeResponse, TreeRefusal, Write } from '../../src/tree/operation.ts'
 
 /** A node as a person would write it down. */
 interface NaiveNode {
@@ -149,7 +149,7 @@ export class NaiveTree {
 }
 
 /** The answer without the stats, to compare. */
-export function briefly(answer: TreeAnswer): ReturnType<NaiveTree['write']> | undefined {
+export function briefly(answer: TreeResponse): ReturnType<NaiveTree['write']> | undefined {
   if (answer.type === 'written') return answer.results.map(({ path }) => path)
   return answer.type === 'refused' ? { code: answer.code, write: answer.write } : undefined
 }

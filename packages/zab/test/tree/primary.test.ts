@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import type { Primary } from '../../src/core/state-machine.ts'
 import type { TreeChange } from '../../src/tree/change.ts'
 import { TreeMachine } from '../../src/tree/machine.ts'
-import type { DueOperation, Mode, TreeAnswer, TreeOperation } from '../../src/tree/operation.ts'
+import type { DueOperation, Mode, TreeResponse, TreeOperation } from '../../src/tree/operation.ts'
 import { who } from './solo.ts'
 
 let machine: TreeMachine
@@ -10,7 +10,11 @@ let primary: Primary<TreeOperation | DueOperation, TreeChange>
 let counter = 0
 
 /** Carries out an operation at once. */
-function carryOut(op: TreeOperation | DueOperation, elapsed = 0, wall = 0): TreeAnswer | undefined {
+function carryOut(
+  op: TreeOperation | DueOperation,
+  elapsed = 0,
+  wall = 0,
+): TreeResponse | undefined {
   const zxid = { epoch: 1, counter: ++counter }
   const change = primary.prepare(op, zxid, { elapsed, wall })
   return change === undefined ? undefined : machine.apply(change, zxid).answer

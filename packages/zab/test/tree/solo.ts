@@ -1,7 +1,7 @@
 import type { Identity } from '../../src/tree/acl.ts'
 import type { TreeConfig } from '../../src/tree/config.ts'
 import { TreeMachine } from '../../src/tree/machine.ts'
-import type { DueOperation, TreeAnswer, TreeOperation } from '../../src/tree/operation.ts'
+import type { DueOperation, TreeResponse, TreeOperation } from '../../src/tree/operation.ts'
 
 /** A client without credentials. */
 export const who: Identity = { digests: [], address: null, isSuper: false }
@@ -21,7 +21,7 @@ export class Solo {
     this.#primary = this.machine.lead(this.now)
   }
 
-  carryOut(op: TreeOperation | DueOperation): TreeAnswer | undefined {
+  carryOut(op: TreeOperation | DueOperation): TreeResponse | undefined {
     const zxid = { epoch: 1, counter: ++this.#counter }
     const change = this.#primary.prepare(op, zxid, this.now)
     return change && this.machine.apply(change, zxid).answer

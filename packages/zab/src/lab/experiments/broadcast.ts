@@ -34,7 +34,7 @@ const broadcast: ZabExperiment = {
       when: { kind: 'send', name: 'Proposal' },
       look: ['n3', 'logs'],
       ask: { choices: ['1', '2', '3'], right: '2' },
-      code: source('core/ordering.ts##append'),
+      code: source('core/proposer.ts##append'),
     },
     {
       id: 'acks',
@@ -66,7 +66,7 @@ const zxid: ZabExperiment = {
   },
   steps: [
     { id: 'first', when: { kind: 'ok', node: 'c1' } },
-    { id: 'counts', when: 'nodes.n1.log.commit > 2', code: source('core/ordering.ts##append') },
+    { id: 'counts', when: 'nodes.n1.log.commit > 2', code: source('core/proposer.ts##append') },
     {
       id: 'new',
       when: { mark: 'became leader', as: 'leader' },

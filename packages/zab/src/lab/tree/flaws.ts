@@ -6,8 +6,8 @@ import { zab } from '../../core/rules.ts'
 import { completeTreeConfig, type TreeConfig } from '../../tree/config.ts'
 import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
-import type { Ask, TreeAsk } from '../../tree/messages.ts'
-import { TreeFront } from '../../tree/serving/front.ts'
+import type { SessionRequest, TreeAsk } from '../../tree/messages.ts'
+import { TreeProcessor } from '../../tree/serving/processor.ts'
 import { showing } from '../shown-state.ts'
 import { shownTree } from './shown-tree.ts'
 
@@ -51,7 +51,7 @@ export const flaws: readonly TreeFlaw[] = [
       node.receive = (from, message) => {
         if (message.type !== 'TreeAsk') return receive(from, message)
         const asks = (message as TreeAsk).asks.map(
-          (ask): Ask =>
+          (ask): SessionRequest =>
             ask.type === 'read-latest' ? { type: 'read', query: ask.query, watch: false } : ask,
         )
         const local: TreeAsk = { ...(message as TreeAsk), asks }
@@ -101,9 +101,9 @@ export function treeServersWith(
   const settings = completeTreeConfig(tree)
   return (context) => {
     const machine = new TreeMachine(settings)
-    let front: TreeFront | undefined
+    let front: TreeProcessor | undefined
     const node = new ZabNode(context, config, zab, machine, (stage) => {
-      front = new TreeFront(stage, settings)
+      front = new TreeProcessor(stage, settings)
       return front
     })
     for (const flaw of broken) flaw.spoils?.(node, machine)

@@ -2,7 +2,7 @@ import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
 import type { Request } from '../../core/messages.ts'
 import type { TreeEvent } from '../../tree/event.ts'
-import type { Ask, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
+import type { SessionRequest, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
 import { clipped } from '../shown-state.ts'
 import { drawn, failureGlyph, glyph as glyphOfZab, quiet } from '../labels.ts'
 
@@ -19,7 +19,7 @@ export function glyph(message: Message): Glyph {
   return drawn('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
 }
 
-function askLabel(ask: Ask | undefined): Label {
+function askLabel(ask: SessionRequest | undefined): Label {
   if (ask?.type === 'sync') return 'sync()'
   if (ask?.type === 'close') return 'close()'
   if (ask?.type === 'read' || ask?.type === 'read-latest') {

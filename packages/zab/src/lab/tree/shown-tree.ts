@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { root } from '../../tree/path.ts'
-import type { TreeFront } from '../../tree/serving/front.ts'
+import type { TreeProcessor } from '../../tree/serving/processor.ts'
 import type { Tree } from '../../tree/tree.ts'
 import type { SessionId } from '../../tree/znode.ts'
 import { clipped, firstOf } from '../shown-state.ts'
@@ -33,7 +33,7 @@ interface ShownSession {
 const shownMax = { znodes: 16, sessions: 8, watches: 4 } as const
 
 /** Reads the first znodes and sessions of a server. */
-export function shownTree(tree: Tree, connectionOf: TreeFront['connectionOf']): ShownTree {
+export function shownTree(tree: Tree, connectionOf: TreeProcessor['connectionOf']): ShownTree {
   const znodes = firstOf(below(tree, root, root, 0), shownMax.znodes)
   const sessions = firstOf(tree.sessions.keys(), shownMax.sessions).map((id) => {
     const { client = null, watched = [] } = connectionOf(id) ?? {}

@@ -2,7 +2,7 @@ import { unreachable } from '@lockstep/process'
 import type { Label, LogRow } from '@lockstep/sim'
 import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
-import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
+import { isRequested, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
 import { clipped } from '../shown-state.ts'
 
@@ -24,7 +24,7 @@ function shortChange(change: TreeChange): Label {
     if (change.session === null) return { say: 'log-close' }
     return { say: change.session.connection === change.id ? 'log-open' : 'log-move' }
   }
-  const first = change.nodes.find(isAsked)
+  const first = change.nodes.find(isRequested)
   if (first === undefined) return '–'
   const name = nameOf(first.path)
   if (!('data' in first)) return first.type
@@ -36,7 +36,7 @@ function changeText(change: TreeChange): string {
   switch (change.type) {
     case 'write':
     case 'reap':
-      return change.nodes.filter(isAsked).map(nodeText).join(', ')
+      return change.nodes.filter(isRequested).map(nodeText).join(', ')
     case 'session':
       if (change.session === null) return `session ${change.id} ends`
       return change.session.connection === change.id

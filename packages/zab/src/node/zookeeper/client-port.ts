@@ -13,7 +13,7 @@ import { assert, type Milliseconds } from '@lockstep/process'
 import { InvalidOptionError, messageOf } from '@lockstep/process/async'
 import { ZabNode } from '../../core/node.ts'
 import type { Connection, Socket } from './serving/connection.ts'
-import { ZooKeeperFront } from './serving/front.ts'
+import { ZooKeeperProcessor } from './serving/processor.ts'
 import { clientPortDefaults, type ClientPortSettings } from './settings.ts'
 
 /** How long a closed connection has to read its last reply. A reset could discard that. */
@@ -39,13 +39,15 @@ export async function openClientPort(
   const server = createServer({ allowHalfOpen: true, noDelay: true })
   const port = await listening(server, listen)
   const facts = { port, directory, disk: () => host.look().disk }
-  const front = node.addFront((stage) => new ZooKeeperFront(stage, { settings, facts, show, warn }))
+  const processor = node.addFront(
+    (serverContext) => new ZooKeeperProcessor(serverContext, { settings, facts, show, warn }),
+  )
   const sockets = new Set<NetSocket>()
   server.on('error', (error) => warn('could not accept a client', { error: error.message }))
   server.on('connection', (socket) => {
     sockets.add(socket)
     socket.once('close', () => sockets.delete(socket))
-    attend(socket, front, host)
+    serveSocket(socket, processor, host)
   })
   return {
     endpoint: `${listen.host.includes(':') ? `[${listen.host}]` : listen.host}:${port}`,
@@ -72,31 +74,32 @@ async function listening(server: Server, { host, port }: GatewayNode['listen']):
   }
 }
 
-function attend(socket: NetSocket, front: ZooKeeperFront, host: HostedNode): void {
+function serveSocket(socket: NetSocket, processor: ZooKeeperProcessor, host: HostedNode): void {
   let connection: Connection | undefined
   const inStep = (work: (open: Connection) => void): void =>
     host.step(() => {
       if (connection !== undefined) work(connection)
     })
   const onWritten = (bytes: number): void => {
-    if (connection !== undefined && front.written(connection, bytes))
-      inStep((open) => front.resume(open))
+    if (connection !== undefined && processor.written(connection, bytes))
+      inStep((open) => processor.resume(open))
   }
   // An error is followed by 'close'.
   socket.on('error', () => {})
   host.step(() => {
-    if (socket.remoteAddress !== undefined) connection = front.accept(socketOf(socket, onWritten))
+    if (socket.remoteAddress !== undefined)
+      connection = processor.accept(socketOf(socket, onWritten))
   })
   if (connection === undefined) return void socket.destroy()
-  socket.on('data', (chunk: Buffer) => inStep((open) => front.received(open, chunk)))
-  socket.on('end', () => inStep((open) => front.received(open, null)))
-  socket.on('close', () => inStep((open) => front.close(open)))
+  socket.on('data', (chunk: Buffer) => inStep((open) => processor.received(open, chunk)))
+  socket.on('end', () => inStep((open) => processor.received(open, null)))
+  socket.on('close', () => inStep((open) => processor.close(open)))
 }
 
 /** Node calls back only in a later tick, so no step begins within another one. */
 function socketOf(socket: NetSocket, onWritten: (bytes: number) => void): Socket {
   return {
-    // A socket of IPv6 shows a client of IPv4 as ::ffff:10.0.0.7.
+    // An IPv6 socket reports an IPv4 client as ::ffff:10.0.0.7.
     address: socket.remoteAddress?.replace(/^::ffff:(?=\d+\.)/, '') ?? '',
     port: socket.remotePort ?? 0,
     write: (bytes) => void socket.write(bytes, () => onWritten(bytes.length)),

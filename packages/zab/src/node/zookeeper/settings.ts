@@ -2,20 +2,20 @@ import { option, type OptionRules } from '@lockstep/process/async'
 
 /** How a server treats ZooKeeper's clients. A setting that ZooKeeper also has keeps its name. */
 export interface ClientPortSettings {
-  /** The most connections from one IP address. Default: 0, which is no limit. */
+  /** The maximum number of connections per IP address. Default: 0, which is no limit. */
   readonly maxClientCnxns: number
-  /** The most connections of all clients together. Default: 20,000. */
+  /** The maximum total number of connections. Default: 20,000. */
   readonly maxCnxns: number
-  /** The most bytes of a request, as `jute.maxbuffer`. The default is also the most: 1,048,575. */
+  /** The size limit of a request, like `jute.maxbuffer`. The default is also the maximum: 1,048,575. */
   readonly maxBuffer: number
-  /** The most watched paths of all connections together. Default: 1,000,000. */
+  /** The maximum total number of watched paths. Default: 1,000,000. */
   readonly watchesMax: number
   /**
-   * The four-letter words that are answered beside `srvr`, or `['*']` for all. By default clients on this
+   * The four-letter words enabled in addition to `srvr`, or `['*']` for all. By default clients on this
    * machine may use all.
    */
   readonly fourLetterWords?: readonly string[] | undefined
-  /** A user whom no ACL stops: `user:` and the SHA-1 of `user:password` in Base64. Nobody by default. */
+  /** The superuser, who bypasses all ACLs: `user:` and the SHA-1 of `user:password` in Base64. None by default. */
   readonly superDigest?: string | undefined
   /** Whether the hard limits of `setquota` reject writes. Default: `false`. */
   readonly enforceQuota: boolean

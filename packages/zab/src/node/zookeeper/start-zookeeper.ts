@@ -26,20 +26,20 @@ import { membersOf, type StartZabOptions } from '../start-zab.ts'
 import { openClientPort } from './client-port.ts'
 import { clientPortDefaults, clientPortRules, type ClientPortSettings } from './settings.ts'
 
-/** The place of a server in its ensemble. The `peers` are addresses for the servers, and not for clients. */
+/** A server's ensemble configuration. The `peers` are server-to-server addresses, not client ports. */
 export interface EnsembleOptions
   extends Omit<EmbeddedOptions, 'bootstrap' | 'directory' | 'onEvent'> {
   /** The `peers` that serve clients but do not vote. None by default. */
   readonly observers?: readonly NodeId[]
 }
 
-/** Says which server to run. Without any option it is a single one on a free port, with an empty tree. */
+/** Options of `startZooKeeper`. The default is a standalone server on a free port, with an empty tree. */
 export interface StartZooKeeperOptions
   extends Partial<ClientPortSettings>,
     Pick<StartZabOptions, 'bootstrap' | 'config' | 'onEvent'> {
-  /** The address for clients. Default: `127.0.0.1`. Whoever reaches it can use what no ACL protects. */
+  /** The address for clients. Default: `127.0.0.1`. Any client that reaches it can access whatever no ACL protects. */
   readonly host?: string
-  /** The port for clients. Default: 0, which takes any free one. */
+  /** The port for clients. Default: 0, which picks a free one. */
   readonly port?: number
   /** Keeps the tree across restarts. By default a temporary one is used, and removed at the end. */
   readonly directory?: string
@@ -47,7 +47,7 @@ export interface StartZooKeeperOptions
   readonly tickTime?: Milliseconds
   /** Makes the server one of several. It needs a `directory` then. */
   readonly ensemble?: EnsembleOptions
-  /** Hears why a client was refused, where ZooKeeper's protocol cannot tell the client. */
+  /** Called with the reason why a client was refused, where ZooKeeper's protocol cannot tell the client. */
   readonly onWarning?: (text: string, facts: Readonly<Record<string, unknown>>) => void
 }
 
@@ -56,11 +56,11 @@ export interface RunningZooKeeper extends AsyncDisposable {
   /** `host:port`, as clients take it. */
   readonly connectionString: string
   readonly port: number
-  /** Resolves when the server is down: with `undefined` after `stop`, otherwise with the error that ended it. */
+  /** Resolves when the server is down: with `undefined` after `stop`, otherwise with the error that stopped it. */
   readonly ended: Promise<Error | undefined>
   /** Resolves once the server has a leader and serves clients. A single server is ready from the start. */
   ready(options?: ReadyOptions): Promise<void>
-  /** Answers the requests in flight, and closes all connections. Sessions survive in `directory`. */
+  /** Completes the requests in flight, and closes all connections. Sessions survive in `directory`. */
   stop(): Promise<void>
 }
 
@@ -81,7 +81,7 @@ const rules: OptionRules<StartZooKeeperOptions> = {
  * Runs a server in this process that speaks the protocol of ZooKeeper 3.8. A single server resolves when it
  * serves clients, and a member of an ensemble when it listens.
  *
- * @throws `InvalidOptionError` if the options cannot work, and the `HostError`s of `startNode`.
+ * @throws `InvalidOptionError` if the options are invalid, and the `HostError`s of `startNode`.
  */
 export async function startZooKeeper(
   options: StartZooKeeperOptions = {},
@@ -107,7 +107,7 @@ async function startIn(
   cleanUp: () => Promise<void>,
 ): Promise<RunningZooKeeper> {
   const { port = 0, ensemble, onWarning = () => {} } = options
-  // Node would take an empty address for all interfaces.
+  // Node would treat an empty address as all interfaces.
   const host = options.host || '127.0.0.1'
   const own = nodeOptionsOf(directory, options)
   checkEmbedded(
@@ -123,7 +123,7 @@ async function startIn(
   const warn = guarded('onWarning', onWarning)
   let gateway: OpenGateway
   try {
-    if (ensemble === undefined) await readyAlone(node, options)
+    if (ensemble === undefined) await readyStandalone(node, options)
     gateway = await openClientPort(
       { ...started, listen: { host, port }, warn },
       settings,
@@ -152,8 +152,11 @@ async function startIn(
   }
 }
 
-/** Nobody can send a single server its tree, so it would wait for ever. */
-async function readyAlone(node: RunningZab, { bootstrap }: StartZooKeeperOptions): Promise<void> {
+/** No peer can send a standalone server its tree, so it would wait for ever. */
+async function readyStandalone(
+  node: RunningZab,
+  { bootstrap }: StartZooKeeperOptions,
+): Promise<void> {
   if (bootstrap === false && node.view().currentEpoch === 0) {
     throw new InvalidOptionError(
       'the directory is empty, and this single server must not bootstrap a new tree: restore its data, or allow the bootstrap for one start',
@@ -166,7 +169,7 @@ function nodeOptionsOf(
   directory: string,
   { ensemble, tickTime = 2000, bootstrap, config, onEvent }: StartZooKeeperOptions,
 ): StartZabOptions {
-  // Nobody else needs the port for servers, and nobody else can have a better vote.
+  // A standalone server has no peers to use its quorum port, or to send a better vote.
   const alone = { id: 'n1', peers: { n1: '127.0.0.1:0' }, secret: randomUUID() }
   return {
     ...(ensemble ?? alone),

@@ -2,12 +2,12 @@ import type { AbortSignal, Milliseconds, NodeId, Port, Signal } from '@lockstep/
 import { checkOptions, guarded } from '@lockstep/process/async'
 import type { Encoding } from '../data.ts'
 import type { Acl } from '../acl.ts'
-import type { Ask, Watch } from '../messages.ts'
-import type { TreeAnswer, TreeQuery, Write, Written } from '../operation.ts'
+import type { SessionRequest, Watch } from '../messages.ts'
+import type { TreeResponse, TreeQuery, Write, Written } from '../operation.ts'
 import { watchOf } from '../watch.ts'
 import type { Quota, QuotaLimits, SessionId, Stat } from '../znode.ts'
-import { type Listener, Listeners, type Wish } from './listeners.ts'
-import { badArguments, mistakeInAsk, mistakeInOptions, withPath } from './mistakes.ts'
+import { type Listener, Listeners, type PendingWatch } from './listeners.ts'
+import { badArguments, validateRequest, validateOptions, withPath } from './validate.ts'
 import {
   type CreateOptions,
   callRules,
@@ -38,23 +38,23 @@ export interface NodeAcl {
 /** A node with its data. */
 export interface NodeContent {
   readonly data: string
-  /** Only if the data is no text, which a ZooKeeper client can write. */
+  /** Set if the data is binary or null, which a ZooKeeper client can write. */
   readonly encoding?: Encoding
   readonly stat: Stat
 }
 
 /**
- * A client of the tree. It has one session and uses one server at a time. When that server is gone, the
- * session goes on at another one, with its ephemeral nodes and watches.
+ * A client of the tree. It has one session and uses one server at a time. When that server fails, the session
+ * moves to another one, with its ephemeral nodes and watches.
  *
- * Operations take effect in the order of the calls, and need not wait for each other. Only a read that
- * lost its answer is repeated, and may then see later writes. No method rejects.
+ * Operations take effect in the order of the calls, and need not wait for each other. Only a read whose
+ * response was lost is retried, and may then see later writes. No method rejects.
  */
 export class TreeClient {
   readonly #listeners: Listeners
   readonly #session: ClientSession
 
-  /** @throws {InvalidOptionError} when the options cannot work. */
+  /** @throws {InvalidOptionError} if the options are invalid. */
   constructor(port: Port, options: TreeClientOptions) {
     checkOptions(options, treeClientRules)
     const { signal, onError = (thrown) => void Promise.reject(thrown) } = options
@@ -75,19 +75,19 @@ export class TreeClient {
     if (signal?.aborted === true) abort()
   }
 
-  /** The name of the session; `undefined` before the first answer of a server. */
+  /** The session ID; `undefined` until the session is established. */
   get session(): SessionId | undefined {
     return this.#session.id
   }
 
-  /** The timeout that the servers granted; `undefined` before the first answer of a server. */
+  /** The negotiated session timeout; `undefined` until the session is established. */
   get sessionTimeoutMs(): Milliseconds | undefined {
-    return this.#session.line?.sessionTimeoutMs
+    return this.#session.connection?.sessionTimeoutMs
   }
 
   /** The server that the client uses now, or used last. */
   get server(): NodeId | undefined {
-    return this.#session.line?.node
+    return this.#session.connection?.node
   }
 
   /** Aborted when the client knows that its session is over. The reason is a `TreeError`. */
@@ -96,11 +96,11 @@ export class TreeClient {
   }
 
   /**
-   * Aborted when the client leaves its present server; `undefined` before the first one. The session
-   * may then expire, and a client that reaches no server does not hear of that.
+   * Aborted when the client leaves its current server; `undefined` before the first one. The session may then
+   * expire, and a client that reaches no server is not notified.
    */
   get disconnected(): (AbortSignal & Signal) | undefined {
-    return this.#session.line?.broken.signal
+    return this.#session.connection?.broken.signal
   }
 
   /** Whether a server has said that the session expired. That is never so after `close`. */
@@ -109,8 +109,8 @@ export class TreeClient {
   }
 
   /**
-   * Whether no server has answered for a whole session timeout. The client still tries, because the
-   * session lives on if the ensemble itself was down.
+   * Whether no server has responded for a whole session timeout. The client still tries, because the session
+   * lives on if the ensemble itself was down.
    */
   get mayHaveExpired(): boolean {
     return this.#session.mayHaveExpired
@@ -118,22 +118,22 @@ export class TreeClient {
 
   // Writes
 
-  /** Creates a node. The path in the answer has the number of a sequential node. */
+  /** Creates a node. The returned path includes the suffix of a sequential node. */
   create(path: string, data = '', options: CreateOptions = {}): Promise<TreeOutcome<Written>> {
-    const mistake = mistakeInOptions(options, createRules)
-    if (mistake !== undefined) return Promise.resolve(mistake)
+    const problem = validateOptions(options, createRules)
+    if (problem !== undefined) return Promise.resolve(problem)
     const { mode = 'persistent', sequential = false, parents = false, acl, signal } = options
     const plain = { type: 'create', path, data, mode, sequential } as const
     const write = acl === undefined ? plain : { ...plain, acl }
-    if (!parents || mistakeInAsk({ type: 'write', writes: [write] }) !== undefined) {
+    if (!parents || validateRequest({ type: 'write', writes: [write] }) !== undefined) {
       return this.#write(write, options)
     }
-    // All of them leave now, so the create keeps its place among the calls of this client.
+    // All are sent now, so the create keeps its position among this client's calls.
     const ancestors = Promise.all(ancestorsOf(path).map((one) => this.create(one, '', { signal })))
     return this.#write(write, { signal }).then(async (own) => afterParents(own, await ancestors))
   }
 
-  /** Writes the data of a node. With a version, the node must have that one. */
+  /** Sets a znode's data. If `version` is given, it must match. */
   set(
     path: string,
     data: string,
@@ -153,8 +153,8 @@ export class TreeClient {
   }
 
   /**
-   * Deletes a node and all nodes below it, and counts them. This takes many transactions, and later calls
-   * do not wait for it. If it fails halfway, the outcome has `isPartial`, and another call goes on.
+   * Deletes a node and all nodes below it, and counts them. This takes many transactions, and later calls do
+   * not wait for it. If it fails halfway, the outcome has `isPartial`, and another call continues.
    */
   deleteRecursive(path: string, options?: TreeCallOptions): Promise<TreeOutcome<number>> {
     const signal = options?.signal
@@ -176,8 +176,8 @@ export class TreeClient {
   }
 
   /**
-   * Bounds a node together with all nodes below it; `null` removes the quota. The client needs the
-   * permission `admin` of the parent. The leader counts the subtree once, and does nothing else meanwhile.
+   * Sets a subtree's quota; `null` removes the quota. The client needs the permission `admin` of the parent.
+   * The leader counts the subtree once, and does nothing else meanwhile.
    */
   setQuota(
     path: string,
@@ -187,19 +187,19 @@ export class TreeClient {
     return this.#write({ type: 'set-quota', path, limits }, options)
   }
 
-  /** Does up to 1000 writes in one transaction, or none of them. */
+  /** Applies up to 1000 writes atomically, in one transaction. */
   multi(
     writes: readonly Write[],
     options?: TreeCallOptions,
   ): Promise<TreeOutcome<readonly Written[]>> {
-    return this.#ask({ type: 'write', writes }, 'written', ({ results }) => results, options)
+    return this.#request({ type: 'write', writes }, 'written', ({ results }) => results, options)
   }
 
   // Reads
 
   /**
-   * The data of a node, as the client's server knows it. The state may be older than that of other
-   * servers. It is never older than what this client has seen. `watch` hears of the next change.
+   * The data of a node, as the client's server knows it. The state may be older than that of other servers.
+   * It is never older than what this client has seen. `watch` is called on the next change.
    */
   get(
     path: string,
@@ -209,7 +209,7 @@ export class TreeClient {
     return this.#read({ type: 'get', path }, 'node', (node) => node, options, watch)
   }
 
-  /** What is known of a node, whatever its ACL says; `null` if there is none. `watch` hears when this changes. */
+  /** A znode's stat, regardless of its ACL; `null` if it does not exist. `watch` is called on the next change. */
   exists(
     path: string,
     watch?: Listener,
@@ -218,7 +218,7 @@ export class TreeClient {
     return this.#read({ type: 'exists', path }, 'stat', ({ stat }) => stat, options, watch)
   }
 
-  /** The names of the children in the order of the alphabet. `watch` hears when there are others. */
+  /** The children's names, sorted. `watch` is called when a child is added or removed. */
   children(
     path: string,
     watch?: Listener,
@@ -227,14 +227,14 @@ export class TreeClient {
     return this.#read({ type: 'children', path }, 'children', ({ names }) => names, options, watch)
   }
 
-  /** Some children, for a node that may have more than one answer holds. Each page is a read of its own. */
+  /** A page of children, for a znode with more than fit into one response. Each page is a separate read. */
   childrenPage(path: string, options: PageOptions = {}): Promise<TreeOutcome<ChildrenPage>> {
-    const mistake = mistakeInOptions(options, pageRules)
-    if (mistake !== undefined) return Promise.resolve(mistake)
+    const problem = validateOptions(options, pageRules)
+    if (problem !== undefined) return Promise.resolve(problem)
     const { after = '', limit = 1000, watch } = options
     const page = { after, limit }
     const query = { type: 'children', path, page } as const
-    return this.#read(query, 'children', (answer) => pageIn(answer, page), options, watch)
+    return this.#read(query, 'children', (response) => pageIn(response, page), options, watch)
   }
 
   /** The ACL of a node. A client without the permission `admin` sees each digest as `user:x`. */
@@ -248,11 +248,11 @@ export class TreeClient {
   }
 
   /**
-   * The data of a node in the newest state. The answer sees every write that was answered before, to any
-   * client. It costs as much as a write.
+   * A linearizable read of a znode's data: it sees every write acknowledged before, to any client. It costs
+   * as much as a write.
    */
   getLatest(path: string, options?: TreeCallOptions): Promise<TreeOutcome<NodeContent>> {
-    return this.#ask(
+    return this.#request(
       { type: 'read-latest', query: { type: 'get', path } },
       'node',
       (node) => node,
@@ -263,40 +263,40 @@ export class TreeClient {
   /**
    * Waits until the client's server has everything that the leader knows of. A read after this is fresh.
    * There is one exception, which ZooKeeper has too: a leader that was just deposed, and does not know it,
-   * also answers. `getLatest` has no such exception.
+   * also responds. `getLatest` has no such exception.
    */
   sync(options?: TreeCallOptions): Promise<TreeOutcome<undefined>> {
-    return this.#ask({ type: 'sync' }, 'written', nothing, options)
+    return this.#request({ type: 'sync' }, 'written', nothing, options)
   }
 
   // Watches
 
   /**
-   * Hears of every change of a node and of its children, until `unwatch`. With `recursive`, the listener
-   * hears of the node and of all nodes below it. No watch hears of a node that the client may not read.
+   * Sets a persistent watch on a znode and its list of children, until `unwatch`. With `recursive`, it covers
+   * the whole subtree. No watch reports a znode that the client may not read.
    */
   watch(
     path: string,
     listener: Listener,
     options: WatchOptions = {},
   ): Promise<TreeOutcome<undefined>> {
-    const mistake = mistakeInOptions(options, watchRules)
-    if (mistake !== undefined) return Promise.resolve(mistake)
+    const problem = validateOptions(options, watchRules)
+    if (problem !== undefined) return Promise.resolve(problem)
     const watch: Watch = { kind: options.recursive === true ? 'recursive' : 'persistent', path }
-    return this.#ask({ type: 'watch', watch }, 'written', nothing, options, { watch, listener })
+    return this.#request({ type: 'watch', watch }, 'written', nothing, options, { watch, listener })
   }
 
-  /** The listener hears of nothing more. */
+  /** Removes all watches of a listener. */
   async unwatch(listener: Listener): Promise<void> {
     const unused = this.#listeners.remove(listener)
     await Promise.all(
-      unused.map((watch) => this.#ask({ type: 'unwatch', watch }, 'written', nothing)),
+      unused.map((watch) => this.#request({ type: 'unwatch', watch }, 'written', nothing)),
     )
   }
 
   /** Ends the session, after all earlier calls. Its ephemeral nodes disappear at once. */
   async close(): Promise<void> {
-    if (this.#session.isInUse) await this.#ask({ type: 'close' }, 'closed', nothing)
+    if (this.#session.isInUse) await this.#request({ type: 'close' }, 'closed', nothing)
     this.#session.end(failed('session-expired'))
   }
 
@@ -307,7 +307,7 @@ export class TreeClient {
   // Requests
 
   #write(write: Write, options: TreeCallOptions | undefined): Promise<TreeOutcome<Written>> {
-    return this.#ask(
+    return this.#request(
       { type: 'write', writes: [write] },
       'written',
       ({ results }) => results[0] as Written,
@@ -315,54 +315,58 @@ export class TreeClient {
     )
   }
 
-  #read<Type extends TreeAnswer['type'], Value>(
+  #read<Type extends TreeResponse['type'], Value>(
     query: TreeQuery,
     type: Type,
-    valueOf: (answer: AnswerOf<Type>) => Value,
+    valueOf: (response: ResponseOf<Type>) => Value,
     options?: TreeCallOptions,
     listener?: Listener,
   ): Promise<TreeOutcome<Value>> {
-    const wish = listener ? { watch: watchOf(query), listener } : undefined
-    return this.#ask(
-      { type: 'read', query, watch: wish !== undefined },
+    const pendingWatch = listener ? { watch: watchOf(query), listener } : undefined
+    return this.#request(
+      { type: 'read', query, watch: pendingWatch !== undefined },
       type,
       valueOf,
       options,
-      wish,
+      pendingWatch,
     )
   }
 
-  /** The server may have set the watch of an aborted call, and must not keep it for nobody. */
-  #settle(wish: Wish, outcome: TreeOutcome<unknown>): void {
-    this.#listeners.settle(wish, outcome.type === 'ok')
-    const isConnected = this.#session.line?.broken.aborted === false
-    if (isConnected && failedWith(outcome, 'aborted') && !this.#listeners.needs(wish.watch)) {
-      void this.#ask({ type: 'unwatch', watch: wish.watch }, 'written', nothing)
+  /** The server may have set the watch of an aborted call, which must not leak. */
+  #settle(pendingWatch: PendingWatch, outcome: TreeOutcome<unknown>): void {
+    this.#listeners.settle(pendingWatch, outcome.type === 'ok')
+    const isConnected = this.#session.connection?.broken.aborted === false
+    if (
+      isConnected &&
+      failedWith(outcome, 'aborted') &&
+      !this.#listeners.needs(pendingWatch.watch)
+    ) {
+      void this.#request({ type: 'unwatch', watch: pendingWatch.watch }, 'written', nothing)
     }
   }
 
-  /** Asks for an answer of one type. An answer of another type is not understood. */
-  #ask<Type extends TreeAnswer['type'], Value>(
-    ask: Ask,
+  /** Sends a request that expects one type of response. Any other type gives an unknown outcome. */
+  #request<Type extends TreeResponse['type'], Value>(
+    request: SessionRequest,
     type: Type,
-    valueOf: (answer: AnswerOf<Type>) => Value,
+    valueOf: (response: ResponseOf<Type>) => Value,
     options?: TreeCallOptions,
-    wish?: Wish,
+    pendingWatch?: PendingWatch,
   ): Promise<TreeOutcome<Value>> {
-    const mistake =
-      wish === undefined || typeof wish.listener === 'function'
-        ? mistakeInOptions(options, callRules)
+    const problem =
+      pendingWatch === undefined || typeof pendingWatch.listener === 'function'
+        ? validateOptions(options, callRules)
         : badArguments('a watch must be a function, and the options come after it')
-    if (mistake !== undefined) return Promise.resolve(mistake)
-    if (wish !== undefined) this.#listeners.wish(wish)
+    if (problem !== undefined) return Promise.resolve(problem)
+    if (pendingWatch !== undefined) this.#listeners.register(pendingWatch)
     return new Promise((resolve) => {
-      this.#session.ask(ask, options?.signal, (outcome) => {
-        if (wish !== undefined) this.#settle(wish, outcome)
-        if (outcome.type !== 'ok') return resolve(withPath(outcome, ask))
+      this.#session.submit(request, options?.signal, (outcome) => {
+        if (pendingWatch !== undefined) this.#settle(pendingWatch, outcome)
+        if (outcome.type !== 'ok') return resolve(withPath(outcome, request))
         const { value, zxid } = outcome
         resolve(
           value.type === type
-            ? { type: 'ok', value: valueOf(value as AnswerOf<Type>), zxid }
+            ? { type: 'ok', value: valueOf(value as ResponseOf<Type>), zxid }
             : unknown,
         )
       })
@@ -370,6 +374,6 @@ export class TreeClient {
   }
 }
 
-type AnswerOf<Type> = Extract<TreeAnswer, { readonly type: Type }>
+type ResponseOf<Type> = Extract<TreeResponse, { readonly type: Type }>
 
 const nothing = (): undefined => undefined

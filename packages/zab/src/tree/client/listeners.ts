@@ -2,33 +2,33 @@ import { countWithin } from '../../core/size.ts'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../event.ts'
 import { watchesInMessage } from '../format.ts'
-import type { Ask, Watch } from '../messages.ts'
-import { Watches, weightOf } from '../watches.ts'
+import type { SessionRequest, Watch } from '../messages.ts'
+import { WatchTable, weightOf } from '../watch-table.ts'
 
-/** Hears of an event. */
+/** A watch callback. */
 export type Listener = (event: TreeEvent) => void
 
-/** A watch that a request asks for. */
-export interface Wish {
+/** A watch that a pending request is registering. */
+export interface PendingWatch {
   readonly watch: Watch
   readonly listener: Listener
 }
 
 /** How often an event came. One transaction can cause equal events. */
-interface Heard {
+interface EventCount {
   readonly zxid: Zxid
   ever: number
   fromThisServer: number
 }
 
-/** The watches of a client. Their listeners hear of each event once, also when the session moves. */
+/** A client's watches. Each listener gets each event exactly once, even if the session moves. */
 export class Listeners {
   readonly #onError: (error: unknown) => void
-  readonly #watches = new Watches<Listener>()
-  readonly #wishes = new Set<Wish>()
+  readonly #watches = new WatchTable<Listener>()
+  readonly #pending = new Set<PendingWatch>()
   #seen: Zxid = noZxid
-  /** The events after that one that the client has too. */
-  readonly #heard = new Map<string, Heard>()
+  /** The events after `seen` that were already delivered. */
+  readonly #delivered = new Map<string, EventCount>()
 
   constructor(onError: (error: unknown) => void) {
     this.#onError = onError
@@ -39,34 +39,35 @@ export class Listeners {
     return this.#seen
   }
 
-  /** A request for a watch is under way. */
-  wish(wish: Wish): void {
-    this.#wishes.add(wish)
+  /** A request for a watch is in flight. */
+  register(pendingWatch: PendingWatch): void {
+    this.#pending.add(pendingWatch)
   }
 
   /** That request has ended. */
-  settle(wish: Wish, isGranted: boolean): void {
-    if (this.#wishes.delete(wish) && isGranted) this.#watches.add(wish.listener, wish.watch)
+  settle(pendingWatch: PendingWatch, isGranted: boolean): void {
+    if (this.#pending.delete(pendingWatch) && isGranted)
+      this.#watches.add(pendingWatch.listener, pendingWatch.watch)
   }
 
-  /** Removes a listener. Returns the watches that nobody has or wishes any more. */
+  /** Removes a listener. Returns the watches that are no longer needed. */
   remove(listener: Listener): readonly Watch[] {
-    const wished = [...this.#wishes].filter((one) => one.listener === listener)
-    for (const wish of wished) this.settle(wish, true)
+    const pending = [...this.#pending].filter((one) => one.listener === listener)
+    for (const pendingWatch of pending) this.settle(pendingWatch, true)
     return this.#watches.removeAll(listener).filter((watch) => !this.needs(watch))
   }
 
-  /** Whether a listener has this watch, or wishes it. */
+  /** Whether a listener has this watch, or is registering it. */
   needs(watch: Watch): boolean {
-    const isSame = ({ watch: { kind, path } }: Wish): boolean =>
+    const isSame = ({ watch: { kind, path } }: PendingWatch): boolean =>
       kind === watch.kind && path === watch.path
-    return this.#watches.has(watch) || [...this.#wishes].some(isSame)
+    return this.#watches.has(watch) || [...this.#pending].some(isSame)
   }
 
-  /** The session has a new connection. Returns the requests that bring the watches there. */
-  move(): readonly Ask[] {
-    for (const heard of this.#heard.values()) heard.fromThisServer = 0
-    const asks: Ask[] = []
+  /** The session has a new connection. Returns the requests that re-register the watches there. */
+  move(): readonly SessionRequest[] {
+    for (const counts of this.#delivered.values()) counts.fromThisServer = 0
+    const asks: SessionRequest[] = []
     for (let left = this.#watches.all; left.length > 0; ) {
       const count = countWithin(left, watchesInMessage, ({ path }) => weightOf(path))
       const since = count === left.length ? this.#seen : null
@@ -76,14 +77,14 @@ export class Listeners {
     return asks
   }
 
-  /** Tells all whose watch gets the event, unless an earlier server has sent the event. */
-  tell(event: TreeEvent): void {
+  /** Calls the matching listeners, unless an earlier server already sent the event. */
+  dispatch(event: TreeEvent): void {
     const { type, path, zxid } = event
     const name = `${zxidText(zxid)} ${type} ${path}`
-    const heard = this.#heard.get(name) ?? { zxid, ever: 0, fromThisServer: 0 }
-    this.#heard.set(name, heard)
-    if (++heard.fromThisServer <= heard.ever) return
-    heard.ever++
+    const counts = this.#delivered.get(name) ?? { zxid, ever: 0, fromThisServer: 0 }
+    this.#delivered.set(name, counts)
+    if (++counts.fromThisServer <= counts.ever) return
+    counts.ever++
     for (const listener of this.#watches.fire(event)) {
       try {
         const result: unknown = listener(event)
@@ -98,8 +99,8 @@ export class Listeners {
   complete(upTo: Zxid): void {
     if (compareZxids(upTo, this.#seen) <= 0) return
     this.#seen = upTo
-    for (const [name, { zxid }] of this.#heard) {
-      if (compareZxids(zxid, upTo) <= 0) this.#heard.delete(name)
+    for (const [name, { zxid }] of this.#delivered) {
+      if (compareZxids(zxid, upTo) <= 0) this.#delivered.delete(name)
     }
   }
 }

@@ -2,7 +2,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 import { zabKinds } from '../../core/zab-error.ts'
 import type { Zxid } from '../../core/zxid.ts'
 import type { ServerRefusal, TreeResult } from '../messages.ts'
-import type { TreeAnswer, TreeRefusal } from '../operation.ts'
+import type { TreeResponse, TreeRefusal } from '../operation.ts'
 
 /** Why an operation certainly had no effect. */
 export type TreeFailure =
@@ -13,11 +13,11 @@ export type TreeFailure =
   | 'closed'
   | 'refused'
 
-/** How an operation on the tree ended. */
+/** The outcome of a tree operation. */
 export type TreeOutcome<Value> =
-  /** `zxid` is the last transaction in the state that gave the answer. */
+  /** `zxid` is the last transaction that the result reflects. */
   | { readonly type: 'ok'; readonly value: Value; readonly zxid: Zxid }
-  /** `write` is the place of the write that the leader refused, from 0. */
+  /** `write` is the index of the write that the leader refused, from 0. */
   | {
       readonly type: 'failed'
       readonly code: TreeFailure
@@ -79,13 +79,13 @@ const kinds: Readonly<Record<TreeFailure | 'unknown', ErrorKind>> = {
 }
 
 /** An outcome without a value. */
-export type Setback = Exclude<TreeOutcome<never>, { readonly type: 'ok' }>
+export type FailedOutcome = Exclude<TreeOutcome<never>, { readonly type: 'ok' }>
 
 /** A recipe, or an operation in `orThrow`, did not succeed. */
 export class TreeError extends LockstepError<TreeFailure | 'unknown'> {
   override readonly name = 'TreeError'
 
-  constructor(outcome: Setback) {
+  constructor(outcome: FailedOutcome) {
     const code = outcome.type === 'failed' ? outcome.code : 'unknown'
     const maybeApplied = outcome.type === 'unknown' || outcome.isPartial === true
     super(code, outcome.text, { kind: kinds[code], maybeApplied })
@@ -102,32 +102,40 @@ export function orThrow<Value>(outcome: TreeOutcome<Value>): Value {
   throw new TreeError(outcome)
 }
 
-export function failed(code: TreeFailure, write = 0): Setback {
+export function failed(code: TreeFailure, write = 0): FailedOutcome {
   return { type: 'failed', code, text: texts[code], write }
 }
 
-export const unknown: Setback = {
+export const unknown: FailedOutcome = {
   type: 'unknown',
   text: 'the connection broke before the answer came',
 }
 
-/** The outcome that the result of a server means. */
-export function outcomeOfResult(result: TreeResult | null, zxid: Zxid): TreeOutcome<TreeAnswer> {
+/** Converts a server's result to an outcome. */
+export function outcomeOfResult(result: TreeResult | null, zxid: Zxid): TreeOutcome<TreeResponse> {
   if (result?.type === 'refused') return failed(result.code)
   if (result?.type !== 'ok') return unknown
-  const { answer } = result
-  if (answer.type === 'refused') return failed(answer.code, answer.write)
-  return { type: 'ok', value: answer, zxid }
+  const { answer: response } = result
+  if (response.type === 'refused') return failed(response.code, response.write)
+  return { type: 'ok', value: response, zxid }
 }
 
-const passing: readonly TreeFailure[] = ['not-connected', 'not-serving', 'overloaded', 'no-answer']
+const transientCodes: readonly TreeFailure[] = [
+  'not-connected',
+  'not-serving',
+  'overloaded',
+  'no-answer',
+]
 
 /** Whether an operation failed for this reason. */
 export function failedWith(outcome: TreeOutcome<unknown>, code: TreeFailure): boolean {
   return outcome.type === 'failed' && outcome.code === code
 }
 
-/** Whether the same request may have another outcome soon. */
-export function isPassing(outcome: TreeOutcome<unknown>): boolean {
-  return outcome.type === 'unknown' || (outcome.type === 'failed' && passing.includes(outcome.code))
+/** Whether a retry may have a different outcome. */
+export function isTransient(outcome: TreeOutcome<unknown>): boolean {
+  return (
+    outcome.type === 'unknown' ||
+    (outcome.type === 'failed' && transientCodes.includes(outcome.code))
+  )
 }

@@ -1,26 +1,26 @@
-import type { Ask } from '../messages.ts'
-import type { Page, TreeAnswer } from '../operation.ts'
+import type { SessionRequest } from '../messages.ts'
+import type { Page, TreeResponse } from '../operation.ts'
 import type { Stat } from '../znode.ts'
 
-/** Some children of a node, in the order of the alphabet. */
+/** A sorted page of a znode's children. */
 export interface ChildrenPage {
   readonly names: readonly string[]
   /** Whether more follow. The next page begins `after` the last name of this one. */
   readonly hasMore: boolean
-  /** What is known of the parent. `numChildren` counts all its children. */
+  /** The parent's stat. `numChildren` counts all its children. */
   readonly stat: Stat
 }
 
 /** The request for a server of an earlier release, which knows no pages and sends the whole list. */
-export function withoutPage(ask: Ask): Ask {
-  if (ask.type !== 'read' || ask.query.page === undefined) return ask
-  const { type, path } = ask.query
-  return { ...ask, query: { type, path } }
+export function withoutPage(request: SessionRequest): SessionRequest {
+  if (request.type !== 'read' || request.query.page === undefined) return request
+  const { type, path } = request.query
+  return { ...request, query: { type, path } }
 }
 
-/** The page in an answer. A whole list is cut here. */
+/** Extracts the page from a response, slicing a full list if necessary. */
 export function pageIn(
-  { names, hasMore, stat }: Extract<TreeAnswer, { readonly type: 'children' }>,
+  { names, hasMore, stat }: Extract<TreeResponse, { readonly type: 'children' }>,
   { after, limit }: Page,
 ): ChildrenPage {
   if (hasMore !== undefined) return { names, hasMore, stat }

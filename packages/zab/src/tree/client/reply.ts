@@ -11,7 +11,7 @@ import {
   text,
 } from '@lockstep/process/validation'
 import { type ChecksOf, orNull, zxid } from '../../core/validate.ts'
-import type { News, TreeReply, TreeResult } from '../messages.ts'
+import type { StreamItem, TreeReply, TreeResult } from '../messages.ts'
 
 const result = oneOfTypes({
   ok: { answer: such(isRecord, ' must be an object') },
@@ -28,7 +28,7 @@ const news = oneOfTypes({
     }),
   },
   answer: { turn: count, result, zxid },
-} satisfies ChecksOf<News>)
+} satisfies ChecksOf<StreamItem>)
 
 const treeReply = record({
   type: oneOf('TreeReply'),
@@ -39,7 +39,7 @@ const treeReply = record({
   zxid,
 })
 
-/** The reply of a server; `undefined` if there is none that a client understands. */
+/** Validates a server's reply; `undefined` if it is missing or malformed. */
 export function asTreeReply(reply: Reply | undefined): TreeReply | undefined {
   return passes(treeReply, reply) ? (reply as TreeReply) : undefined
 }

@@ -9,29 +9,29 @@ import { Backoff, inTurn } from '@lockstep/process/replication'
 import { operationBytesMax } from '../../core/config.ts'
 import { countWithin, sizeOf } from '../../core/size.ts'
 import { compareZxids } from '../../core/zxid.ts'
-import { asksInMessage } from '../format.ts'
-import type { Ask, TurnAnswer } from '../messages.ts'
-import type { TreeAnswer } from '../operation.ts'
+import { requestsInMessage } from '../format.ts'
+import type { SessionRequest, SequencedResponse } from '../messages.ts'
+import type { TreeResponse } from '../operation.ts'
 import type { SessionId } from '../znode.ts'
-import { Line, pauseMs, type Sent } from './line.ts'
+import { ClientConnection, pauseMs, type OutgoingRequest } from './connection.ts'
 import type { Listeners } from './listeners.ts'
-import { mistakeInAsk } from './mistakes.ts'
+import { validateRequest } from './validate.ts'
 import type { ConnectionState } from './options.ts'
 import {
   failed,
-  isPassing,
+  isTransient,
   outcomeOfResult,
-  type Setback,
+  type FailedOutcome,
   TreeError,
   type TreeOutcome,
   unknown,
 } from './outcome.ts'
 import { asTreeReply } from './reply.ts'
 
-/** About the most bytes of the requests in one message. A larger request travels alone. */
+/** The approximate size limit of a batch of requests. A larger request is sent alone. */
 const messageBytes = 256 * 1024
 
-/** About the most bytes of requests without an answer. A link drops what it cannot queue. */
+/** The approximate limit on in-flight request bytes. A link drops what it cannot queue. */
 const openBytesMax = 4 * 1024 * 1024
 
 /** The options of a client, with their defaults. */
@@ -45,20 +45,20 @@ export interface SessionSettings {
   readonly onStateChange: (state: ConnectionState) => void
 }
 
-/** Hears how a request ended, before any later event. */
-type Ended = (outcome: TreeOutcome<TreeAnswer>) => void
+/** Called with a request's outcome, before any later event. */
+type OnOutcome = (outcome: TreeOutcome<TreeResponse>) => void
 
-interface Request extends Sent {
-  /** Its place among all calls of the client. */
-  readonly place: number
+interface Request extends OutgoingRequest {
+  /** Its position among all calls of the client. */
+  readonly seq: number
   readonly bytes: number
   state: 'waiting' | 'sent' | 'ended'
-  /** The last reason for which a server has sent it back. */
-  refusal?: Setback
-  readonly end: Ended
+  /** The last reason for which a server rejected it. */
+  refusal?: FailedOutcome
+  readonly end: OnOutcome
 }
 
-/** The client's end of a session. It keeps a line to some server, and sends the requests in their order. */
+/** The client's end of a session. It keeps a connection to some server, and sends the requests in their order. */
 export class ClientSession {
   /** Aborted with a `TreeError` when the session is over. */
   readonly ended: Cancellation = new Cancellation()
@@ -66,18 +66,18 @@ export class ClientSession {
   readonly #settings: SessionSettings
   readonly #listeners: Listeners
   #id: SessionId | undefined
-  #line: Line | undefined
-  #turn = 0
-  /** The requests that no line has, in the order of their places. */
+  #connection: ClientConnection | undefined
+  #nextServer = 0
+  /** The unsent requests, in call order. */
   readonly #waiting: Request[] = []
-  #asked = 0
+  #lastSeq = 0
   #lastSent = 0
   #openBytes = 0
   /** Grows while the leader refuses requests. */
   #backoff: Backoff | undefined
-  /** What a request hears whose time is over: the last refusal of a server, or the end of the session. */
-  #reason: Setback = failed('no-answer')
-  /** How many attempts to connect got no answer since the last one that succeeded. */
+  /** The failure for a request that times out: the last rejection by a server, or the end of the session. */
+  #reason: FailedOutcome = failed('no-answer')
+  /** How many attempts to connect got no response since the last one that succeeded. */
   #unanswered = 0
   /** When the client began to ask for a session. */
   #beganAt: Milliseconds = 0
@@ -96,19 +96,19 @@ export class ClientSession {
     return this.#id
   }
 
-  /** The last line, which may be broken. */
-  get line(): Line | undefined {
-    return this.#line
+  /** The last connection, which may be broken. */
+  get connection(): ClientConnection | undefined {
+    return this.#connection
   }
 
   get hasExpired(): boolean {
     return this.#hasExpired
   }
 
-  /** Whether the client has asked in vain for a whole session timeout. */
+  /** Whether no server has served the client for a whole session timeout. */
   get mayHaveExpired(): boolean {
     const { servedAt = this.#beganAt, sessionTimeoutMs = this.#settings.sessionTimeoutMs } =
-      this.#line ?? {}
+      this.#connection ?? {}
     return (
       this.#isRunning && !this.ended.aborted && this.#port.elapsed() - servedAt > sessionTimeoutMs
     )
@@ -120,30 +120,30 @@ export class ClientSession {
   }
 
   /** Sends a request after all earlier ones. */
-  ask(ask: Ask, signal: Signal | undefined, ended: Ended): void {
+  submit(body: SessionRequest, signal: Signal | undefined, ended: OnOutcome): void {
     if (this.ended.aborted) return ended(this.#reason)
     if (signal?.aborted === true) return ended(failed('aborted'))
-    const mistake = mistakeInAsk(ask)
-    if (mistake !== undefined) return ended(mistake)
-    this.#isClosing ||= ask.type === 'close'
-    const bytes = ask.type === 'write' ? sizeOf(ask.writes) : 0
+    const problem = validateRequest(body)
+    if (problem !== undefined) return ended(problem)
+    this.#isClosing ||= body.type === 'close'
+    const bytes = body.type === 'write' ? sizeOf(body.writes) : 0
     if (bytes > operationBytesMax) {
       const text = `the operation has ${bytes} bytes, and may have ${operationBytesMax}`
       return ended({ ...failed('bad-operation'), text })
     }
     const abort = (): void =>
       request.end(
-        ask.type === 'write' && request.state === 'sent'
+        body.type === 'write' && request.state === 'sent'
           ? { ...unknown, text: 'the call was aborted after the write had left' }
           : failed('aborted'),
       )
     const request: Request = {
-      ask,
+      body,
       bytes,
-      place: ++this.#asked,
+      seq: ++this.#lastSeq,
       deadline: this.#port.elapsed() + this.#settings.timeoutMs,
       state: 'waiting',
-      take: (answer) => this.#take(request, answer),
+      onResponse: (response) => this.#onResponse(request, response),
       end: (outcome) => {
         if (request.state === 'ended') return
         request.state = 'ended'
@@ -157,12 +157,12 @@ export class ClientSession {
     this.#sendSoon()
   }
 
-  /** Sends nothing more. Every open request ends at once. */
-  end(reason: Setback): void {
+  /** Sends nothing more. Every pending request ends at once. */
+  end(reason: FailedOutcome): void {
     if (this.ended.aborted) return
     this.#reason = reason
     this.ended.cancel(new TreeError(reason))
-    this.#line?.break()
+    this.#connection?.break()
     for (const request of this.#waiting.splice(0)) request.end(reason)
     this.#settings.onStateChange(this.#hasExpired ? 'expired' : 'closed')
   }
@@ -173,27 +173,27 @@ export class ClientSession {
     this.end(failed('session-expired'))
   }
 
-  /** Uses one server after the other, each until its line breaks. */
+  /** Uses one server after the other, each until its connection breaks. */
   async #run(): Promise<void> {
     this.#isRunning = true
     this.#beganAt = this.#port.elapsed()
     const backoff = new Backoff(this.#port, pauseMs)
     while (!this.ended.aborted && this.isInUse) {
-      const refusal = await this.#use(inTurn(this.#settings.nodes, this.#turn++))
+      const refusal = await this.#use(inTurn(this.#settings.nodes, this.#nextServer++))
       if (refusal === undefined || this.ended.aborted) continue
       if (this.#port.isClosed === true) return this.end(failed('closed'))
       if (refusal.type === 'failed') {
         if (refusal.code === 'session-expired') return this.#expire()
         this.#reason = refusal
       }
-      this.#giveUp(isPassing(refusal) ? this.#port.elapsed() : Number.POSITIVE_INFINITY)
+      this.#failOverdue(isTransient(refusal) ? this.#port.elapsed() : Number.POSITIVE_INFINITY)
       await backoff.after(refusal.type === 'failed' ? refusal.code : undefined)
     }
     this.#isRunning = false
   }
 
-  /** Brings the session to a server, and stays there. Returns the reason if the server did not take it. */
-  async #use(node: NodeId): Promise<Setback | undefined> {
+  /** Attaches the session to a server until the connection breaks. Returns the failure if it cannot attach. */
+  async #use(node: NodeId): Promise<FailedOutcome | undefined> {
     const { secret, sessionTimeoutMs: timeoutMs, attemptTimeoutMs, credentials } = this.#settings
     const request = {
       type: 'TreeConnect',
@@ -202,11 +202,11 @@ export class ClientSession {
       timeoutMs,
       credentials,
     }
-    const askedAt = this.#port.elapsed()
+    const sentAt = this.#port.elapsed()
     const reply = asTreeReply(await this.#port.call(node, request, this.#connectTimeoutMs))
     if (reply === undefined) this.#unanswered++
     const outcome =
-      reply === undefined ? this.#silence() : outcomeOfResult(reply.result, reply.zxid)
+      reply === undefined ? this.#noResponse() : outcomeOfResult(reply.result, reply.zxid)
     if (outcome.type !== 'ok') return outcome
     if (outcome.value.type !== 'session' || this.ended.aborted) return unknown
     const { session, connection, timeoutMs: sessionTimeoutMs, hasPages = false } = outcome.value
@@ -224,16 +224,16 @@ export class ClientSession {
       attemptTimeoutMs,
       sessionTimeoutMs,
       hasPages,
-      askedAt,
+      sentAt,
       onProgress: () => this.#sendSoon(),
     }
     const state = this.#id === undefined ? 'connected' : 'reconnected'
     this.#id = session
     this.#unanswered = 0
     this.#reason = failed('no-answer')
-    this.#line = new Line(this.#port, options, this.#listeners)
+    this.#connection = new ClientConnection(this.#port, options, this.#listeners)
     this.#sendSoon()
-    const broken = this.#line.run()
+    const broken = this.#connection.run()
     this.#settings.onStateChange(state)
     await broken
     if (!this.ended.aborted && !this.#isClosing) this.#settings.onStateChange('disconnected')
@@ -242,7 +242,7 @@ export class ClientSession {
 
   /**
    * Each attempt to connect is a transaction. If all of them gave up before a slow ensemble commits, they
-   * would only make it slower. So the wait doubles whenever no server has answered.
+   * would only make it slower. So the timeout doubles whenever no server has responded.
    */
   get #connectTimeoutMs(): Milliseconds {
     const { nodes, attemptTimeoutMs, sessionTimeoutMs } = this.#settings
@@ -250,8 +250,8 @@ export class ClientSession {
     return Math.max(attemptTimeoutMs, Math.min(grownMs, sessionTimeoutMs / 2))
   }
 
-  /** What it means that a server did not answer. If all refuse the connection, it is no use to wait. */
-  #silence(): Setback {
+  /** The outcome when a server does not respond. It is final if all servers refuse the connection. */
+  #noResponse(): FailedOutcome {
     const refusals = this.#settings.nodes.map((node) => this.#port.refusalBy?.(node))
     if (refusals.includes(undefined)) return unknown
     const outcome = failed('refused')
@@ -267,50 +267,51 @@ export class ClientSession {
 
   #send(): void {
     this.#isSendDue = false
-    this.#giveUp(this.#port.elapsed())
-    const line = this.#line
-    if (line === undefined) return
-    while (line.room > 0 && this.#waiting.length > 0 && this.#openBytes < openBytesMax) {
-      const next = this.#waiting.slice(0, Math.min(line.room, asksInMessage))
+    this.#failOverdue(this.#port.elapsed())
+    const connection = this.#connection
+    if (connection === undefined) return
+    while (connection.room > 0 && this.#waiting.length > 0 && this.#openBytes < openBytesMax) {
+      const next = this.#waiting.slice(0, Math.min(connection.room, requestsInMessage))
       const count = countWithin(next, messageBytes, ({ bytes }) => bytes)
       const batch = this.#waiting.splice(0, count).filter(({ state }) => state === 'waiting')
       for (const request of batch) {
         request.state = 'sent'
         this.#openBytes += request.bytes
-        this.#lastSent = Math.max(this.#lastSent, request.place)
+        this.#lastSent = Math.max(this.#lastSent, request.seq)
       }
-      void line.send(batch)
+      void connection.send(batch)
     }
   }
 
-  /** Ends the waiting requests whose deadline is not after this time. */
-  #giveUp(now: Milliseconds): void {
+  /** Fails the queued requests whose deadline has passed at `now`. */
+  #failOverdue(now: Milliseconds): void {
     while (this.#waiting[0] !== undefined && this.#waiting[0].deadline <= now) {
       const request = this.#waiting.shift()
       request?.end(request.refusal ?? this.#reason)
     }
   }
 
-  #take(request: Request, answer: TurnAnswer | undefined): void {
+  #onResponse(request: Request, response: SequencedResponse | undefined): void {
     this.#openBytes -= request.bytes
-    const outcome = answer === undefined ? unknown : outcomeOfResult(answer.result, answer.zxid)
+    const outcome =
+      response === undefined ? unknown : outcomeOfResult(response.result, response.zxid)
     const code = outcome.type === 'failed' ? outcome.code : undefined
-    // A write is repeated only if it had no effect, and no later request has left.
-    const mayRepeat =
-      request.ask.type !== 'write' || (code !== undefined && request.place === this.#lastSent)
-    if (isPassing(outcome) && mayRepeat && request.state === 'sent') {
+    // A write is retried only if it had no effect, and no later request was sent.
+    const mayRetry =
+      request.body.type !== 'write' || (code !== undefined && request.seq === this.#lastSent)
+    if (isTransient(outcome) && mayRetry && request.state === 'sent') {
       if (outcome.type === 'failed') request.refusal = outcome
-      return this.#repeat(request, code)
+      return this.#retry(request, code)
     }
     if (outcome.type === 'ok') this.#backoff = undefined
     request.end(outcome)
     if (code === 'session-expired') this.#expire()
-    if (code === 'session-moved') this.#line?.break()
+    if (code === 'session-moved') this.#connection?.break()
   }
 
-  #repeat(request: Request, code: string | undefined): void {
+  #retry(request: Request, code: string | undefined): void {
     request.state = 'waiting'
-    const before = this.#waiting.findIndex(({ place }) => place > request.place)
+    const before = this.#waiting.findIndex(({ seq }) => seq > request.seq)
     this.#waiting.splice(before === -1 ? this.#waiting.length : before, 0, request)
     const backoff = (this.#backoff ??= new Backoff(this.#port, pauseMs))
     this.#sendSoon(() => backoff.after(code))

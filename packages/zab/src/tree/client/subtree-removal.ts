@@ -1,25 +1,25 @@
 import type { Written } from '../operation.ts'
-import { failedWith, type Setback, type TreeOutcome } from './outcome.ts'
+import { failedWith, type FailedOutcome, type TreeOutcome } from './outcome.ts'
 import type { ChildrenPage } from './pages.ts'
 
-/** What a removal asks of the tree. */
-export interface Removing {
+/** The client operations that a removal uses. */
+export interface RemovalClient {
   delete(path: string): Promise<TreeOutcome<Written>>
   page(path: string, after: string): Promise<TreeOutcome<ChildrenPage>>
   sync(): Promise<TreeOutcome<undefined>>
 }
 
-/** How often a node is emptied again, because others keep filling it or answers get lost. */
+/** How often a node is emptied again, because others keep filling it or responses are lost. */
 const roundsMax = 5
 
 /** Deletes a node and all nodes below it, leaves first. It holds one page of names for each level. */
 export class SubtreeRemoval {
-  readonly #tree: Removing
+  readonly #tree: RemovalClient
   #deleted = 0
-  /** Whether the answer to a delete was lost. */
+  /** Whether the response to a delete was lost. */
   #isInDoubt = false
 
-  constructor(tree: Removing) {
+  constructor(tree: RemovalClient) {
     this.#tree = tree
   }
 
@@ -36,13 +36,13 @@ export class SubtreeRemoval {
     return { ...last, text, isPartial: true }
   }
 
-  /** Goes on from a first attempt. Ends with the outcome of the last attempt, or of the step that failed. */
+  /** Continues from a first attempt. Returns the outcome of the last attempt, or of the step that failed. */
   async #remove(path: string, first: TreeOutcome<Written>): Promise<TreeOutcome<Written>> {
     let outcome = first
     for (let round = 0; round < roundsMax; round++) {
       if (failedWith(outcome, 'not-empty')) {
-        const setback = await this.#empty(path)
-        if (setback !== undefined) return setback
+        const failure = await this.#empty(path)
+        if (failure !== undefined) return failure
       } else if (outcome.type !== 'unknown') break
       outcome = await this.#delete(path)
     }
@@ -50,7 +50,7 @@ export class SubtreeRemoval {
   }
 
   /** Removes as many children as a node has now, so that a fast writer cannot keep this going for ever. */
-  async #empty(path: string): Promise<Setback | undefined> {
+  async #empty(path: string): Promise<FailedOutcome | undefined> {
     let left: number | undefined
     for (let after = ''; left === undefined || left > 0; ) {
       const page = await this.#tree.page(path, after)

@@ -1,56 +1,56 @@
 import { countWithin, sizeOf } from '../../core/size.ts'
-import type { News } from '../messages.ts'
+import type { StreamItem } from '../messages.ts'
 
-/** What a client hears over a connection, until it confirms that. */
+/** Buffers a connection's events and responses until the client acknowledges them. */
 export class Outbox {
-  readonly #news: News[] = []
-  /** The number of the first news that is not confirmed. */
+  readonly #items: StreamItem[] = []
+  /** The sequence number of the first unacknowledged item. */
   #first = 1
   /** How many of these were sent. */
   #sent = 0
 
-  /** How much the client has not confirmed. */
+  /** The number of unacknowledged items. */
   get size(): number {
-    return this.#news.length
+    return this.#items.length
   }
 
   /** Whether there is something that was not sent yet. */
   get isWaiting(): boolean {
-    return this.#sent < this.#news.length
+    return this.#sent < this.#items.length
   }
 
-  add(news: News): void {
-    this.#news.push(news)
+  add(news: StreamItem): void {
+    this.#items.push(news)
   }
 
-  /** The client has all news up to this number. */
+  /** Drops the items that the client has acknowledged. */
   confirm(heard: number): void {
-    const count = Math.min(heard + 1 - this.#first, this.#news.length)
+    const count = Math.min(heard + 1 - this.#first, this.#items.length)
     if (count <= 0) return
     this.#first += count
     this.#sent = Math.max(0, this.#sent - count)
-    this.#news.splice(0, count)
+    this.#items.splice(0, count)
   }
 
-  /** What was not sent yet and fits into one reply, and the number of the first one. */
-  take(bytesMax: number): { readonly first: number; readonly news: readonly News[] } {
+  /** The unsent items that fit into one reply, and the sequence number of the first. */
+  take(bytesMax: number): { readonly first: number; readonly news: readonly StreamItem[] } {
     const first = this.#first + this.#sent
-    const unsent = this.#news.slice(this.#sent)
-    const news = unsent.slice(0, countWithin(unsent, bytesMax, sizeOfNews))
+    const unsent = this.#items.slice(this.#sent)
+    const news = unsent.slice(0, countWithin(unsent, bytesMax, sizeOfItem))
     this.#sent += news.length
     return { first, news }
   }
 
-  /** Sends everything again that the client has not confirmed, because a reply was lost. */
+  /** Marks all unacknowledged items for retransmission, because a reply was lost. */
   rewind(): void {
     this.#sent = 0
   }
 }
 
-/** About the size of an event or an answer, without its paths and data. */
+/** The approximate size of an item, without its paths and data. */
 const headBytes = 200
 
-function sizeOfNews(news: News): number {
+function sizeOfItem(news: StreamItem): number {
   if (news.type === 'event') return headBytes + sizeOf(news.event.path)
   if (news.result.type !== 'ok') return headBytes
   const { answer } = news.result

@@ -1,6 +1,6 @@
 import type { Context, Milliseconds } from '@lockstep/process'
 
-/** The time that a turn gives to requests as they arrive, and again to those that had to wait. */
+/** The time budget per turn of the event loop for new requests, and again for deferred ones. */
 const budgetMs: Milliseconds = 20
 
 /** The timer of one more turn. */
@@ -19,14 +19,14 @@ export class Scheduler<Connection> {
     this.#context = context
   }
 
-  /** Whether another request may begin now. If not, the connection goes on in a later turn. */
+  /** Whether another request may begin now. If not, the connection resumes in a later turn. */
   admits(connection: Connection, now: Milliseconds): boolean {
     if (this.#hasTime(now)) return true
     this.add(connection)
     return false
   }
 
-  /** Lets a connection go on at the end of this turn, or as soon as there is time. */
+  /** Lets a connection resume at the end of this turn, or as soon as there is time. */
   add(connection: Connection): void {
     this.#queue.add(connection)
   }

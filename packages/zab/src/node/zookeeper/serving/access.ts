@@ -1,4 +1,4 @@
-/** Identities and ACLs, between ZooKeeper's forms and those of the tree. */
+/** Converts identities and ACLs between ZooKeeper's forms and the tree's. */
 import { createHash } from 'node:crypto'
 import {
   type Acl,
@@ -13,7 +13,7 @@ import type { WireAcl } from '../wire/requests.ts'
 
 const credentialLengthMax = 1024
 
-/** Who a connection is. It belongs to the connection, so a client authenticates again after a move. */
+/** A connection's identities. They are not part of the session, so a client reauthenticates on reconnecting. */
 export class Credentials {
   /** ZooKeeper's digests, and those of `TreeClient`. So one password opens the znodes of both. */
   who: Identity
@@ -51,7 +51,7 @@ function userOf(text: string): string {
 
 const allBits = 2 ** allPermissions.length - 1
 
-/** Whether this is the usual ACL, which a znode need not store. */
+/** Whether this is the default open ACL, which a znode need not store. */
 export function isOpen(acl: readonly WireAcl[]): boolean {
   const [only] = acl
   return (
@@ -73,7 +73,7 @@ export function aclForTree(acl: readonly WireAcl[], digests: readonly string[]):
   return isValid ? entries : undefined
 }
 
-/** Whom an entry names. An entry that is not valid names nobody. */
+/** The identities that an entry names; none if it is invalid. */
 function namedBy(
   { scheme, id }: WireAcl,
   digests: readonly string[],
@@ -84,7 +84,7 @@ function namedBy(
   if (scheme === 'digest') return /^[^:]*:[^:]+:*$/.test(id) ? [{ scheme, id }] : []
   if (scheme !== 'ip' || !/^(\d+\.){3}\d+(\/\d+)?$/.test(id)) return []
   const numbers = id.split(/[./]/).map(Number)
-  if (numbers.some((number, place) => number > (place < 4 ? 255 : 32))) return []
+  if (numbers.some((number, index) => number > (index < 4 ? 255 : 32))) return []
   // The tree would read leading zeros as octal.
   return [{ scheme, id: id.replaceAll(/\b0+(?=\d)/g, '') }]
 }

@@ -6,49 +6,55 @@ import type { TreeEvent } from '../../../tree/event.ts'
 import type { SessionId } from '../../../tree/znode.ts'
 import { Frames } from '../wire/frames.ts'
 import { JuteWriter } from '../wire/jute.ts'
-import { type Granted, type Reply, writeEvent, writeGranted, writeReply } from '../wire/replies.ts'
+import {
+  type ConnectResponse,
+  type Reply,
+  writeEvent,
+  writeConnectResponse,
+  writeReply,
+} from '../wire/replies.ts'
 import { type Connect, connectOf, type Request, requestOf } from '../wire/requests.ts'
 import { Credentials } from './access.ts'
-import { outcomeText, requestText } from './shown.ts'
+import { outcomeText, requestText } from './display.ts'
 import { Traffic } from './traffic.ts'
 
 /** The socket of a client, as far as a server needs it. */
 export interface Socket {
   readonly address: string
   readonly port: number
-  /** Sends bytes. The front hears by `written` when the operating system has taken them. */
+  /** Sends bytes. The processor's `written` is called once the operating system has accepted them. */
   write(bytes: Buffer): void
   /** Stops or continues reading. */
   setPaused(isPaused: boolean): void
-  /** Closes the socket, after a short while for what was written. */
+  /** Closes the socket, after a short linger for unsent data. */
   end(): void
 }
 
 /** A request that has arrived and has no reply yet. */
-export interface Asked<Asking = Request | Connect> {
+export interface ParsedRequest<Body = Request | Connect> {
   readonly xid: number
-  readonly request: Asking
+  readonly request: Body
   readonly at: Milliseconds
-  /** Takes the outcome for people, if somebody looks. */
+  /** Reports the outcome to the monitor, if there is one. */
   readonly show?: ((outcome: string) => void) | undefined
 }
 
 /** The session that uses a connection. */
-export interface Attached {
+export interface AttachedSession {
   readonly session: SessionId
-  /** The transaction that brought the session here, as text. */
+  /** The zxid that attached the session here, as a string. */
   readonly connection: string
   readonly timeoutMs: Milliseconds
 }
 
-/** What all connections of a server share. */
-export interface Shared {
+/** The state shared by a server's connections. */
+export interface SharedState {
   readonly traffic: Traffic
   /** The connections that have something to send at the end of this turn. */
   readonly writing: Set<Connection>
 }
 
-interface Last {
+interface LastReply {
   readonly type: string
   readonly xid: number
   readonly zxid: Zxid
@@ -56,10 +62,10 @@ interface Last {
   readonly latency: Milliseconds
 }
 
-/** A connect has 45 bytes. */
+/** A connect request has 45 bytes. */
 const connectBytesMax = 1024
 
-/** A connection of a ZooKeeper client: its bytes in both directions, and what the server knows of it. */
+/** A ZooKeeper client's connection: its buffers and server-side state. */
 export class Connection {
   readonly socket: Socket
   readonly credentials: Credentials
@@ -68,24 +74,24 @@ export class Connection {
   /** Its requests that wait for the leader. */
   readonly load: Load = { count: 0, bytes: 0 }
   readonly openedAt: Milliseconds
-  attached: Attached | undefined
+  attached: AttachedSession | undefined
   shown: ShownClient | undefined
-  /** The request whose turn it is, if that could not begin yet. */
-  next: Asked | undefined
+  /** The next request, if it was parsed but could not start yet. */
+  next: ParsedRequest | undefined
   /** Whether a request is in flight that no other may follow before its reply. */
-  isBarred = false
-  /** Whether there was a sign of life since the leader was last told. */
-  isHeard = false
+  isBlocked = false
+  /** Whether the client was active since the last session touch. */
+  isActive = false
   /** Whether the client has sent its last byte. It may still wait for replies. */
   hasEnded = false
   /** The last request that was answered, for `cons`. */
-  last: Last = { type: 'NA', xid: 0, zxid: noZxid, at: 0, latency: 0 }
-  readonly #shared: Shared
+  last: LastReply = { type: 'NA', xid: 0, zxid: noZxid, at: 0, latency: 0 }
+  readonly #shared: SharedState
   readonly #out = new JuteWriter()
-  /** The bytes that the socket has, and the operating system has not. */
+  /** The bytes buffered in the socket that the operating system has not accepted yet. */
   #writingBytes = 0
 
-  constructor(socket: Socket, shared: Shared, now: Milliseconds) {
+  constructor(socket: Socket, shared: SharedState, now: Milliseconds) {
     this.socket = socket
     this.credentials = new Credentials(socket.address)
     this.openedAt = now
@@ -96,7 +102,7 @@ export class Connection {
     return `${this.socket.address}:${this.socket.port}`
   }
 
-  /** Whether the next request is a ping, or the first of the connection. These never wait for their share of time. */
+  /** Whether the next request is a ping, or the first of the connection. These bypass the scheduler. */
   get expectsHeartbeat(): boolean {
     return this.attached === undefined || (this.next === undefined && this.frames.hasPing)
   }
@@ -107,11 +113,11 @@ export class Connection {
   }
 
   /**
-   * Takes the next request from what has arrived; `undefined` until it is whole.
+   * Parses the next buffered request; `undefined` until it is complete.
    *
    * @throws {MalformedError} for a frame that cannot be answered.
    */
-  take(bytesMax: number, at: Milliseconds): Asked | undefined {
+  take(bytesMax: number, at: Milliseconds): ParsedRequest | undefined {
     const frame = this.frames.next(this.attached === undefined ? connectBytesMax : bytesMax)
     if (frame === undefined) return undefined
     this.traffic.received++
@@ -123,8 +129,8 @@ export class Connection {
   }
 
   /** `zxid` is the last transaction that the reply reflects, and `isTxn` says that it is the request's own. */
-  reply(asked: Asked, reply: Reply, { zxid, now, isTxn }: Answered): void {
-    const { xid, request, at, show } = asked
+  reply(parsed: ParsedRequest, reply: Reply, { zxid, now, isTxn }: ReplyStamp): void {
+    const { xid, request, at, show } = parsed
     writeReply(this.#writer, xid, zxid, reply)
     this.traffic.answered(now - at)
     this.#shared.traffic.answered(now - at)
@@ -132,23 +138,23 @@ export class Connection {
     show?.(outcomeText(reply, isTxn ? zxid : undefined))
   }
 
-  grant(granted: Granted, { hasReadOnly }: Connect): void {
-    writeGranted(this.#writer, granted, hasReadOnly)
+  grant(granted: ConnectResponse, { hasReadOnly }: Connect): void {
+    writeConnectResponse(this.#writer, granted, hasReadOnly)
     this.#countSent()
   }
 
-  tell(event: Omit<TreeEvent, 'zxid'>): void {
+  sendEvent(event: Omit<TreeEvent, 'zxid'>): void {
     writeEvent(this.#writer, event)
     this.#countSent()
   }
 
-  /** Answers a four-letter word. */
-  say(text: string): void {
+  /** Responds to a four-letter word. */
+  sendText(text: string): void {
     this.#writer.raw(text)
     this.#countSent()
   }
 
-  /** Hands what has gathered to the socket, in one write. */
+  /** Writes the buffered output to the socket in one call. */
   flush(): void {
     if (this.#out.length === 0) return
     this.#writingBytes += this.#out.length
@@ -170,8 +176,8 @@ export class Connection {
   }
 }
 
-/** When a request was answered. */
-export interface Answered {
+/** The zxid and time of a reply. */
+export interface ReplyStamp {
   readonly zxid: Zxid
   readonly now: Milliseconds
   readonly isTxn: boolean

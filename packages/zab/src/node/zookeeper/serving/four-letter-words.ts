@@ -1,22 +1,22 @@
 /** The four-letter words. Monitoring tools parse these lines, so they have ZooKeeper's form. */
 import { arch, hostname, release, type } from 'node:os'
 import { versions } from 'node:process'
-import type { Backstage } from '../../../core/front.ts'
+import type { ServerContext } from '../../../core/request-processor.ts'
 import { zxidHex } from '../../../core/zxid.ts'
 import type { Connection } from './connection.ts'
-import type { Sources } from './local.ts'
-import { sessionHex } from './shown.ts'
+import type { LocalState } from './local.ts'
+import { sessionHex } from './display.ts'
 import type { Traffic } from './traffic.ts'
 
-/** What only the program around a server knows. */
-export interface ServerFacts {
+/** Information that only a server's host has. */
+export interface HostInfo {
   readonly port: number
   /** Empty if the gateway does not know it. */
   readonly directory: string
   readonly disk: () => { readonly logBytes: number; readonly snapshotBytes: number }
 }
 
-interface Server extends Sources, Backstage, ServerFacts {
+interface Server extends LocalState, ServerContext, HostInfo {
   readonly traffic: Traffic
   readonly connections: ReadonlySet<Connection>
 }
@@ -63,17 +63,17 @@ const whileServing = new Map<string, (server: Server) => string>([
   ],
 ])
 
-export function answerWord(word: string, { socket }: Connection, server: Server): string {
+export function runFourLetterWord(word: string, { socket }: Connection, server: Server): string {
   const isLocal = socket.address === '::1' || socket.address.startsWith('127.')
   const { fourLetterWords: allowed = isLocal ? ['*'] : [] } = server.settings
-  const answer = always.get(word) ?? whileServing.get(word)
+  const command = always.get(word) ?? whileServing.get(word)
   if (
-    answer === undefined ||
+    command === undefined ||
     !(word === 'srvr' || allowed.includes(word) || allowed.includes('*'))
   ) {
     return lines(`${word} is not executed because it is not in the whitelist.`)
   }
-  if (always.has(word) || server.zab.isServing) return answer(server)
+  if (always.has(word) || server.zab.isServing) return command(server)
   return lines('This ZooKeeper instance is not currently serving requests')
 }
 
@@ -165,7 +165,7 @@ function monitor(server: Server): string {
     num_alive_connections: server.connections.size,
     outstanding_requests: outstandingOf(server),
     znode_count: nodeCountOf(server),
-    watch_count: server.watching.size,
+    watch_count: server.watches.size,
     ephemerals_count: ephemerals.reduce((sum, count) => sum + count, 0),
     approximate_data_size: tree.bytes,
     global_sessions: tree.sessions.size,
@@ -238,16 +238,16 @@ function dump({ machine: { tree } }: Server): string {
 type Pair = readonly [string, string]
 
 /** Each watched path with its session. */
-function watchesOf({ connections, watching }: Server): readonly Pair[] {
+function watchesOf({ connections, watches }: Server): readonly Pair[] {
   return [...connections].flatMap((connection) => {
     const session = sessionHex(connection.attached?.session ?? '')
-    return Array.from(watching.pathsOf(connection), (path): Pair => [session, path])
+    return Array.from(watches.pathsOf(connection), (path): Pair => [session, path])
   })
 }
 
 function watchSummary(server: Server): string {
   const all = watchesOf(server)
-  const distinct = (place: 0 | 1): number => new Set(all.map((pair) => pair[place])).size
+  const distinct = (index: 0 | 1): number => new Set(all.map((pair) => pair[index])).size
   return lines(
     `${distinct(0)} connections watching ${distinct(1)} paths`,
     `Total watches:${all.length}`,

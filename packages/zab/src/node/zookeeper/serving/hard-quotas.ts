@@ -3,7 +3,7 @@
  * from the one under which they were written, so each new leader makes the quotas of the tree agree with its own.
  */
 import type { GatewayNode } from '@lockstep/host'
-import type { Backstage } from '../../../core/front.ts'
+import type { ServerContext } from '../../../core/request-processor.ts'
 import type { Leading } from '../../../core/leading.ts'
 import type { Delivered } from '../../../core/replica.ts'
 import type { TreeChange } from '../../../tree/change.ts'
@@ -15,23 +15,23 @@ import { hardLimitsOf } from './reserved.ts'
 type Server = Pick<GatewayNode, 'warn'> & { readonly settings: ClientPortSettings }
 
 export class HardQuotas {
-  readonly #stage: Backstage
+  readonly #serverContext: ServerContext
   readonly #server: Server
   readonly #submit: (op: DueOperation) => number
-  /** The paths whose quota was proposed, by the number of the request. */
+  /** The paths whose quota was proposed, by request ID. */
   readonly #proposed = new Map<number, string>()
   #alignedBy: Leading | undefined
 
-  /** `submit` returns the number of the request. */
-  constructor(stage: Backstage, server: Server, submit: (op: DueOperation) => number) {
-    this.#stage = stage
+  /** `submit` returns the request ID. */
+  constructor(serverContext: ServerContext, server: Server, submit: (op: DueOperation) => number) {
+    this.#serverContext = serverContext
     this.#server = server
     this.#submit = submit
   }
 
   /** Call this at the end of each turn. A quota that `TreeClient` has set otherwise is not lifted. */
   align(tree: Tree): void {
-    const { leading, isOpen } = this.#stage.zab
+    const { leading, isOpen } = this.#serverContext.zab
     if (leading === this.#alignedBy || (leading !== undefined && !isOpen)) return
     this.#alignedBy = leading
     this.#proposed.clear()
@@ -51,7 +51,8 @@ export class HardQuotas {
     if (this.#proposed.size === 0) return
     for (const { txn } of delivered) {
       const { server, request = 0 } = txn.origin ?? {}
-      const path = server === this.#stage.context.id ? this.#proposed.get(request) : undefined
+      const path =
+        server === this.#serverContext.context.id ? this.#proposed.get(request) : undefined
       if (path === undefined) continue
       this.#proposed.delete(request)
       const change = txn.op as TreeChange

@@ -1,13 +1,13 @@
-/** The requests that a server answers without its leader. */
+/** The requests that a server serves without its leader. */
 import { unreachable } from '@lockstep/process'
 import type { TreeMachine } from '../../../tree/machine.ts'
 import { root } from '../../../tree/path.ts'
 import type { ClientPortSettings } from '../settings.ts'
 import type { Reply } from '../wire/replies.ts'
 import type { Connect, Request } from '../wire/requests.ts'
-import type { Attached, Connection } from './connection.ts'
+import type { AttachedSession, Connection } from './connection.ts'
 import { multiReadBytesMax, read, readAll, refuseReconfig } from './reads.ts'
-import type { Watching } from './watching.ts'
+import type { ZooKeeperWatchManager } from './watch-manager.ts'
 import type { WriteRequest } from './writes.ts'
 
 /** A request that goes to the leader. */
@@ -33,8 +33,8 @@ export function isForwarded(
   return forwarded.has(request.type)
 }
 
-/** How a request ended at this server. */
-export interface Served {
+/** The result of a locally served request. */
+export interface LocalResult {
   readonly reply: Reply
   /** Why it failed, if the log should say so. */
   readonly why?: string
@@ -42,19 +42,19 @@ export interface Served {
   readonly closes?: boolean
 }
 
-/** What a server answers from. */
-export interface Sources {
+/** The state from which local requests are served. */
+export interface LocalState {
   readonly machine: TreeMachine
-  readonly watching: Watching
+  readonly watches: ZooKeeperWatchManager
   readonly settings: ClientPortSettings
 }
 
-const noRoom: Served = {
+const noRoom: LocalResult = {
   reply: { error: 'BadArguments' },
   why: 'the server has watchesMax watches',
 }
 
-const tooLarge: Served = {
+const tooLarge: LocalResult = {
   reply: { error: 'BadArguments' },
   why: `the reply to a multiRead has at most ${multiReadBytesMax} bytes`,
 }
@@ -62,10 +62,14 @@ const tooLarge: Served = {
 export function serve(
   request: Exclude<Request, Forwarded>,
   connection: Connection,
-  { machine: { tree, config }, watching, settings }: Sources,
-): Served {
+  { machine: { tree, config }, watches, settings }: LocalState,
+): LocalResult {
   const { credentials } = connection
-  const reader = { tree, who: credentials.who, session: (connection.attached as Attached).session }
+  const reader = {
+    tree,
+    who: credentials.who,
+    session: (connection.attached as AttachedSession).session,
+  }
   switch (request.type) {
     case 'exists':
     case 'getData':
@@ -79,7 +83,7 @@ export function serve(
       // Only `exists` watches a znode that is missing.
       if (!watch || (reply.error !== undefined && type !== 'exists')) return { reply }
       const kind = type === 'exists' || type === 'getData' ? 'data' : 'children'
-      return watching.add(connection, kind, path || root) ? { reply } : noRoom
+      return watches.add(connection, kind, path || root) ? { reply } : noRoom
     }
     case 'multiRead': {
       const reply = readAll(request.ops, reader)
@@ -88,21 +92,16 @@ export function serve(
     case 'addWatch':
     case 'checkWatches':
     case 'removeWatches': {
-      const reply = watching.change(connection, request)
+      const reply = watches.change(connection, request)
       return reply === undefined ? noRoom : { reply }
     }
     case 'setWatches':
       // Clients ignore the reply. They would wait for events that never come.
-      return watching.resume(connection, request, tree)
-        ? { reply: {} }
-        : { ...noRoom, closes: true }
+      return watches.resume(connection, request, tree) ? { reply: {} } : { ...noRoom, closes: true }
     case 'auth': {
       const supers = [settings.superDigest, config.superDigest]
       if (credentials.add(request.scheme, request.credential, supers)) return { reply: {} }
-      return ending(
-        'AuthFailed',
-        'the schemes are digest and ip, with at most 16 short credentials',
-      )
+      return fatal('AuthFailed', 'the schemes are digest and ip, with at most 16 short credentials')
     }
     case 'whoAmI':
       return { reply: { identities: credentials.identities } }
@@ -111,16 +110,16 @@ export function serve(
     case 'ping':
       return { reply: {} }
     case 'sasl':
-      return ending('AuthFailed', 'SASL is not supported')
+      return fatal('AuthFailed', 'SASL is not supported')
     case 'unknown':
-      return ending('Unimplemented', request.why)
+      return fatal('Unimplemented', request.why)
     case 'malformed':
-      return ending('MarshallingError', request.why)
+      return fatal('MarshallingError', request.why)
     default:
       return unreachable(request)
   }
 }
 
-function ending(error: NonNullable<Reply['error']>, why: string): Served {
+function fatal(error: NonNullable<Reply['error']>, why: string): LocalResult {
   return { reply: { error }, why, closes: true }
 }

@@ -1,4 +1,4 @@
-/** What a server answers from its own tree. */
+/** Serves reads from the server's own tree. */
 import { unreachable } from '@lockstep/process'
 import { aclSeenBy, allows, type Identity } from '../../../tree/acl.ts'
 import { root } from '../../../tree/path.ts'

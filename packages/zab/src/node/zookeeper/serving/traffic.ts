@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** What the four-letter words count, for a server or for one connection. */
+/** The statistics that the four-letter words report, for a server or for one connection. */
 export class Traffic {
   received = 0
   sent = 0

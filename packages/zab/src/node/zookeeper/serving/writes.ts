@@ -1,8 +1,8 @@
-/** From ZooKeeper's writes to those of the tree, and from their results back to replies. */
+/** Converts ZooKeeper's writes to the tree's, and their results to replies. */
 import { assert } from '@lockstep/process'
 import { withEncoding } from '../../../tree/data.ts'
 import { writesMax } from '../../../tree/format.ts'
-import type { Mode, TreeAnswer, TreeRefusal, Write, Written } from '../../../tree/operation.ts'
+import type { Mode, TreeResponse, TreeRefusal, Write, Written } from '../../../tree/operation.ts'
 import { problemOfPath } from '../../../tree/path.ts'
 import type { Tree } from '../../../tree/tree.ts'
 import type { ErrorName } from '../wire/codes.ts'
@@ -13,44 +13,44 @@ import { quotaWriteOf, reserved } from './reserved.ts'
 
 export type WriteRequest = WireWrite | Extract<Request, { readonly type: 'multi' }>
 
-/** Why a write fails. `why` is for the log, where ZooKeeper might have taken the write. */
+/** Why a write fails. `why` is for the log, where ZooKeeper might have accepted the write. */
 interface Failure {
   readonly error: ErrorName
   readonly why?: string | undefined
 }
 
-/** What the leader gets for a request. */
+/** The writes that are sent to the leader for a request. */
 export interface Plan {
   readonly writes: readonly Write[]
   /** If given, the last write stands in for one that cannot succeed. */
-  readonly hopeless?: Failure
+  readonly rejected?: Failure
 }
 
-/** The author of a request, and the tree of its server. */
-interface Author {
+/** The sender of a request, and the tree of its server. */
+interface Sender {
   readonly credentials: Credentials
   readonly tree: Tree
   readonly enforceQuota: boolean
 }
 
 /**
- * The leader refuses this write. So a hopeless request keeps its place among the replies, and an earlier
- * operation of the same multi still fails first.
+ * A placeholder that the leader always rejects. So an invalid request keeps its position among the replies,
+ * and an earlier operation of the same multi still fails first.
  */
 const refused: Write = { type: 'check', path: '', version: null }
 
 /** The plan for a request beyond a limit of the tree. */
 export function beyondLimit(why: string): Plan {
-  return { writes: [refused], hopeless: { error: 'BadArguments', why } }
+  return { writes: [refused], rejected: { error: 'BadArguments', why } }
 }
 
-export function planOf(request: WriteRequest, author: Author): Plan {
+export function planOf(request: WriteRequest, author: Sender): Plan {
   const ops = request.type === 'multi' ? request.ops : [request]
   if (ops.length > writesMax) return beyondLimit(`a multi has at most ${writesMax} operations`)
   const writes: Write[] = []
   for (const op of ops) {
     const write = writeOf(op, author)
-    if ('error' in write) return { writes: [...writes, refused], hopeless: write }
+    if ('error' in write) return { writes: [...writes, refused], rejected: write }
     writes.push(write)
   }
   const [only] = writes
@@ -59,10 +59,10 @@ export function planOf(request: WriteRequest, author: Author): Plan {
   return { writes: quota === undefined ? writes : [...writes, quota] }
 }
 
-function writeOf(op: WireWrite, author: Author): Write | Failure {
+function writeOf(op: WireWrite, author: Sender): Write | Failure {
   if ('flags' in op) return createOf(op, author)
   const { path } = op
-  // A version has wrapped around if it is negative. The tree counts on.
+  // A version has wrapped around if it is negative. The tree's versions do not wrap.
   const version = op.version === -1 ? null : op.version >>> 0
   if (op.type === 'setData') {
     const { data, encoding } = op.content
@@ -81,7 +81,7 @@ function writeOf(op: WireWrite, author: Author): Write | Failure {
 }
 
 /** The checks have the order of ZooKeeper's `PrepRequestProcessor`. */
-function createOf(op: Create, author: Author): Write | Failure {
+function createOf(op: Create, author: Sender): Write | Failure {
   const { path, content, flags } = op
   const mode = modeOf(op)
   if (mode === undefined || !hasParent(path)) return { error: 'BadArguments' }
@@ -124,18 +124,18 @@ const errors: Readonly<Partial<Record<TreeRefusal, ErrorName>>> = {
 /** The reply to a request, and why it failed if a limit of the tree did that. */
 export function replyOf(
   request: WriteRequest,
-  { writes, hopeless }: Plan,
-  answer: TreeAnswer,
+  { writes, rejected }: Plan,
+  response: TreeResponse,
 ): { readonly reply: Reply; readonly why?: string | undefined } {
-  if (answer.type === 'written') {
-    const resultAt = (place: number): Written => answer.results[place] as Written
+  if (response.type === 'written') {
+    const resultAt = (index: number): Written => response.results[index] as Written
     if (request.type !== 'multi') return { reply: resultOf(request.type, resultAt(0)) }
     return { reply: { parts: request.ops.map(({ type }, at) => partOf(type, resultAt(at))) } }
   }
-  assert(answer.type === 'refused', 'a write happens, or is refused')
-  const { code, write: failed } = answer
-  const isHopeless = hopeless !== undefined && failed === writes.length - 1
-  const { error, why } = isHopeless ? hopeless : failureOf(code, writes[failed]?.path ?? '')
+  assert(response.type === 'refused', 'a write happens, or is refused')
+  const { code, write: failed } = response
+  const isRejected = rejected !== undefined && failed === writes.length - 1
+  const { error, why } = isRejected ? rejected : failureOf(code, writes[failed]?.path ?? '')
   if (request.type !== 'multi') return { reply: { error }, why }
   const parts = request.ops.map(
     (_, at): Part => (at < failed ? {} : { error: at === failed ? error : 'RuntimeInconsistency' }),
@@ -157,7 +157,7 @@ function resultOf(type: WireWrite['type'], { path, stat }: Written): Reply {
 
 /** Within a multi, ZooKeeper answers a `create2` as a `create`, and the other two kinds as a `create2`. */
 function partOf(type: WireWrite['type'], written: Written): Part {
-  const isMortal = type === 'createContainer' || type === 'createTTL'
-  const op = isMortal ? 'create2' : type === 'create2' ? 'create' : type
+  const isReapable = type === 'createContainer' || type === 'createTTL'
+  const op = isReapable ? 'create2' : type === 'create2' ? 'create' : type
   return { op, ...resultOf(op, written) }
 }

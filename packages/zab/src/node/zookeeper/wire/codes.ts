@@ -35,7 +35,7 @@ export const opCodes = {
 export type OpName = keyof typeof opCodes
 
 export const errorCodes = {
-  /** An operation of a multi that stands behind the one that failed. */
+  /** An operation of a multi that comes after the one that failed. */
   RuntimeInconsistency: -2,
   MarshallingError: -5,
   Unimplemented: -6,

@@ -4,12 +4,12 @@ import { MalformedError } from './jute.ts'
 const nothing = Buffer.alloc(0)
 
 /**
- * Cuts the bytes of a connection into frames: a length of four bytes, and then so many bytes. It keeps only
- * what has arrived, so a length alone costs no memory.
+ * Splits the bytes of a connection into frames: a four-byte length, and then the payload. It keeps only what
+ * has arrived, so a length alone costs no memory.
  */
 export class Frames {
   #bytes: Buffer = nothing
-  /** What has arrived and was not taken lies between these two. */
+  /** The bounds of the unconsumed bytes. */
   #start = 0
   #end = 0
 
@@ -17,7 +17,7 @@ export class Frames {
     return this.#end - this.#start
   }
 
-  /** The next four bytes as a text, which may be a four-letter word; `undefined` until they are there. */
+  /** The next four bytes as a string, which may be a four-letter word; `undefined` until they are there. */
   get word(): string | undefined {
     if (this.buffered < 4) return undefined
     return this.#bytes.toString('latin1', this.#start, this.#start + 4)

@@ -1,7 +1,7 @@
-/** Jute, the encoding of ZooKeeper: big-endian numbers, and a length before each text, buffer and vector. */
+/** Jute, the encoding of ZooKeeper: big-endian numbers, and a length before each string, buffer and vector. */
 import type { Zxid } from '../../../core/zxid.ts'
 
-/** Bytes that break the protocol. Only their own connection suffers. */
+/** A protocol violation, which affects only its own connection. */
 export class MalformedError extends Error {}
 
 const half = 2 ** 32
@@ -20,7 +20,7 @@ export class JuteReader {
   }
 
   int(): number {
-    return this.#bytes.readInt32BE(this.#pass(4))
+    return this.#bytes.readInt32BE(this.#advance(4))
   }
 
   /** A long as a number. Beyond 2^53 it is rounded. */
@@ -34,19 +34,19 @@ export class JuteReader {
   }
 
   flag(): boolean {
-    return this.#bytes[this.#pass(1)] !== 0
+    return this.#bytes[this.#advance(1)] !== 0
   }
 
   /** The result shares its memory with the frame. */
   buffer(): Buffer | null {
     const length = this.int()
-    return length === -1 ? null : this.#bytes.subarray(this.#pass(length), this.#at)
+    return length === -1 ? null : this.#bytes.subarray(this.#advance(length), this.#at)
   }
 
-  /** `null` is read as the empty text, because kazoo writes it so. */
+  /** `null` is read as the empty string, because kazoo writes it so. */
   text(): string {
     const length = this.int()
-    return length === -1 ? '' : this.#bytes.toString('utf8', this.#pass(length), this.#at)
+    return length === -1 ? '' : this.#bytes.toString('utf8', this.#advance(length), this.#at)
   }
 
   /** `null` is read as the empty vector. Each item takes some bytes, so a false count ends with the frame. */
@@ -56,8 +56,8 @@ export class JuteReader {
     return items
   }
 
-  /** Goes past a field, and returns where it begins. */
-  #pass(length: number): number {
+  /** Advances past a field, and returns its offset. */
+  #advance(length: number): number {
     const start = this.#at
     if (length < 0 || start + length > this.#bytes.length) {
       throw new MalformedError(`a field of ${length} bytes does not fit into its frame`)
@@ -82,7 +82,7 @@ export class JuteWriter {
 
   /** Leaves room for the length of a frame, which `end` fills in. */
   begin(): this {
-    this.#frameAt = this.#pass(4)
+    this.#frameAt = this.#advance(4)
     return this
   }
 
@@ -92,7 +92,7 @@ export class JuteWriter {
 
   /** A larger number wraps around, as in Java. */
   int(value: number): this {
-    const at = this.#pass(4)
+    const at = this.#advance(4)
     this.#bytes.writeInt32BE(value | 0, at)
     return this
   }
@@ -106,12 +106,12 @@ export class JuteWriter {
   }
 
   flag(value: boolean): this {
-    const at = this.#pass(1)
+    const at = this.#advance(1)
     this.#bytes[at] = Number(value)
     return this
   }
 
-  /** A text, or the buffer that it encodes. */
+  /** Writes a string, or the buffer that it encodes. */
   text(value: string, encoding: 'utf8' | 'base64' | 'hex' = 'utf8'): this {
     const length = Buffer.byteLength(value, encoding)
     return this.int(length).raw(value, encoding, length)
@@ -123,9 +123,9 @@ export class JuteWriter {
     encoding: 'utf8' | 'base64' | 'hex' = 'utf8',
     length: number = Buffer.byteLength(value, encoding),
   ): this {
-    const at = this.#pass(length)
+    const at = this.#advance(length)
     const end = at + this.#bytes.write(value, at, length, encoding)
-    // The memory is not cleared, and must never reach a client as it was.
+    // The buffer is uninitialized, and its old content must never reach a client.
     if (end < this.#at) this.#bytes.fill(0, end, this.#at)
     return this
   }
@@ -144,7 +144,7 @@ export class JuteWriter {
     return written
   }
 
-  #pass(length: number): number {
+  #advance(length: number): number {
     const start = this.#at
     this.#at += length
     if (this.#at > this.#bytes.length) {

@@ -1,4 +1,4 @@
-/** What ZooKeeper's clients receive, from plain records to frames. */
+/** Encodes replies and events for ZooKeeper's clients. */
 import type { Zxid } from '../../../core/zxid.ts'
 import type { Content } from '../../../tree/data.ts'
 import type { TreeEvent } from '../../../tree/event.ts'
@@ -26,9 +26,7 @@ export interface Reply {
 export interface Part extends Reply {
   readonly op?: OpName
 }
-
-/** What a client needs to know of its session. */
-export interface Granted {
+export interface ConnectResponse {
   readonly session: SessionId
   readonly timeoutMs: number
   /** In hexadecimal digits. */
@@ -39,7 +37,7 @@ export interface Granted {
 export const passwordBytes = 16
 
 /** This tells a client that its session has expired. */
-export const expired: Granted = {
+export const expired: ConnectResponse = {
   session: '0:0',
   timeoutMs: 0,
   password: '00'.repeat(passwordBytes),
@@ -51,7 +49,11 @@ export function bitsOf(session: SessionId): Zxid {
   return { epoch, counter }
 }
 
-export function writeGranted(to: JuteWriter, granted: Granted, hasReadOnly: boolean): void {
+export function writeConnectResponse(
+  to: JuteWriter,
+  granted: ConnectResponse,
+  hasReadOnly: boolean,
+): void {
   const { timeoutMs, session, password } = granted
   to.begin().int(0).int(timeoutMs).zxid(bitsOf(session)).text(password, 'hex')
   if (hasReadOnly) to.flag(false)

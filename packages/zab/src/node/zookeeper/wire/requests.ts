@@ -1,4 +1,4 @@
-/** What ZooKeeper's clients send, from frames to plain records. */
+/** Parses the requests of ZooKeeper's clients. */
 import { isUtf8 } from 'node:buffer'
 import { unreachable } from '@lockstep/process'
 import type { Zxid } from '../../../core/zxid.ts'
@@ -36,7 +36,7 @@ export interface Create {
   readonly ttlMs: number
 }
 
-/** A `version` of -1 fits every version. */
+/** A `version` of -1 matches every version. */
 export type WireWrite =
   | Create
   | ({ readonly path: string; readonly version: number } & (
@@ -90,13 +90,13 @@ export type Request =
   | { readonly type: 'ping' | 'whoAmI' | 'sasl' }
   | { readonly type: 'unknown' | 'malformed'; readonly why: string }
 
-/** A request, and the number that its reply repeats. */
-export interface Numbered {
+/** A request, and the xid that its reply echoes. */
+export interface XidRequest {
   readonly xid: number
   readonly request: Request
 }
 
-/** ZooKeeper answers every ping with this number. */
+/** The xid of every ping reply. */
 const pingXid = -2
 
 const opNames = new Map<number, OpName>(
@@ -119,7 +119,7 @@ export function connectOf(frame: Buffer): Connect {
 }
 
 /** @throws {MalformedError} if the frame has no header, so that no reply could name it. */
-export function requestOf(frame: Buffer): Numbered {
+export function requestOf(frame: Buffer): XidRequest {
   const from = new JuteReader(frame)
   const xid = from.int()
   const code = from.int()
@@ -201,7 +201,7 @@ function createOf(type: Create['type'], from: JuteReader): Create {
   }
 }
 
-/** Bytes that are UTF-8 become a text, so that `TreeClient` reads the same. */
+/** Bytes that are UTF-8 become a string, so that `TreeClient` reads the same. */
 function contentOf(from: JuteReader): Content {
   const bytes = from.buffer()
   if (bytes === null) return { data: '', encoding: 'null' }

@@ -1,4 +1,4 @@
-/** Requests and replies as people read them on the page. */
+/** Formats requests and replies for the playground. */
 import { type Zxid, zxidHex, zxidText } from '../../../core/zxid.ts'
 import type { SessionId } from '../../../tree/znode.ts'
 import { bitsOf, type Reply } from '../wire/replies.ts'

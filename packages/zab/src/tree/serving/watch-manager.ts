@@ -4,20 +4,20 @@ import type { TreeConfig } from '../config.ts'
 import type { GuardedEvent, TreeEvent } from '../event.ts'
 import type { Watch } from '../messages.ts'
 import { isOneShot } from '../watch.ts'
-import { Watches, weightOf } from '../watches.ts'
+import { WatchTable, weightOf } from '../watch-table.ts'
 import type { Connection } from './connection.ts'
 import { RecentEvents } from './recent-events.ts'
 
 /** A node can have a watch of each kind. */
 const kinds = 4
 
-/** Which connections of a server hear of which events. */
-export class Watchers {
+/** The watches of a server's `TreeClient` connections. */
+export class TreeWatchManager {
   readonly #config: TreeConfig
-  readonly #watches = new Watches<Connection>()
+  readonly #watches = new WatchTable<Connection>()
   readonly #recent: RecentEvents
-  /** The watches that a connection has brought from another server so far. */
-  readonly #brought = new Map<Connection, readonly Watch[]>()
+  /** The watches that a reconnecting client has resent so far. */
+  readonly #restoring = new Map<Connection, readonly Watch[]>()
 
   /** Knows the events after the transaction `after`. */
   constructor(config: TreeConfig, after: Zxid) {
@@ -25,9 +25,9 @@ export class Watchers {
     this.#recent = new RecentEvents(after, config.eventsKept)
   }
 
-  /** At least so many connections have watches here, or are bringing some. */
+  /** A lower bound on the number of connections that have watches, or are restoring some. */
   get connections(): number {
-    return Math.max(this.#watches.owners, this.#brought.size)
+    return Math.max(this.#watches.owners, this.#restoring.size)
   }
 
   /** Returns false if the connection has too many watches. */
@@ -49,44 +49,44 @@ export class Watchers {
   /** The connection is over. */
   forget(connection: Connection): void {
     this.#watches.removeAll(connection)
-    this.#brought.delete(connection)
+    this.#restoring.delete(connection)
   }
 
-  /** The connections that hear of a new event. */
+  /** Records an event, and returns the connections to notify. */
   fire(guarded: GuardedEvent): ReadonlySet<Connection> {
     this.#recent.add(guarded)
-    return hearersOf(guarded, this.#watches)
+    return recipientsOf(guarded, this.#watches)
   }
 
   /** Keeps watches until `resume`. Returns false if no connection can have had so many. */
-  bring(connection: Connection, watches: readonly Watch[]): boolean {
-    const all = [...(this.#brought.get(connection) ?? []), ...watches]
+  restore(connection: Connection, watches: readonly Watch[]): boolean {
+    const all = [...(this.#restoring.get(connection) ?? []), ...watches]
     const weight = all.reduce((sum, { path }) => sum + weightOf(path), 0)
     if (weight + this.#watches.count(connection) > kinds * this.#config.watchesMax) return false
-    this.#brought.set(connection, all)
+    this.#restoring.set(connection, all)
     return true
   }
 
-  /** Sets the watches that a connection brought. Returns their events after `since`, up to `now`. */
+  /** Activates a connection's restored watches. Returns their events after `since`, up to `now`. */
   resume(connection: Connection, since: Zxid, now: Zxid): readonly TreeEvent[] {
-    const brought = this.#brought.get(connection) ?? []
-    this.#brought.delete(connection)
-    const own = new Watches<Connection>()
-    for (const watch of brought) own.add(connection, watch)
-    const heard = this.#recent.since(since)?.filter((one) => hearersOf(one, own).size > 0)
+    const restored = this.#restoring.get(connection) ?? []
+    this.#restoring.delete(connection)
+    const own = new WatchTable<Connection>()
+    for (const watch of restored) own.add(connection, watch)
+    const heard = this.#recent.since(since)?.filter((one) => recipientsOf(one, own).size > 0)
     if (heard !== undefined && heard.length <= this.#config.newsMax) {
       for (const watch of own.all) this.#watches.add(connection, watch)
       return heard.map(({ event }) => event)
     }
-    for (const watch of brought) if (!isOneShot(watch)) this.#watches.add(connection, watch)
-    const paths = new Set(brought.map(({ path }) => path))
+    for (const watch of restored) if (!isOneShot(watch)) this.#watches.add(connection, watch)
+    const paths = new Set(restored.map(({ path }) => path))
     return Array.from(paths, (path) => ({ type: 'missed', path, zxid: now }))
   }
 }
 
-function hearersOf(
+function recipientsOf(
   { event, acl }: GuardedEvent,
-  watches: Watches<Connection>,
+  watches: WatchTable<Connection>,
 ): ReadonlySet<Connection> {
   return watches.fire(event, ({ who }) => allows(acl, who, 'read'))
 }

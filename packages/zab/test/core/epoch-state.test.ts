@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Notification } from '../../src/core/messages.ts'
-import { refoundEnsemble } from '../../src/core/refounding.ts'
+import { refoundEnsemble } from '../../src/core/disaster-recovery.ts'
 import type { DiskRecord } from '../../src/core/storage.ts'
 import { noZxid } from '../../src/core/zxid.ts'
 import { Driven } from './driven.ts'

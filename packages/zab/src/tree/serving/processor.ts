@@ -1,12 +1,12 @@
 /**
- * What one server does for the clients of the tree: it hands their writes to the leader, answers reads
- * from its own state, and tells them of events.
+ * The request processor for `TreeClient`: it forwards writes to the leader, serves reads from local state,
+ * and delivers watch events.
  */
 import { assert, type Message, type NodeId, unreachable } from '@lockstep/process'
-import type { Backstage, Front } from '../../core/front.ts'
-import { OpenRequests } from '../../core/open-requests.ts'
+import type { ServerContext, RequestProcessor } from '../../core/request-processor.ts'
+import { OutstandingRequests } from '../../core/outstanding-requests.ts'
 import type { Delivered } from '../../core/replica.ts'
-import type { Settlement } from '../../core/settled.ts'
+import type { NonTxnOutcome } from '../../core/non-txn-outcomes.ts'
 import { noZxid, type Zxid } from '../../core/zxid.ts'
 import { digestOf, type Identity } from '../acl.ts'
 import type { TreeChange } from '../change.ts'
@@ -15,7 +15,7 @@ import type { TreeEvent } from '../event.ts'
 import { isTreeRequest } from '../format.ts'
 import type { Applied } from '../machine.ts'
 import type {
-  Ask,
+  SessionRequest,
   ServerRefusal,
   TreeAsk,
   TreeConnect,
@@ -29,14 +29,14 @@ import type { SessionId } from '../znode.ts'
 import type { Connection } from './connection.ts'
 import { Outbox } from './outbox.ts'
 import { Scheduler } from './scheduler.ts'
-import { Turns } from './turns.ts'
-import { Watchers } from './watchers.ts'
+import { RequestSequencer } from './request-sequencer.ts'
+import { TreeWatchManager } from './watch-manager.ts'
 
-/** The timer that ends the waiting of clients, and tells the leader which sessions are alive. */
+/** The timer that expires long polls, and tells the leader which sessions are alive. */
 const clientsTimer = 'clients'
 
 /** A request that waits for the leader. */
-type Waiting =
+type Pending =
   | {
       readonly type: 'connect'
       readonly client: NodeId
@@ -45,19 +45,19 @@ type Waiting =
     }
   | { readonly type: 'ask'; readonly connection: Connection; readonly turn: number }
 
-/** The clients of the tree at one server. */
-export class TreeFront implements Front {
-  readonly #stage: Backstage
+/** Serves the tree's clients on one server. */
+export class TreeProcessor implements RequestProcessor {
+  readonly #serverContext: ServerContext
   readonly #config: TreeConfig
   readonly #connections = new Map<string, Connection>()
   /** A session has one connection. */
   readonly #bySession = new Map<SessionId, Connection>()
-  readonly #waiting: OpenRequests<Waiting>
-  #watchers: Watchers
-  /** The connections that got news in this turn. */
-  readonly #told = new Set<Connection>()
-  /** The sessions that were heard since the leader was told. */
-  #heard = new Set<SessionId>()
+  readonly #waiting: OutstandingRequests<Pending>
+  #watchers: TreeWatchManager
+  /** The connections that got new stream items in this turn. */
+  readonly #notified = new Set<Connection>()
+  /** The sessions that were active since the last touch. */
+  #touched = new Set<SessionId>()
   /** The index up to which clients have the events. */
   #seen: number
   /** The last transaction whose events the clients have. */
@@ -66,15 +66,15 @@ export class TreeFront implements Front {
   #isTicking = false
   #wasServing = false
 
-  constructor(stage: Backstage, config: TreeConfig) {
-    this.#stage = stage
+  constructor(serverContext: ServerContext, config: TreeConfig) {
+    this.#serverContext = serverContext
     this.#config = config
-    const { index, zxid } = stage.replica.applied
+    const { index, zxid } = serverContext.replica.applied
     this.#seen = index
     this.#zxid = zxid
-    this.#watchers = new Watchers(config, zxid)
-    this.#waiting = new OpenRequests(stage)
-    this.#scheduler = new Scheduler(stage.context)
+    this.#watchers = new TreeWatchManager(config, zxid)
+    this.#waiting = new OutstandingRequests(serverContext)
+    this.#scheduler = new Scheduler(serverContext.context)
   }
 
   get open(): number {
@@ -100,7 +100,7 @@ export class TreeFront implements Front {
       this.#reply(from, message.id, refused('not-connected'))
       return true
     }
-    this.#heard.add(connection.session)
+    this.#touched.add(connection.session)
     connection.outbox.confirm(message.heard)
     if (message.type === 'TreeListen') this.#listen(connection, message)
     else this.#take(connection, message)
@@ -108,35 +108,35 @@ export class TreeFront implements Front {
   }
 
   answer(delivered: readonly Delivered[]): void {
-    const { index, zxid } = this.#stage.replica.applied
+    const { index, zxid } = this.#serverContext.replica.applied
     if (index !== this.#seen + delivered.length) {
-      // A snapshot took the place of some changes, and nobody knows their events.
+      // A snapshot replaced some transactions, so their events are unknown.
       for (const connection of this.#connections.values()) this.#close(connection)
-      this.#watchers = new Watchers(this.#config, zxid)
+      this.#watchers = new TreeWatchManager(this.#config, zxid)
       this.#zxid = zxid
     }
     this.#seen = index
-    for (const one of delivered) this.#show(one)
+    for (const one of delivered) this.#onApplied(one)
   }
 
-  settle(one: Settlement): void {
+  settle(one: NonTxnOutcome): void {
     this.#settle(one.request, one.type === 'Declined' ? refused(one.code) : done)
   }
 
   flush(): void {
-    // Nobody may read before the events of all applied transactions are there, so reads go on only now.
+    // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
       const { last } = this.#waiting
-      this.#work(connection)
+      this.#process(connection)
       return this.#waiting.last > last
     })
-    for (const connection of this.#told)
-      if (connection.outbox.isWaiting) this.#endListening(connection)
-    if (this.#told.size > 0) this.#told.clear()
-    const { isServing } = this.#stage.zab
+    for (const connection of this.#notified)
+      if (connection.outbox.isWaiting) this.#completePoll(connection)
+    if (this.#notified.size > 0) this.#notified.clear()
+    const { isServing } = this.#serverContext.zab
     if (this.#wasServing && !isServing) {
       // The clients hold their next requests back, so these can still go to another server.
-      for (const connection of this.#connections.values()) this.#endListening(connection)
+      for (const connection of this.#connections.values()) this.#completePoll(connection)
     }
     this.#wasServing = isServing
     const holders = Math.max(this.#watchers.connections, this.#bySession.size)
@@ -150,18 +150,18 @@ export class TreeFront implements Front {
   timeout(timer: string): void {
     if (timer !== clientsTimer) return
     this.#isTicking = false
-    const now = this.#stage.context.elapsed()
-    const { unheardMs } = this.#stage.zab
+    const now = this.#serverContext.context.elapsed()
+    const { unheardMs } = this.#serverContext.zab
     for (const connection of this.#connections.values()) {
-      // The heartbeats of the client do not reach the leader. It must hear so before its session expires.
+      // The heartbeats of the client do not reach the leader. It must find out before its session expires.
       if (unheardMs > connection.timeoutMs / 3) this.#close(connection)
-      else if ((connection.listening?.dueAt ?? now + 1) <= now) this.#endListening(connection)
+      else if ((connection.poll?.dueAt ?? now + 1) <= now) this.#completePoll(connection)
     }
-    if (this.#heard.size > 0) {
-      const touch: TreeOperation = { type: 'touch', sessions: [...this.#heard] }
-      // A heartbeat passes no admission, because it becomes no transaction.
-      const code = this.#stage.zab.submit(touch, this.#waiting.nextNumber())
-      if (code === undefined) this.#heard = new Set()
+    if (this.#touched.size > 0) {
+      const touch: TreeOperation = { type: 'touch', sessions: [...this.#touched] }
+      // A heartbeat bypasses admission control, because it becomes no transaction.
+      const code = this.#serverContext.zab.submit(touch, this.#waiting.nextNumber())
+      if (code === undefined) this.#touched = new Set()
     }
     if (this.#connections.size > 0) this.#tick()
   }
@@ -170,11 +170,11 @@ export class TreeFront implements Front {
 
   #connect(client: NodeId, message: TreeConnect): void {
     const { id, session, timeoutMs, credentials } = message
-    const { context, zab } = this.#stage
+    const { context, zab } = this.#serverContext
     const digests = credentials.map(digestOf)
     const isSuper = digests.some((one) => one === this.#config.superDigest)
     const who = { digests, address: context.addressOf?.(client) ?? null, isSuper }
-    // An ensemble that was founded anew may lack writes of a session, so the session must not go on there.
+    // A recovered ensemble may lack a session's writes, so the secret binds the session to this cluster ID.
     const secret = `${zab.storage.memory.founding} ${message.secret}`
     const op: TreeOperation =
       session === null
@@ -189,117 +189,120 @@ export class TreeFront implements Front {
   }
 
   #listen(connection: Connection, { id, waitMs, again }: TreeListen): void {
-    this.#endListening(connection)
-    connection.listening = { id, dueAt: this.#stage.context.elapsed() + waitMs }
+    this.#completePoll(connection)
+    connection.poll = { id, dueAt: this.#serverContext.context.elapsed() + waitMs }
     if (again) connection.outbox.rewind()
-    if (again || connection.outbox.isWaiting || !this.#stage.zab.isServing)
-      this.#endListening(connection)
+    if (again || connection.outbox.isWaiting || !this.#serverContext.zab.isServing)
+      this.#completePoll(connection)
   }
 
-  #endListening(connection: Connection): void {
-    const { listening, client } = connection
-    if (listening === undefined) return
-    connection.listening = undefined
-    const result = this.#stage.zab.isServing ? null : refused('not-serving')
-    this.#reply(client, listening.id, result, connection)
+  #completePoll(connection: Connection): void {
+    const { poll, client } = connection
+    if (poll === undefined) return
+    connection.poll = undefined
+    const result = this.#serverContext.zab.isServing ? null : refused('not-serving')
+    this.#reply(client, poll.id, result, connection)
   }
 
   #close(connection: Connection): void {
-    const { name, session, listening, client, turns } = connection
+    const { name, session, poll, client, sequencer } = connection
     this.#connections.delete(name)
     if (this.#bySession.get(session) === connection) this.#bySession.delete(session)
     this.#watchers.forget(connection)
     this.#scheduler.delete(connection)
-    connection.listening = undefined
-    // No answer follows, because the events in front of it would be missing.
-    const ids = [...turns.takeIds(0), ...(listening === undefined ? [] : [listening.id])]
+    connection.poll = undefined
+    // No response follows, because the events before it would be missing.
+    const ids = [...sequencer.takeIds(0), ...(poll === undefined ? [] : [poll.id])]
     for (const id of ids) this.#reply(client, id, refused('not-connected'))
   }
 
   #tick(): void {
     if (this.#isTicking) return
     this.#isTicking = true
-    this.#stage.context.setTimer(clientsTimer, this.#stage.config.tickMs)
+    this.#serverContext.context.setTimer(clientsTimer, this.#serverContext.config.tickMs)
   }
 
   // Requests
 
-  #take(connection: Connection, ask: TreeAsk): void {
+  #take(connection: Connection, request: TreeAsk): void {
     const { openMax, newsMax } = this.#config
     if (
-      !connection.turns.hasRoomFor(ask.turn, openMax) ||
+      !connection.sequencer.hasRoomFor(request.turn, openMax) ||
       connection.outbox.size > newsMax + openMax
     ) {
-      return this.#reply(connection.client, ask.id, refused('overloaded'))
+      return this.#reply(connection.client, request.id, refused('overloaded'))
     }
-    if (connection.turns.take(ask)) return this.#work(connection)
+    if (connection.sequencer.take(request)) return this.#process(connection)
     connection.outbox.rewind()
-    this.#reply(connection.client, ask.id, null, connection)
+    this.#reply(connection.client, request.id, null, connection)
   }
 
-  /** Works on the requests of a connection whose turn has come. */
-  #work(connection: Connection): void {
-    const { turns } = connection
-    for (let { next } = turns; next !== undefined; next = turns.next) {
-      if (!this.#scheduler.admits(connection, this.#stage.context.elapsed())) return
-      const { ask, turn } = next
-      const op = operationOf(ask, connection)
+  /** Processes a connection's requests that are next in sequence. */
+  #process(connection: Connection): void {
+    const { sequencer } = connection
+    for (let { next } = sequencer; next !== undefined; next = sequencer.next) {
+      if (!this.#scheduler.admits(connection, this.#serverContext.context.elapsed())) return
+      const { request, turn } = next
+      const op = operationOf(request, connection)
       // A client reads its own writes.
-      if (op === undefined && turns.begun > 0) return
+      if (op === undefined && sequencer.begun > 0) return
       const code = this.#begin(op, connection, turn)
-      // The connection has used up its share. It goes on when one of its requests is done.
-      if (code === 'overloaded' && turns.begun > 0) return
+      // The connection has used up its share. It resumes when one of its requests is done.
+      if (code === 'overloaded' && sequencer.begun > 0) return
       if (code !== undefined && code !== 'bad-operation') {
-        for (const id of turns.takeIds(turn))
+        for (const id of sequencer.takeIds(turn))
           this.#reply(connection.client, id, refused(code), connection)
         return
       }
-      turns.begin()
+      sequencer.begin()
       if (code !== undefined) this.#finish(connection, turn, refused(code))
       else if (op === undefined)
-        this.#finish(connection, turn, this.#serve(connection, ask as Local))
+        this.#finish(connection, turn, this.#serve(connection, request as LocalRequest))
     }
   }
 
-  /** Hands an operation to the leader. Returns the reason if this server cannot work now. */
+  /** Forwards an operation to the leader. Returns the reason if this server cannot serve now. */
   #begin(
     op: TreeOperation | undefined,
     connection: Connection,
     turn: number,
   ): ServerRefusal | undefined {
-    if (op === undefined) return this.#stage.zab.isServing ? undefined : 'not-serving'
+    if (op === undefined) return this.#serverContext.zab.isServing ? undefined : 'not-serving'
     return this.#waiting.submit(op, connection.load, { type: 'ask', connection, turn })
   }
 
-  /** Does what this server can do alone. */
-  #serve(connection: Connection, ask: Local): TreeResult {
-    switch (ask.type) {
+  /** Serves a request locally. */
+  #serve(connection: Connection, request: LocalRequest): TreeResult {
+    switch (request.type) {
       case 'read': {
-        const { query, watch } = ask
-        const { answer } = this.#stage.replica.query({ query, who: connection.who }) as Applied
+        const { query, watch } = request
+        const { answer } = this.#serverContext.replica.query({
+          query,
+          who: connection.who,
+        }) as Applied
         if (watch && answer.type !== 'refused' && !this.#watchers.add(connection, watchOf(query))) {
           return refused('too-many-watches')
         }
         return { type: 'ok', answer }
       }
       case 'watch':
-        return this.#watchers.add(connection, ask.watch) ? done : refused('too-many-watches')
+        return this.#watchers.add(connection, request.watch) ? done : refused('too-many-watches')
       case 'rewatch':
-        if (!this.#watchers.bring(connection, ask.watches)) return refused('too-many-watches')
-        if (ask.since === null) return done
-        for (const event of this.#watchers.resume(connection, ask.since, this.#zxid)) {
+        if (!this.#watchers.restore(connection, request.watches)) return refused('too-many-watches')
+        if (request.since === null) return done
+        for (const event of this.#watchers.resume(connection, request.since, this.#zxid)) {
           connection.outbox.add({ type: 'event', event })
         }
         return done
       case 'unwatch':
-        this.#watchers.remove(connection, ask.watch)
+        this.#watchers.remove(connection, request.watch)
         return done
       default:
-        return unreachable(ask)
+        return unreachable(request)
     }
   }
 
-  /** A request of this server was answered by the leader, or by a transaction. */
+  /** Completes a forwarded request, with or without a transaction. */
   #settle(request: number, result: TreeResult): void {
     const waiting = this.#waiting.take(request)
     if (waiting === undefined) return
@@ -320,10 +323,10 @@ export class TreeFront implements Front {
       client,
       session,
       timeoutMs,
-      turns: new Turns(),
+      sequencer: new RequestSequencer(),
       outbox: new Outbox(),
       load: { count: 0, bytes: 0 },
-      listening: undefined,
+      poll: undefined,
     }
     this.#connections.set(name, connection)
     this.#bySession.set(session, connection)
@@ -334,34 +337,34 @@ export class TreeFront implements Front {
 
   #finish(connection: Connection, turn: number, result: TreeResult): void {
     connection.outbox.add({ type: 'answer', turn, result, zxid: this.#zxid })
-    this.#told.add(connection)
-    const id = connection.turns.finish(turn)
+    this.#notified.add(connection)
+    const id = connection.sequencer.finish(turn)
     if (id !== undefined) this.#reply(connection.client, id, null, connection)
   }
 
   // Changes
 
-  /** Tells the watchers of a change, and then its client. */
-  #show({ txn, value }: Delivered): void {
+  /** Notifies a change's watchers, and then responds to its client. */
+  #onApplied({ txn, value }: Delivered): void {
     this.#zxid = txn.zxid
     if (txn.origin === null) return
     const change = txn.op as TreeChange
     const { answer, events } = value as Applied
     for (const one of events) {
-      for (const connection of this.#watchers.fire(one)) this.#tell(connection, one.event)
+      for (const connection of this.#watchers.fire(one)) this.#notify(connection, one.event)
     }
-    const over = change.type === 'session' ? this.#bySession.get(change.id) : undefined
-    if (txn.origin.server === this.#stage.context.id) {
+    const superseded = change.type === 'session' ? this.#bySession.get(change.id) : undefined
+    if (txn.origin.server === this.#serverContext.context.id) {
       this.#settle(txn.origin.request, { type: 'ok', answer })
     }
-    if (over !== undefined) this.#close(over)
+    if (superseded !== undefined) this.#close(superseded)
   }
 
-  #tell(connection: Connection, event: TreeEvent): void {
-    this.#told.add(connection)
+  #notify(connection: Connection, event: TreeEvent): void {
+    this.#notified.add(connection)
     if (connection.outbox.size < this.#config.newsMax)
       connection.outbox.add({ type: 'event', event })
-    // The client does not listen. It may come back, and hear that it has missed something.
+    // The client is not polling. If it reconnects, it learns that it missed events.
     else this.#close(connection)
   }
 
@@ -372,12 +375,15 @@ export class TreeFront implements Front {
     }
     const zxid = connection?.outbox.isWaiting === false ? this.#zxid : noZxid
     const reply: TreeReply = { type: 'TreeReply', re, result, first, news, zxid }
-    this.#stage.context.send(to, reply)
+    this.#serverContext.context.send(to, reply)
   }
 }
 
-/** What a server can do without its leader. */
-type Local = Extract<Ask, { readonly type: 'read' | 'watch' | 'rewatch' | 'unwatch' }>
+/** A request that a server serves without its leader. */
+type LocalRequest = Extract<
+  SessionRequest,
+  { readonly type: 'read' | 'watch' | 'rewatch' | 'unwatch' }
+>
 
 const done: TreeResult = { type: 'ok', answer: { type: 'written', results: [] } }
 
@@ -385,13 +391,16 @@ function refused(code: ServerRefusal): TreeResult {
   return { type: 'refused', code }
 }
 
-/** What the leader must do for a request; `undefined` if this server can do it alone. */
-function operationOf(ask: Ask, { session, id: connection }: Connection): TreeOperation | undefined {
-  switch (ask.type) {
+/** The operation to forward for a request; `undefined` if it is served locally. */
+function operationOf(
+  request: SessionRequest,
+  { session, id: connection }: Connection,
+): TreeOperation | undefined {
+  switch (request.type) {
     case 'write':
-      return { type: 'write', writes: ask.writes, session, connection }
+      return { type: 'write', writes: request.writes, session, connection }
     case 'read-latest':
-      return { type: 'read', query: ask.query, session, connection }
+      return { type: 'read', query: request.query, session, connection }
     case 'sync':
       return { type: 'sync' }
     case 'close':
@@ -402,6 +411,6 @@ function operationOf(ask: Ask, { session, id: connection }: Connection): TreeOpe
     case 'unwatch':
       return undefined
     default:
-      return unreachable(ask)
+      return unreachable(request)
   }
 }

@@ -1,17 +1,17 @@
 /**
- * The way back after half of the voters or more have lost their disks. The protocol has no such way:
- * a person must decide that these disks never come back.
+ * Disaster recovery after half of the voters or more have lost their disks. The protocol cannot do this
+ * itself: an operator must decide that these disks never come back.
  *
- * One survivor gives its whole history to a new ensemble. Transactions that only the lost servers had
- * are gone, even if they were acknowledged. The new ensemble has a new founding, so it ignores a
- * server that starts from an old disk.
+ * One survivor gives its whole history to a new ensemble. Transactions that only the lost servers had are
+ * gone, even if they were acknowledged. The new ensemble has a new cluster ID, so it ignores a server that
+ * starts from an old disk.
  */
 import type { NodeId, Random, RecoveredState } from '@lockstep/process'
 import { drawFounding } from '@lockstep/process/replication'
 import { type DiskRecord, type SavedSnapshot, Storage } from './storage.ts'
 import type { Zxid } from './zxid.ts'
 
-/** What the disk of a survivor holds, and how it becomes the disk of a new ensemble. */
+/** A summary of a survivor's disk, and the records that make it the disk of a new ensemble. */
 export interface EnsembleRefounding {
   /** Append these records to the log. Then give each voter a copy of the disk. */
   readonly records: readonly unknown[]

@@ -2,22 +2,22 @@ import type { Milliseconds } from '@lockstep/process'
 import type { SessionId } from './znode.ts'
 
 /**
- * When the leader last heard of each session. The clocks are not replicated: a new leader gives every
- * session its full time again.
+ * The last heartbeat of each session, on the leader. This is not replicated: a new leader restarts every
+ * session's timeout.
  */
-export class SessionClocks {
-  readonly #heardAt = new Map<SessionId, Milliseconds>()
+export class SessionTracker {
+  readonly #receivedAt = new Map<SessionId, Milliseconds>()
 
   constructor(sessions: Iterable<SessionId>, now: Milliseconds) {
-    for (const id of sessions) this.#heardAt.set(id, now)
+    for (const id of sessions) this.#receivedAt.set(id, now)
   }
 
   touch(id: SessionId, now: Milliseconds): void {
-    this.#heardAt.set(id, now)
+    this.#receivedAt.set(id, now)
   }
 
   forget(id: SessionId): void {
-    this.#heardAt.delete(id)
+    this.#receivedAt.delete(id)
   }
 
   /** The sessions that were silent for longer than their timeout. Unknown sessions have none. */
@@ -26,9 +26,9 @@ export class SessionClocks {
     timeoutOf: (id: SessionId) => Milliseconds | undefined,
   ): readonly SessionId[] {
     const silent: SessionId[] = []
-    for (const [id, heardAt] of this.#heardAt) {
+    for (const [id, heardAt] of this.#receivedAt) {
       const timeoutMs = timeoutOf(id)
-      if (timeoutMs === undefined) this.#heardAt.delete(id)
+      if (timeoutMs === undefined) this.#receivedAt.delete(id)
       else if (now - heardAt > timeoutMs) silent.push(id)
     }
     return silent

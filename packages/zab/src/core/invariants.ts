@@ -3,13 +3,13 @@ import type { Zab } from './zab.ts'
 
 /**
  * Checks the invariants of a server at the end of every turn. They hold for every message that it may
- * receive, and for every disk that it accepts. A server that breaks one of them must end: it might
+ * receive, and for every disk that it accepts. A server that breaks one of them must crash: it might
  * acknowledge or commit transactions that it does not have.
  *
- * The invariants of a single step are checked in that step, in `History`, `Storage`, `Leading`,
- * `Ordering` and `Channel`.
+ * The invariants of a single step are checked in that step, in `History`, `Storage`, `Leading`, `Proposer`
+ * and `Channel`.
  */
-export function assertSound(zab: Pick<Zab, 'storage' | 'leading'>, applied: number): void {
+export function assertInvariants(zab: Pick<Zab, 'storage' | 'leading'>, applied: number): void {
   const { storage, leading } = zab
   const { history, durable, acceptedEpoch, currentEpoch } = storage
   const last = history.last.index

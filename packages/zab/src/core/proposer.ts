@@ -4,35 +4,35 @@ import type { ZabConfig } from './config.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import type { Settlement } from './settled.ts'
-import { Stalls } from './stalls.ts'
+import type { NonTxnOutcome } from './non-txn-outcomes.ts'
+import { PauseDetector } from './pause-detector.ts'
 import type { Now, Primary } from './state-machine.ts'
 import type { Storage } from './storage.ts'
 import type { Origin } from './txn.ts'
 import type { Zxid } from './zxid.ts'
 
-/** The answer to a request that is not a transaction, and the server that waits for it. */
-export interface Addressed {
+/** The outcome of a request that did not become a transaction, and its origin server. */
+export interface AddressedOutcome {
   readonly server: NodeId
-  readonly settlement: Settlement
+  readonly settlement: NonTxnOutcome
 }
 
 /**
- * How a leader turns operations into transactions.
+ * Turns operations into proposals, on the leader.
  *
- * Only so many transactions may wait for a majority. Further operations wait in the order of their
- * arrival, so no client starves. Urgent ones need no room, and what is due goes before all that do.
+ * The number of uncommitted proposals is limited. Further operations wait in FIFO order, so no client
+ * starves. Urgent ones bypass the limit, and the machine's own due operations precede the ordinary ones.
  */
-export class Ordering {
+export class Proposer {
   readonly #context: NodeContext
   readonly #config: ZabConfig
   readonly #rules: Rules
   readonly #storage: Storage
   readonly #replica: Replica
   readonly #backlog: Backlog
-  readonly #stalls: Stalls
-  #answers: Addressed[] = []
-  /** The name of the next transaction; `undefined` while no epoch has a number for it. */
+  readonly #pauses: PauseDetector
+  #outcomes: AddressedOutcome[] = []
+  /** The next zxid; `undefined` while no epoch has a counter left for it. */
   #next: Zxid | undefined
   #primary: Primary | undefined
   /** The index up to which everything is committed. */
@@ -52,11 +52,11 @@ export class Ordering {
     this.#storage = storage
     this.#replica = replica
     this.#backlog = new Backlog(config)
-    this.#stalls = new Stalls(config.tickMs)
+    this.#pauses = new PauseDetector(config.tickMs)
   }
 
-  /** Whether there is a name for another transaction. */
-  get hasNumber(): boolean {
+  /** Whether another zxid is available. */
+  get hasZxid(): boolean {
     return this.#next !== undefined
   }
 
@@ -65,16 +65,16 @@ export class Ordering {
     return this.#backlog.size
   }
 
-  /** A majority has entered an epoch, whose numbers the next transactions get. */
+  /** A quorum has entered an epoch, from which the next zxids come. */
   enter(epoch: number, committed: number): void {
     this.#committed = committed
     this.#next = this.#rules.nextZxid({ epoch, counter: 0 }, this.#config.counterMax)
   }
 
-  /** Orders an operation of the machine now or later. Returns false if too much of its server waits. */
+  /** Proposes an operation now or later. Returns false if its origin server's backlog is full. */
   take(op: unknown, origin: Origin): boolean {
     const isUrgent = this.#replica.isUrgent(op)
-    if (isUrgent ? this.hasNumber : this.queued === 0 && this.#hasRoom) {
+    if (isUrgent ? this.hasZxid : this.queued === 0 && this.#hasRoom) {
       this.#propose(op, origin)
       return true
     }
@@ -83,47 +83,50 @@ export class Ordering {
     return true
   }
 
-  /** Orders a transaction of the leader itself; `hasNumber`. */
+  /** Proposes an empty transaction. Requires `hasZxid`. */
   proposeEmpty(): void {
     this.#append(null, null)
   }
 
-  /** Time has passed, so something may be due without a client. */
+  /** Time has passed, so the machine may have due operations. */
   tick(): void {
-    this.#stalls.tick(this.#context.elapsed())
+    this.#pauses.tick(this.#context.elapsed())
     this.#isDue = true
     this.advance(this.#committed)
   }
 
-  /** Orders what waits, as far as there is room now that everything up to an index is committed. */
+  /** Proposes queued operations, as far as the new commit index makes room. */
   advance(committed: number): void {
     assert(committed >= this.#committed, 'what a leader has committed stays committed')
     this.#committed = committed
-    while (this.#backlog.hasUrgent && this.hasNumber) this.#proposeOldest()
+    while (this.#backlog.hasUrgent && this.hasZxid) this.#proposeOldest()
     if (this.#isDue && this.#hasRoom) this.#proposeDue()
     while (this.queued > 0 && this.#hasRoom) this.#proposeOldest()
   }
 
-  /** Refuses everything that waits. Its clients can go to the next leader. */
+  /** Rejects all queued operations. Their clients can retry at the next leader. */
   end(): void {
     while (this.queued > 0) {
       const { server, request } = this.#backlog.shift().origin
-      this.#answers.push({ server, settlement: { type: 'Declined', request, code: 'not-serving' } })
+      this.#outcomes.push({
+        server,
+        settlement: { type: 'Declined', request, code: 'not-serving' },
+      })
     }
   }
 
-  /** The answers without a transaction since the last call. */
-  takeAnswers(): readonly Addressed[] {
-    const answers = this.#answers
-    if (answers.length > 0) this.#answers = []
-    return answers
+  /** The outcomes without a transaction since the last call. */
+  takeOutcomes(): readonly AddressedOutcome[] {
+    const outcomes = this.#outcomes
+    if (outcomes.length > 0) this.#outcomes = []
+    return outcomes
   }
 
   get #hasRoom(): boolean {
     const { history } = this.#storage
     const { pendingMax, pendingBytesMax } = this.#config
     return (
-      this.hasNumber &&
+      this.hasZxid &&
       history.last.index - this.#committed < pendingMax &&
       history.bytesAfter(this.#committed) < pendingBytesMax
     )
@@ -148,7 +151,7 @@ export class Ordering {
     if (change !== undefined) return this.#append(change, origin)
     const { server, request } = origin
     const after = this.#storage.history.last.zxid
-    this.#answers.push({ server, settlement: { type: 'Unchanged', request, after } })
+    this.#outcomes.push({ server, settlement: { type: 'Unchanged', request, after } })
   }
 
   #append(op: unknown, origin: Origin | null): void {
@@ -163,7 +166,7 @@ export class Ordering {
     return this.#next
   }
 
-  /** The machine as a primary. It must have everything of earlier leaders by now. */
+  /** The machine's primary. All transactions of earlier leaders must be applied by now. */
   #lead(): Primary | undefined {
     this.#primary ??= this.#replica.lead(this.#now)
     return this.#primary
@@ -171,6 +174,6 @@ export class Ordering {
 
   get #now(): Now {
     const elapsed = this.#context.elapsed()
-    return { wall: this.#context.wall(), elapsed, stalledMs: this.#stalls.upTo(elapsed) }
+    return { wall: this.#context.wall(), elapsed, stalledMs: this.#pauses.upTo(elapsed) }
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { treeServer } from '../../src/index.ts'
-import { ZooKeeperFront } from '../../src/node/zookeeper/serving/front.ts'
+import { ZooKeeperProcessor } from '../../src/node/zookeeper/serving/processor.ts'
 import { clientPortDefaults as settings } from '../../src/node/zookeeper/settings.ts'
 import { jute, type Op, op } from './wire-client.ts'
 
@@ -35,7 +35,9 @@ function server() {
   node.start({ snapshot: undefined, first: 0, entries: [] })
   pass(500)
   const facts = { port: 0, directory: '', disk: () => ({ logBytes: 0, snapshotBytes: 0 }) }
-  const front = node.addFront((stage) => new ZooKeeperFront(stage, { settings, facts, warn() {} }))
+  const front = node.addFront(
+    (stage) => new ZooKeeperProcessor(stage, { settings, facts, warn() {} }),
+  )
   const connect = () => {
     const socket = {
       address: '127.0.0.1',

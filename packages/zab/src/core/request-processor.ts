@@ -4,34 +4,34 @@ import type { ZabConfig } from './config.ts'
 import type { NodeContext } from './node-context.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
-import type { Settlement } from './settled.ts'
+import type { NonTxnOutcome } from './non-txn-outcomes.ts'
 import type { Zab } from './zab.ts'
 
-/** The side of a server that its clients see. */
-export interface Front {
-  /** How many requests wait for an answer. */
+/** The client-facing side of a server. */
+export interface RequestProcessor {
+  /** The number of outstanding requests. */
   readonly open: number
-  /** Takes a message that is not from a server. Returns false if it has a wrong form. */
+  /** Handles a client message. Returns false if it is malformed. */
   receive?(from: NodeId, message: Message): boolean
-  /** Transactions were applied, all of them before this call. */
+  /** Responds to transactions, all of which were applied before this call. */
   answer(delivered: readonly Delivered[]): void
-  /** The leader answered a request without a transaction. */
-  settle(one: Settlement): void
-  /** The server lost its leader. Nobody knows what becomes of the open requests. */
+  /** The leader completed a request without a transaction. */
+  settle(one: NonTxnOutcome): void
+  /** The server lost its leader, so the outcome of outstanding requests is unknown. */
   leave(): void
-  /** The turn ends. */
+  /** Called at the end of a turn. */
   flush?(): void
   /** A timer fired. Timers of the protocol come here too. */
   timeout?(timer: string): void
 }
 
-/** What a front works with. */
-export interface Backstage {
+/** The server components that a request processor uses. */
+export interface ServerContext {
   readonly context: Omit<NodeContext, 'send'> & Pick<Context, 'send'>
   readonly config: ZabConfig
   readonly rules: Rules
   readonly zab: Zab
   readonly replica: Replica
-  /** All fronts of a server share it, because the leader has one limit for the server. */
+  /** All request processors of a server share it, because the leader has one limit for the server. */
   readonly admission: Admission
 }

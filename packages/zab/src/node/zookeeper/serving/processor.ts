@@ -1,26 +1,26 @@
 // Over 450 lines: the order of a connection's replies rests on all of these steps together.
 /**
- * What one server does for ZooKeeper's clients. It does no I/O: bytes come in by `received`, and go out
- * through the `Socket` of each connection.
+ * The request processor for ZooKeeper's clients. It does no I/O: bytes come in through `received`, and go out
+ * through each connection's `Socket`.
  *
- * The replies of a connection have the order of its requests, and need no queue for that:
+ * A connection's replies are in request order, without a reorder queue:
  *
- * 1. Writes follow each other to the leader, which keeps their order. Each becomes a transaction, also if it
+ * 1. Writes are pipelined to the leader, which keeps their order. Each becomes a transaction, even if it
  *    fails, so their replies come in order too.
- * 2. Any other request waits until those writes are answered. So a client reads its own writes.
- * 3. Nothing begins before the request in front of it. What cannot begin stays in the socket, so overload
- *    slows a client down and refuses nothing.
+ * 2. Any other request waits until those writes complete. So a client reads its own writes.
+ * 3. No request starts before its predecessor. The rest stay in the socket, so overload causes backpressure
+ *    instead of errors.
  *
- * ZooKeeper's protocol cannot say that an outcome is unknown. A server closes the connection then, which
- * clients report as a connection loss. Their sessions go on elsewhere.
+ * ZooKeeper's protocol cannot express an unknown outcome. The server closes the connection instead, which
+ * clients report as a connection loss. Their sessions continue elsewhere.
  */
 import { randomBytes } from 'node:crypto'
 import type { GatewayNode } from '@lockstep/host'
 import { assert, type Milliseconds } from '@lockstep/process'
-import type { Backstage, Front } from '../../../core/front.ts'
-import { OpenRequests } from '../../../core/open-requests.ts'
+import type { ServerContext, RequestProcessor } from '../../../core/request-processor.ts'
+import { OutstandingRequests } from '../../../core/outstanding-requests.ts'
 import type { Delivered } from '../../../core/replica.ts'
-import type { Settlement } from '../../../core/settled.ts'
+import type { NonTxnOutcome } from '../../../core/non-txn-outcomes.ts'
 import {
   compareZxids,
   isSameZxid,
@@ -31,22 +31,28 @@ import {
 } from '../../../core/zxid.ts'
 import type { TreeChange } from '../../../tree/change.ts'
 import { type Applied, TreeMachine } from '../../../tree/machine.ts'
-import type { DueOperation, TreeAnswer, TreeOperation } from '../../../tree/operation.ts'
+import type { DueOperation, TreeResponse, TreeOperation } from '../../../tree/operation.ts'
 import { Scheduler } from '../../../tree/serving/scheduler.ts'
 import type { SessionId } from '../../../tree/znode.ts'
 import type { ClientPortSettings } from '../settings.ts'
 import { MalformedError } from '../wire/jute.ts'
 import { bitsOf, expired, passwordBytes } from '../wire/replies.ts'
 import type { Connect } from '../wire/requests.ts'
-import { type Asked, type Attached, Connection, type Shared, type Socket } from './connection.ts'
-import { answerWord, type ServerFacts } from './four-letter-words.ts'
+import {
+  type ParsedRequest,
+  type AttachedSession,
+  Connection,
+  type SharedState,
+  type Socket,
+} from './connection.ts'
+import { runFourLetterWord, type HostInfo } from './four-letter-words.ts'
 import { HardQuotas } from './hard-quotas.ts'
 import { isLost } from './lost-zxid.ts'
-import { type Forwarded, isForwarded, serve, type Sources } from './local.ts'
+import { type Forwarded, isForwarded, serve, type LocalState } from './local.ts'
 import { reserved } from './reserved.ts'
-import { sessionHex } from './shown.ts'
+import { sessionHex } from './display.ts'
 import { Traffic } from './traffic.ts'
-import { Watching } from './watching.ts'
+import { ZooKeeperWatchManager } from './watch-manager.ts'
 import { beyondLimit, type Plan, planOf, replyOf, type WriteRequest } from './writes.ts'
 
 /** The timer that tells the leader which sessions are alive. */
@@ -54,10 +60,10 @@ const clientsTimer = 'zookeeper clients'
 
 const handshakeMs: Milliseconds = 10_000
 
-/** The most writes of one connection that wait for the leader. */
+/** The maximum number of in-flight writes per connection. */
 const inFlightMax = 1000
 
-/** A connection that cannot go on is read until so much waits. */
+/** A blocked connection is still read until this much is buffered. */
 const bufferedBytesMax = 64 * 1024
 
 /** While a client has this much to read, its requests wait. */
@@ -67,28 +73,26 @@ const stalledBytes = 1024 * 1024
 const unreadBytesMax = 32 * 1024 * 1024
 
 /** A request that waits for the leader. */
-interface Waiting {
+interface Pending {
   readonly connection: Connection
-  readonly asked: Asked
-  /** Of a write. */
+  readonly parsed: ParsedRequest
+  /** Set for a write. */
   readonly plan?: Plan
-  /** Of a connect. */
+  /** Set for a connect. */
   readonly password?: string
 }
-
-/** What a front needs beside its server. */
-export interface Surroundings extends Pick<GatewayNode, 'show' | 'warn'> {
+export interface ProcessorOptions extends Pick<GatewayNode, 'show' | 'warn'> {
   readonly settings: ClientPortSettings
-  readonly facts: ServerFacts
+  readonly facts: HostInfo
 }
 
-/** ZooKeeper's clients at one server. Every method is a step of the server's process, or a part of one. */
-export class ZooKeeperFront implements Front {
-  readonly #stage: Backstage
-  readonly #around: Surroundings
-  readonly #sources: Sources
-  readonly #waiting: OpenRequests<Waiting>
-  readonly #shared: Shared = { traffic: new Traffic(), writing: new Set() }
+/** Serves ZooKeeper's clients. Every method is a step of the server's process, or a part of one. */
+export class ZooKeeperProcessor implements RequestProcessor {
+  readonly #serverContext: ServerContext
+  readonly #options: ProcessorOptions
+  readonly #sources: LocalState
+  readonly #waiting: OutstandingRequests<Pending>
+  readonly #shared: SharedState = { traffic: new Traffic(), writing: new Set() }
   readonly #connections = new Set<Connection>()
   readonly #bySession = new Map<SessionId, Connection>()
   readonly #countByAddress = new Map<string, number>()
@@ -98,16 +102,16 @@ export class ZooKeeperFront implements Front {
   #seen: number
   #isTicking = false
 
-  constructor(stage: Backstage, around: Surroundings) {
-    const { machine, applied } = stage.replica
+  constructor(serverContext: ServerContext, options: ProcessorOptions) {
+    const { machine, applied } = serverContext.replica
     assert(machine instanceof TreeMachine, "ZooKeeper's clients need a server with the tree")
-    const { settings } = around
-    this.#stage = stage
-    this.#around = around
-    this.#sources = { machine, settings, watching: new Watching(settings.watchesMax) }
-    this.#waiting = new OpenRequests(stage)
-    this.#scheduler = new Scheduler(stage.context)
-    this.#quotas = new HardQuotas(stage, around, (op) => this.#order(op))
+    const { settings } = options
+    this.#serverContext = serverContext
+    this.#options = options
+    this.#sources = { machine, settings, watches: new ZooKeeperWatchManager(settings.watchesMax) }
+    this.#waiting = new OutstandingRequests(serverContext)
+    this.#scheduler = new Scheduler(serverContext.context)
+    this.#quotas = new HardQuotas(serverContext, options, (op) => this.#submitOwn(op))
     this.#seen = applied.index
   }
 
@@ -117,20 +121,20 @@ export class ZooKeeperFront implements Front {
 
   // Called for the sockets
 
-  /** Takes a new socket; `undefined` if there are too many. */
+  /** Accepts a new socket; `undefined` if there are too many. */
   accept(socket: Socket): Connection | undefined {
-    const { maxCnxns, maxClientCnxns } = this.#around.settings
+    const { maxCnxns, maxClientCnxns } = this.#options.settings
     const { address } = socket
     const count = this.#countByAddress.get(address) ?? 0
     if (this.#connections.size >= maxCnxns || (maxClientCnxns > 0 && count >= maxClientCnxns)) {
-      this.#around.warn('refused a client: too many connections', {
+      this.#options.warn('refused a client: too many connections', {
         address,
         maxClientCnxns,
         maxCnxns,
       })
       return undefined
     }
-    const connection = new Connection(socket, this.#shared, this.#stage.context.elapsed())
+    const connection = new Connection(socket, this.#shared, this.#serverContext.context.elapsed())
     this.#connections.add(connection)
     this.#countByAddress.set(address, count + 1)
     this.#tick()
@@ -143,22 +147,22 @@ export class ZooKeeperFront implements Front {
     if (chunk === null) connection.hasEnded = true
     else {
       connection.frames.push(chunk)
-      connection.isHeard = true
+      connection.isActive = true
     }
-    this.#work(connection)
+    this.#process(connection)
   }
 
-  /** The operating system has taken some bytes. Returns whether the connection should `resume`. */
+  /** The operating system has accepted some bytes. Returns whether the connection should `resume`. */
   written(connection: Connection, bytes: number): boolean {
     const wasStalled = connection.unsentBytes > stalledBytes
     connection.written(bytes)
     // Its pings may be stuck behind its requests, but a client that reads is alive.
-    connection.isHeard ||= wasStalled
+    connection.isActive ||= wasStalled
     return wasStalled
   }
 
   resume(connection: Connection): void {
-    this.#work(connection)
+    this.#process(connection)
   }
 
   /** Ends a connection and its watches. Its session stays. */
@@ -171,7 +175,7 @@ export class ZooKeeperFront implements Front {
     if (attached !== undefined && this.#bySession.get(attached.session) === connection) {
       this.#bySession.delete(attached.session)
     }
-    this.#sources.watching.forget(connection)
+    this.#sources.watches.forget(connection)
     this.#scheduler.delete(connection)
     connection.next?.show?.('ConnectionLoss')
     connection.shown?.left()
@@ -182,44 +186,44 @@ export class ZooKeeperFront implements Front {
   // Called by the server
 
   answer(delivered: readonly Delivered[]): void {
-    const { index } = this.#stage.replica.applied
-    // A snapshot took the place of some changes, and nobody knows their events.
+    const { index } = this.#serverContext.replica.applied
+    // A snapshot replaced some transactions, so their events are unknown.
     if (index !== this.#seen + delivered.length) this.#closeSessions()
     this.#seen = index
     this.#quotas.applied(delivered)
     if (this.#connections.size + this.open === 0) return
-    const now = this.#stage.context.elapsed()
-    for (const one of delivered) this.#show(one, now)
+    const now = this.#serverContext.context.elapsed()
+    for (const one of delivered) this.#onApplied(one, now)
   }
 
-  settle(one: Settlement): void {
+  settle(one: NonTxnOutcome): void {
     const waiting = this.#take(one.request)
     if (waiting === undefined) return
-    const { connection, asked } = waiting
+    const { connection, parsed } = waiting
     if (one.type === 'Declined') {
       if (one.code !== 'not-serving') this.#warn(connection, `the leader said ${one.code}`)
-      return this.#lose(waiting)
+      return this.#dropConnection(waiting)
     }
-    assert(asked.request.type === 'sync', 'every other request becomes a transaction')
-    const { replica, context } = this.#stage
-    const answered = { zxid: replica.applied.zxid, now: context.elapsed(), isTxn: false }
-    connection.reply(asked, { path: asked.request.path }, answered)
+    assert(parsed.request.type === 'sync', 'every other request becomes a transaction')
+    const { replica, context } = this.#serverContext
+    const stamp = { zxid: replica.applied.zxid, now: context.elapsed(), isTxn: false }
+    connection.reply(parsed, { path: parsed.request.path }, stamp)
   }
 
   leave(): void {
     for (const request of this.#waiting.abandoned()) {
       const waiting = this.#waiting.take(request)
-      if (waiting !== undefined) this.#lose(waiting)
+      if (waiting !== undefined) this.#dropConnection(waiting)
     }
     this.#closeSessions()
   }
 
   flush(): void {
     this.#quotas.align(this.#sources.machine.tree)
-    // Nobody may read before the events of all applied transactions are there, so reads go on only now.
+    // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
       const { last } = this.#waiting
-      this.#work(connection)
+      this.#process(connection)
       return this.#waiting.last > last
     })
     const { writing } = this.#shared
@@ -230,7 +234,7 @@ export class ZooKeeperFront implements Front {
   timeout(timer: string): void {
     if (timer !== clientsTimer) return
     this.#isTicking = false
-    const { zab, context } = this.#stage
+    const { zab, context } = this.#serverContext
     const { unheardMs } = zab
     const now = context.elapsed()
     const sessions: SessionId[] = []
@@ -243,49 +247,56 @@ export class ZooKeeperFront implements Front {
       } else if (unheardMs > attached.timeoutMs / 3) {
         // Its pings do not reach the leader. It must try another server before its session expires.
         this.close(connection)
-      } else if (connection.isHeard || isWaiting) sessions.push(attached.session)
-      connection.isHeard = false
+      } else if (connection.isActive || isWaiting) sessions.push(attached.session)
+      connection.isActive = false
     }
-    if (sessions.length > 0) this.#order({ type: 'touch', sessions })
+    if (sessions.length > 0) this.#submitOwn({ type: 'touch', sessions })
     if (this.#connections.size > 0) this.#tick()
   }
 
   // Requests
 
   /** Begins the requests of a connection in their order, as far as that is possible now. */
-  #work(connection: Connection): void {
-    const { context } = this.#stage
+  #process(connection: Connection): void {
+    const { context } = this.#serverContext
     for (let isFirst = true; this.#connections.has(connection); isFirst = false) {
       const now = context.elapsed()
-      const isFree = !connection.isBarred && connection.unsentBytes <= stalledBytes
+      const isFree = !connection.isBlocked && connection.unsentBytes <= stalledBytes
       const isUrgent = isFirst && connection.expectsHeartbeat
-      const mayGoOn = isFree && (isUrgent || this.#scheduler.admits(connection, now))
-      const asked = mayGoOn ? (connection.next ?? this.#next(connection, now)) : undefined
-      if (mayGoOn && asked === undefined) {
+      const mayProceed = isFree && (isUrgent || this.#scheduler.admits(connection, now))
+      const parsed = mayProceed ? (connection.next ?? this.#next(connection, now)) : undefined
+      if (mayProceed && parsed === undefined) {
         if (connection.hasEnded && connection.load.count === 0) this.close(connection)
         return connection.socket.setPaused(false)
       }
-      if (asked !== undefined)
-        connection.next = this.#begin(connection, asked, now) ? undefined : asked
-      if (asked === undefined || connection.next !== undefined) {
+      if (parsed !== undefined)
+        connection.next = this.#begin(connection, parsed, now) ? undefined : parsed
+      if (parsed === undefined || connection.next !== undefined) {
         return connection.socket.setPaused(connection.frames.buffered > bufferedBytesMax)
       }
     }
   }
 
-  #next(connection: Connection, now: Milliseconds): Asked | undefined {
+  #next(connection: Connection, now: Milliseconds): ParsedRequest | undefined {
     const word = connection.attached === undefined ? connection.frames.word : undefined
     if (word !== undefined && /^[a-z]{4}$/.test(word)) {
       const { traffic } = this.#shared
       traffic.received++
       connection.traffic.received++
-      const server = { ...this.#sources, ...this.#stage, traffic, connections: this.#connections }
-      connection.say(answerWord(word, connection, { ...server, ...this.#around.facts }))
+      const server = {
+        ...this.#sources,
+        ...this.#serverContext,
+        traffic,
+        connections: this.#connections,
+      }
+      connection.sendText(
+        runFourLetterWord(word, connection, { ...server, ...this.#options.facts }),
+      )
       this.close(connection)
       return undefined
     }
     try {
-      return connection.take(this.#around.settings.maxBuffer, now)
+      return connection.take(this.#options.settings.maxBuffer, now)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.#warn(connection, error.message)
@@ -295,49 +306,49 @@ export class ZooKeeperFront implements Front {
   }
 
   /** Returns false if the request must wait. */
-  #begin(connection: Connection, asked: Asked, now: Milliseconds): boolean {
-    const { request } = asked
+  #begin(connection: Connection, parsed: ParsedRequest, now: Milliseconds): boolean {
+    const { request } = parsed
     const { load } = connection
     if (isForwarded(request))
-      return load.count < inFlightMax && this.#forward(connection, asked, request)
+      return load.count < inFlightMax && this.#forward(connection, parsed, request)
     if (load.count > 0) return false
-    const { zab, replica } = this.#stage
+    const { zab, replica } = this.#serverContext
     if (!zab.isServing) {
-      this.#lose({ connection, asked })
+      this.#dropConnection({ connection, parsed })
       return true
     }
     const { reply, why, closes } = serve(request, connection, this.#sources)
     const zxid = request.type === 'auth' ? noZxid : replica.applied.zxid
-    connection.reply(asked, reply, { zxid, now, isTxn: false })
+    connection.reply(parsed, reply, { zxid, now, isTxn: false })
     if (why !== undefined) this.#warn(connection, why)
     if (closes === true) this.close(connection)
     return true
   }
 
-  #forward(connection: Connection, asked: Asked, request: Forwarded): boolean {
-    if (request.type === 'connect') return this.#connect(connection, asked, request)
-    if (request.type === 'sync') return this.#submit({ type: 'sync' }, { connection, asked })
+  #forward(connection: Connection, parsed: ParsedRequest, request: Forwarded): boolean {
+    if (request.type === 'connect') return this.#connect(connection, parsed, request)
+    if (request.type === 'sync') return this.#submit({ type: 'sync' }, { connection, parsed })
     if (request.type === 'closeSession') {
-      const { session, connection: id } = connection.attached as Attached
-      return this.#submit({ type: 'close', session, connection: id }, { connection, asked })
+      const { session, connection: id } = connection.attached as AttachedSession
+      return this.#submit({ type: 'close', session, connection: id }, { connection, parsed })
     }
     const { machine, settings } = this.#sources
     const { credentials } = connection
     const author = { credentials, tree: machine.tree, enforceQuota: settings.enforceQuota }
-    return this.#write(connection, asked, planOf(request as WriteRequest, author))
+    return this.#write(connection, parsed, planOf(request as WriteRequest, author))
   }
 
-  #write(connection: Connection, asked: Asked, plan: Plan): boolean {
-    const { session, connection: id } = connection.attached as Attached
+  #write(connection: Connection, parsed: ParsedRequest, plan: Plan): boolean {
+    const { session, connection: id } = connection.attached as AttachedSession
     const { who } = connection.credentials
     const op: TreeOperation = { type: 'write', writes: plan.writes, session, connection: id, who }
-    return this.#submit(op, { connection, asked, plan })
+    return this.#submit(op, { connection, parsed, plan })
   }
 
-  #connect(connection: Connection, asked: Asked, connect: Connect): boolean {
-    const { zab, replica } = this.#stage
+  #connect(connection: Connection, parsed: ParsedRequest, connect: Connect): boolean {
+    const { zab, replica } = this.#serverContext
     const isNew = isSameZxid(connect.session, noZxid)
-    // A session that goes on is checked once its move is applied, because this server may lag.
+    // A resumed session is checked once its attach is applied, because this server may lag.
     if (isNew && zab.isServing && compareZxids(connect.lastZxidSeen, replica.applied.zxid) > 0) {
       this.#warn(
         connection,
@@ -347,7 +358,7 @@ export class ZooKeeperFront implements Front {
       return true
     }
     const password = isNew ? randomBytes(passwordBytes).toString('hex') : connect.password
-    // An ensemble that was founded anew may lack writes of a session, so the session must not go on there.
+    // A recovered ensemble may lack a session's writes, so the secret binds the session to this cluster ID.
     const secret = `${zab.storage.memory.founding} ${password}`
     const common = {
       secret,
@@ -357,77 +368,77 @@ export class ZooKeeperFront implements Front {
     const op: TreeOperation = isNew
       ? { type: 'open', ...common, reserved }
       : { type: 'attach', session: zxidText(connect.session), ...common }
-    return this.#submit(op, { connection, asked, password })
+    return this.#submit(op, { connection, parsed, password })
   }
 
-  #submit(op: TreeOperation, waiting: Waiting): boolean {
-    const { connection, asked, plan } = waiting
+  #submit(op: TreeOperation, waiting: Pending): boolean {
+    const { connection, parsed, plan } = waiting
     const code = this.#waiting.submit(op, connection.load, waiting)
-    if (code === undefined) connection.isBarred = plan === undefined
+    if (code === undefined) connection.isBlocked = plan === undefined
     else if (code === 'bad-operation' && plan !== undefined) {
-      return this.#write(connection, asked, beyondLimit('the request is too large for the log'))
+      return this.#write(connection, parsed, beyondLimit('the request is too large for the log'))
     } else if (connection.load.count > 0) return false
     else if (code === 'overloaded') {
       this.#scheduler.add(connection)
       return false
-    } else this.#lose(waiting)
+    } else this.#dropConnection(waiting)
     return true
   }
 
-  /** Submits an operation of the server itself, which passes no admission. Returns the number of the request. */
-  #order(op: TreeOperation | DueOperation): number {
+  /** Submits the server's own operation, bypassing admission control. Returns the request ID. */
+  #submitOwn(op: TreeOperation | DueOperation): number {
     const request = this.#waiting.nextNumber()
-    this.#stage.zab.submit(op, request)
+    this.#serverContext.zab.submit(op, request)
     return request
   }
 
-  // Answers
+  // Responses
 
-  /** Tells the watchers of a change, and then its client. */
-  #show({ txn: { origin, op, zxid }, value }: Delivered, now: Milliseconds): void {
+  /** Notifies a change's watchers, and then responds to its client. */
+  #onApplied({ txn: { origin, op, zxid }, value }: Delivered, now: Milliseconds): void {
     if (origin === null) return
     const { answer, events } = value as Applied
     for (const event of events) {
-      for (const connection of this.#sources.watching.fire(event)) {
-        if (connection.unsentBytes <= unreadBytesMax) connection.tell(event.event)
+      for (const connection of this.#sources.watches.fire(event)) {
+        if (connection.unsentBytes <= unreadBytesMax) connection.sendEvent(event.event)
         else this.#overrun(connection)
       }
     }
     const change = op as TreeChange
-    const over = change.type === 'session' ? this.#bySession.get(change.id) : undefined
+    const superseded = change.type === 'session' ? this.#bySession.get(change.id) : undefined
     const waiting =
-      origin.server === this.#stage.context.id ? this.#take(origin.request) : undefined
+      origin.server === this.#serverContext.context.id ? this.#take(origin.request) : undefined
     if (waiting !== undefined) this.#finish(waiting, answer, zxid, now)
     // The session has ended, or has moved to another connection.
-    if (over !== undefined) this.close(over)
+    if (superseded !== undefined) this.close(superseded)
   }
 
   /** Ends the wait for a request. Returns it if its connection is still open. */
-  #take(request: number): Waiting | undefined {
+  #take(request: number): Pending | undefined {
     const waiting = this.#waiting.take(request)
     if (waiting === undefined) return undefined
-    const { connection, asked, plan } = waiting
+    const { connection, parsed, plan } = waiting
     if (!this.#connections.has(connection)) {
-      asked.show?.('ConnectionLoss')
+      parsed.show?.('ConnectionLoss')
       return undefined
     }
-    if (plan === undefined) connection.isBarred = false
+    if (plan === undefined) connection.isBlocked = false
     this.#scheduler.add(connection)
     return waiting
   }
 
-  #finish(waiting: Waiting, answer: TreeAnswer, zxid: Zxid, now: Milliseconds): void {
-    const { connection, asked, plan, password = '' } = waiting
-    const { request } = asked
+  #finish(waiting: Pending, answer: TreeResponse, zxid: Zxid, now: Milliseconds): void {
+    const { connection, parsed, plan, password = '' } = waiting
+    const { request } = parsed
     if (request.type === 'connect') return this.#grant(connection, request, answer, password)
     const isOver = answer.type === 'refused' && answer.code.startsWith('session-')
-    if (isOver) return this.#lose(waiting)
+    if (isOver) return this.#dropConnection(waiting)
     const { reply, why } = plan ? replyOf(request as WriteRequest, plan, answer) : { reply: {} }
-    connection.reply(asked, reply, { zxid, now, isTxn: true })
+    connection.reply(parsed, reply, { zxid, now, isTxn: true })
     if (why !== undefined) this.#warn(connection, why)
   }
 
-  #grant(connection: Connection, connect: Connect, answer: TreeAnswer, password: string): void {
+  #grant(connection: Connection, connect: Connect, answer: TreeResponse, password: string): void {
     if (answer.type !== 'session') {
       if (isSameZxid(connect.session, noZxid)) this.#warn(connection, 'there are too many sessions')
       else connection.grant(expired, connect)
@@ -436,27 +447,31 @@ export class ZooKeeperFront implements Front {
     const { session, timeoutMs } = answer
     if (
       !isSameZxid(connect.session, noZxid) &&
-      isLost(connect.lastZxidSeen, bitsOf(answer.connection), this.#stage.zab.storage.history)
+      isLost(
+        connect.lastZxidSeen,
+        bitsOf(answer.connection),
+        this.#serverContext.zab.storage.history,
+      )
     ) {
       const seen = zxidHex(connect.lastZxidSeen)
       this.#warn(connection, `its session has seen the zxid ${seen}, which the ensemble has lost`)
-      this.#order({ type: 'close', session, connection: answer.connection })
+      this.#submitOwn({ type: 'close', session, connection: answer.connection })
       connection.grant(expired, connect)
       return this.close(connection)
     }
     connection.attached = answer
     connection.grant({ session, timeoutMs, password }, connect)
     this.#bySession.set(session, connection)
-    connection.shown = this.#around.show?.(connection.name)
+    connection.shown = this.#options.show?.(connection.name)
     connection.shown?.holds(() => ({
       sessions: [sessionHex(session)],
-      watches: this.#sources.watching.pathsOf(connection),
+      watches: this.#sources.watches.pathsOf(connection),
     }))
   }
 
-  /** A request gets no reply, so none behind it can. */
-  #lose({ connection, asked }: Waiting): void {
-    asked.show?.('ConnectionLoss')
+  /** Closes the connection: if one request gets no reply, no later one can. */
+  #dropConnection({ connection, parsed }: Pending): void {
+    parsed.show?.('ConnectionLoss')
     this.close(connection)
   }
 
@@ -471,12 +486,12 @@ export class ZooKeeperFront implements Front {
   }
 
   #warn(connection: Connection, why: string): void {
-    this.#around.warn('refused what a client sent', { client: connection.name, why })
+    this.#options.warn('refused what a client sent', { client: connection.name, why })
   }
 
   #tick(): void {
     if (this.#isTicking) return
     this.#isTicking = true
-    this.#stage.context.setTimer(clientsTimer, this.#stage.config.tickMs)
+    this.#serverContext.context.setTimer(clientsTimer, this.#serverContext.config.tickMs)
   }
 }

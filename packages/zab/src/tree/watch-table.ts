@@ -10,7 +10,7 @@ export function weightOf(path: string): number {
 }
 
 /** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
-export class Watches<Owner> {
+export class WatchTable<Owner> {
   readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
   readonly #byOwner = new Map<Owner, Set<string>>()
   readonly #weights = new Map<Owner, number>()
@@ -23,7 +23,7 @@ export class Watches<Owner> {
     this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set()).add(path))
   }
 
-  /** Every watch that somebody has, each once. */
+  /** All distinct watches. */
   get all(): readonly Watch[] {
     return [...this.#byPath].flatMap(([path, owners]) => {
       const kinds = new Set([...owners.values()].flatMap((own) => Array.from(own)))
@@ -36,7 +36,7 @@ export class Watches<Owner> {
     return this.#byOwner.size
   }
 
-  /** Whether somebody has this watch. */
+  /** Whether any owner has this watch. */
   has({ kind, path }: Watch): boolean {
     return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
   }
@@ -82,19 +82,19 @@ export class Watches<Owner> {
     return watches
   }
 
-  /** The owners that hear an event, each once. Their watches for a single event are over. */
-  fire(event: TreeEvent, mayHear: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
-    const hearing = new Set<Owner>()
+  /** Returns the owners to notify of an event, and removes their triggered one-shot watches. */
+  fire(event: TreeEvent, mayReceive: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
+    const recipients = new Set<Owner>()
     for (let path = event.path; ; path = parentOf(path)) {
       for (const [owner, kinds] of this.#byPath.get(path) ?? []) {
         for (const kind of kinds) {
           const watch = { kind, path }
-          if (!concerns(watch, event) || !mayHear(owner)) continue
-          hearing.add(owner)
+          if (!concerns(watch, event) || !mayReceive(owner)) continue
+          recipients.add(owner)
           if (isOneShot(watch)) this.remove(owner, watch)
         }
       }
-      if (path === root) return hearing
+      if (path === root) return recipients
     }
   }
 }

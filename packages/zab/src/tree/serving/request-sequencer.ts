@@ -1,12 +1,12 @@
 import { assert } from '@lockstep/process'
-import type { Ask, TreeAsk } from '../messages.ts'
+import type { SessionRequest, TreeAsk } from '../messages.ts'
 
-/** The requests of a connection. The network may double and reorder them, but each has its turn once. */
-export class Turns {
-  /** Requests whose turn has not come. */
-  readonly #early = new Map<number, Ask>()
+/** Orders and deduplicates a connection's requests by sequence number (`turn` on the wire). */
+export class RequestSequencer {
+  /** Requests that have not started. */
+  readonly #early = new Map<number, SessionRequest>()
   readonly #begun = new Set<number>()
-  /** The messages without a reply, by the turn of their last request. */
+  /** The messages without a reply, by the sequence number of their last request. */
   readonly #ids = new Map<number, number>()
   #next = 1
 
@@ -15,23 +15,23 @@ export class Turns {
     return this.#begun.size
   }
 
-  /** The request whose turn it is; `undefined` if it is not there. */
-  get next(): { readonly turn: number; readonly ask: Ask } | undefined {
-    const ask = this.#early.get(this.#next)
-    return ask && { turn: this.#next, ask }
+  /** The next request in sequence; `undefined` if it has not arrived. */
+  get next(): { readonly turn: number; readonly request: SessionRequest } | undefined {
+    const request = this.#early.get(this.#next)
+    return request && { turn: this.#next, request }
   }
 
-  /** Whether there is room for the message that begins with a turn. The oldest open one always has room. */
-  hasRoomFor(turn: number, most: number): boolean {
-    return turn < this.#next - this.#begun.size + most
+  /** Whether a message that starts at this sequence number is within the window. The oldest pending one always is. */
+  hasRoomFor(turn: number, max: number): boolean {
+    return turn < this.#next - this.#begun.size + max
   }
 
-  /** Takes the requests of a message. Returns false if the last one was done before. */
+  /** Buffers the requests of a message. Returns false if the last one was done before. */
   take({ id, turn, asks }: TreeAsk): boolean {
     const last = turn + asks.length - 1
     if (last < this.#next && !this.#begun.has(last)) return false
-    for (const [i, ask] of asks.entries())
-      if (turn + i >= this.#next) this.#early.set(turn + i, ask)
+    for (const [i, request] of asks.entries())
+      if (turn + i >= this.#next) this.#early.set(turn + i, request)
     this.#ids.set(last, id)
     return true
   }
@@ -52,7 +52,10 @@ export class Turns {
     return id
   }
 
-  /** Takes the messages that wait for a request from this turn on. The requests keep their turns. */
+  /**
+   * Removes and returns the IDs of the messages that wait for a request at or after `from`. The requests stay
+   * buffered.
+   */
   takeIds(from: number): readonly number[] {
     const waiting = [...this.#ids].filter(([last]) => last >= from)
     for (const [last] of waiting) this.#ids.delete(last)

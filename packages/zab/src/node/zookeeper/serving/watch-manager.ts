@@ -4,7 +4,7 @@ import type { GuardedEvent, TreeEvent } from '../../../tree/event.ts'
 import type { WatchKind } from '../../../tree/messages.ts'
 import { problemOfPath } from '../../../tree/path.ts'
 import type { Tree } from '../../../tree/tree.ts'
-import { Watches } from '../../../tree/watches.ts'
+import { WatchTable } from '../../../tree/watch-table.ts'
 import type { Reply } from '../wire/replies.ts'
 import type { SetWatches, WatchRequest } from '../wire/requests.ts'
 import type { Connection } from './connection.ts'
@@ -21,15 +21,15 @@ const watcherTypes = new Map<number, readonly WatchKind[]>([
 const addWatchModes: readonly WatchKind[] = ['persistent', 'recursive']
 
 /** The watches of ZooKeeper's clients at one server. They end with their connection. */
-export class Watching {
-  readonly #watches = new Watches<Connection>()
-  readonly #most: number
+export class ZooKeeperWatchManager {
+  readonly #watches = new WatchTable<Connection>()
+  readonly #max: number
   /** How many paths each connection watched when it was last counted. */
   readonly #counts = new Map<Connection, number>()
   #size = 0
 
-  constructor(most: number) {
-    this.#most = most
+  constructor(max: number) {
+    this.#max = max
   }
 
   /** The watched paths of all connections together. */
@@ -46,7 +46,7 @@ export class Watching {
     const watch = { kind, path }
     // No znode can have such a path, so the watch would never fire.
     if (problemOfPath(path) !== undefined || this.#watches.isOwner(connection, watch)) return true
-    if (this.#size >= this.#most) return false
+    if (this.#size >= this.#max) return false
     this.#watches.add(connection, watch)
     this.#count(connection)
     return true
@@ -72,23 +72,23 @@ export class Watching {
   }
 
   /**
-   * Sets the watches that a client brings from its last connection. Where the znode has changed since, the
-   * client gets the event at once. Returns false if the server has no room for all of them.
+   * Restores a client's watches from its last connection. Where the znode has changed since, the client gets
+   * the event at once. Returns false if the server has no room for all of them.
    */
-  resume(connection: Connection, brought: SetWatches, tree: Tree): boolean {
+  resume(connection: Connection, restored: SetWatches, tree: Tree): boolean {
     const missed = (list: Lists, path: string): TreeEvent['type'] | undefined => {
       if (list === 'persistent' || list === 'recursive') return undefined
       const node = tree.node(path)
       if (list === 'exist') return node && 'created'
       if (node === undefined) return 'deleted'
-      if (compareZxids(list === 'data' ? node.mzxid : node.pzxid, brought.since) <= 0)
+      if (compareZxids(list === 'data' ? node.mzxid : node.pzxid, restored.since) <= 0)
         return undefined
       return list === 'data' ? 'data-changed' : 'children-changed'
     }
     return lists.every(([list, kind]) =>
-      brought[list].every((path) => {
+      restored[list].every((path) => {
         const type = missed(list, path)
-        if (type !== undefined) connection.tell({ type, path })
+        if (type !== undefined) connection.sendEvent({ type, path })
         return type !== undefined || this.add(connection, kind, path)
       }),
     )
@@ -99,7 +99,7 @@ export class Watching {
     if (this.#size === 0) return []
     const watchers = [...this.#watches.fire(event)]
     for (const connection of watchers) this.#count(connection)
-    // As in ZooKeeper, an event that a client may not hear still ends its watch.
+    // As in ZooKeeper, an event that a client may not see still consumes its watch.
     return watchers.filter(({ credentials }) => allows(acl, credentials.who, 'read'))
   }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { assertSound } from '../../src/core/soundness.ts'
+import { assertInvariants } from '../../src/core/invariants.ts'
 import { Storage } from '../../src/core/storage.ts'
 import { timeless } from '../../src/tree/change.ts'
 import { Draft } from '../../src/tree/draft.ts'
-import { Outstanding } from '../../src/tree/outstanding.ts'
-import { Turns } from '../../src/tree/serving/turns.ts'
+import { OutstandingChanges } from '../../src/tree/outstanding.ts'
+import { RequestSequencer } from '../../src/tree/serving/request-sequencer.ts'
 import { Tree } from '../../src/tree/tree.ts'
 import { Driven } from './driven.ts'
 
@@ -27,8 +27,8 @@ test.each([
   [{ acceptedEpoch: 4 }, {}],
   [{ currentEpoch: 2 }, {}],
 ])('a leader with the storage %j and the state %j ends', (storage, leading) => {
-  expect(() => assertSound(leaderWith(), 5)).not.toThrow()
-  expect(() => assertSound(leaderWith(storage, leading), 5)).toThrow(broken)
+  expect(() => assertInvariants(leaderWith(), 5)).not.toThrow()
+  expect(() => assertInvariants(leaderWith(storage, leading), 5)).toThrow(broken)
 })
 
 test('a server checks itself in every turn', () => {
@@ -50,9 +50,9 @@ test('the tree refuses impossible steps of its own code', () => {
   const draft = new Draft(new Tree(), timeless(zxid))
   expect(() => draft.change({ type: 'create', path: '/', data: '' })).toThrow(broken)
   expect(() => draft.change({ type: 'delete', path: '/a' })).toThrow(broken)
-  const outstanding = new Outstanding(new Tree())
+  const outstanding = new OutstandingChanges(new Tree())
   outstanding.add(zxid, draft)
   expect(() => outstanding.add(zxid, draft)).toThrow(broken)
-  expect(() => new Turns().begin()).toThrow(broken)
-  expect(() => new Turns().finish(1)).toThrow(broken)
+  expect(() => new RequestSequencer().begin()).toThrow(broken)
+  expect(() => new RequestSequencer().finish(1)).toThrow(broken)
 })

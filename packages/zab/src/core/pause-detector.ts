@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** Adds up the time in which a server did not run, by how late its ticks come. */
-export class Stalls {
+/** Measures how long a server was paused, from the lateness of its ticks. */
+export class PauseDetector {
   readonly #allowedMs: Milliseconds
   #tickedAt: Milliseconds | undefined
   #totalMs: Milliseconds = 0

@@ -1,0 +1,73 @@
+import type { Admission, Load } from './admission.ts'
+import type { ServerContext } from './request-processor.ts'
+import type { RefusalCode } from './messages.ts'
+import { sizeOf } from './size.ts'
+
+/** Request IDs start below this, so that they remain safe integers. */
+const numbersMax = 2 ** 51
+
+interface Open<Pending> {
+  readonly waiting: Pending
+  readonly client: Load
+  readonly bytes: number
+}
+
+/** The requests that a server has forwarded to its leader, each with the context for its response. */
+export class OutstandingRequests<Pending> {
+  readonly #serverContext: ServerContext
+  readonly #admission: Admission
+  readonly #open = new Map<number, Open<Pending>>()
+  #last: number
+
+  constructor(serverContext: ServerContext) {
+    this.#serverContext = serverContext
+    this.#admission = serverContext.admission
+    // Each incarnation starts at a random ID. Otherwise a server that lost its disk would reuse IDs, and
+    // could mistake an old response for a new one.
+    this.#last = Math.floor(serverContext.context.random('requests') * numbersMax)
+  }
+
+  get size(): number {
+    return this.#open.size
+  }
+
+  /** The last ID that was assigned. */
+  get last(): number {
+    return this.#last
+  }
+
+  /** An ID that this server has never used. */
+  nextNumber(): number {
+    return ++this.#last
+  }
+
+  /** Forwards a client's operation to the leader. Returns the reason if this server rejects it. */
+  submit(op: unknown, client: Load, waiting: Pending): RefusalCode | undefined {
+    const { zab, replica } = this.#serverContext
+    if (!zab.isOpen) return 'not-serving'
+    if (!replica.isOperation(op)) return 'bad-operation'
+    const bytes = sizeOf(op)
+    if (!this.#admission.admits(client, bytes)) return 'overloaded'
+    const request = this.nextNumber()
+    const code = zab.submit(op, request)
+    if (code !== undefined) return code
+    this.#admission.open(client, bytes)
+    this.#open.set(request, { waiting, client, bytes })
+    return undefined
+  }
+
+  /** Completes a request. Returns its context, if it was outstanding. */
+  take(request: number): Pending | undefined {
+    const open = this.#open.get(request)
+    if (open === undefined) return undefined
+    this.#open.delete(request)
+    this.#admission.close(open.client, open.bytes)
+    return open.waiting
+  }
+
+  /** The server lost its leader. Returns the requests whose outcome is now unknown. */
+  abandoned(): readonly number[] {
+    if (this.size > 0) this.#serverContext.context.mark('left requests open', { open: this.size })
+    return [...this.#open.keys()]
+  }
+}
