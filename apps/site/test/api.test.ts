@@ -34,7 +34,7 @@ function broken(path: string, all: ReadonlyMap<string, string>): string[] {
     .map(([, href = '']) => href)
     .filter((href) => {
       if (/^(?:\w+:)/.test(href) || href.endsWith('style.css')) return false
-      const [page = '', id] = href.split('#')
+      const [page = '', id] = decodeURI(href).split('#')
       const target = all.get(page === '' ? path : join(path, '..', page))
       return target === undefined || (id !== undefined && !target.includes(`id="${id}"`))
     })
