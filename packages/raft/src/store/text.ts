@@ -1,6 +1,6 @@
 import { everyKey, type KeyRange, noEnd, prefixOf } from './range.ts'
 
-/** The keys of a range in a few words. */
+/** Summarizes a key range. */
 export function rangeText(range: KeyRange): string {
   const { key, end } = range
   if (end === undefined) return key

@@ -2,7 +2,7 @@ import { type Fact, unreachable } from '@lockstep/process'
 import type { Label, LogRow } from '@lockstep/sim'
 import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
-import { isAsked, type NodeChange, type TreeChange } from '../../tree/change.ts'
+import { isRequested, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
 import { clipped } from '../shown-state.ts'
 import { english } from './english.ts'
@@ -25,7 +25,7 @@ function shortChange(change: TreeChange): Label {
     if (change.session === null) return { say: 'log-close' }
     return { say: change.session.connection === change.id ? 'log-open' : 'log-move' }
   }
-  const first = change.nodes.find(isAsked)
+  const first = change.nodes.find(isRequested)
   if (first === undefined) return '–'
   const name = nameOf(first.path)
   if (!('data' in first)) return first.type
@@ -37,7 +37,7 @@ function changeFact(change: TreeChange): Fact {
   switch (change.type) {
     case 'write':
     case 'reap':
-      return { say: 'txn-writes', writes: change.nodes.filter(isAsked).map(nodeText) }
+      return { say: 'txn-writes', writes: change.nodes.filter(isRequested).map(nodeText) }
     case 'session':
       if (change.session === null) return { say: 'txn-close', id: change.id }
       return change.session.connection === change.id

@@ -1,0 +1,121 @@
+/**
+ * Sends the writes of all clients to the leader. They use sessions, so that a retry after a failover is
+ * applied once. A session caches its responses until they are acknowledged, and rejects further writes once
+ * these are large. So only writes with small responses share a session. Keep-alives have their own, and wait
+ * behind no other write. Costly transactions go one at a time, because every node applies all committed
+ * entries in one step.
+ */
+import { type Port, unreachable } from '@lockstep/process'
+import type { Outcome } from '../../../core/client/outcome.ts'
+import { type RaftClientOptions, TryRaftClient } from '../../../core/client/try-client.ts'
+import { storeFormat } from '../../../store/format.ts'
+import type { ReadOp, StoreOp, StoreValue, TxnStep } from '../../../store/operation.ts'
+import type { KeyRange } from '../../../store/range.ts'
+import { countIn } from '../../../store/read-range.ts'
+import type { Store } from '../../../store/store.ts'
+import { etcdError } from '../wire/status.ts'
+import type { Caller } from './channel.ts'
+import { FairQueue } from './fair-queue.ts'
+
+type Session = TryRaftClient<StoreOp, StoreValue, ReadOp>
+
+/** The limit on in-flight writes whose responses may be large. Each has its own session. */
+const exclusiveMax = 64
+/** A transaction that may scan more keys is costly. */
+const cheapKeysMax = 1000
+/** The limit on queued writes per connection and queue. */
+const waitingMax = 10_000
+
+/** The writes of one kind. */
+interface Lane {
+  readonly queue: FairQueue
+  readonly propose: Session['propose']
+}
+
+export class WriteForwarder {
+  readonly #short: Lane
+  readonly #keepAlives: Lane
+  readonly #large: Lane
+  readonly #costly: Lane
+  readonly #store: Store
+
+  constructor(
+    port: Port,
+    store: Store,
+    options: RaftClientOptions & { readonly pipelineMax: number },
+  ) {
+    const open = (): Session => new TryRaftClient(port, options, storeFormat)
+    const shared = (): Lane => {
+      const session = open()
+      const queue = new FairQueue(options.pipelineMax)
+      return { queue, propose: (op, limits) => session.propose(op, limits) }
+    }
+    const idle: Session[] = []
+    this.#short = shared()
+    this.#keepAlives = shared()
+    this.#large = {
+      queue: new FairQueue(exclusiveMax),
+      propose: (op, limits) => {
+        const session = idle.pop() ?? open()
+        return session.propose(op, limits).finally(() => idle.push(session))
+      },
+    }
+    this.#costly = { queue: new FairQueue(1), propose: this.#large.propose }
+    this.#store = store
+  }
+
+  /** @throws {StatusError} if the write was not sent. */
+  async propose(op: StoreOp, { client, timeoutMs }: Caller): Promise<Outcome<StoreValue>> {
+    const { queue, propose } = this.#laneOf(op)
+    if (queue.waitingOf(client) >= waitingMax) throw etcdError('overloaded')
+    const turn = queue.acquire(client)
+    let leftMs = timeoutMs
+    if (turn !== undefined) {
+      const began = performance.now()
+      await turn
+      leftMs -= performance.now() - began
+    }
+    try {
+      if (leftMs <= 0) throw etcdError('timeout')
+      return await propose(op, { timeoutMs: leftMs })
+    } finally {
+      queue.release()
+    }
+  }
+
+  #laneOf(op: StoreOp): Lane {
+    if (op.type === 'keep-alive') return this.#keepAlives
+    if (op.type === 'txn' && keysScanned(op, this.#store) > cheapKeysMax) return this.#costly
+    const mayBeLarge =
+      op.type === 'txn' ? returnsValues(op) : op.type === 'time-to-live' && op.keys === true
+    return mayBeLarge ? this.#large : this.#short
+  }
+}
+
+/** Estimates how many keys and changes a step would scan now, in the costlier of its branches. */
+function keysScanned(step: TxnStep, store: Store): number {
+  const count = (range: KeyRange): number =>
+    range.end === undefined ? 0 : countIn(store.state.keys, range)
+  const sum = (steps: readonly TxnStep[]): number =>
+    steps.reduce((keys, one) => keys + keysScanned(one, store), 0)
+  switch (step.type) {
+    case 'txn': {
+      const compared = step.compare.reduce((keys, one) => keys + count(one), 0)
+      return compared + Math.max(sum(step.success), sum(step.failure))
+    }
+    case 'range':
+      return count(step) + (step.revision ? store.revision - step.revision : 0)
+    case 'delete-range':
+      return count(step)
+    case 'put':
+      return 0
+    default:
+      return unreachable(step)
+  }
+}
+
+function returnsValues(step: TxnStep): boolean {
+  if (step.type === 'txn')
+    return step.success.some(returnsValues) || step.failure.some(returnsValues)
+  return step.type === 'range' || step.prevKv === true
+}

@@ -1,0 +1,36 @@
+import type { Milliseconds } from '@lockstep/process'
+import type { SessionId } from './znode.ts'
+
+/**
+ * The last heartbeat of each session, on the leader. This is not replicated: a new leader restarts every
+ * session's timeout.
+ */
+export class SessionTracker {
+  readonly #receivedAt = new Map<SessionId, Milliseconds>()
+
+  constructor(sessions: Iterable<SessionId>, now: Milliseconds) {
+    for (const id of sessions) this.#receivedAt.set(id, now)
+  }
+
+  touch(id: SessionId, now: Milliseconds): void {
+    this.#receivedAt.set(id, now)
+  }
+
+  forget(id: SessionId): void {
+    this.#receivedAt.delete(id)
+  }
+
+  /** The sessions that were silent for longer than their timeout. Unknown sessions have none. */
+  silent(
+    now: Milliseconds,
+    timeoutOf: (id: SessionId) => Milliseconds | undefined,
+  ): readonly SessionId[] {
+    const silent: SessionId[] = []
+    for (const [id, heardAt] of this.#receivedAt) {
+      const timeoutMs = timeoutOf(id)
+      if (timeoutMs === undefined) this.#receivedAt.delete(id)
+      else if (now - heardAt > timeoutMs) silent.push(id)
+    }
+    return silent
+  }
+}

@@ -1,0 +1,100 @@
+import { assert } from '@lockstep/process'
+import type { TreeEvent } from './event.ts'
+import type { Watch, WatchKind } from './messages.ts'
+import { parentOf, root } from './path.ts'
+import { concerns, isOneShot } from './watch.ts'
+
+/** How many watches a path counts as, so that a limit on their number also bounds their memory. */
+export function weightOf(path: string): number {
+  return Math.ceil(path.length / 1024)
+}
+
+/** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
+export class WatchTable<Owner> {
+  readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
+  readonly #byOwner = new Map<Owner, Set<string>>()
+  readonly #weights = new Map<Owner, number>()
+
+  add(owner: Owner, { kind, path }: Watch): void {
+    const owners = this.#byPath.get(path) ?? new Map<Owner, Set<WatchKind>>()
+    this.#byPath.set(path, owners)
+    if (!owners.has(owner)) this.#weights.set(owner, this.count(owner) + weightOf(path))
+    owners.set(owner, (owners.get(owner) ?? new Set()).add(kind))
+    this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set()).add(path))
+  }
+
+  /** All distinct watches. */
+  get all(): readonly Watch[] {
+    return [...this.#byPath].flatMap(([path, owners]) => {
+      const kinds = new Set([...owners.values()].flatMap((own) => Array.from(own)))
+      return Array.from(kinds, (kind) => ({ kind, path }))
+    })
+  }
+
+  /** How many owners have a watch. */
+  get owners(): number {
+    return this.#byOwner.size
+  }
+
+  /** Whether any owner has this watch. */
+  has({ kind, path }: Watch): boolean {
+    return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
+  }
+
+  /** Whether an owner has this watch. */
+  isOwner(owner: Owner, { kind, path }: Watch): boolean {
+    return this.#byPath.get(path)?.get(owner)?.has(kind) === true
+  }
+
+  /** The nodes on which an owner has watches. */
+  pathsOf(owner: Owner): Iterable<string> {
+    return this.#byOwner.get(owner) ?? []
+  }
+
+  /** On how many nodes an owner has watches. A long path counts as several. */
+  count(owner: Owner): number {
+    return this.#weights.get(owner) ?? 0
+  }
+
+  remove(owner: Owner, { kind, path }: Watch): void {
+    const owners = this.#byPath.get(path)
+    const kinds = owners?.get(owner)
+    if (owners === undefined || kinds === undefined) return
+    kinds.delete(kind)
+    if (kinds.size > 0) return
+    owners.delete(owner)
+    if (owners.size === 0) this.#byPath.delete(path)
+    this.#byOwner.get(owner)?.delete(path)
+    this.#weights.set(owner, this.count(owner) - weightOf(path))
+    if (this.count(owner) === 0) {
+      this.#byOwner.delete(owner)
+      this.#weights.delete(owner)
+    }
+    assert(this.owners > 0 || this.#byPath.size === 0, 'every watched path has an owner')
+  }
+
+  /** Removes all watches of an owner, and returns them. */
+  removeAll(owner: Owner): readonly Watch[] {
+    const watches = [...(this.#byOwner.get(owner) ?? [])].flatMap((path) =>
+      Array.from(this.#byPath.get(path)?.get(owner) ?? [], (kind) => ({ kind, path })),
+    )
+    for (const watch of watches) this.remove(owner, watch)
+    return watches
+  }
+
+  /** Returns the owners to notify of an event, and removes their triggered one-shot watches. */
+  fire(event: TreeEvent, mayReceive: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
+    const recipients = new Set<Owner>()
+    for (let path = event.path; ; path = parentOf(path)) {
+      for (const [owner, kinds] of this.#byPath.get(path) ?? []) {
+        for (const kind of kinds) {
+          const watch = { kind, path }
+          if (!concerns(watch, event) || !mayReceive(owner)) continue
+          recipients.add(owner)
+          if (isOneShot(watch)) this.remove(owner, watch)
+        }
+      }
+      if (path === root) return recipients
+    }
+  }
+}
