@@ -1,15 +1,16 @@
-import { type AreaWords, Phrasebook, type Phrases, type Sentences } from '@lockstep/sim'
+import type { AreaWords, Phrasebook, Phrases, Sentences } from '@lockstep/sim'
 import { batch, createSignal } from 'solid-js'
 import type { Language, Wording } from '../session/protocol.ts'
 import { en, type Texts } from '../texts/en.ts'
 
-/** Patterns for texts without facts: those of users' labs, saved runs and campaigns. */
-const phrases: { common: Phrases; ofAreas: Phrases } = { common: [], ofAreas: [] }
+/** The areas' own patterns. No lesson of ours needs the matcher, so it is a separate download. */
+let phrases: Phrases | undefined
+let phrasebookWith: ((phrases?: Phrases) => Phrasebook) | undefined
 
 const [language, setLanguage] = createSignal<Language>('en')
 const [catalogue, setCatalogue] = createSignal<Texts>(en)
 const [translations, setTranslations] = createSignal<Sentences>({})
-const [phrasebook, setPhrasebook] = createSignal(new Phrasebook([]))
+const [phrasebook, setPhrasebook] = createSignal<Phrasebook>()
 
 /** The language of the newest `speak`. Its texts may still be under way. */
 let wanted: Language = 'en'
@@ -31,7 +32,7 @@ export const texts: Texts = new Proxy(en, {
  */
 export function say(text: string, id = ''): string {
   if (language() === 'en' || text === '') return text
-  return translations()[id] ?? phrasebook().translate(text) ?? text
+  return translations()[id] ?? phrasebook()?.translate(text) ?? text
 }
 
 /** Translates a name that is its own id, such as a role. */
@@ -51,9 +52,9 @@ export function sayWording({ text, zh }: Wording): string {
 
 /** Takes the Chinese of what the areas of the session say. */
 export function setAreaWords(words: Pick<AreaWords, 'phrases' | 'translations'>): void {
-  phrases.ofAreas = words.phrases ?? []
+  phrases = words.phrases
   setTranslations(words.translations ?? {})
-  setPhrasebook(new Phrasebook([...phrases.common, ...phrases.ofAreas]))
+  setPhrasebook(phrasebookWith?.(phrases))
 }
 
 /**
@@ -70,10 +71,8 @@ export async function speak(next: Language): Promise<void> {
   })
 }
 
-/** Downloads the common phrasebook. A stored lesson brings what it needs of it. */
+/** Downloads the phrasebook. */
 export async function loadPhrases(): Promise<void> {
-  const { commonPhrasesZh } = await import('../texts/zh-phrases.ts')
-  if (phrases.common === commonPhrasesZh) return
-  phrases.common = commonPhrasesZh
-  setPhrasebook(new Phrasebook([...phrases.common, ...phrases.ofAreas]))
+  phrasebookWith = (await import('../texts/phrasebook.ts')).phrasebookWith
+  if (phrasebook() === undefined) setPhrasebook(phrasebookWith(phrases))
 }

@@ -2,13 +2,12 @@ import { type Fact, factOf, type Fault, Refusal } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import {
   type AreaWords,
-  commonPhrasesZh,
   commonSentencesZh,
   commonTranslationsZh,
-  Phrasebook,
   ScenarioError,
   Speaker,
 } from '@lockstep/sim'
+import { phrasebookWith } from '../texts/phrasebook.ts'
 import { sessionZh } from '../texts/zh-session.ts'
 import type { FromSession, Wording } from './protocol.ts'
 
@@ -36,7 +35,7 @@ export function refusedBy(error: unknown, request: number, words?: AreaWords): F
 
 /** Translates a text that a user's lab gave without a fact. */
 export function translatedBy(words: AreaWords | undefined, text: string): string | undefined {
-  return new Phrasebook([...commonPhrasesZh, ...(words?.phrases ?? [])]).translate(text)
+  return phrasebookWith(words?.phrases).translate(text)
 }
 
 /** The fact for `faultText`. */

@@ -21,7 +21,7 @@ import {
 import type { Connect } from '../session/transport.ts'
 import type { StoredLesson } from '../stored/format.ts'
 import type { LoadLesson } from '../stored/load.ts'
-import { language, setAreaWords, texts } from '../texts.ts'
+import { language, loadPhrases, setAreaWords, texts } from '../texts.ts'
 import { Watches } from './watches.ts'
 import type { Frames } from './frames.ts'
 import { createNotices, type Notices } from './notices.ts'
@@ -113,6 +113,8 @@ export class Model {
     this.words = words
     this.#setWords = (next) => {
       setAreaWords(next)
+      // A failed download leaves these texts English.
+      if ((next.phrases ?? []).length > 0) loadPhrases().catch(() => {})
       setWords(() => next)
     }
     this.searching = searching

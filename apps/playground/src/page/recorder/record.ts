@@ -1,4 +1,4 @@
-import { type AreaWords, commonPhrasesZh, type Sentences, type Step } from '@lockstep/sim'
+import type { AreaWords, Sentences, Step } from '@lockstep/sim'
 import { type Library, nameIn, wordsOf } from '../../session/library.ts'
 import type { ExperimentCard, FromSession, Language, ToSession } from '../../session/protocol.ts'
 import { Session } from '../../session/session.ts'
@@ -78,15 +78,10 @@ export async function recordWords(
       english.includes(`"${nameIn(id)}"`) ||
       (card.kind === 'traced' && english.includes(`"${id}"`)),
   )
-  const needsPhrases =
-    language === 'zh' &&
-    card.kind === 'simulated' &&
-    all.translations?.[`lab.${card.area}`] === undefined
-  const phrases = [...(needsPhrases ? commonPhrasesZh : []), ...(all.phrases ?? [])].filter(
-    ([template]) =>
-      template
-        .split(/\{[^}]*\}/)
-        .every((text) => english.includes(JSON.stringify(text).slice(1, -1))),
+  const phrases = (all.phrases ?? []).filter(([template]) =>
+    template
+      .split(/\{[^}]*\}/)
+      .every((text) => english.includes(JSON.stringify(text).slice(1, -1))),
   )
   return {
     experiments,
