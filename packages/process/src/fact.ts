@@ -23,12 +23,14 @@ export function worded(
   fields: Readonly<Record<string, Fact[string]>> = {},
 ): WordedFact {
   const text = english.replaceAll(/\{(\w+)\}/g, (hole, field: string) =>
-    [fields[field] ?? hole]
-      .flat()
-      .map((value) => (typeof value === 'object' ? value['text'] : value))
-      .join(', '),
+    textOf(fields[field] ?? hole),
   )
   return { ...fields, say, text }
+}
+
+function textOf(value: Fact[string]): string {
+  if (typeof value !== 'object') return String(value)
+  return 'say' in value ? textOf(value['text'] ?? `{${value.say}}`) : value.map(textOf).join(', ')
 }
 
 /** Attaches a fact to an error, so that the playground can show the message in any language. */

@@ -131,8 +131,7 @@ function requestOf(op: KvOp): string | WordedFact {
 
 /** Classifies a response for the evidence of a violation. */
 export function endingOf(value: KvValue): Ending {
-  if (value.type === 'value')
-    return ['returned', value.value === null ? nothing : String(value.value)]
+  if (value.type === 'value') return ['returned', value.value ?? nothing]
   if (value.type === 'deleted') return [value.existed ? 'found' : 'missing']
   return value.type === 'swapped' ? [value.swapped ? 'swapped' : 'not-swapped'] : ['done']
 }

@@ -1,5 +1,5 @@
 /** Operations, their results and log entries as facts. What a person can type stays a string. */
-import type { Fact } from '@lockstep/process'
+import { type Fact, unreachable } from '@lockstep/process'
 import { type Label, withResult } from '@lockstep/sim'
 import type { Failure } from '../core/client/outcome.ts'
 import type { Command } from '../core/command.ts'
@@ -55,8 +55,12 @@ function requestOf(op: LabOp): Label {
       const steps = op.change.steps.map(({ type, id }) => `${type} ${id}`).join(', ') || nothing
       return op.change.force === true ? { say: 'op-forced', steps } : steps
     }
-    default:
+    case 'leases':
+    case 'leases-end':
+    case 'watch':
       return { say: `op-${op.type}` }
+    default:
+      return unreachable(op)
   }
 }
 
@@ -126,8 +130,13 @@ function resultOf(value: LabValue | TxnStepResult): Label {
       if (events.length === 0) return nothing
       return { say: 'op-events', events, from: value.from, to: value.next - 1 }
     }
-    default:
+    case 'compact':
+    case 'done':
+    case 'put':
+    case 'revoke':
       return { say: 'op-done' }
+    default:
+      return unreachable(value)
   }
 }
 

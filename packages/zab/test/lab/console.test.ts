@@ -4,8 +4,8 @@ import { zabLab } from '../../src/lab/lab.ts'
 import { treeLab } from '../../src/lab/tree/lab.ts'
 
 test('every example of the console is shown as it is typed', () => {
-  const { console, operation } = zabLab.views
-  const shown = console.examples.map((line) => operation(console.parse(line, [])))
+  const { views } = zabLab
+  const shown = views.console.examples.map((line) => views.operation(views.console.parse(line, [])))
   expect(shown).toEqual(['get x', 'peek x', 'put x = 3', 'delete x', 'cas x = 3 to 4'])
 })
 
