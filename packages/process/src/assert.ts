@@ -1,9 +1,9 @@
 /**
- * States what must hold if our own code is right, and stays on in production.
+ * Asserts an invariant of our own code, and stays on in production.
  *
- * A process that finds itself in an impossible state must stop before it spreads it: the world takes
- * the error for a crash, and the simulator for a violation with its seed. What peers, people and
- * disks say is never asserted: it is refused.
+ * A process that finds itself in an impossible state must stop before it spreads it: the runtime treats the
+ * error as a crash, and the simulator as a violation with its seed. Input from peers, users and disks is
+ * never asserted: it is rejected.
  *
  * `text` says what must hold. Keep it a constant where the code is hot.
  *

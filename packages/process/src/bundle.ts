@@ -1,8 +1,8 @@
 const bundles = new WeakSet<readonly object[]>()
 
 /**
- * Marks an array of objects that several receivers get, or that also goes to the disk. A world that
- * encodes messages then encodes these objects only once.
+ * Marks an array of objects that several receivers get, or that also goes to the disk. A runtime that encodes
+ * messages then encodes these objects only once.
  *
  * If the array is a field of a message, the receiver gets a plain array.
  *

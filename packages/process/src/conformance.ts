@@ -3,7 +3,7 @@ import type { Message } from './message.ts'
 import type { Build, Process, RecoveredState } from './process.ts'
 import { Refusal } from './refusal.ts'
 
-/** Drives a world in the conformance cases. */
+/** Drives a runtime in the conformance cases. */
 export interface WorldUnderTest {
   /**
    * Starts a process of that id. The first start finds an empty disk, a later one finds what the
@@ -12,25 +12,19 @@ export interface WorldUnderTest {
   start(id: NodeId, build: Build): Promise<void>
   /** Ends a process without warning. Unsynced writes may be lost. */
   kill(id: NodeId): Promise<void>
-  /** Asks a process to finish, then ends it in good order. */
+  /** Asks a process to finish, then shuts it down gracefully. */
   stop(id: NodeId): Promise<void>
-  /** Lets the world run until `done` returns true. Rejects if that can no longer happen. */
+  /** Lets the runtime run until `done` returns true. Rejects if that can no longer happen. */
   until(done: () => boolean): Promise<void>
 }
 
-/**
- * One promise of the contract as a test. It needs a fresh world and rejects if the world breaks the
- * promise.
- */
+/** One guarantee of the contract as a test. It needs a fresh runtime and rejects if the runtime violates it. */
 export interface ConformanceCase {
   readonly name: string
   readonly run: (world: WorldUnderTest) => Promise<void>
 }
 
-/**
- * The promises of every world to its processes: the doc comments of `Context` and `Process` as
- * tests.
- */
+/** The guarantees of every runtime to its processes: the doc comments of `Context` and `Process` as tests. */
 export const conformance: readonly ConformanceCase[] = [
   { name: 'a process starts first of all, on an empty disk, as incarnation 1', run: startsFirst },
   { name: 'a message arrives, and says who sent it', run: delivers },
@@ -63,7 +57,7 @@ class Probe implements Process {
   readonly flushed: number[] = []
   readonly saved: RecoveredState<unknown, unknown>[] = []
   step: (event: string) => void = () => undefined
-  /** Tells the world that this process has finished. */
+  /** Tells the runtime that this process has finished. */
   finished: () => void = () => undefined
   finishesAtOnce = true
 

@@ -1,6 +1,6 @@
 import type { Message } from './message.ts'
 
-/** The name of a process, a client or a script. Names are unique in their world. */
+/** The name of a process, a client or a script. Names are unique in their runtime. */
 export type NodeId = string
 
 /**
@@ -10,10 +10,10 @@ export type NodeId = string
 export type Milliseconds = number
 
 /**
- * Everything that a process may do to its world.
+ * A process's only interface to its runtime.
  *
- * Effects apply at once, in the order of the calls. A crash may fall between any two of them. The
- * later effects of that step are then lost.
+ * Effects apply immediately, in the order of the calls. A crash may fall between any two of them. The later
+ * effects of that step are then lost.
  */
 export interface Context<Out extends Message = Message, Entry = unknown, Snapshot = unknown> {
   readonly id: NodeId
@@ -35,20 +35,18 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    */
   random(label: string): number
   /**
-   * Sends a message at once. The network may lose, double and reorder messages. A message to an
+   * Sends a message immediately. The network may lose, duplicate and reorder messages. A message to an
    * unknown id is dropped.
    */
   send(to: NodeId, message: Out): void
   /**
-   * Sends a message once every earlier append and saved snapshot is durable: 'persist before you
-   * answer'.
+   * Sends a message once every earlier append and saved snapshot is durable: persist, then respond.
    *
-   * Later messages may overtake this one. If the node crashes before the sync, the message is lost
-   * too.
+   * Later messages may overtake this one. If the node crashes before the sync, the message is lost too.
    */
   sendOnceSynced(to: NodeId, message: Out): void
   /**
-   * The IP address from which a client is connected now; `undefined` if it is not connected. A world
+   * The IP address from which a client is connected now; `undefined` if it is not connected. A runtime
    * without addresses leaves this out.
    */
   addressOf?(client: NodeId): string | undefined
@@ -68,14 +66,14 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
   /**
    * Saves a snapshot and drops the log before position `keepFrom`.
    *
-   * The snapshot has its place in the order of the appends. If an entry before `keepFrom` is still
-   * needed, append it again before this call.
+   * The snapshot is ordered with the appends. If an entry before `keepFrom` is still needed, append it again
+   * before this call.
    */
   saveSnapshot(snapshot: Snapshot, keepFrom: number): void
   /**
-   * Replaces the log before position `keepFrom` by a snapshot that says the same.
+   * Replaces the log before position `keepFrom` by an equivalent snapshot.
    *
-   * The world writes this snapshot beside the log, and nothing waits for it. Later appends may be
+   * The runtime writes this snapshot in the background, and nothing waits for it. Later appends may be
    * durable earlier. After a crash the disk holds one of two states:
    *
    * - the snapshot, and with it everything that was appended before this call;
@@ -85,10 +83,10 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    */
   compact(snapshot: Snapshot, keepFrom: number): void
   /**
-   * Whether a snapshot may have an iterator in place of a long array. The world then takes the elements
+   * Whether a snapshot may have an iterator in place of a long array. The runtime then takes the elements
    * while it writes, once, and recovers them as an array. They must not depend on when they are taken.
    */
   readonly savesIterators?: boolean
-  /** Notes a named, interesting state in the trace. */
+  /** Records a named coverage point in the trace. */
   mark(name: string, data?: unknown): void
 }

@@ -1,37 +1,31 @@
 import type { Milliseconds, NodeId } from './context.ts'
 
-/** How long a link may carry no sign of life before its ends give it up, unless they choose otherwise. */
+/** The default heartbeat timeout, after which both ends drop a silent link. */
 export const linkSilenceMs: Milliseconds = 8_000
 
 /**
- * A fault in a simulated or live world, as plain data.
+ * A fault in a simulated or live runtime, as plain data.
  *
- * A node may be named by its role, as in `@leader`. The world looks for that node when the fault
- * happens. If no node has the role, nothing happens.
+ * A node may be named by its role, as in `@leader`. The runtime looks for that node when the fault happens.
+ * If no node has the role, nothing happens.
  */
 export type Fault =
   /**
-   * Ends a process without warning. Its volatile state is lost, and its disk keeps a prefix of the
-   * unsynced writes. With `effects`, the crash comes after that many further effects of the node.
+   * Kills a process. Its volatile state is lost, and its disk keeps a prefix of the unsynced writes. With
+   * `effects`, the crash comes after that many further effects of the node.
    */
   | { readonly do: 'crash'; readonly node: NodeId; readonly effects?: number }
-  /**
-   * Asks the process to finish, then ends the node in good order. If that takes too long, the node
-   * crashes.
-   */
+  /** Asks the process to finish, then shuts the node down gracefully. If that takes too long, the node crashes. */
   | { readonly do: 'stop'; readonly node: NodeId }
   /**
    * Starts a node that is down, with the state that its disk kept. With `wipe`, its disk is emptied
    * first.
    */
   | { readonly do: 'restart'; readonly node: NodeId; readonly wipe?: boolean }
-  /**
-   * Stops the process for a while, like a long garbage collection. On `resume` it gets everything
-   * that came due.
-   */
+  /** Pauses the process, like a long garbage collection. On `resume` it gets everything that came due. */
   | { readonly do: 'pause'; readonly node: NodeId }
   | { readonly do: 'resume'; readonly node: NodeId }
-  /** Cuts the link from one node to another. With `both`, the way back is cut too. */
+  /** Cuts the link from one node to another. With `both`, the reverse direction is cut too. */
   | { readonly do: 'cut'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean }
   | { readonly do: 'mend'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean }
   /** Cuts a node off from all others, clients included. */
@@ -49,7 +43,7 @@ export type Fault =
   | { readonly do: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   /** Adds `by` milliseconds of delay to the link from one node to another. */
   | { readonly do: 'slow'; readonly from: NodeId; readonly to: NodeId; readonly by: Milliseconds }
-  /** Loses this share of the messages on the link, from 0 to 1. */
+  /** Drops this fraction of the messages on the link, from 0 to 1. */
   | { readonly do: 'lose'; readonly from: NodeId; readonly to: NodeId; readonly share: number }
   /** Makes every sync of the disk take `by` milliseconds longer. */
   | { readonly do: 'stall'; readonly node: NodeId; readonly by: Milliseconds }
@@ -68,35 +62,31 @@ export type Fault =
    * the node meanwhile waits. A lab says how much work a message is.
    */
   | { readonly do: 'throttle'; readonly node: NodeId; readonly by: Milliseconds }
-  /** Ends a process without warning, and takes its disk away. It comes back with an empty disk. */
+  /** Kills a process and wipes its disk. */
   | { readonly do: 'lose-disk'; readonly node: NodeId }
   /**
-   * Ends a process without warning, and puts another disk into its node: a copy of that of the node
-   * `from`. Without `from` it is the disk that this node has in another cluster. A heal brings the own
-   * disk back.
+   * Kills a process, and replaces its disk with a copy of that of the node `from`. Without `from` it is the
+   * disk that this node has in another cluster. A heal restores its own disk.
    */
   | { readonly do: 'swap-disk'; readonly node: NodeId; readonly from?: NodeId }
-  /**
-   * A stranger sends a message to `to` in the name of `from`. The lab says what each of its
-   * strangers sends.
-   */
+  /** An outsider (a stranger) forges a message from `from` to `to`. The lab defines what each stranger sends. */
   | {
       readonly do: 'intrude'
       readonly stranger: string
       readonly from: NodeId
       readonly to: NodeId
     }
-  /** Undoes every fault: mends links, restarts and resumes nodes, sets the rate of clocks to 1. */
+  /** Undoes every fault: repairs links, restarts and resumes nodes, sets the rate of clocks to 1. */
   | { readonly do: 'heal' }
 
-/** The faults that need a simulated world. A live cluster refuses them. */
+/** The faults that need a simulated runtime. A live cluster refuses them. */
 export type SimulatedFault = Extract<Fault, { readonly do: 'throttle' | 'swap-disk' | 'intrude' }>
 
 /**
  * A fault that happens at time `at` of a run and is undone after `for`. Both are in milliseconds.
  *
- * With `ifSpare`, a disk is only taken while the cluster can do without it. The lab knows that when the
- * time has come: by then, the members may be others than at the start.
+ * With `ifSpare`, a disk is only taken while the cluster can do without it. The lab decides that when the
+ * fault is due, because the membership may have changed.
  */
 export type TimedFault = Fault & {
   readonly at: Milliseconds

@@ -10,9 +10,9 @@ import type { NodeId } from './context.ts'
  * | `fail` | the operation certainly had no effect |
  * | `info` | the result is unknown, and an effect may still come at any later time |
  *
- * `at` is in microseconds of one clock that all clients share. Operation ids are unique within a
- * history. A client has at most one open operation. If two events of one client have the same time,
- * their place in the history orders them.
+ * `at` is in microseconds of one clock that all clients share. Operation ids are unique within a history. A
+ * client has at most one open operation. If two events of one client have the same time, their position in
+ * the history orders them.
  */
 export type HistoryEvent<Op = unknown, Value = unknown> =
   | {
@@ -44,18 +44,16 @@ export type HistoryEvent<Op = unknown, Value = unknown> =
       readonly why: string
     }
 
-/** The events that clients saw, in order. They are the only evidence that a judge uses. */
+/** The events that clients saw, in order. They are the only evidence that a checker uses. */
 export type History<Op = unknown, Value = unknown> = readonly HistoryEvent<Op, Value>[]
 
-/** Takes the notes of a client about its operations. */
+/** Records a client's operations in the history. */
 export interface Recorder<Op = unknown, Value = unknown> {
-  /** Notes the start of an operation and returns its id. */
+  /** Records the start of an operation and returns its id. */
   invoke(op: Op): number
   ok(id: number, value: Value): void
-  /** Notes that the operation certainly had no effect. */
+  /** Records that the operation certainly had no effect. */
   fail(id: number, why: string): void
-  /**
-   * Notes that the result is unknown: the operation may have had an effect, or may still have one.
-   */
+  /** Records that the result is unknown: the operation may have had an effect, or may still have one. */
   info(id: number, why: string): void
 }

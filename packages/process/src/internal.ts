@@ -1,4 +1,4 @@
-/** What only Lockstep's own packages use. These names may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { warn } from './async/observer.ts'
 export {
   type AmbientTransaction,

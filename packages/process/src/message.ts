@@ -9,7 +9,7 @@ export interface Message {
 }
 
 /**
- * The most levels of arrays and objects in a message. Every walk over a message calls itself for
- * each level, so the stack of a reader bounds the depth that it can bear. Worlds refuse deeper ones.
+ * The maximum nesting depth of a message. Readers recurse on each level, so runtimes reject deeper messages
+ * to avoid a stack overflow.
  */
 export const messageLevelsMax = 128

@@ -18,32 +18,28 @@ export interface Random {
   random(label: string): number
 }
 
-/**
- * The answer to a call of a client. The port adds `id` to the request, and the answer repeats that
- * id as `re`.
- */
+/** The response to a call of a client. The port adds `id` to the request, and the response repeats that id as `re`. */
 export interface Reply extends Message {
   readonly re: number
 }
 
-/** Everything that asynchronous client code gets from its world. */
+/** Everything that asynchronous client code gets from its runtime. */
 export interface Port extends Clock, Random {
   readonly id: NodeId
   /**
-   * Sends `{...request, id}` with a fresh `id` and resolves with the first message whose `re` is
-   * that id.
+   * Sends `{...request, id}` with a fresh `id` and resolves with the first message whose `re` is that id.
    *
-   * Resolves with `undefined` if no answer came within `timeout`, or if the connection broke
-   * earlier. Never rejects.
+   * Resolves with `undefined` if no response came within `timeout`, or if the connection broke earlier. Never
+   * rejects.
    */
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined>
-  /** Whether the port was closed for good. A port that cannot be closed leaves this out. */
+  /** Whether the port was closed permanently. A port that cannot be closed leaves this out. */
   readonly isClosed?: boolean
   /**
-   * Why a node refuses the connection now, such as a wrong secret; `undefined` if it does not. If a
-   * call has just ended without an answer and there is a refusal, the request was never sent.
+   * Why a node refuses the connection now, such as a wrong secret; `undefined` if it does not. If a call has
+   * just ended without a response and there is a refusal, the request was never sent.
    */
   refusalBy?(node: NodeId): Refusal | undefined
-  /** Tells the port where a node is found, as the cluster says. The world defines the notation. */
+  /** Tells the port where a node is found, as the cluster says. The runtime defines the notation. */
   locate?(node: NodeId, address: string): void
 }

@@ -4,27 +4,27 @@ import type { InterruptibleClock, SleepOptions } from './interruptible-clock.ts'
 import type { Message } from './message.ts'
 import { throwIfAborted } from './signal.ts'
 
-interface Waiting {
+interface PendingCall {
   /** Settles the call or sleep. The reply is `undefined` after a timeout and after a sleep. */
   readonly done: (reply: Reply | undefined) => void
-  /** The node that must answer. A sleep has no such node. */
+  /** The node that must respond. A sleep has no such node. */
   readonly from: NodeId | undefined
 }
 
-/** The most calls and sleeps that one incarnation of a process can make. */
+/** The maximum number of calls and sleeps that one incarnation of a process can make. */
 const callsMax = 2 ** 32
 
 /**
- * Runs asynchronous library code inside a process. The code calls other nodes and sleeps by the
- * process's own context.
+ * Runs asynchronous library code inside a process. The code calls other nodes and sleeps by the process's own
+ * context.
  *
- * The process must set `leavesPromises`. It must show every message, timer and sync to the port
- * before it handles them itself.
+ * The process must set `leavesPromises`. It must pass every message, timer and sync to the port before it
+ * handles them itself.
  */
 export class ProcessPort implements Port, InterruptibleClock {
   readonly id: NodeId
   readonly #context: Context
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #waiting = new Map<number, PendingCall>()
   #durable: { readonly position: number; readonly done: () => void }[] = []
   /** The numbers of this incarnation's calls begin after this one. */
   readonly #before: number
@@ -33,7 +33,7 @@ export class ProcessPort implements Port, InterruptibleClock {
   constructor(context: Context) {
     this.id = context.id
     this.#context = context
-    // Numbers never repeat across incarnations, so a late answer to an earlier one matches no call.
+    // Numbers never repeat across incarnations, so a late response to an earlier one matches no call.
     this.#before = context.incarnation * callsMax
     this.#last = this.#before
   }
@@ -69,9 +69,9 @@ export class ProcessPort implements Port, InterruptibleClock {
 
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     const id = ++this.#last
-    const answered = this.#wait(id, timeout, to)
+    const reply = this.#wait(id, timeout, to)
     this.#context.send(to, { ...request, id } as Message)
-    return answered
+    return reply
   }
 
   /** Resolves once the log is durable up to `position`. */
@@ -79,9 +79,7 @@ export class ProcessPort implements Port, InterruptibleClock {
     return new Promise((done) => this.#durable.push({ position, done }))
   }
 
-  /**
-   * Takes a message. Returns true if it answers a call of this port, even if the answer is late.
-   */
+  /** Handles a message. Returns true if it is a response to a call of this port, even a late one. */
   received(from: NodeId, message: Message): boolean {
     const { re } = message as Partial<Reply>
     if (typeof re !== 'number') return false
@@ -93,7 +91,7 @@ export class ProcessPort implements Port, InterruptibleClock {
     return true
   }
 
-  /** Takes a timer that fired. Returns true if the timer belongs to this port. */
+  /** Handles a timer that fired. Returns true if the timer belongs to this port. */
   timedOut(timer: string): boolean {
     if (!timer.startsWith(prefix)) return false
     const number = this.#before + Number(timer.slice(prefix.length))
@@ -103,7 +101,7 @@ export class ProcessPort implements Port, InterruptibleClock {
     return true
   }
 
-  /** Takes the news that the log is durable up to `position`. */
+  /** Reports that the log is durable up to `position`. */
   reached(position: number): void {
     const done = this.#durable.filter((one) => one.position <= position)
     this.#durable = this.#durable.filter((one) => one.position > position)

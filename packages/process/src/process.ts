@@ -19,20 +19,20 @@ export interface RecoveredState<Entry, Snapshot> {
 /**
  * One participant of a protocol: a synchronous state machine that does no I/O itself.
  *
- * The world calls one method at a time and never re-enters. Input from peers must never make a
- * method throw: the process refuses bad input and counts it. A method that throws has a bug, and
- * the world treats the error as a crash of this process.
+ * The runtime calls one method at a time and never re-enters. Input from peers must never make a method
+ * throw: the process refuses bad input and counts it. A method that throws has a bug, and the runtime treats
+ * the error as a crash of this process.
  *
- * The exception is a `Refusal`. Any method may throw one to say that the process must not go on, for
- * example because it belongs to the wrong cluster. The world ends the process, and reports the reason.
+ * The exception is a `Refusal`. Any method may throw one to say that the process must not continue, for
+ * example because it belongs to the wrong cluster. The runtime ends the process, and reports the reason.
  */
 export interface Process<In extends Message = Message, Entry = unknown, Snapshot = unknown> {
   /**
-   * Starts the process with the state that its disk kept. Called once per incarnation, before any
-   * other method.
+   * Starts the process with the state that its disk kept. Called once per incarnation, before any other
+   * method.
    *
    * @throws {Refusal} when the process must not use this disk, for example because the disk belongs to
-   * another node. The world ends the process. That is not a bug: a person must bring the right disk.
+   * another node. The runtime ends the process. That is not a bug: an operator must supply the right disk.
    */
   start(saved: RecoveredState<Entry, Snapshot>): void
   /** Handles a message. The sender `from` may be a node that this process does not know. */
@@ -40,11 +40,11 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
   /** Handles a timer that fired. The timer is no longer set. */
   timeout(timer: string): void
   /**
-   * The connection from `peer` closed. The peer may have crashed or stopped, or the network between
-   * the two may have failed.
+   * The connection from `peer` closed. The peer may have crashed or stopped, or the network between the two
+   * may have failed.
    *
-   * This is only a hint. The call may come although the peer is well and goes on sending. The call
-   * may also be missing although the peer is gone, for example after a power failure.
+   * This is only a hint. The call may come although the peer is healthy and keeps sending. The call may also
+   * be missing although the peer is gone, for example after a power failure.
    */
   hungUp?(peer: NodeId): void
   /**
@@ -53,39 +53,38 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
    */
   synced?(position: number): void
   /**
-   * Does the work that is cheaper once for many steps than after each of them.
+   * Does work that is cheaper when batched over many steps.
    *
-   * A live world calls `flush` after it has delivered everything that arrived at the same time. A
-   * simulated world calls `flush` after every step. No time passes between a step and its flush,
-   * but a crash may fall between them.
+   * A live runtime calls `flush` after it has delivered everything that arrived at the same time. A simulated
+   * runtime calls `flush` after every step. No time passes between a step and its flush, but a crash may fall
+   * between them.
    */
   flush?(): void
   /**
-   * Asks the process to finish, because the world wants to end it in good order, for example for an
+   * Asks the process to finish, because the runtime wants to shut it down gracefully, for example for an
    * upgrade.
    *
-   * The process hands over its duties and calls `finished`, in this step or in a later one. Until
-   * then it runs as before. The world then waits until all writes are durable and all messages held
-   * back for them are sent. A process without this method finishes at once.
+   * The process hands over its duties and calls `finished`, in this step or in a later one. Until then it
+   * runs as before. The runtime then waits until all writes are durable and all messages held back for them
+   * are sent. A process without this method finishes immediately.
    *
-   * Safety must not depend on this call. The world stops waiting after a while, and a crash comes
-   * without a call.
+   * Safety must not depend on this call. The runtime stops waiting after a while, and a crash comes without a
+   * call.
    */
   stop?(finished: () => void): void
   /**
-   * True if the steps of this process leave promises behind, for example because it runs library
-   * code. A simulated world then settles these promises as a part of the step, before anything else
-   * happens.
+   * True if the steps of this process leave promises behind, for example because it runs library code. A
+   * simulated runtime then settles these promises as a part of the step, before anything else happens.
    */
   readonly leavesPromises?: boolean
   /**
-   * Where peers are found, as far as the process has learnt it, for example from its log. A live world
-   * reads this after each `flush`, and dials them. The map is a new object after each change.
+   * The peer addresses that the process has learnt, for example from its log. A live runtime reads this after
+   * each `flush`, and dials them. The map is a new object after each change.
    */
   readonly addresses?: ReadonlyMap<NodeId, string>
   /**
-   * The state of this moment, in parts of plain data that later steps leave unchanged. A live world
-   * hands them to an operator who saves a backup.
+   * A snapshot of the state, in chunks of plain data that later steps leave unchanged. A live runtime hands
+   * them to an operator who saves a backup.
    *
    * @throws {Refusal} when the state may be out of date.
    */
@@ -95,8 +94,8 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
 }
 
 /**
- * Makes the process of one incarnation. Each incarnation gets a new object, so no volatile state
- * survives a crash.
+ * Creates the process of one incarnation. Each incarnation gets a new object, so no volatile state survives a
+ * crash.
  */
 export type Build<In extends Message = Message, Entry = unknown, Snapshot = unknown> = (
   context: Context<In, Entry, Snapshot>,

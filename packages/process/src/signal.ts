@@ -1,4 +1,4 @@
-/** Ends a wait early. An `AbortSignal` is one. */
+/** The part of `AbortSignal` that cancels a wait. */
 export interface Signal {
   readonly aborted: boolean
   readonly reason?: unknown
@@ -14,7 +14,7 @@ export function throwIfAborted(signal: Signal | undefined): void {
 /**
  * Waits for a promise that others may await too. Stops waiting when the signal is aborted.
  *
- * @throws the reason of the signal. The work behind the promise goes on.
+ * @throws the reason of the signal. The work behind the promise continues.
  */
 export function orAborted<T>(waited: Promise<T>, signal: Signal | undefined): Promise<T> {
   if (signal === undefined) return waited
@@ -26,7 +26,7 @@ export function orAborted<T>(waited: Promise<T>, signal: Signal | undefined): Pr
     const abort = (): void => fail(signal.reason)
     if (signal.aborted) abort()
     else signal.addEventListener('abort', abort)
-    // This also hears of a promise that fails after everybody has left.
+    // This also handles a rejection that comes after the abort.
     Promise.resolve(waited).then((value) => {
       signal.removeEventListener('abort', abort)
       resolve(value)
@@ -34,17 +34,17 @@ export function orAborted<T>(waited: Promise<T>, signal: Signal | undefined): Pr
   })
 }
 
-/** The result of a promise that never rejects, or `undefined` at once when the signal is aborted. */
+/** The result of a promise that never rejects, or `undefined` immediately when the signal is aborted. */
 export function unlessAborted<Value>(
-  asked: Promise<Value>,
+  promise: Promise<Value>,
   signal: Signal | undefined,
 ): Promise<Value | undefined> {
-  if (signal === undefined) return asked
+  if (signal === undefined) return promise
   if (signal.aborted) return Promise.resolve(undefined)
   return new Promise((resolve) => {
     const listener = (): void => resolve(undefined)
     signal.addEventListener('abort', listener)
-    void asked.then((value) => {
+    void promise.then((value) => {
       signal.removeEventListener('abort', listener)
       resolve(value)
     })
@@ -66,7 +66,7 @@ interface Controller {
 const platform = globalThis as unknown as { readonly AbortController: new () => Controller }
 
 /**
- * Ends waits, like an `AbortController`, but costs less and takes any number of listeners. Library code
+ * Cancels waits, like an `AbortController`, but costs less and takes any number of listeners. Library code
  * waits on the cancellation itself, and hands `signal` to its users.
  */
 export class Cancellation implements Signal {

@@ -18,8 +18,8 @@ const platform = globalThis as unknown as Platform
 /** The longest wait of a platform timer. */
 const timerMsMax = 2 ** 31 - 1
 
-function setTimer(ms: number, ring: () => void, background: boolean): () => void {
-  const timer = platform.setTimeout(ring, Math.min(Math.max(ms, 0), timerMsMax))
+function setTimer(ms: number, callback: () => void, background: boolean): () => void {
+  const timer = platform.setTimeout(callback, Math.min(Math.max(ms, 0), timerMsMax))
   if (background) timer.unref?.()
   return () => platform.clearTimeout(timer)
 }
@@ -48,21 +48,21 @@ export const systemClock: InterruptibleClock = {
 }
 
 /**
- * Calls `ring` after `afterMs` on a clock. Returns the function that clears the alarm.
+ * Calls `callback` after `afterMs` on a clock. Returns the function that clears the alarm.
  *
  * Use it for timeouts, which are nearly always cleared. On `systemClock` it needs no promise and no signal.
  */
 export function setAlarm(
   clock: InterruptibleClock,
   afterMs: number,
-  ring: () => void,
+  callback: () => void,
   { background = false }: Pick<SleepOptions, 'background'> = {},
 ): () => void {
-  if (clock === systemClock) return setTimer(afterMs, ring, background)
+  if (clock === systemClock) return setTimer(afterMs, callback, background)
   const signal = new Cancellation()
   clock.sleep(afterMs, { signal, background }).then(
     () => {
-      if (!signal.aborted) ring()
+      if (!signal.aborted) callback()
     },
     () => undefined,
   )

@@ -1,7 +1,7 @@
 import type { NodeId } from './context.ts'
 
 /**
- * The kinds of events that can happen in a run, in either world.
+ * The kinds of events that can happen in a run, in either runtime.
  *
  * The table says what the fields of a `TraceEvent` hold for each kind. Times are in microseconds.
  *
@@ -18,7 +18,7 @@ import type { NodeId } from './context.ts'
  * | sync | node | | position that is durable |
  * | stop | node | | |
  * | hang-up | node, the peer whose connection closed | | |
- * | crash | node | `stopped` if it ended in good order | entries that the disk lost |
+ * | crash | node | `stopped` if it shut down gracefully | entries that the disk lost |
  * | pause, resume | node | | |
  * | cut, mend | from, to | | |
  * | slow, lose | from, to | | delay in microseconds; share |
@@ -30,7 +30,7 @@ import type { NodeId } from './context.ts'
  * | mark | node | name of the mark | |
  * | invoke, ok, fail, info | client | | operation id |
  * | phase | | faults, heal, quiet, final, end | |
- * | violation | node | invariant or judge | |
+ * | violation | node | invariant or checker | |
  */
 export const traceKinds = [
   'start',
@@ -81,7 +81,7 @@ export type DropReason = (typeof dropReasons)[number]
 
 /** One row of a trace as an object. The simulator stores the same fields in columns. */
 export interface TraceEvent {
-  /** The row's place in the trace, from 0. */
+  /** The row's index in the trace, from 0. */
   readonly row: number
   /** Microseconds since the run began. */
   readonly at: number

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../context.ts'
 
-/** Says how the pauses between attempts grow. */
+/** The bounds of exponential backoff. */
 export interface BackoffOptions {
   /** The mean of the first pause. */
   readonly firstMs: Milliseconds

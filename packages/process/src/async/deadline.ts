@@ -3,54 +3,54 @@ import type { InterruptibleClock } from '../interruptible-clock.ts'
 import { type AbortSignal, Cancellation, orAborted, type Signal } from '../signal.ts'
 import { setAlarm, systemClock } from '../system-clock.ts'
 
-/** Says when a deadline passes, and what that is called. */
+/** A deadline's timeout and its error. */
 export interface DeadlineOptions {
-  /** `Infinity` never passes. */
+  /** `Infinity` never expires. */
   readonly timeoutMs: Milliseconds
-  /** Makes the reason with which the deadline is aborted when it passes. */
+  /** Creates the abort reason for a timeout. */
   readonly late: () => unknown
   /** Default: `systemClock`. */
   readonly clock?: InterruptibleClock | undefined
   /** Aborts the deadline early, with its own reason. */
   readonly signal?: Signal | undefined
-  /** If true, the deadline does not keep the program running. */
+  /** If true, the deadline does not keep the process alive. */
   readonly background?: boolean
 }
 
 /** A signal that is aborted after a time, or with the caller's signal. Clear it when the work has ended. */
 export class Deadline implements Signal {
-  readonly #over = new Cancellation()
+  readonly #cancellation = new Cancellation()
   readonly #clock: InterruptibleClock
   readonly #dueMs: Milliseconds
-  readonly #callers: Signal | undefined
-  readonly #follow = (): void => this.cancel(this.#callers?.reason)
+  readonly #parent: Signal | undefined
+  readonly #follow = (): void => this.cancel(this.#parent?.reason)
   #clearAlarm: (() => void) | undefined
 
   constructor({ timeoutMs, late, clock = systemClock, signal, background }: DeadlineOptions) {
     this.#clock = clock
     this.#dueMs = clock.elapsed() + timeoutMs
-    this.#callers = signal
+    this.#parent = signal
     if (signal?.aborted === true) {
       this.#follow()
       return
     }
     signal?.addEventListener('abort', this.#follow)
     if (timeoutMs === Number.POSITIVE_INFINITY) return
-    const ring = (): void => this.cancel(late())
-    this.#clearAlarm = setAlarm(clock, timeoutMs, ring, { background: background === true })
+    const callback = (): void => this.cancel(late())
+    this.#clearAlarm = setAlarm(clock, timeoutMs, callback, { background: background === true })
   }
 
   get aborted(): boolean {
-    return this.#over.aborted
+    return this.#cancellation.aborted
   }
 
   get reason(): unknown {
-    return this.#over.reason
+    return this.#cancellation.reason
   }
 
   /** The same as a real `AbortSignal`, for users. */
   get signal(): AbortSignal {
-    return this.#over.signal
+    return this.#cancellation.signal
   }
 
   /** The time that remains, by the clock. It can be 0 before the timer has fired. */
@@ -58,29 +58,29 @@ export class Deadline implements Signal {
     return Math.max(0, this.#dueMs - this.#clock.elapsed())
   }
 
-  /** Ends the timer, and stops following the caller's signal. */
+  /** Clears the timer, and stops following the caller's signal. */
   clear(): void {
     this.#clearAlarm?.()
-    this.#callers?.removeEventListener('abort', this.#follow)
+    this.#parent?.removeEventListener('abort', this.#follow)
   }
 
   /** Aborts the deadline now. */
   cancel(reason?: unknown): void {
     this.clear()
-    this.#over.cancel(reason)
+    this.#cancellation.cancel(reason)
   }
 
   addEventListener(type: 'abort', listener: () => void): void {
-    this.#over.addEventListener(type, listener)
+    this.#cancellation.addEventListener(type, listener)
   }
 
   removeEventListener(type: 'abort', listener: () => void): void {
-    this.#over.removeEventListener(type, listener)
+    this.#cancellation.removeEventListener(type, listener)
   }
 }
 
 /**
- * Waits for work until a deadline. The work itself goes on.
+ * Waits for work until a deadline. The work itself is not cancelled.
  *
  * @throws what `late` returns, or the reason of the signal.
  */

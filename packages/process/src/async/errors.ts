@@ -1,4 +1,7 @@
-/** What a caller can do about an error. The kinds are the same in every package; `code` has the detail. */
+/**
+ * The category of an error, which tells a caller how to react. The kinds are the same in every package;
+ * `code` has the detail.
+ */
 export type ErrorKind =
   /** An option, an argument or the setup is wrong. The same call will fail again. */
   | 'invalid'
@@ -8,9 +11,9 @@ export type ErrorKind =
   | 'unavailable'
   /** A queue, a quota or a sequence is full. */
   | 'exhausted'
-  /** Another caller, or the current state, stood in the way. */
+  /** The call conflicts with another caller or the current state. */
   | 'conflict'
-  /** What the call names does not exist. */
+  /** The requested object does not exist. */
   | 'not-found'
   /** A lock, a lease or a session no longer belongs to the caller. */
   | 'lost'
@@ -19,7 +22,7 @@ export type ErrorKind =
   /** Stored data is damaged or inconsistent, and needs an operator. */
   | 'corrupt'
 
-/** What an error says besides its code and its message. */
+/** The fields of an error besides its code and message. */
 export interface ErrorDetails {
   readonly kind: ErrorKind
   /** Default: false. */

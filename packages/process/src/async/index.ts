@@ -1,4 +1,4 @@
-/** What all asynchronous library code shares: errors, options, deadlines, backoff, semaphores and observers. */
+/** Building blocks of all asynchronous library code: errors, options, deadlines, backoff, semaphores and observers. */
 export { type BackoffOptions, backoffMs } from './backoff.ts'
 export { Deadline, type DeadlineOptions, endsWithin, withDeadline } from './deadline.ts'
 export {

@@ -1,4 +1,4 @@
-/** Whether a name differs from a known one only by case, word order, a unit or one slip of the finger. */
+/** Whether a name differs from a known one only by case, word order, a unit or one typo. */
 export function isMisspelling(name: string, known: string): boolean {
   if (name.length > 2 * known.length + 8) return false
   const { letters: a, stem } = spellingOf(name)
@@ -16,7 +16,7 @@ interface Spelling {
   readonly stem: string
 }
 
-/** Shared settings bring the same foreign names to every check, and each is compared with all known ones. */
+/** A cache, because shared settings bring the same unknown names to every check. */
 const spellings = new Map<string, Spelling>()
 
 function spellingOf(name: string): Spelling {

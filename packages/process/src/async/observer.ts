@@ -6,7 +6,7 @@ interface Platform {
   readonly console: { warn(message: string): void }
 }
 
-/** Tells the operator of something that changes no outcome. */
+/** Emits a warning: a process warning in Node, and to the console in browsers. */
 export function warn(message: string): void {
   const { process: node, console } = globalThis as unknown as Platform
   if (node?.emitWarning === undefined) console.warn(message)

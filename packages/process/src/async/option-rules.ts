@@ -1,6 +1,6 @@
 import type { Milliseconds } from '../context.ts'
 
-/** Checks a value. Returns what was expected, such as 'a function', or `undefined` if the value is valid. */
+/** Validates a value. Returns what was expected, such as 'a function', or `undefined` if the value is valid. */
 export type OptionRule = (value: unknown) => string | undefined
 
 /** The limits of a number, both inclusive. */
@@ -24,7 +24,7 @@ function between(min: number, max: number): string {
 export const option: {
   /** Milliseconds. By default above 0, and at most what a timer can measure. */
   duration(bounds?: Bounds): OptionRule
-  /** A whole number, by default at least 1. `Infinity` passes if it is the `max`. */
+  /** An integer, by default at least 1. `Infinity` passes if it is the `max`. */
   count(bounds?: Bounds): OptionRule
   /** Any number within the bounds, by default at least 1. Fractions and `Infinity` pass. */
   number(bounds?: Bounds): OptionRule

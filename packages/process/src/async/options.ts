@@ -20,17 +20,17 @@ export function checkOptions<Options extends object>(
   rules: NoInfer<OptionRules<Options>>,
   refusal: (message: string) => Error = (message) => new InvalidOptionError(message),
 ): void {
-  const mistake = mistakeIn(options, rules)
-  if (mistake !== undefined) throw refusal(mistake)
+  const problem = mistakeIn(options, rules)
+  if (problem !== undefined) throw refusal(problem)
 }
 
-/** What `checkOptions` would say, for calls that never throw; `undefined` if nothing is wrong. @internal */
+/** The error message of `checkOptions`, for calls that never throw; `undefined` if nothing is wrong. @internal */
 export function mistakeIn(
   options: unknown,
   rules: Readonly<Record<string, OptionRule>>,
 ): string | undefined {
   if (typeof options !== 'object' || options === null) {
-    return `the options must be an object, not ${shown(options)}`
+    return `the options must be an object, not ${describeValue(options)}`
   }
   for (const name in options) {
     if (Object.hasOwn(rules, name)) continue
@@ -42,13 +42,13 @@ export function mistakeIn(
   for (const name in rules) {
     const value: unknown = Reflect.get(options, name)
     const expected = rules[name]?.(value)
-    if (expected !== undefined) return `${name} must be ${expected}, not ${shown(value)}`
+    if (expected !== undefined) return `${name} must be ${expected}, not ${describeValue(value)}`
   }
   return undefined
 }
 
 /** Long strings and objects are not repeated, because they may hold a password. */
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'string') return value.length > 12 ? 'a string' : JSON.stringify(value)
   if (typeof value === 'function') return 'a function'
   if (typeof value === 'bigint') return `${value}n`

@@ -1,10 +1,10 @@
 import { assert } from '../assert.ts'
 import type { Signal } from '../signal.ts'
 
-/** Gives a permit back. Further calls do nothing. */
+/** Releases a permit. It is idempotent. */
 export type Release = () => void
 
-/** A place in a doubly linked queue, which a waiter can leave in constant time. */
+/** A node in a doubly linked queue, which a waiter can leave in constant time. */
 interface Waiter {
   readonly grant: (release: Release) => void
   previous: Waiter | undefined
@@ -64,7 +64,7 @@ export class Semaphore {
     })
   }
 
-  /** Does the work with a permit. The signal ends only the wait for it. */
+  /** Runs `work` while holding a permit. The signal aborts only the wait for it. */
   async run<Value>(work: () => Promise<Value>, signal?: Signal): Promise<Value> {
     const release = await this.acquire(signal)
     try {

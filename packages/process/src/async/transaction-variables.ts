@@ -2,7 +2,7 @@
 
 /** An `AsyncLocalStorage`. */
 export interface AsyncVariable<Value> {
-  /** The value of the work that asks. */
+  /** The value in the current async context. */
   getStore(): Value | undefined
   /** Runs work with a value. */
   run<Result>(value: Value, work: () => Result): Result
@@ -27,15 +27,15 @@ export function asyncLocalStorage(): AsyncLocalStorageClass | undefined {
   return (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage
 }
 
-/** What code that is not handed a global transaction knows of it. */
+/** The view of the current global transaction that the async context exposes. */
 export interface AmbientTransaction {
   readonly id: string
   /** Whether work may still use it. */
   readonly isOpen: boolean
   readonly isRolledBack?: boolean
-  /** Whether a request has brought it. It may then roll back long after this service has voted. */
+  /** Whether a remote caller propagated it. It may then roll back long after this service has voted. */
   readonly isCallers?: boolean
-  /** Lets it roll back, even if its work returns. Returns what withdraws this. */
+  /** Marks it rollback-only. Returns a function that withdraws the veto. */
   veto(reason: string): () => void
 }
 
@@ -48,7 +48,7 @@ interface TransactionVariables {
 
 let variables: TransactionVariables | undefined
 
-/** They exist only in programs that need them, because in Node 20 they slow down every promise of the process. */
+/** The variables are created only on demand, because in Node 20 they slow down every promise of the process. */
 export function transactionVariables(): TransactionVariables | undefined {
   return variables
 }
@@ -59,12 +59,12 @@ export function followTransactions(): TransactionVariables | undefined {
   return (variables ??= Storage && { global: new Storage(), scope: new Storage() })
 }
 
-/** Runs work outside of the global transaction. Local transactions of the framework are not left. */
+/** Runs work outside of the global transaction. Local transactions of the framework stay active. */
 export function leavingGlobalTransaction<Result>(work: () => Result): Result {
   return variables?.global.getStore() === undefined ? work() : variables.global.run(undefined, work)
 }
 
-/** Runs work in none of its caller's transactions. A rollback of these must not take its changes back. */
+/** Runs work outside all of its caller's transactions, so that their rollback cannot undo it. */
 export function leavingTransactions<Result>(work: () => Result): Result {
   if (variables === undefined) return work()
   const { global, scope } = variables

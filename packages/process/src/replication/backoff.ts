@@ -3,13 +3,12 @@ import type { Milliseconds } from '../context.ts'
 import type { Port } from '../ports.ts'
 import { type Signal, unlessAborted } from '../signal.ts'
 
-/** The mean pause grows to 64 times the usual one. */
+/** The mean pause grows to 64 times the initial one. */
 const doublingsMax = 6
 
 /**
- * The pauses of a client between two attempts. While nodes say that they are overloaded, each pause
- * is twice as long as the last one. Every pause has a random part, so that clients do not ask in
- * step.
+ * A client's retry backoff. While nodes report overload, each pause doubles. Every pause has jitter, so that
+ * clients do not retry together.
  */
 export class Backoff {
   readonly #port: Port
@@ -24,7 +23,7 @@ export class Backoff {
     this.#meanMs = meanMs
   }
 
-  /** Waits after an answer of this type, or after none. */
+  /** Waits after a response of this type, or after none. */
   async after(answer: string | undefined, signal?: Signal): Promise<void> {
     this.#doublings = answer === 'overloaded' ? Math.min(doublingsMax, this.#doublings + 1) : 0
     const growth = { firstMs: this.#meanMs, longestMs: Number.POSITIVE_INFINITY }

@@ -1,7 +1,7 @@
-/** What protocols share that replicate a state over a majority of nodes. */
+/** Building blocks of quorum-based replication protocols. */
 export { Backoff } from './backoff.ts'
-export { drawFounding } from './founding.ts'
-export { inTurn } from './in-turn.ts'
+export { drawFounding } from './cluster-id.ts'
+export { inTurn } from './round-robin.ts'
 export { type LeapRules, Leaps } from './leaps.ts'
 export type { ReplicatedMachine } from './machine.ts'
 export { type Groups, hasQuorum, majority, majorityIndex, quorumIndex } from './quorum.ts'

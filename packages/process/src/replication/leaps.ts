@@ -1,32 +1,32 @@
 import type { Context, Milliseconds } from '../context.ts'
 
-/** A term or an epoch this far after a node's own is nothing special: the node missed some elections. */
+/** A term or epoch this far ahead of a node's own is normal: the node missed some elections. */
 const stepMax = 1000
 
-/** The decision of a protocol on a number that is `ahead` of a node's own, `sinceMs` after the last leap. */
+/** A protocol's rule for accepting a term or epoch that is far `ahead`, `sinceMs` after the last such jump. */
 export interface LeapRules {
   mayLeap(ahead: number, sinceMs: Milliseconds): boolean
 }
 
-/** Which terms or epochs of others a node believes, so that a liar cannot use all of them up. @internal */
+/** Rate-limits large jumps of a term or epoch, so that a faulty peer cannot exhaust the numbers. @internal */
 export class Leaps {
   readonly #context: Pick<Context, 'elapsed'>
   readonly #rules: LeapRules
-  /** When this node last believed a number far after its own. */
-  #leaptAt: Milliseconds = Number.NEGATIVE_INFINITY
+  /** When this node last accepted a large jump. */
+  #lastJumpAt: Milliseconds = Number.NEGATIVE_INFINITY
 
   constructor(context: Pick<Context, 'elapsed'>, rules: LeapRules) {
     this.#context = context
     this.#rules = rules
   }
 
-  /** Whether a node with the term or epoch `own` believes in `other`. */
+  /** Whether a node with the term or epoch `own` accepts `other`. */
   believes(other: number, own: number): boolean {
     const ahead = other - own
     if (ahead <= stepMax) return true
     const now = this.#context.elapsed()
-    if (!this.#rules.mayLeap(ahead, now - this.#leaptAt)) return false
-    this.#leaptAt = now
+    if (!this.#rules.mayLeap(ahead, now - this.#lastJumpAt)) return false
+    this.#lastJumpAt = now
     return true
   }
 }

@@ -11,15 +11,15 @@ export interface ReplicatedMachine<
   State = unknown,
   Query = unknown,
 > {
-  /** Carries out one committed command. Its client gets the result. */
+  /** Applies one committed command. Its client gets the result. */
   apply(command: Command): Result
-  /** Answers a query and changes nothing. */
+  /** Runs a read-only query. */
   query(query: Query): Result
-  /** The state as it is now. Later calls of `apply` must not change what was returned. */
+  /** Takes a snapshot of the state. Later calls of `apply` must not change what was returned. */
   save(): State
-  /** Goes on from a state that was saved, here or on another node. */
+  /** Restores a snapshot from this node or another. */
   restore(state: State): void
-  /** Says what clients may send. Anything else is refused. By default any plain data is accepted. */
+  /** Validates client input. By default any plain data is accepted. */
   readonly format?: {
     isCommand?(value: unknown): boolean
     isQuery?(value: unknown): boolean

@@ -2,8 +2,8 @@ import { option, type OptionRule } from '../async/option-rules.ts'
 import { checkOptions, type OptionRules } from '../async/options.ts'
 
 /**
- * Checks the settings of a node, and fills in the defaults. A setting without a rule is a flag or a
- * number of at least 1, as its default shows.
+ * Validates the settings of a node, and fills in the defaults. A setting without a rule is a flag or a number
+ * of at least 1, as its default shows.
  *
  * @throws {InvalidOptionError} if a setting is misspelt or breaks its rule.
  */
@@ -12,11 +12,11 @@ export function withDefaults<Config extends object, Options extends object>(
   options: Options,
   rules: NoInfer<Partial<OptionRules<Config & Options>>> = {},
 ): Config & Options {
-  const usual: Record<string, OptionRule> = {}
+  const defaultRules: Record<string, OptionRule> = {}
   for (const [name, value] of Object.entries(defaults)) {
-    usual[name] = typeof value === 'boolean' ? option.flag : option.number()
+    defaultRules[name] = typeof value === 'boolean' ? option.flag : option.number()
   }
-  checkOptions<object>(options, { ...usual, ...rules })
+  checkOptions<object>(options, { ...defaultRules, ...rules })
   const given = Object.entries(options).filter(([, value]) => value !== undefined)
   return { ...defaults, ...(Object.fromEntries(given) as Options) }
 }

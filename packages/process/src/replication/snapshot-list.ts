@@ -1,8 +1,8 @@
 import type { Context } from '../context.ts'
 
 /**
- * A long list for a snapshot on disk. It stays an iterator where the world can write that bit by bit, and
- * is recovered as an array in any case.
+ * A long list for a snapshot on disk. It stays an iterator where the runtime can stream it, and is recovered
+ * as an array in any case.
  */
 export function snapshotList<Element>(
   { savesIterators }: Pick<Context, 'savesIterators'>,

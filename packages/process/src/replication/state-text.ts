@@ -1,17 +1,20 @@
 /**
- * How the state of any machine reaches another node or a disk unchanged. Commands are checked, but what
- * `apply` makes of them is not: it can be too large or too deep for a message, or hold half of a
- * surrogate pair. Such a state is written as JSON, which can say all of that, and cut into slices.
+ * Serializes any machine's state losslessly for another node or a disk. Commands are validated, but the
+ * resulting state is not: it can be too large or too deep for a message, or hold a lone surrogate. Such a
+ * state is encoded as JSON, which can represent all of that, and cut into slices.
  */
 import { InvalidOptionError } from '../async/errors.ts'
 import { isPlain } from '../validation/plain.ts'
 import { isRecord } from '../validation/shape.ts'
 import { textBytes } from '../validation/text-bytes.ts'
 
-/** The most JSON of a value that travels as it is. Its encoding can be twice as long, and a message has 8 MiB. */
+/**
+ * The maximum JSON size of a value that is sent unsliced. Its encoding can be twice as long, and a message
+ * has 8 MiB.
+ */
 const wholeBytesMax = 3 * 1024 * 1024
 
-/** About the most characters of a slice. */
+/** The approximate length of a slice. */
 const sliceLength = 64 * 1024
 
 /** Whether a value can travel in one message as it is. @internal */
@@ -22,7 +25,7 @@ export function fitsMessage(value: unknown): boolean {
 /**
  * The JSON of a state, in slices that are well-formed Unicode each.
  *
- * @throws {InvalidOptionError} if JSON cannot say the state.
+ * @throws {InvalidOptionError} if JSON cannot represent the state.
  * @internal
  */
 export function slicesOf(state: unknown): readonly string[] {
@@ -37,14 +40,14 @@ export function slicesOf(state: unknown): readonly string[] {
   return slices
 }
 
-/** The state of these slices. @internal */
+/** Parses the state from its slices. @internal */
 export function stateOfSlices(slices: readonly unknown[]): unknown {
   return (JSON.parse(slices.join('')) as { readonly state?: unknown }).state
 }
 
 /**
- * The slices of a state that a disk would change and JSON would not; `undefined` for any other state.
- * A disk takes some values that JSON does not, so a cluster of one node may have them.
+ * The slices of a state that the disk's encoding would alter and JSON would not; `undefined` for any other
+ * state. A disk takes some values that JSON does not, so a cluster of one node may have them.
  *
  * @internal
  */
@@ -57,16 +60,20 @@ export function slicesForDisk(state: unknown): readonly string[] | undefined {
   }
 }
 
-function refuseLoss(this: Readonly<Record<string, unknown>>, name: string, said: unknown): unknown {
+function refuseLoss(
+  this: Readonly<Record<string, unknown>>,
+  name: string,
+  serialized: unknown,
+): unknown {
   const value = this[name]
   const lost = value === undefined && Array.isArray(this) ? 'undefined' : lostKindOf(value)
-  if (lost === undefined) return said
+  if (lost === undefined) return serialized
   throw new InvalidOptionError(
     `the state of the machine cannot be sent to another node, because it has ${lost} at '${name.slice(0, 40)}'. Let save() return only what JSON can say, and let restore() read that.`,
   )
 }
 
-/** What a value is, if JSON would lose it or make something else of it. */
+/** Describes a value that JSON would drop or alter. */
 function lostKindOf(value: unknown): string | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? undefined : String(value)
   if (['bigint', 'function', 'symbol'].includes(typeof value)) return `a ${typeof value}`

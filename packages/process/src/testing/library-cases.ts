@@ -5,9 +5,9 @@ import type { Library, LibraryInstance, LibrarySetup } from './library.ts'
 import { retainedBytes, watchingHandles } from './resources.ts'
 import { WatchedClock } from './watched-clock.ts'
 
-/** One thing that a library must show. */
+/** One conformance test for a library. */
 export interface LibraryCase {
-  /** A sentence. */
+  /** The test title. */
   readonly name: string
   /** Rejects with an `Error` that says what is wrong. */
   readonly run: () => Promise<void>
@@ -19,14 +19,14 @@ const bytesPerOperationMax = 16
 const fixedBytesMax = 500_000
 /** More sleeps than any library needs to notice an outage and to begin retrying. */
 const sleepsSkipped = 50
-/** How long sockets may take to close. On a busy machine that is far more than a few turns. */
+/** How long sockets may take to close. On a busy machine that is far more than a few turns of the event loop. */
 const closingMsMax = 3_000
 /** Compiled code and caches stop growing, and a leak does not. So it must show in each of these runs. */
 const leakRunsMax = 3
 
 /**
- * What every library must show, so that a user who knows one package knows them all. `operations` is the
- * length of the run that looks for leaks.
+ * The conformance tests that every library must pass, so that a user who knows one package knows them all.
+ * `operations` is the length of the run that looks for leaks.
  *
  * @example
  * test.each(libraryCases(library))('$name', ({ run }) => run())
@@ -175,7 +175,7 @@ async function survivesObservers(library: Library): Promise<void> {
 function leaksNothing(library: Library, operations: number): Promise<void> {
   return using(library, {}, async (instance, clock) => {
     let count = 0
-    const measureAfter = async (more: number): Promise<Held> => {
+    const measureAfter = async (more: number): Promise<ResourceUsage> => {
       for (const end = count + more; count < end; count++) {
         await instance.operate(count)
         // Timers get their turn, so that leases are renewed.
@@ -194,9 +194,13 @@ function leaksNothing(library: Library, operations: number): Promise<void> {
   })
 }
 
-type Held = readonly [bytes: number, timers: number, keys: number]
+type ResourceUsage = readonly [bytes: number, timers: number, keys: number]
 
-function leakBetween(before: Held, after: Held, operations: number): string | undefined {
+function leakBetween(
+  before: ResourceUsage,
+  after: ResourceUsage,
+  operations: number,
+): string | undefined {
   const [bytes, timers, keys] = [after[0] - before[0], after[1] - before[1], after[2] - before[2]]
   // Work in the background comes and goes, but does not grow with the operations.
   const slack = operations / 100

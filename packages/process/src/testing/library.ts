@@ -1,6 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
 
-/** What a case hands to a library when it opens it. */
+/** The arguments with which a test case opens a library. */
 export interface LibrarySetup {
   /** The library must get this clock. It shows real time, and the case can make it jump ahead. */
   readonly clock: InterruptibleClock
@@ -10,7 +10,7 @@ export interface LibrarySetup {
   readonly observe: () => unknown
 }
 
-/** An open library, with a server or a stand-in that belongs to it alone. */
+/** An open library, with a server or a fake that belongs to it alone. */
 export interface LibraryInstance {
   /** The library's own object, which `await using` must close. Left out if it holds nothing. */
   readonly closable?: object
@@ -25,7 +25,7 @@ export interface LibraryInstance {
   outage?(): Promise<() => number>
   /** The number of keys, rows or records that the server keeps for the library. */
   keys?(): number | Promise<number>
-  /** Stops the server or its stand-in, after the library has been closed. */
+  /** Stops the server or its fake, after the library has been closed. */
   end?(): void | Promise<void>
 }
 

@@ -21,8 +21,8 @@ interface Handle {
 }
 
 /**
- * Runs the work, and gives it a function that names the timers and sockets which the work has made, and
- * which keep the program running now.
+ * Runs the work, and gives it a function that names the timers and sockets which the work has created, and
+ * which keep the process alive now.
  */
 export async function watchingHandles(
   work: (alive: () => readonly string[]) => Promise<void>,

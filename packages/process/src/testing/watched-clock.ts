@@ -13,7 +13,7 @@ interface Sleeper {
   readonly wake: () => void
 }
 
-/** Real time that can jump ahead, and that knows who sleeps on it. */
+/** A real-time clock that can jump ahead, and tracks its pending sleeps. */
 export class WatchedClock implements InterruptibleClock {
   readonly #sleepers = new Set<Sleeper>()
   #aheadMs = 0
@@ -54,7 +54,7 @@ export class WatchedClock implements InterruptibleClock {
     })
   }
 
-  /** Jumps to the end of the next sleep, so many times, and lets the woken code run. */
+  /** Jumps to the end of the next sleep, `sleeps` times, and lets the woken code run. */
   async skip(sleeps: number): Promise<void> {
     for (let left = sleeps; left > 0; left--) {
       await setImmediate()

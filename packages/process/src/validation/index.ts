@@ -1,4 +1,4 @@
-/** Checks for messages of unknown origin. They copy nothing, so they suit the path of every request. */
+/** Validators for untrusted messages. They copy nothing, so they suit the path of every request. */
 export { depthMax, isPlain } from './plain.ts'
 export {
   type Check,

@@ -4,8 +4,8 @@ import { isRecord, isText } from './shape.ts'
 export const depthMax = 100
 
 /**
- * Whether a value is plain data: JSON can say it whole, and it is at most `depthMax` levels deep.
- * So every node can send it on and write it down.
+ * Whether a value is plain data: JSON can represent it losslessly, and it is at most `depthMax` levels deep.
+ * So every node can forward and persist it.
  */
 export function isPlain(value: unknown, levels: number = depthMax): boolean {
   if (typeof value === 'string') return isText(value)
@@ -19,7 +19,7 @@ export function isPlain(value: unknown, levels: number = depthMax): boolean {
   if (prototype !== Object.prototype && prototype !== null) return false
   for (const name in value) {
     const field = value[name]
-    // An encoder gives a field of the name `__proto__` another name.
+    // An encoder would rename a field called `__proto__`.
     if (!isText(name) || name === '__proto__') return false
     if (field !== undefined && !isPlain(field, levels - 1)) return false
   }

@@ -1,71 +1,71 @@
 /**
- * What a value of unknown origin must be. Nothing else may be in it: a node sends on and writes
- * down what it reads, so an unknown field could be of any size and depth.
+ * Strict schemas for untrusted values. Unknown fields are rejected, because a node forwards and persists what
+ * it reads, and they could be of any size and depth.
  */
 
-/** The fields of a value of unknown origin. */
+/** The fields of an untrusted value. */
 export type Fields = Readonly<Record<string, unknown>>
 
 /**
- * Looks at a value. Returns `undefined` if the value is good. Otherwise returns the end of a
- * sentence: the path to what is wrong, and what was expected there.
+ * Validates a value. Returns `undefined` if it is valid, and otherwise the end of an error message: the path
+ * to the invalid part, and what was expected there.
  */
 export type Check = (value: unknown) => string | undefined
 
-/** The highest number that is accepted. It leaves room to count on exactly. */
+/** The upper bound of accepted numbers. It leaves headroom for exact increments. */
 const numberMax = 2 ** 52
 
-/** Whether a value has fields. */
+/** Whether a value is a non-null object. */
 export function isRecord(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null
 }
 
-/** Whether there are exactly so many fields. After as many were looked at, none is unknown. */
+/** Whether there are exactly `known` fields. Once that many are validated, none can be unknown. */
 export function hasFields(fields: Fields, known: number): boolean {
   let found = 0
   for (const _ in fields) found++
   return found === known
 }
 
-/** Whether a value is a whole number from 0 on. */
+/** Whether a value is a non-negative integer. */
 export function isCount(value: unknown): value is number {
   return Number.isInteger(value) && (value as number) >= 0 && (value as number) < numberMax
 }
 
-/** Whether a value is a whole number from 1 on: a term, a session, a sequence number. */
+/** Whether a value is a positive integer: a term, a session, a sequence number. */
 export function isPositive(value: unknown): value is number {
   return isCount(value) && value > 0
 }
 
 /**
- * Whether a value is a text that UTF-8 can say. Half of a surrogate pair becomes another character
- * on its way, so two different keys would become one.
+ * Whether a value is a well-formed string. UTF-8 encoding replaces a lone surrogate, so two different keys
+ * would collide.
  */
 export function isText(value: unknown): value is string {
   return typeof value === 'string' && value.isWellFormed()
 }
 
-/** Whether a value is a whole number of any sign. */
+/** Whether a value is an integer. */
 export function isWhole(value: unknown): boolean {
   return Number.isInteger(value) && Math.abs(value as number) < numberMax
 }
 
-/** A whole number from 0 on. */
+/** A non-negative integer. */
 export const count: Check = (value) =>
   isCount(value) ? undefined : ' must be a whole number from 0 on'
 
-/** A whole number from 1 on. @internal */
+/** A positive integer. @internal */
 export const positive: Check = (value) =>
   isPositive(value) ? undefined : ' must be a whole number from 1 on'
 
-/** A whole number of any sign. */
+/** An integer. */
 export const whole: Check = (value) => (isWhole(value) ? undefined : ' must be a whole number')
 
 /** `true` or `false`. @internal */
 export const flag: Check = (value) =>
   typeof value === 'boolean' ? undefined : ' must be true or false'
 
-/** A text that UTF-8 can say. */
+/** A well-formed Unicode string. */
 export const text: Check = (value) => {
   if (isText(value)) return undefined
   return typeof value === 'string'
@@ -73,10 +73,10 @@ export const text: Check = (value) => {
     : ' must be a text'
 }
 
-/** A text, or `null` for a missing one. */
+/** A string, or `null` for a missing one. */
 export const textOrNull: Check = (value) => (value === null ? undefined : text(value))
 
-/** A text of at least one character and at most so many. */
+/** A string of 1 to `lengthMax` characters. */
 export function shortText(lengthMax: number): Check {
   return (value) => {
     const isShort = isText(value) && value !== '' && value.length <= lengthMax
@@ -84,19 +84,19 @@ export function shortText(lengthMax: number): Check {
   }
 }
 
-/** One of some values. */
+/** One of the given values. */
 export function oneOf(...values: readonly unknown[]): Check {
   return (value) => (values.includes(value) ? undefined : ` must be ${values.join(' or ')}`)
 }
 
-/** What a check returns, for a condition that the machine or the caller decides. */
-export function such(isGood: (value: unknown) => boolean, wrong: string): Check {
-  return (value) => (isGood(value) ? undefined : wrong)
+/** Builds a check from a predicate and its error message. */
+export function such(isValid: (value: unknown) => boolean, problem: string): Check {
+  return (value) => (isValid(value) ? undefined : problem)
 }
 
-/** A good value for which a condition holds too. */
-export function where(check: Check, holds: (fields: Fields) => boolean, wrong: string): Check {
-  return (value) => check(value) ?? (holds(value as Fields) ? undefined : wrong)
+/** Refines a check with a further condition. */
+export function where(check: Check, holds: (fields: Fields) => boolean, problem: string): Check {
+  return (value) => check(value) ?? (holds(value as Fields) ? undefined : problem)
 }
 
 /** A field that may be left out. */
@@ -123,14 +123,14 @@ export function record(known: KnownFields): Check {
   return (value) => {
     if (!isRecord(value) || Array.isArray(value)) return ' must be an object'
     for (const [name, check] of needed) {
-      const wrong = check(value[name])
-      if (wrong !== undefined) return `.${name}${wrong}`
+      const problem = check(value[name])
+      if (problem !== undefined) return `.${name}${problem}`
     }
-    return hasFields(value, needed.length) ? undefined : wrongWithOthers(value, known, others)
+    return hasFields(value, needed.length) ? undefined : checkOptionalFields(value, known, others)
   }
 }
 
-/** Records whose `type` says which other fields they have. */
+/** A union of records, discriminated by `type`. */
 export function oneOfTypes(types: Readonly<Record<string, KnownFields | Check>>): Check {
   const checks = new Map<unknown, Check>()
   for (const [type, known] of Object.entries(types)) {
@@ -143,22 +143,22 @@ export function oneOfTypes(types: Readonly<Record<string, KnownFields | Check>>)
   }
 }
 
-/** A list of good elements, at most so many. */
+/** A list of at most `lengthMax` valid elements. */
 export function listOf(check: Check, lengthMax: number = Number.POSITIVE_INFINITY): Check {
   return (value) => {
     if (!Array.isArray(value)) return ' must be a list'
     if (value.length > lengthMax) return ` must have at most ${lengthMax} elements`
     for (const [index, element] of (value as readonly unknown[]).entries()) {
-      const wrong = check(element)
-      if (wrong !== undefined) return `[${index}]${wrong}`
+      const problem = check(element)
+      if (problem !== undefined) return `[${index}]${problem}`
     }
     return undefined
   }
 }
 
 /**
- * Says what a check found wrong: 'key must be a text' for a part of the value, and 'the command
- * must be an object' for the whole.
+ * Formats a check's error: 'key must be a text' for a part of the value, and 'the command must be an object'
+ * for the whole.
  *
  * @internal
  */
@@ -173,7 +173,7 @@ export function passes(check: Check, value: unknown): boolean {
 
 const anything: Check = () => undefined
 
-function wrongWithOthers(
+function checkOptionalFields(
   value: Fields,
   known: KnownFields,
   others: ReadonlyMap<string, Check>,
@@ -181,8 +181,8 @@ function wrongWithOthers(
   for (const name in value) {
     if (!Object.hasOwn(known, name)) return `.${name.slice(0, 40)} is not a known field`
     const field = value[name]
-    const wrong = field === undefined ? undefined : others.get(name)?.(field)
-    if (wrong !== undefined) return `.${name}${wrong}`
+    const problem = field === undefined ? undefined : others.get(name)?.(field)
+    if (problem !== undefined) return `.${name}${problem}`
   }
   return undefined
 }

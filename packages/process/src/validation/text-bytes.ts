@@ -11,10 +11,10 @@ const { Buffer, TextEncoder } = globalThis as unknown as Platform
 const encoder = new TextEncoder()
 const scratch = new Uint8Array(16 * 1024)
 
-/** For texts up to this length a loop is quicker than the call of the encoder. */
+/** For strings up to this length a loop is faster than calling the encoder. */
 const shortMax = 24
 
-/** How many bytes a text takes in UTF-8, which is what messages and disks hold. */
+/** How many bytes a string takes in UTF-8, which is what messages and disks hold. */
 export function textBytes(text: string): number {
   if (text.length <= shortMax && isAscii(text)) return text.length
   if (Buffer !== undefined) return Buffer.byteLength(text)
