@@ -1,14 +1,14 @@
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
-/** Why a driver refused. The errors of a server or of its client library are passed on as they are. */
+/** The codes of `DriverError`. Errors of a server or its client library are passed through unchanged. */
 export type DriverErrorCode =
-  /** The object is not a client that Lockstep knows, or cannot do what was asked of it. */
+  /** The object is not a supported client, or lacks a required feature. */
   | 'unsupported-client'
   /** The server is too old, or has a setting under which it can lose a write. */
   | 'unsupported-server'
   /** The server refuses the credentials, or is not trusted. The same request will fail again. */
   | 'refused'
-  /** Others kept the only connection for too long. */
+  /** The wait for the only connection timed out. */
   | 'timeout'
 
 const kinds: Readonly<Record<DriverErrorCode, ErrorKind>> = {

@@ -1,4 +1,4 @@
-/** What only Lockstep's own packages need. It may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { RedisCheck } from './redis/redis-check.ts'
 export {
   evictionRisk,
@@ -11,6 +11,6 @@ export {
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
 export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
 export { withReserve } from './sql/reserve.ts'
-export { isStandIn, ownDriver, standingInFor } from './sql/stand-in.ts'
+export { isClientProxy, unwrappedDriver, markAsProxyOf } from './sql/client-proxy.ts'
 export { tableRisks } from './sql/table-risks.ts'
 export { haveDifferentClients } from './sql/common-driver.ts'

@@ -2,7 +2,7 @@
 import { DriverError } from './driver-error.ts'
 import type { TextRow } from './sql/port.ts'
 
-/** One such setting. */
+/** A server setting that can lose an acknowledged write. */
 export interface ServerRisk {
   /** Names the setting, and says what it loses. */
   readonly problem: string
@@ -42,7 +42,7 @@ export function mysqlRisks({ flush, binlog }: TextRow): readonly ServerRisk[] {
   ]
 }
 
-/** `synchronous` is no risk, because a statement can raise it. A database in memory promises nothing. */
+/** `synchronous` is no risk, because a statement can raise it. An in-memory database claims no durability. */
 export function sqliteRisks({ journal, file }: TextRow): readonly ServerRisk[] {
   if (file === '' || (journal !== 'off' && journal !== 'memory')) return []
   return [unflushed(`journal_mode = ${journal}`, 'set it to wal or delete', false)]
@@ -55,7 +55,7 @@ export function evictionRisk(policy: string | undefined): readonly ServerRisk[] 
   return [{ problem, remedy: 'set noeviction or a volatile policy', needsPowerLoss: false }]
 }
 
-/** Reads the `syncPolicy` of a Redis. */
+/** The risks of a Redis `syncPolicy`. */
 export function persistenceRisk(policy: string | undefined): readonly ServerRisk[] {
   if (policy === undefined || policy === 'always') return []
   if (policy === 'no-appendfsync-on-rewrite') return [unflushed(`${policy} yes`, 'set it to no')]

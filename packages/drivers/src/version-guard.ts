@@ -1,23 +1,23 @@
 import { DriverError } from './driver-error.ts'
 
-/** Sends a request. `askVersion` resolves with an empty text, or rejects, if the server does not tell. */
+/** Sends a request. `fetchVersion` resolves with an empty string, or rejects, if the server hides its version. */
 export type VersionGuard = <Reply>(
-  askVersion: () => Promise<string>,
+  fetchVersion: () => Promise<string>,
   request: () => Promise<Reply>,
 ) => Promise<Reply>
 
 /**
- * Asks a server for its version before the first request, and refuses an old one with `unsupported-server`.
- * A server that does not tell passes, and is not asked again once it has served a request.
+ * Checks a server's version before the first request, and rejects an old one with `unsupported-server`. A
+ * server that hides its version passes, and is not checked again once it has served a request.
  */
 export function versionGuard(product: string, oldest: string): VersionGuard {
   let hasPassed = false
-  let asking: Promise<string> | undefined
-  const checked: VersionGuard = async (askVersion, request) => {
-    asking ??= askVersion()
+  let pending: Promise<string> | undefined
+  const checked: VersionGuard = async (fetchVersion, request) => {
+    pending ??= fetchVersion()
       .catch(() => '')
-      .finally(() => (asking = undefined))
-    const version = await asking
+      .finally(() => (pending = undefined))
+    const version = await pending
     if (/^\d/.test(version) && version.localeCompare(oldest, 'en', { numeric: true }) < 0) {
       const text = `Lockstep needs ${product} ${oldest} or later, but the server has version ${version}`
       throw new DriverError('unsupported-server', text)
@@ -27,5 +27,5 @@ export function versionGuard(product: string, oldest: string): VersionGuard {
     hasPassed = true
     return reply
   }
-  return (askVersion, request) => (hasPassed ? request() : checked(askVersion, request))
+  return (fetchVersion, request) => (hasPassed ? request() : checked(fetchVersion, request))
 }

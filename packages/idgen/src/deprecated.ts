@@ -17,7 +17,7 @@ import {
   type SqlStatements,
   type ZooKeeperDriver,
 } from '@lockstep/drivers'
-import { standingInFor } from '@lockstep/drivers/internal'
+import { markAsProxyOf } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import {
   type SegmentShape,
@@ -148,7 +148,7 @@ export function ioRedis(client: IoRedisClient): RedisCommands {
 export function postgresDatabase(client: PostgresClient): SqlDatabase {
   const bare: PostgresClient = { query: (sql, values) => client.query(sql, values) }
   const { direct } = postgresDriver(bare)
-  return standingInFor<SqlDatabase>(postgresDriver(client), {
+  return markAsProxyOf<SqlDatabase>(postgresDriver(client), {
     dialect: 'postgres',
     query: (sql, values) => direct.execute(sql, values),
   })
@@ -167,7 +167,7 @@ export function mysqlDatabase(client: MysqlClient): SqlDatabase {
       }
     }
   }
-  return standingInFor<SqlDatabase>(mysqlDriver(client), { dialect: 'mysql', query })
+  return markAsProxyOf<SqlDatabase>(mysqlDriver(client), { dialect: 'mysql', query })
 }
 
 /** @deprecated Give the client itself as `database`, or `sqliteDriver(client, options)`. */
@@ -186,5 +186,5 @@ export function sqliteDatabase(
     }
   }
   const real = sqliteDriver(client, { waitMaxMs, clock })
-  return standingInFor<SqlDatabase>(real, { dialect: 'sqlite', query })
+  return markAsProxyOf<SqlDatabase>(real, { dialect: 'sqlite', query })
 }

@@ -1,6 +1,6 @@
 import type { AbortSignal } from '@lockstep/process'
 
-/** The listeners of one signal, and the one that stands for them all. */
+/** The listeners of one signal, and the single listener that dispatches to them. */
 interface Listeners {
   readonly all: Set<() => void>
   readonly callAll: () => void
@@ -9,9 +9,10 @@ interface Listeners {
 const bySignal = new WeakMap<AbortSignal, Listeners>()
 
 /**
- * Calls a listener when a signal is aborted. Returns what takes the listener back.
+ * Calls a listener when a signal is aborted. Returns a function that removes it.
  *
- * Many locks can share a signal, and Node warns of a leak at its eleventh listener. So the signal gets only one.
+ * Many locks can share a signal, and Node warns of a leak at its eleventh listener. So the signal gets only
+ * one.
  */
 export function onAbort(signal: AbortSignal, listener: () => void): () => void {
   const { all, callAll } = bySignal.get(signal) ?? listenTo(signal)

@@ -3,89 +3,89 @@ import { backoffMs, Deadline, type Release } from '@lockstep/process/async'
 import type { Anterooms } from './anterooms.ts'
 import { checkedWait } from './claim.ts'
 import { HeldLock } from './held-lock.ts'
-import type { Listening } from './listening.ts'
+import type { Subscription } from './subscription.ts'
 import { isOutage, LockError } from './lock-error.ts'
 import type { LockClaim } from './lock-store.ts'
-import { LateAnswerError, type StoreRequests, type Taken } from './store-requests.ts'
-import type { Turn, Turns } from './turns.ts'
+import { LateResponseError, type StoreRequests, type TakenResponse } from './store-requests.ts'
+import type { Waiter, Waiters } from './waiters.ts'
 
-/** What the acquisitions of one client share. */
-export interface Client {
+/** The state that one client's acquisitions share. */
+export interface ClientContext {
   readonly requests: StoreRequests
-  readonly anterooms: Anterooms
-  readonly turns: Turns
-  readonly listening: Listening
+  readonly localQueues: Anterooms
+  readonly waiters: Waiters
+  readonly subscription: Subscription
 }
 
-const waitMsUsual: Milliseconds = 10_000
+const defaultWaitMs: Milliseconds = 10_000
 
-/** A holder in the queue asks by itself when this share of its time has passed. */
-const askAfter = 1 / 3
+/** A waiter polls at the latest after this fraction of its TTL. */
+const pollAfter = 1 / 3
 
-/** The pauses between the requests to a store that fails. */
+/** The backoff between requests to a failing store. */
 const retryFirstMs: Milliseconds = 50
 const retryLongestMs: Milliseconds = 1_000
 
 /** One call of `acquire` or `tryAcquire`, until it has the lock or has left the queue. */
 export class Acquisition {
-  readonly #client: Client
+  readonly #client: ClientContext
   readonly #newClaim: () => LockClaim
   readonly #signal: AbortSignal | undefined
   #claim: LockClaim
   /** Whether the store may know the claim. */
-  #hasAsked = false
-  /** Resolves when the store has heard that the caller gave up, or has failed to. */
+  #hasRequested = false
+  /** Resolves when the request to leave the queue has succeeded or failed. */
   leaving: Promise<unknown> | undefined
 
-  constructor(client: Client, newClaim: () => LockClaim, signal: AbortSignal | undefined) {
+  constructor(client: ClientContext, newClaim: () => LockClaim, signal: AbortSignal | undefined) {
     this.#client = client
     this.#newClaim = newClaim
     this.#signal = signal
     this.#claim = newClaim()
   }
 
-  /** Asks once, and takes no place in the queue. */
+  /** Tries once, without queueing. */
   async try(): Promise<HeldLock | undefined> {
     try {
-      const answer = await this.#ask(false)
-      return answer instanceof HeldLock ? answer : undefined
+      const response = await this.#request(false)
+      return response instanceof HeldLock ? response : undefined
     } catch (error) {
       this.#giveUp()
       throw error
     }
   }
 
-  /** Waits for the lock. Without `givenMs` it waits for the usual time, not counting a quarantine. */
+  /** Waits for the lock. Without `givenMs` it waits for the default timeout, not counting a quarantine. */
   async wait(givenMs: Milliseconds | undefined): Promise<HeldLock> {
-    const { requests, anterooms, turns } = this.#client
-    const waitMs = checkedWait(givenMs ?? waitMsUsual)
+    const { requests, localQueues, waiters } = this.#client
+    const waitMs = checkedWait(givenMs ?? defaultWaitMs)
     const beganMs = requests.clock.elapsed()
-    const release = anterooms.tryEnter(this.#claim.resource) ?? (await this.#enter(waitMs))
+    const release = localQueues.tryEnter(this.#claim.resource) ?? (await this.#enter(waitMs))
     try {
       const waits = waitMs > 0 && release !== undefined
-      const graceMs = givenMs === undefined ? waitMsUsual : 0
-      const answer = await (waits ? this.#queue(beganMs + waitMs, graceMs) : this.#ask(false))
-      if (answer instanceof HeldLock) return answer
+      const graceMs = givenMs === undefined ? defaultWaitMs : 0
+      const response = await (waits ? this.#queue(beganMs + waitMs, graceMs) : this.#request(false))
+      if (response instanceof HeldLock) return response
       const why =
-        answer.quarantine?.text ??
+        response.quarantine?.text ??
         `others held the lock of '${this.#claim.resource}' for ${waitMs} ms`
       throw new LockError('timeout', `${why}: try again, or wait longer`)
     } catch (error) {
       this.#giveUp()
       throw error
     } finally {
-      turns.forget(this.#claim.holder)
+      waiters.forget(this.#claim.holder)
       release?.()
     }
   }
 
-  /** Resolves with `undefined` if no place in the store's queue became free in time. */
+  /** Resolves with `undefined` if no slot in the store's queue became free in time. */
   async #enter(timeoutMs: Milliseconds): Promise<Release | undefined> {
-    const { requests, anterooms } = this.#client
+    const { requests, localQueues } = this.#client
     const late = (): string => 'late'
     const deadline = new Deadline({ clock: requests.clock, timeoutMs, late, signal: this.#signal })
     try {
-      return await anterooms.enter(this.#claim.resource, deadline)
+      return await localQueues.enter(this.#claim.resource, deadline)
     } catch {
       return undefined
     } finally {
@@ -93,72 +93,77 @@ export class Acquisition {
     }
   }
 
-  /** Stands in the store's queue. Resolves with the lock, or with the last answer when the time is over. */
-  async #queue(dueMs: Milliseconds, graceMs: Milliseconds): Promise<HeldLock | Taken> {
-    const { requests, turns, listening } = this.#client
+  /** Waits in the store's queue. Resolves with the lock, or with the last response on timeout. */
+  async #queue(dueMs: Milliseconds, graceMs: Milliseconds): Promise<HeldLock | TakenResponse> {
+    const { requests, waiters, subscription } = this.#client
     let untilMs = dueMs
     let failures = 0
-    let turn = turns.expect(this.#claim.holder)
+    let waiter = waiters.expect(this.#claim.holder)
     for (;;) {
-      const askedAtMs = requests.clock.elapsed()
-      let answer: HeldLock | Taken
+      const sentAtMs = requests.clock.elapsed()
+      let response: HeldLock | TakenResponse
       try {
-        answer = await this.#ask(true)
+        response = await this.#request(true)
       } catch (error) {
         const leftMs = untilMs - requests.clock.elapsed()
         if (!isOutage(error) || leftMs <= 0) throw error
-        if (error instanceof LateAnswerError) turn = this.#beginAnew()
-        await turn.wait(Math.min(leftMs, this.#retryMs(failures++)), this.#signal)
+        if (error instanceof LateResponseError) waiter = this.#restart()
+        await waiter.wait(Math.min(leftMs, this.#retryMs(failures++)), this.#signal)
         continue
       }
-      if (answer instanceof HeldLock) return answer
+      if (response instanceof HeldLock) return response
       failures = 0
-      untilMs = Math.max(untilMs, dueMs + Math.min(graceMs, answer.quarantine?.leftMs ?? 0))
+      untilMs = Math.max(untilMs, dueMs + Math.min(graceMs, response.quarantine?.leftMs ?? 0))
       const leftMs = untilMs - requests.clock.elapsed()
-      if (leftMs <= 0) return answer
-      listening.begin()
-      const pauseMs = Math.min(listening.nextPollMs(), answer.againMs, this.#claim.ttlMs * askAfter)
-      await turn.wait(Math.min(leftMs, pauseMs), this.#signal)
-      const { handover } = turn
-      if (handover === undefined || handover.stamp !== answer.stamp) continue
-      const held = requests.takeOver(this.#claim, handover, askedAtMs)
+      if (leftMs <= 0) return response
+      subscription.begin()
+      const pauseMs = Math.min(
+        subscription.nextPollMs(),
+        response.againMs,
+        this.#claim.ttlMs * pollAfter,
+      )
+      await waiter.wait(Math.min(leftMs, pauseMs), this.#signal)
+      const { handover } = waiter
+      if (handover === undefined || handover.stamp !== response.stamp) continue
+      const held = requests.takeOver(this.#claim, handover, sentAtMs)
       if (held !== undefined) return held
     }
   }
 
-  #ask(waits: boolean): Promise<HeldLock | Taken> {
+  #request(waits: boolean): Promise<HeldLock | TakenResponse> {
     const { requests } = this.#client
     this.#signal?.throwIfAborted()
     throwIfAborted(requests.closed)
-    this.#hasAsked = true
+    this.#hasRequested = true
     return requests.ask(this.#claim, waits, this.#signal)
   }
 
-  /** A waiter that asks at least this often keeps its place. */
+  /** A waiter that retries at least this often keeps its queue position. */
   #retryMs(failures: number): Milliseconds {
-    const longestMs = Math.min(retryLongestMs, this.#claim.ttlMs * askAfter)
-    const jitter = this.#client.listening.nextJitter()
+    const longestMs = Math.min(retryLongestMs, this.#claim.ttlMs * pollAfter)
+    const jitter = this.#client.subscription.nextJitter()
     return Math.ceil(backoffMs({ firstMs: retryFirstMs, longestMs }, failures, jitter))
   }
 
   /**
-   * Goes on under another name, because the store still works on a request of the old one:
+   * Continues under a new holder ID, because a request under the old one is still in flight:
    *
-   * 1. The first request is late, and the caller asks again.
+   * 1. The first request times out, and the caller retries.
    * 2. The second request gets the lock.
-   * 3. The first one ends, and gives back what it got. Under the same name, that would be this lock.
+   * 3. The first one completes, and releases what it got. Under the same ID, that would be this lock.
    */
-  #beginAnew(): Turn {
-    const { turns } = this.#client
+  #restart(): Waiter {
+    const { waiters } = this.#client
     this.#giveUp()
-    turns.forget(this.#claim.holder)
+    waiters.forget(this.#claim.holder)
     this.#claim = this.#newClaim()
-    this.#hasAsked = false
-    return turns.expect(this.#claim.holder)
+    this.#hasRequested = false
+    return waiters.expect(this.#claim.holder)
   }
 
-  /** A caller that gets no lock leaves none behind: the store may have granted it unheard. */
+  /** Releases the claim, because the store may have granted it and the response been lost. */
   #giveUp(): void {
-    if (this.#hasAsked) this.leaving = this.#client.requests.leave(this.#claim).catch(() => false)
+    if (this.#hasRequested)
+      this.leaving = this.#client.requests.leave(this.#claim).catch(() => false)
   }
 }

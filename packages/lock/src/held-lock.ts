@@ -13,50 +13,50 @@ import { LockError } from './lock-error.ts'
 import type { LockClaim, LockSession } from './lock-store.ts'
 import type { Lock } from './locks.ts'
 
-/** What a held lock asks its store, through the client that acquired it. */
-export interface LockKeeper {
+/** The store requests that a held lock needs from the client that acquired it. */
+export interface HeldLockRequests {
   readonly clock: InterruptibleClock
   /** Aborted when the client is closed. */
   readonly closed: Signal
   /**
-   * Resolves with the new end of the lock, or with `undefined` if the lock is lost. The signal ends
-   * the wait for the store.
+   * Resolves with the lock's new expiry, or with `undefined` if the lock is lost. The signal aborts the wait
+   * for the store.
    */
   extend(claim: LockClaim, signal: Signal): Promise<Milliseconds | undefined>
   /** Resolves with whether the lock was still this holder's. */
   leave(claim: LockClaim): Promise<boolean>
 }
 
-/** A lock is extended when this share of its time has passed, and a failed attempt is repeated sooner. */
+/** The fractions of the TTL after which a lock is renewed, and a failed renewal is retried. */
 const extendAfter = 1 / 3
 const retryAfter = 1 / 10
 
 /**
- * A lock that was acquired. It extends itself in the background, and notices when it is lost. Its holder
- * can enter it several times, and the last one who leaves releases it.
+ * An acquired lock. It renews itself in the background, and detects when it is lost. It is reentrant: the
+ * last handle to leave releases it.
  */
 export class HeldLock {
   readonly resource: string
   readonly token: number
   readonly #claim: LockClaim
-  readonly #keeper: LockKeeper
+  readonly #requests: HeldLockRequests
   #untilMs: Milliseconds
   readonly #loss = new Cancellation()
-  /** Ends the work in the background. */
+  /** Stops the background work. */
   readonly #end = new Cancellation()
-  /** How many have entered this lock and not left it. */
-  #inside = 0
+  /** The number of unreleased handles. */
+  #holdCount = 0
 
   constructor(
     claim: LockClaim,
     { token, session }: { readonly token: number; readonly session?: LockSession },
     untilMs: Milliseconds,
-    keeper: LockKeeper,
+    requests: HeldLockRequests,
   ) {
     this.resource = claim.resource
     this.token = token
     this.#claim = claim
-    this.#keeper = keeper
+    this.#requests = requests
     this.#untilMs = untilMs
     this.#extendLater()
     if (session !== undefined) this.#watchSession(session.ended)
@@ -67,32 +67,31 @@ export class HeldLock {
   }
 
   isHeld(): boolean {
-    return !this.#end.aborted && this.#keeper.clock.elapsed() < this.#untilMs
+    return !this.#end.aborted && this.#requests.clock.elapsed() < this.#untilMs
   }
 
   async extend(): Promise<void> {
     throwIfAborted(this.#loss)
-    const untilMs = await this.#keeper.extend(this.#claim, this.#loss)
+    const untilMs = await this.#requests.extend(this.#claim, this.#loss)
     if (untilMs === undefined) this.#lose('it has another holder, or its time was over')
     else this.#untilMs = Math.max(this.#untilMs, untilMs)
     throwIfAborted(this.#loss)
   }
 
   /** Throws a `LockError` if the lock is lost or released. */
-  enter(): EnteredLock {
+  enter(): LockHandle {
     throwIfAborted(this.#loss)
     if (this.#end.aborted) throw this.released()
-    this.#inside++
-    return new EnteredLock(this)
+    this.#holdCount++
+    return new LockHandle(this)
   }
 
   /**
-   * Enters for a caller who allows so many holders. A reader cannot become a writer, because other readers
-   * may be inside.
+   * Re-enters the lock. A reader cannot upgrade to a writer, because other readers may hold it.
    *
    * @throws {LockError} `invalid-option` or `lost`.
    */
-  enterAgain(holdersMax: number): EnteredLock {
+  enterAgain(holdersMax: number): LockHandle {
     const allowed = this.#claim.holdersMax
     if (holdersMax >= allowed) return this.enter()
     const text = `the lock of '${this.resource}' may have ${allowed} holders, so nobody within it can ask for ${holdersMax}: give the same holdersMax, or release the lock first`
@@ -100,9 +99,9 @@ export class HeldLock {
   }
 
   async leave(): Promise<boolean> {
-    assert(this.#inside > 0, 'a lock is left once for each entry')
-    this.#inside--
-    return this.#inside > 0 ? this.isHeld() : this.#release()
+    assert(this.#holdCount > 0, 'a lock is left once for each entry')
+    this.#holdCount--
+    return this.#holdCount > 0 ? this.isHeld() : this.#release()
   }
 
   released(): LockError {
@@ -114,14 +113,14 @@ export class HeldLock {
     const wasHeld = this.isHeld()
     this.#end.cancel()
     if (this.#loss.aborted) return false
-    const wasOurs = await this.#keeper.leave(this.#claim).catch(() => false)
+    const wasOurs = await this.#requests.leave(this.#claim).catch(() => false)
     return wasHeld && wasOurs
   }
 
-  /** Most locks are released before their first extension, and so need only one alarm. */
+  /** Most locks are released before their first renewal, and so need only one timer. */
   #extendLater(): void {
-    const { clock } = this.#keeper
-    // A lock that came late has less time left.
+    const { clock } = this.#requests
+    // A lock whose grant arrived late has less time left.
     const pauseMs = extendAfter * Math.min(this.#claim.ttlMs, this.#untilMs - clock.elapsed())
     const begin = (): void => void this.#extendAlways()
     this.#end.addEventListener('abort', setAlarm(clock, pauseMs, begin, { background: true }))
@@ -131,7 +130,7 @@ export class HeldLock {
     assert(!this.#end.aborted, 'the alarm for the first extension ends with the lock')
     const { ttlMs } = this.#claim
     let pauseMs: Milliseconds
-    void this.#watchTime()
+    void this.#watchExpiry()
     do {
       pauseMs = extendAfter * ttlMs
       await this.extend().catch(() => {
@@ -140,21 +139,21 @@ export class HeldLock {
     } while (await this.#slept(pauseMs))
   }
 
-  /** Notices the end of the lock even if the store does not answer. */
-  async #watchTime(): Promise<void> {
-    while (await this.#slept(this.#untilMs - this.#keeper.clock.elapsed())) {
+  /** Detects expiry even if the store does not respond. */
+  async #watchExpiry(): Promise<void> {
+    while (await this.#slept(this.#untilMs - this.#requests.clock.elapsed())) {
       if (this.isHeld()) continue
       this.#lose('its time was over before it could be extended')
-      // The store may still count. Nobody has to wait for the rest.
-      if (!this.#keeper.closed.aborted) await this.#keeper.leave(this.#claim).catch(() => false)
+      // The lock may not have expired in the store yet, so release it for the waiters.
+      if (!this.#requests.closed.aborted) await this.#requests.leave(this.#claim).catch(() => false)
     }
   }
 
-  /** Notices the end of the session at once. */
+  /** Marks the lock as lost as soon as its session ends. */
   #watchSession(ended: AbortSignal): void {
     const lose = (): void => this.#lose('the session with its store has ended')
     if (ended.aborted) lose()
-    // A session can outlive very many locks.
+    // Remove the listener, because a session can outlive very many locks.
     this.#end.addEventListener('abort', onAbort(ended, lose))
   }
 
@@ -162,13 +161,13 @@ export class HeldLock {
   async #slept(forMs: Milliseconds): Promise<boolean> {
     const signal = this.#end
     if (signal.aborted) return false
-    // The sleep rejects when it is ended early.
-    await this.#keeper.clock.sleep(forMs, { signal, background: true }).catch(() => undefined)
+    // The sleep rejects when it is cancelled.
+    await this.#requests.clock.sleep(forMs, { signal, background: true }).catch(() => undefined)
     return !signal.aborted
   }
 
   #lose(why: string): void {
-    // After a release the lock is not lost but given back.
+    // A released lock does not count as lost.
     if (this.#end.aborted) return
     this.#end.cancel()
     this.#loss.cancel(this.#lost(why))
@@ -180,8 +179,8 @@ export class HeldLock {
   }
 }
 
-/** What each call of `acquire` gives: a way into a lock, which ends with its release. */
-export class EnteredLock implements Lock {
+/** The handle that each `acquire` returns: one hold of a reentrant lock. */
+export class LockHandle implements Lock {
   readonly held: HeldLock
   #released: Promise<boolean> | undefined
 

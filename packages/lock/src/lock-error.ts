@@ -4,13 +4,13 @@ import {
   LockstepError,
   messageOf,
 } from '@lockstep/process/async'
-import { remedyFor } from './refusals.ts'
+import { remedyFor } from './permanent-failures.ts'
 
-/** Why a lock was not given, or cannot be used. */
+/** Why a lock was not granted, or cannot be used. */
 export type LockErrorCode =
-  /** Others held the lock for as long as the caller was willing to wait. */
+  /** Others held the lock until the caller's wait timed out. */
   | 'timeout'
-  /** The store did not answer, or refused. The lock may be taken until its time is over. */
+  /** The store did not respond, or rejected the request. The lock may stay taken until its TTL expires. */
   | 'unavailable'
   /** The lock was held and does not belong to its holder any more. */
   | 'lost'
@@ -25,9 +25,9 @@ const kinds: Readonly<Record<LockErrorCode, ErrorKind>> = {
 }
 
 /**
- * A lock was not given, or was lost. `code` says why, and the text says what to do. Locks that were closed
- * have the code `unavailable` and the kind `closed`. A store that refuses for good, as after a wrong password,
- * gives that code with the kind `invalid`.
+ * A lock was not granted, or was lost. `code` says why, and the message says what to do. Locks that were
+ * closed have the code `unavailable` and the kind `closed`. A store that refuses permanently, as after a
+ * wrong password, gives that code with the kind `invalid`.
  */
 export class LockError extends LockstepError<LockErrorCode> {
   override readonly name = 'LockError'
@@ -39,7 +39,7 @@ export class LockError extends LockstepError<LockErrorCode> {
 }
 
 /**
- * The error for a request that a store or its driver has failed. `problem` says what did not work.
+ * The error for a failed store request. `problem` says what did not work.
  *
  * @internal
  */
@@ -50,18 +50,19 @@ export function storeFailure(problem: string, cause: unknown): LockError {
   if (cause instanceof LockstepError && cause.code.startsWith('unsupported-')) {
     return new LockError('invalid-option', text, { cause })
   }
-  if (cause instanceof LockstepError && cause.kind === 'invalid') return refusal(text, cause)
+  if (cause instanceof LockstepError && cause.kind === 'invalid')
+    return permanentFailure(text, cause)
   const remedy = remedyFor(cause)
-  if (remedy !== undefined) return refusal(`${text}: ${remedy}`, cause)
+  if (remedy !== undefined) return permanentFailure(`${text}: ${remedy}`, cause)
   return new LockError('unavailable', text, { cause })
 }
 
-/** The error of a store that will refuse the next request too, until somebody changes its setup. */
-export function refusal(text: string, cause?: unknown): LockError {
+/** The error for a permanent failure: the store will reject every request until its setup changes. */
+export function permanentFailure(text: string, cause?: unknown): LockError {
   return new LockError('unavailable', text, { kind: 'invalid', cause })
 }
 
-/** Whether the store has failed in a way that can pass, as in a failover. */
+/** Whether a store failure is transient, as in a failover. */
 export function isOutage(error: unknown): error is LockError {
   return error instanceof LockError && error.kind === 'unavailable'
 }

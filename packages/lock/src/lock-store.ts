@@ -5,51 +5,51 @@ import type { Holder } from './locks.ts'
 export interface LockClaim {
   readonly resource: string
   /**
-   * The name of one acquisition, such as `client/9f86d081884c7d65-7`. No other acquisition has it. The
-   * part before the last slash names the client that hears when it is this holder's turn.
+   * The unique ID of one acquisition, such as `client/9f86d081884c7d65-7`. The part before the last slash
+   * names the client that is notified when it is this holder's turn.
    */
   readonly holder: string
   readonly ttlMs: Milliseconds
-  /** The most holders that may have the lock together: a whole number, or `Infinity`. */
+  /** The maximum number of holders that may have the lock together: an integer, or `Infinity`. */
   readonly holdersMax: number
 }
 
-/** A connection of a client with its store. If the connection ends, the store frees all its locks. */
+/** A client's session with its store. When it ends, the store frees all its locks. */
 export interface LockSession {
-  /** The store ends the session if it hears nothing for this time. */
+  /** The session timeout. */
   readonly ttlMs: Milliseconds
-  /** Aborted when the client hears that the session has ended. */
+  /** Aborted when the client learns that the session has ended. */
   readonly ended: AbortSignal
 }
 
-/** What a store says to somebody who asks for a lock. */
+/** A store's response to a lock request. */
 export type LockAnswer =
   | {
       readonly is: 'granted'
       readonly token: number
-      /** The session to which the lock belongs. Then the `ttlMs` of the claim does not count. */
+      /** The session to which the lock belongs. Its timeout replaces the claim's `ttlMs`. */
       readonly session?: LockSession
     }
   | {
       readonly is: 'taken'
-      /** After this time the answer can be another one although nobody was woken. */
+      /** When to retry: after this time the response can change without a notification. */
       readonly againMs: Milliseconds
-      /** Names the end of the asker's place, in a store that hands locks over. */
+      /** Identifies the expiry of the waiter's queue entry, in a store that hands locks over. */
       readonly stamp?: string
       /** Set if the store grants no lock at all for some time, whoever holds this one. */
       readonly quarantine?: Quarantine
     }
 
-/** A time in which a store grants no lock, because it may have forgotten earlier ones. */
+/** A period in which a store grants no lock, because it may have lost earlier ones. */
 export interface Quarantine {
   readonly leftMs: Milliseconds
-  /** The reason, for the message of a caller that gives up. */
+  /** The reason, for the timeout error's message. */
   readonly text: string
 }
 
 /**
- * A lock that the store gave to a waiting holder without a question. It lasts as long as the place in
- * the queue would have: for `ttlMs` from the question whose answer had this `stamp`.
+ * A lock that the store handed to a waiter without another request. It expires when the queue entry would
+ * have: `ttlMs` after the request whose response had this `stamp`.
  */
 export interface Handover {
   readonly token: number
@@ -57,53 +57,53 @@ export interface Handover {
 }
 
 /**
- * Where locks are kept. `storedLocks` makes `Locks` of it.
+ * The storage backend of locks. `storedLocks` builds `Locks` on it.
  *
- * Each method is one atomic step in the store. If a method rejects, the step may have happened or
- * not.
+ * Each method is one atomic step in the store. If a method rejects, the step may or may not have taken
+ * effect.
  */
 export interface LockStore {
   /**
    * Whether locks end only with the session of the client, and not after their `ttlMs`. Then the client
-   * gives up a lock again and again, until the store has heard it.
+   * retries a release until it succeeds.
    */
   readonly hasSessions?: boolean
   /**
-   * How many callers of one client may wait in the store for one lock. Later ones wait in their process
-   * for one of these places. 32 by default.
+   * How many callers of one client may wait in the store for one lock. Later ones wait in their process for
+   * one of these slots. 32 by default.
    */
   readonly waitersMax?: number
   /**
-   * Takes the lock if it has room and it is this holder's turn. The lock then lasts for `ttlMs`. A
-   * holder that asks again keeps its lock, and may get a higher token.
+   * Takes the lock if it has capacity and it is this holder's turn. The lock then lasts for `ttlMs`. A holder
+   * that repeats the request keeps its lock, and may get a higher token.
    *
-   * There is room while the lock has fewer holders than any of them allows, and than this one does.
-   * A store that cannot share locks refuses every other `holdersMax` than 1 with `invalid-option`.
+   * There is capacity while the lock has fewer holders than any of them allows, and than this one does. A
+   * store that cannot share locks refuses every other `holdersMax` than 1 with `invalid-option`.
    *
-   * With `waits`, a holder that gets no lock takes its place in the queue. It keeps this place if it
-   * asks again within `ttlMs`.
+   * With `waits`, a holder that gets no lock joins the queue. It keeps its position if it retries within
+   * `ttlMs`.
    */
   ask(claim: LockClaim, waits: boolean): Promise<LockAnswer>
-  /** Lets the lock last for `ttlMs` from now. Resolves with false if another one or nobody has it. */
+  /** Renews the lock for `ttlMs` from now. Resolves with false if this holder does not have it. */
   extend(claim: LockClaim): Promise<boolean>
   /**
-   * Gives up the lock or the place in the queue, and wakes the next holder. Resolves with whether
-   * the lock was this holder's.
+   * Releases the lock or leaves the queue, and wakes the next waiter. Resolves with whether the lock was this
+   * holder's.
    */
   leave(claim: LockClaim): Promise<boolean>
   /**
-   * Calls `woken` with a holder of this client whenever the holder should ask again. Resolves once
-   * nothing is missed any more. Calls may be lost later, so waiting holders also ask by themselves.
-   * Several clients can have the same name. Each one ignores calls for the holders of the others.
+   * Calls `onWake` with a holder of this client whenever it should retry. Resolves once subscribed.
+   * Notifications may be lost, so waiters also poll. Clients that share a name ignore the notifications for
+   * each other's holders.
    */
-  listen(client: string, woken: (holder: string, handover?: Handover) => void): Promise<void>
-  /** Tells who has the lock. If several have it, one of them. */
+  listen(client: string, onWake: (holder: string, handover?: Handover) => void): Promise<void>
+  /** Returns the lock's holder, or one of them if it is shared. */
   holderOf(resource: string): Promise<Holder | undefined>
-  /** Ends connections that the store has opened. */
+  /** Closes connections that the store has opened. */
   close(): Promise<void>
 }
 
-/** The client of a holder, which hears when the holder should ask again. */
+/** The client name in a holder ID. That client gets the holder's notifications. */
 export function clientOf(holder: string): string {
   return holder.slice(0, holder.lastIndexOf('/'))
 }

@@ -2,14 +2,14 @@ import { checkOptions, option, type OptionRule, type OptionRules } from '@lockst
 import { LockError } from './lock-error.ts'
 
 /**
- * Any time from 0 to `Infinity`.
+ * Any duration from 0 to `Infinity`.
  *
  * @internal
  */
 export const anyDuration: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
 
 /**
- * Checks options, and refuses them with the `LockError` `invalid-option`.
+ * Validates options, and rejects bad ones with the `LockError` `invalid-option`.
  *
  * @internal
  */

@@ -1,13 +1,13 @@
 /**
  * Locks over any store.
  *
- * The store grants a lock for a time, and gives each grant a higher token. The client does the rest:
- * it waits for its turn, extends the lock while the holder works, and tells the holder of a loss.
+ * The store grants a lock for a time, and gives each grant a higher token. The client does the rest: it waits
+ * for its turn, renews the lock while the holder works, and tells the holder of a loss.
  *
- * What a lock promises: at every moment at most one holder sees `isHeld()` return true, or as many as
- * all of them allow. This needs a store that forgets no lock, and clocks whose rates differ by less
- * than 1 %. A holder that was paused can still send a write after its time. Only the token stops that
- * write, at the resource (Kleppmann, 'How to do distributed locking', 2016).
+ * The guarantee: at every moment at most one holder sees `isHeld()` return true, or as many as all of them
+ * allow. This needs a store that loses no lock, and clocks whose rates differ by less than 1 %. A holder that
+ * was paused can still send a write after expiry. Only the token stops that write, at the resource
+ * (Kleppmann, 'How to do distributed locking', 2016).
  */
 import {
   type InterruptibleClock,
@@ -17,31 +17,31 @@ import {
   systemRandomness,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { Acquisition, type Client } from './acquisition.ts'
+import { Acquisition, type ClientContext } from './acquisition.ts'
 import { Anterooms } from './anterooms.ts'
 import { checkedClient, checkedHoldersMax, checkedResource, checkedTtl } from './claim.ts'
-import { EnteredLock } from './held-lock.ts'
-import { Listening } from './listening.ts'
+import { LockHandle } from './held-lock.ts'
+import { Subscription } from './subscription.ts'
 import { closedError } from './lock-error.ts'
 import type { LockClaim, LockStore } from './lock-store.ts'
 import type { AcquireOptions, Holder, Lock, LockOptions, Locks } from './locks.ts'
 import { anyDuration, checkLockOptions } from './options.ts'
 import { type LockRules, soundLock } from './rules.ts'
 import { StoreRequests } from './store-requests.ts'
-import { Turns } from './turns.ts'
+import { Waiters } from './waiters.ts'
 
 /** The options that locks of every store have. */
 export interface ClientOptions {
-  /** How long the client waits for each answer of the store. 2 s by default. */
+  /** The timeout of each store request. 2 s by default. */
   readonly answerMs?: Milliseconds
-  /** Default: the clock of this machine. */
+  /** Default: the system clock. */
   readonly clock?: InterruptibleClock
   /**
    * The name by which `holderOf` and elections show this client. It is only a label: clients with the
    * same name still exclude each other. Default: a random UUID.
    */
   readonly client?: string
-  /** What tells this client from all others. Default: the platform's secure source. Simulations give theirs. */
+  /** The source of this client's unique ID. Default: the platform's secure source. Simulations pass their own. */
   readonly randomness?: Randomness
 }
 
@@ -50,16 +50,16 @@ export interface StoredLocksOptions extends ClientOptions {
   readonly store: LockStore
 }
 
-const ttlMsUsual: Milliseconds = 10_000
-const answerMsUsual: Milliseconds = 2_000
-const waitersMaxUsual = 32
+const defaultTtlMs: Milliseconds = 10_000
+const defaultRequestTimeoutMs: Milliseconds = 2_000
+const defaultWaitersMax = 32
 
 /** Only clients with the same name must differ in these random bytes. */
 const instanceBytes = 8
 
 type Work<Result> = (lock: Lock) => Promise<Result>
 
-/** Makes locks of a store of your own. */
+/** Creates locks on a custom store. */
 export function storedLocks(options: StoredLocksOptions): Locks & AsyncDisposable {
   return new StoredLocks(options)
 }
@@ -69,10 +69,10 @@ export class StoredLocks implements Locks {
   readonly #store: LockStore
   readonly #rules: LockRules
   readonly #name: string
-  /** Differs between any two objects, also in two incarnations of one program. */
+  /** Differs between any two objects, also in two incarnations of one process. */
   readonly #instance: string
-  readonly #client: Client
-  /** The calls that are open, each until it has its lock or has left the store. */
+  readonly #client: ClientContext
+  /** The acquisitions in flight, each until it has its lock or has left the store. */
   readonly #open = new Map<Acquisition, Promise<unknown>>()
   #holders = 0
 
@@ -87,25 +87,25 @@ export class StoredLocks implements Locks {
     const {
       store,
       clock = systemClock,
-      answerMs = answerMsUsual,
+      answerMs = defaultRequestTimeoutMs,
       randomness = systemRandomness,
     } = options
     this.#store = store
     this.#rules = rules
     this.#name = checkedClient(options.client ?? drawUuid(randomness))
     this.#instance = drawDigits(randomness, instanceBytes)
-    const turns = new Turns(clock)
+    const waiters = new Waiters(clock)
     this.#client = {
       requests: new StoreRequests(store, clock, answerMs, rules),
-      anterooms: new Anterooms(store.waitersMax ?? waitersMaxUsual),
-      turns,
-      listening: new Listening(store, this.#name, turns, clock),
+      localQueues: new Anterooms(store.waitersMax ?? defaultWaitersMax),
+      waiters,
+      subscription: new Subscription(store, this.#name, waiters, clock),
     }
   }
 
   async acquire(resource: string, options: AcquireOptions = {}): Promise<Lock> {
     const { within } = options
-    if (within instanceof EnteredLock && within.resource === resource) {
+    if (within instanceof LockHandle && within.resource === resource) {
       options.signal?.throwIfAborted()
       return within.held.enterAgain(checkedHoldersMax(options.holdersMax ?? 1))
     }
@@ -134,11 +134,11 @@ export class StoredLocks implements Locks {
   }
 
   async close(): Promise<void> {
-    const { requests, listening, turns } = this.#client
+    const { requests, subscription, waiters } = this.#client
     requests.closed.cancel(closedError())
-    listening.end()
-    turns.wakeAll()
-    // The program may end its connection next. Without a session, the places of its callers would stay.
+    subscription.end()
+    waiters.wakeAll()
+    // The application may close its connection next. Without a session, its queue entries would remain.
     const open = this.#store.hasSessions === true ? [] : [...this.#open.values()]
     await Promise.all([this.#store.close(), ...open])
   }
@@ -147,7 +147,7 @@ export class StoredLocks implements Locks {
     return this.close()
   }
 
-  #claim(resource: string, { ttlMs = ttlMsUsual, holdersMax = 1 }: LockOptions): LockClaim {
+  #claim(resource: string, { ttlMs = defaultTtlMs, holdersMax = 1 }: LockOptions): LockClaim {
     return {
       resource: checkedResource(resource),
       holder: this.#rules.holderName(this.#name, this.#instance, ++this.#holders),
@@ -156,11 +156,11 @@ export class StoredLocks implements Locks {
     }
   }
 
-  #run<Got>(
+  #run<Result>(
     resource: string,
     options: LockOptions,
-    work: (call: Acquisition) => Promise<Got>,
-  ): Promise<Got> {
+    work: (call: Acquisition) => Promise<Result>,
+  ): Promise<Result> {
     const call = new Acquisition(this.#client, () => this.#claim(resource, options), options.signal)
     const working = work(call)
     const forget = (): boolean => this.#open.delete(call)

@@ -3,7 +3,7 @@ import type { AcquireOptions, Lock, Locks } from './locks.ts'
 /**
  * Acquires several locks, does the work and releases them. `waitMs` counts for each lock.
  *
- * All programs acquire the locks in the order of their names. So two programs never wait for each
+ * All callers acquire the locks in the order of their names. So two callers never wait for each
  * other.
  *
  * @example

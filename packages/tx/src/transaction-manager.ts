@@ -5,7 +5,7 @@ import type { RunOptions } from './core/coordinator-options.ts'
 import type { GlobalTransaction } from './core/global-transaction.ts'
 import { checkTxOptions } from './core/options.ts'
 import type { Mode, Resources } from './core/resource.ts'
-import { aTimeout } from './core/timeout.ts'
+import { timeoutRule } from './core/timeout.ts'
 import { TxError } from './core/tx-error.ts'
 
 /** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
@@ -26,7 +26,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
   constructor(coordinator: Coordinator<All>, options: RunOptions<In> = {}) {
     checkTxOptions<RunOptions>(options, {
       mode: option.text,
-      timeoutMs: aTimeout,
+      timeoutMs: timeoutRule,
       signal: option.any,
     })
     this.#coordinator = coordinator
@@ -58,7 +58,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
     await this.#takeEnd(transaction)(true)
   }
 
-  /** Undoes all changes. @throws {TxError} `transaction-over` after `commit` or `rollback`. */
+  /** Rolls back all changes. @throws {TxError} `transaction-over` after `commit` or `rollback`. */
   async rollback(transaction: GlobalTransaction<All, In>): Promise<void> {
     await this.#takeEnd(transaction)(false).catch(() => undefined)
   }

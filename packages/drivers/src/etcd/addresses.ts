@@ -6,14 +6,14 @@ interface Credentials {
   readonly password: string
 }
 
-/** The members of a cluster. No URL has credentials, so messages may show them. */
+/** The endpoints of a cluster. The URLs have no credentials, so error messages may show them. */
 export interface Addresses {
   readonly urls: readonly string[]
   readonly credentials: Credentials | undefined
 }
 
 /**
- * Reads addresses as people write them: with commas, spaces, a slash at the end, or `user:password@`.
+ * Parses endpoints leniently: with commas, spaces, a trailing slash, or `user:password@`.
  *
  * @throws {DriverError} `unsupported-client`. Its message shows no address, because of the password.
  */
@@ -22,12 +22,12 @@ export function addressesOf(given: string | readonly string[]): Addresses {
   const parsed = parts.map(
     (part) => /^(https?:\/\/)?(?:(.*)@)?([^@]*?)\/*$/.exec(part.trim()) ?? [],
   )
-  // A text without a scheme or a port may be a path, which a browser's `fetch` resolves.
-  const isWrong = ([, scheme, userInfo, host = '']: readonly (string | undefined)[]): boolean =>
+  // A string without a scheme or a port may be a path, which a browser's `fetch` resolves.
+  const isInvalid = ([, scheme, userInfo, host = '']: readonly (string | undefined)[]): boolean =>
     host === '' ||
     /[,\s]/.test(host) ||
     (scheme === undefined && (userInfo !== undefined || host.includes(':')))
-  if (parsed.length === 0 || parsed.some(isWrong)) {
+  if (parsed.length === 0 || parsed.some(isInvalid)) {
     const text =
       "each address of etcd must be a URL, such as 'http://127.0.0.1:2379' or 'https://etcd-1:2379'"
     throw new DriverError('unsupported-client', text)

@@ -12,17 +12,17 @@ import { bytesOf, fromBase64, toBase64 } from './base64.ts'
 import { type Gateway, gatewayAt, type GatewayFetch } from './gateway.ts'
 import type { EtcdCall, EtcdDriver, EtcdEntry, EtcdKey, EtcdPut } from './port.ts'
 
-/** What every package takes as an etcd: a driver, the client addresses of its members, or a function that calls the gateway. */
+/** An etcd argument: a driver, the members' client URLs, or a function that calls the gateway. */
 export type EtcdClient = EtcdDriver | string | readonly string[] | EtcdCall
 
-/** Says how requests are sent to a URL. */
+/** Options of `etcdDriver`. */
 export interface EtcdOptions {
   /** Give your own for TLS settings. It must send the `headers`. Default: the platform's `fetch`. */
   readonly fetch?: GatewayFetch | undefined
-  /** The user, if etcd has authentication. It can also stand in an address, with its password. */
+  /** The user name, if etcd has authentication. It can also be part of a URL, with its password. */
   readonly user?: string | undefined
   readonly password?: string | undefined
-  /** Default: the clock of this machine. */
+  /** Default: the system clock. */
   readonly clock?: InterruptibleClock | undefined
 }
 
@@ -41,7 +41,7 @@ interface Reply {
   }[]
 }
 
-/** After a watch has failed the caller looks again, but not at once: the next one could fail as well. */
+/** The delay before a failed watch tells its caller to re-read, because the next watch could fail too. */
 const failedWatchMs: Milliseconds = 1_000
 
 const platform = globalThis as unknown as { readonly fetch: GatewayFetch }
@@ -53,7 +53,7 @@ const platform = globalThis as unknown as { readonly fetch: GatewayFetch }
  * @throws {DriverError} `unsupported-client`.
  */
 export function etcdDriver(client: EtcdClient, options: EtcdOptions = {}): EtcdDriver {
-  // A refusal by a rule would show the password.
+  // The password has no rule, because a validation error would show it.
   checkOptions(options, {
     fetch: option.callback,
     user: option.text,

@@ -1,4 +1,4 @@
-/** What the failure of a request to one member of etcd means. */
+/** Classifies the failures of requests to one etcd member. */
 import { messageOf } from '@lockstep/process/async'
 import { DriverError } from '../driver-error.ts'
 
@@ -6,17 +6,20 @@ import { DriverError } from '../driver-error.ts'
 export class MemberFailure extends Error {
   /** Whether the request certainly did not reach the member. */
   readonly isUnsent: boolean
-  /** Whether this member will fail again until somebody changes the setup. */
-  readonly isLasting: boolean
+  /** Whether this member will keep failing until the configuration changes. */
+  readonly isPermanent: boolean
 
   constructor(
     text: string,
-    { isUnsent = false, isLasting = false }: Partial<Pick<MemberFailure, 'isUnsent' | 'isLasting'>>,
+    {
+      isUnsent = false,
+      isPermanent = false,
+    }: Partial<Pick<MemberFailure, 'isUnsent' | 'isLasting'>>,
     cause?: unknown,
   ) {
     super(text, { cause })
     this.isUnsent = isUnsent
-    this.isLasting = isLasting
+    this.isPermanent = isPermanent
   }
 }
 
@@ -27,12 +30,12 @@ const untrusted = /CERT_|_CERT|UNABLE_TO_VERIFY|ERR_SSL_|^EPROTO$/
 export function unreachable(url: string, error: unknown): MemberFailure {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
   const code = String((cause as { readonly code?: string } | undefined)?.code)
-  const isLasting = untrusted.test(code)
-  const remedy = isLasting
+  const isPermanent = untrusted.test(code)
+  const remedy = isPermanent
     ? ': check the trusted CA, the client certificate, and that etcd uses TLS'
     : ''
   const text = `etcd at ${url} cannot be reached: ${messageOf(cause).trim()}${remedy}`
-  return new MemberFailure(text, { isUnsent: isLasting || unsent.test(code), isLasting }, error)
+  return new MemberFailure(text, { isUnsent: isPermanent || unsent.test(code), isPermanent }, error)
 }
 
 const remedies: readonly (readonly [RegExp, string])[] = [
@@ -41,21 +44,21 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/CommonName/, "with authentication, etcd's gateway takes only client certificates without a CN"],
 ]
 
-/** A proxy can answer with a whole page. */
+/** A proxy can respond with a whole page, so bodies are truncated. */
 const shownLengthMax = 300
 
-/** The error for a reply that is no success. */
+/** The error for an unsuccessful response. */
 export function errorOfReply(url: string, path: string, status: number, body: string): Error {
   const text = `etcd answered ${path} with ${body.trim().slice(0, shownLengthMax)}`
   const remedy = remedies.find(([pattern]) => pattern.test(body))?.[1]
   if (remedy !== undefined) return new DriverError('refused', `${text}: ${remedy}`)
   if (status < 400 || status >= 500) return new MemberFailure(text, {})
-  // The cluster itself has said no, as to a lease that is gone.
+  // The cluster itself rejected the request, for example for an expired lease.
   if (body.includes('etcdserver:')) return new Error(text)
   if (status === 408 || status === 429) return new MemberFailure(text, {})
   return new MemberFailure(`${text}: check that ${url} is a client address of etcd`, {
     isUnsent: true,
-    isLasting: true,
+    isPermanent: true,
   })
 }
 

@@ -12,7 +12,7 @@ interface Reply {
   text(): Promise<string>
 }
 
-/** What Lockstep uses of the platform's `fetch`. */
+/** The subset of the platform's `fetch` that Lockstep uses. */
 export type GatewayFetch = (
   url: string,
   options: {
@@ -30,10 +30,10 @@ export interface Gateway {
   firstEvent(request: object, signal: AbortSignal): Promise<void>
 }
 
-/** The calls that do no harm if two members get them. A spare lease expires. */
-const repeatable = new Set(['kv/range', 'lease/keepalive', 'lease/grant', 'auth/authenticate'])
+/** The calls that are safe to send to two members. A duplicate lease just expires. */
+const idempotentPaths = new Set(['kv/range', 'lease/keepalive', 'lease/grant', 'auth/authenticate'])
 
-/** A reply to a watch of one key has some hundred characters. */
+/** A watch response for one key has a few hundred characters. */
 const lineLengthMax = 2 ** 20
 
 const platform = globalThis as unknown as {
@@ -43,7 +43,7 @@ const platform = globalThis as unknown as {
 }
 
 /**
- * Posts each call, without a timeout and without a look at the server's version.
+ * Posts each call, without a timeout or a version check.
  *
  * @internal
  */
@@ -70,19 +70,19 @@ export function gatewayAt(
   const members = new Members(urls, clock)
   // Before version 3.4, the gateway has other paths.
   const guard = versionGuard('etcd', '3.4')
-  const askVersion = async (url: string, signal: AbortSignal): Promise<string> => {
+  const fetchVersion = async (url: string, signal: AbortSignal): Promise<string> => {
     const { text } = await read(url, () => fetch(`${url}/version`, { signal }))
     return /"etcdserver":\s*"([\d.]+)/.exec(text)?.[1] ?? ''
   }
   const post = (path: string, body: object, token?: string): Promise<unknown> =>
     members.send(async (url, signal) => {
       const { ok, status, text } = await read(url, () =>
-        fetch(`${url}/v3/${path}`, posting(body, token, signal)),
+        fetch(`${url}/v3/${path}`, postOptions(body, token, signal)),
       )
       // A call that streams, such as `lease/keepalive`, reports its failure under the status 200.
       if (!ok || !/^\s*\{(?!\s*"error")/.test(text)) throw errorOfReply(url, path, status, text)
       return JSON.parse(text) as unknown
-    }, repeatable.has(path))
+    }, idempotentPaths.has(path))
   const login =
     credentials &&
     new Login(
@@ -93,18 +93,18 @@ export function gatewayAt(
   return {
     call: (path, body) =>
       guard(
-        () => members.send(askVersion, true),
+        () => members.send(fetchVersion, true),
         () => send((token) => post(path, body, token)),
       ),
     firstEvent: (request, signal) =>
       send(async (token) => {
-        const reply = await fetch(`${members.url}/v3/watch`, posting(request, token, signal))
+        const reply = await fetch(`${members.url}/v3/watch`, postOptions(request, token, signal))
         await firstEventIn((reply.body ?? []) as AsyncIterable<Uint8Array>)
       }),
   }
 }
 
-function posting(
+function postOptions(
   body: object,
   token: string | undefined,
   signal: AbortSignal,

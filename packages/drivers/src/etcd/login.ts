@@ -1,7 +1,7 @@
 import { messageOf } from '@lockstep/process/async'
 import { needsToken } from './failures.ts'
 
-/** The token of a user. It is renewed when etcd refuses it, because only etcd knows when a token ends. */
+/** A user's auth token. It is renewed when etcd rejects it, because only etcd knows when it expires. */
 export class Login {
   readonly #authenticate: () => Promise<string>
   #token: Promise<string | undefined> | undefined
@@ -10,7 +10,7 @@ export class Login {
     this.#authenticate = authenticate
   }
 
-  /** Sends a request with the token. etcd has not carried out a request whose token it refuses, so it is sent again. */
+  /** Sends a request with the token. If etcd rejects the token, the request has not run, so it is retried. */
   async send<Reply>(request: (token: string | undefined) => Promise<Reply>): Promise<Reply> {
     const used = this.#current()
     const token = await used
@@ -26,7 +26,7 @@ export class Login {
 
   #current(): Promise<string | undefined> {
     this.#token ??= this.#authenticate().catch((error: unknown) => {
-      // Programs get their passwords before an operator turns authentication on.
+      // Applications get their passwords before an operator enables authentication.
       if (messageOf(error).includes('authentication is not enabled')) return undefined
       this.#token = undefined
       throw error

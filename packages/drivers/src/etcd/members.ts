@@ -15,7 +15,7 @@ export type MemberRequest<Reply> = (url: string, signal: AbortSignal) => Promise
 /** A hanging connection must not hold up the requests that come later. */
 const requestMsMax: Milliseconds = 5_000
 
-/** A member that takes longer may be paused or cut off, and the next one is asked. */
+/** A member that takes longer may be paused or partitioned, so the next one is tried. */
 const slowMs: Milliseconds = 500
 
 /** The members of a cluster. Requests go to one of them until it fails or is slow. */
@@ -34,10 +34,10 @@ export class Members {
   }
 
   /**
-   * Resolves with the first reply. A request that `mayRepeat` also goes to the next member if one is slow or
-   * fails. Any other one does so only if it was certainly not sent, so that no write happens twice.
+   * Resolves with the first response. An idempotent request also goes to the next member if one is slow or
+   * fails. Other requests do so only if they were certainly not sent, so that no write happens twice.
    */
-  async send<Reply>(request: MemberRequest<Reply>, mayRepeat: boolean): Promise<Reply> {
+  async send<Reply>(request: MemberRequest<Reply>, isIdempotent: boolean): Promise<Reply> {
     const late = (): Error => new Error(`etcd did not answer within ${requestMsMax} ms`)
     const deadline = new Deadline({
       clock: this.#clock,
@@ -46,43 +46,48 @@ export class Members {
       background: true,
     })
     try {
-      return await orAborted(this.#race(request, mayRepeat, deadline), deadline)
+      return await orAborted(this.#race(request, isIdempotent, deadline), deadline)
     } finally {
       deadline.cancel()
     }
   }
 
-  #race<Reply>(request: MemberRequest<Reply>, mayRepeat: boolean, over: Deadline): Promise<Reply> {
+  #race<Reply>(
+    request: MemberRequest<Reply>,
+    isIdempotent: boolean,
+    deadline: Deadline,
+  ): Promise<Reply> {
     const first = this.#current
     const failures: MemberFailure[] = []
-    let asked = 0
+    let tried = 0
     return new Promise((resolve, reject) => {
-      const askNext = (): void => {
-        if (asked === this.#urls.length || over.aborted) return
-        const at = (first + asked++) % this.#urls.length
-        const passOver = (goesOn: boolean): void => {
-          if (this.#current === at && !over.aborted) this.#current = (at + 1) % this.#urls.length
-          if (goesOn) askNext()
+      const tryNext = (): void => {
+        if (tried === this.#urls.length || deadline.aborted) return
+        const at = (first + tried++) % this.#urls.length
+        const failOver = (retries: boolean): void => {
+          if (this.#current === at && !deadline.aborted)
+            this.#current = (at + 1) % this.#urls.length
+          if (retries) tryNext()
         }
-        const clearAlarm = setAlarm(this.#clock, slowMs, () => passOver(mayRepeat), {
+        const clearAlarm = setAlarm(this.#clock, slowMs, () => failOver(isIdempotent), {
           background: true,
         })
-        over.addEventListener('abort', clearAlarm)
-        request(this.#urls[at] ?? '', over.signal).then(resolve, (error: unknown) => {
+        deadline.addEventListener('abort', clearAlarm)
+        request(this.#urls[at] ?? '', deadline.signal).then(resolve, (error: unknown) => {
           clearAlarm()
           if (!(error instanceof MemberFailure)) return reject(error)
           failures.push(error)
-          passOver(mayRepeat || error.isUnsent)
-          if (failures.length === asked) reject(errorOf(failures))
+          failOver(isIdempotent || error.isUnsent)
+          if (failures.length === tried) reject(errorOf(failures))
         })
       }
-      askNext()
+      tryNext()
     })
   }
 }
 
 function errorOf(failures: readonly MemberFailure[]): Error {
   const text = failures.map(({ message }) => message).join('; ')
-  if (failures.every(({ isLasting }) => isLasting)) return new DriverError('refused', text)
+  if (failures.every(({ isPermanent }) => isPermanent)) return new DriverError('refused', text)
   return new Error(text, { cause: failures[0]?.cause })
 }

@@ -3,12 +3,12 @@ import type { AbortSignal, Milliseconds } from '@lockstep/process'
 /** Calls etcd's JSON gateway. `path` is for example `kv/range`. The body and the reply are JSON. */
 export type EtcdCall = (path: string, body: object) => Promise<unknown>
 
-/** The name of a key: bytes, or a text that is stored in UTF-8. */
+/** The name of a key: bytes, or a string that is stored in UTF-8. */
 export type EtcdKey = string | Uint8Array
 
 /** A key that exists. */
 export interface EtcdEntry {
-  /** What follows the prefix or the key that was asked for. */
+  /** The rest of the key, after the requested prefix or key. */
   readonly suffix: string
   readonly value: string
   /** The revision that created the key. Every later key has a higher one. */
@@ -23,15 +23,15 @@ export interface EtcdPut {
 }
 
 /**
- * An etcd cluster, as every package takes it. `etcdDriver` makes one from a URL. All reads are
- * linearizable. A method that rejects may have done its work or not.
+ * The port to an etcd cluster. `etcdDriver` creates one from a URL. All reads are linearizable. A call that
+ * rejects may or may not have taken effect.
  */
 export interface EtcdDriver {
-  /** Grants a lease. Leases have whole seconds, and etcd makes very short ones longer. */
+  /** Grants a lease. TTLs are whole seconds, and etcd raises very short ones. */
   grant(ttlMs: Milliseconds): Promise<{ readonly lease: string; readonly ttlMs: Milliseconds }>
-  /** Lets a lease last its full time from now. Resolves with false if there is no such lease. */
+  /** Renews a lease for its full TTL. Resolves with false if there is no such lease. */
   keepAlive(lease: string): Promise<boolean>
-  /** Ends a lease, and removes its keys. */
+  /** Revokes a lease, which deletes its keys. */
   revoke(lease: string): Promise<void>
   get(key: EtcdKey): Promise<EtcdEntry | undefined>
   /** The keys that begin with a prefix, which must end in a slash. */

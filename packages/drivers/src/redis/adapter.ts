@@ -1,19 +1,19 @@
 import type { Signal } from '@lockstep/process'
 import type { RedisCommands, RedisDriver } from './port.ts'
 
-/** Runs a script, and resolves with the reply as the client library made it. */
+/** Runs a script, and resolves with the client library's raw reply. */
 export type RunScript = (...call: Parameters<RedisCommands['eval']>) => Promise<unknown>
 
-/** What differs between the client libraries. `redisDriver` builds the rest on it. */
+/** The operations that differ between client libraries. `redisDriver` builds on them. */
 export interface RedisAdapter {
   readonly byText: RunScript
   readonly byDigest: RunScript
-  /** Subscribes on a connection of its own, which ends with the signal. Left out if the client cannot. */
+  /** Subscribes on a dedicated connection, which the signal closes. Absent if the client cannot subscribe. */
   readonly listen:
-    | ((channel: string, heard: (message: string) => void, ended: Signal) => Promise<void>)
+    | ((channel: string, listener: (message: string) => void, ended: Signal) => Promise<void>)
     | undefined
   readonly wait: RedisDriver['wait']
-  /** Runs `CONFIG GET`, and resolves with the reply as the client library made it. */
+  /** Runs `CONFIG GET`, and resolves with the client library's raw reply. */
   readonly configGet: (name: string) => Promise<unknown>
   readonly connection: () => unknown
 }

@@ -2,21 +2,21 @@ import type { Milliseconds } from '@lockstep/process'
 import { hasMethods } from '../methods.ts'
 import type { RedisAdapter } from './adapter.ts'
 
-/** What Lockstep uses of a `Redis` or a `Cluster` of `ioredis`, to run scripts. */
+/** The scripting methods that Lockstep uses of an `ioredis` `Redis` or `Cluster`. */
 export interface IoRedisClient {
   eval(script: string, keys: number, ...keysAndValues: string[]): Promise<unknown>
   evalsha(digest: string, keys: number, ...keysAndValues: string[]): Promise<unknown>
 }
 
-/** What Lockstep uses of a connection of `ioredis` that only subscribes. */
+/** The methods that Lockstep uses of an `ioredis` subscriber connection. */
 export interface IoRedisSubscriber {
-  on(event: 'error' | 'ready', heard: () => void): unknown
-  on(event: 'message', heard: (channel: string, message: string) => void): unknown
+  on(event: 'error' | 'ready', listener: () => void): unknown
+  on(event: 'message', listener: (channel: string, message: string) => void): unknown
   subscribe(channel: string): Promise<unknown>
   disconnect(): void
 }
 
-/** The options in which such a connection differs from the client that was given. */
+/** The options that a subscriber connection overrides in the application's client. */
 export interface IoRedisSubscriberOptions {
   readonly autoResubscribe: boolean
   readonly enableOfflineQueue: boolean
@@ -34,9 +34,10 @@ interface FullClient extends IoRedisClient {
 }
 
 /**
- * The first subscription waits for the connection, and every lost connection is made again.
+ * The first subscription waits for the connection, and the client always reconnects.
  *
- * `ioredis` must not subscribe again by itself. It drops that promise, so a failure would end the program.
+ * `ioredis` must not resubscribe by itself: it leaves that promise unhandled, so a failure would crash the
+ * process.
  */
 const subscriberOptions: IoRedisSubscriberOptions = {
   autoResubscribe: false,
@@ -48,13 +49,13 @@ const subscriberOptions: IoRedisSubscriberOptions = {
 export function ioRedisAdapter(given: IoRedisClient): RedisAdapter {
   const client = given as FullClient
   const isCluster = client.isCluster === true
-  const listen: RedisAdapter['listen'] = async (channel, heard, ended) => {
-    const own = isCluster ? client.duplicate() : client.duplicate(subscriberOptions)
-    ended.addEventListener('abort', () => own.disconnect())
-    own.on('error', () => undefined)
-    own.on('message', (_, message) => heard(message))
-    await own.subscribe(channel)
-    own.on('ready', () => void own.subscribe(channel).catch(() => undefined))
+  const listen: RedisAdapter['listen'] = async (channel, listener, ended) => {
+    const subscriber = isCluster ? client.duplicate() : client.duplicate(subscriberOptions)
+    ended.addEventListener('abort', () => subscriber.disconnect())
+    subscriber.on('error', () => undefined)
+    subscriber.on('message', (_, message) => listener(message))
+    await subscriber.subscribe(channel)
+    subscriber.on('ready', () => void subscriber.subscribe(channel).catch(() => undefined))
   }
   const canWait = hasMethods(client, 'wait') && !isCluster
   return {

@@ -2,7 +2,7 @@ import { type Milliseconds, throwIfAborted } from '@lockstep/process'
 import { hasMethods } from '../methods.ts'
 import type { RedisAdapter } from './adapter.ts'
 
-/** What Lockstep uses of a client, a pool or a cluster of `redis` (node-redis), to run scripts. */
+/** The scripting methods that Lockstep uses of a node-redis client, pool or cluster. */
 export interface NodeRedisClient {
   eval(
     script: string,
@@ -14,12 +14,12 @@ export interface NodeRedisClient {
   ): Promise<unknown>
 }
 
-/** What Lockstep uses of a connection of `redis` (node-redis) that only subscribes. */
+/** The methods that Lockstep uses of a node-redis subscriber connection. */
 export interface NodeRedisSubscriber {
   readonly isOpen: boolean
-  on(event: 'error' | 'connect', heard: () => void): unknown
+  on(event: 'error' | 'connect', listener: () => void): unknown
   connect(): Promise<unknown>
-  subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
+  subscribe(channel: string, listener: (message: string) => void): Promise<unknown>
   destroy(): void
 }
 
@@ -27,7 +27,7 @@ interface FullClient extends NodeRedisClient {
   /** Counts the connections. */
   readonly socketEpoch?: number
   duplicate(): NodeRedisSubscriber
-  /** Lends a client of a pool. */
+  /** Runs work with a client of a pool. */
   execute<Result>(work: (client: FullClient) => Result): Promise<Result>
   configGet(name: string): Promise<unknown>
   wait(replicas: number, forMs: Milliseconds): Promise<number>
@@ -37,20 +37,22 @@ export function nodeRedisAdapter(given: NodeRedisClient): RedisAdapter {
   const client = given as FullClient
   const has = (method: string): boolean => hasMethods(client, method)
   const isPool = has('execute') && !has('duplicate')
-  const listen: RedisAdapter['listen'] = async (channel, heard, ended) => {
-    const own = isPool ? await client.execute((lent) => lent.duplicate()) : client.duplicate()
+  const listen: RedisAdapter['listen'] = async (channel, listener, ended) => {
+    const subscriber = isPool
+      ? await client.execute((pooled) => pooled.duplicate())
+      : client.duplicate()
     throwIfAborted(ended)
     ended.addEventListener('abort', () => {
-      if (own.isOpen) destroy(own)
+      if (subscriber.isOpen) destroy(subscriber)
     })
-    // The client connects again by itself. Without a listener, an error would end the program.
-    own.on('error', () => undefined)
-    // `destroy` misses a socket that is still connecting, and that socket would keep the program alive.
-    own.on('connect', () => {
-      if (ended.aborted) destroy(own)
+    // The client reconnects by itself. Without a listener, an error would crash the process.
+    subscriber.on('error', () => undefined)
+    // `destroy` misses a socket that is still connecting, and that socket would keep the process alive.
+    subscriber.on('connect', () => {
+      if (ended.aborted) destroy(subscriber)
     })
-    await own.connect()
-    await own.subscribe(channel, heard)
+    await subscriber.connect()
+    await subscriber.subscribe(channel, listener)
   }
   // `WAIT` counts the writes of its own connection. A pool or a cluster may have written on another one.
   const canWait = has('wait') && !isPool && !has('nodeClient')
@@ -67,7 +69,7 @@ export function nodeRedisAdapter(given: NodeRedisClient): RedisAdapter {
 }
 
 /** Version 4 calls it `disconnect`. */
-function destroy(own: NodeRedisSubscriber & { disconnect?(): Promise<void> }): void {
-  if (hasMethods(own, 'destroy')) own.destroy()
-  else own.disconnect?.().catch(() => undefined)
+function destroy(subscriber: NodeRedisSubscriber & { disconnect?(): Promise<void> }): void {
+  if (hasMethods(subscriber, 'destroy')) subscriber.destroy()
+  else subscriber.disconnect?.().catch(() => undefined)
 }

@@ -1,29 +1,29 @@
 import type { RedisDriver } from './port.ts'
 import { evictionRisk, refuseRisks, type ServerRisk } from '../server-risks.ts'
 
-/** What a store needs of its Redis. No store can do with one that evicts any key. */
-interface RedisNeeds {
-  /** Without it the check refuses nothing, and only reads the eviction policy. */
+/** A store's requirements of its Redis. No store works with an `allkeys-*` eviction policy. */
+interface RedisRequirements {
+  /** If false, the check only reads the eviction policy. */
   readonly checksServer: boolean
   /** Finds the further risks of this store, such as `persistenceRisk`. */
   readonly moreRisks?: (key: string) => Promise<readonly ServerRisk[]>
-  /** Hears the eviction policy, or `undefined` if the server forbids `INFO`. It may refuse by throwing. */
+  /** Is called with the eviction policy, or `undefined` if the server forbids `INFO`. It may throw to reject it. */
   readonly onPolicy?: (policy: string | undefined) => void
 }
 
-/** Refuses a Redis that can lose a key. It asks once for each connection, because the next may lead to another server. */
+/** Rejects a Redis that can lose a key. It checks once per connection, because a reconnect may reach another server. */
 export class RedisCheck {
   readonly #redis: RedisDriver
-  readonly #needs: RedisNeeds
+  readonly #requirements: RedisRequirements
   /** `running` is `undefined` once the server has passed. */
   #last: { readonly connection: unknown; running: Promise<void> | undefined } | undefined
 
-  constructor(redis: RedisDriver, needs: RedisNeeds) {
+  constructor(redis: RedisDriver, requirements: RedisRequirements) {
     this.#redis = redis
-    this.#needs = needs
+    this.#requirements = requirements
   }
 
-  /** What a write of this key must wait for, if anything. Rejects with `unsupported-server`. */
+  /** The pending check that a write of this key must await, if any. Rejects with `unsupported-server`. */
   before(key: string): Promise<void> | undefined {
     const connection = this.#redis.connection?.()
     if (this.#last !== undefined && this.#last.connection === connection) return this.#last.running
@@ -38,9 +38,9 @@ export class RedisCheck {
     return running
   }
 
-  /** Asks the server anew. */
+  /** Checks the server, ignoring any cached result. */
   async now(key: string): Promise<void> {
-    const { checksServer, moreRisks, onPolicy } = this.#needs
+    const { checksServer, moreRisks, onPolicy } = this.#requirements
     const policy = await this.#redis.evictionPolicy?.(key)
     onPolicy?.(policy)
     if (!checksServer) return

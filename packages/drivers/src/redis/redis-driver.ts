@@ -8,12 +8,12 @@ import { nodeRedisAdapter, type NodeRedisClient } from './node-redis.ts'
 import type { RedisCommands, RedisDriver } from './port.ts'
 import { cachingScripts, checkingVersion, evictionPolicyBy, syncPolicyBy } from './scripts.ts'
 
-/** What every package takes as a Redis: a driver, or the client that a program already has. */
+/** A Redis argument: a driver, or the application's existing client. */
 export type RedisClient = RedisCommands | IoRedisClient | NodeRedisClient
 
-/** Says what the driver asks besides the packages' own scripts. */
+/** Options of `redisDriver`. */
 export interface RedisOptions {
-  /** Whether it asks once for the server's version. Default: true. */
+  /** Whether to check the server's version once. Default: true. */
   readonly checksVersion?: boolean
 }
 
@@ -71,14 +71,14 @@ function subscriptionsBy(
     ends.delete(channel)
   }
   return {
-    async subscribe(channel, heard) {
+    async subscribe(channel, listener) {
       if (listen === undefined) {
         throw new DriverError('unsupported-client', 'this Redis client cannot subscribe')
       }
       end(channel)
       const ended = new Cancellation()
       ends.set(channel, ended)
-      await listen(channel, heard, ended)
+      await listen(channel, listener, ended)
     },
     unsubscribe: async (channel) => end(channel),
   }

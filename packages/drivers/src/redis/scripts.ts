@@ -19,12 +19,12 @@ local info = redis.pcall('INFO', 'memory')
 if type(info) ~= 'string' then return {} end
 return {string.match(info, '%smaxmemory:0%s') and 'noeviction' or string.match(info, 'maxmemory_policy:(%S+)') or 'noeviction'}`
 
-/** Asks by `INFO`, because hosted servers forbid `CONFIG`. */
+/** Uses `INFO`, because hosted servers forbid `CONFIG`. */
 export async function evictionPolicyBy(
   byText: RunScript,
   key: string,
 ): Promise<string | undefined> {
-  return texts(await byText(evictionScript, [key], []))[0]
+  return toStrings(await byText(evictionScript, [key], []))[0]
 }
 
 const appendOnlyScript = `
@@ -36,7 +36,7 @@ export async function syncPolicyBy(
   { byText, configGet }: Pick<RedisAdapter, 'byText' | 'configGet'>,
   key: string,
 ): Promise<string | undefined> {
-  if (texts(await byText(appendOnlyScript, [key], []))[0] === '0') return 'off'
+  if (toStrings(await byText(appendOnlyScript, [key], []))[0] === '0') return 'off'
   const setting = async (name: string): Promise<string | undefined> => {
     const reply = await configGet(name).catch(() => undefined)
     const values: readonly unknown[] =
@@ -53,12 +53,12 @@ export function checkingVersion(byText: RunScript): RunScript {
   const guard = versionGuard('Redis', '5')
   return (script, keys, values) =>
     guard(
-      async () => texts(await byText(versionScript, keys, []))[0] ?? '',
+      async () => toStrings(await byText(versionScript, keys, []))[0] ?? '',
       () => byText(script, keys, values),
     )
 }
 
-/** Sends the text of a script once, and then its digest, until the server has forgotten the script. */
+/** Sends a script's source once, and then only its digest, until the server's script cache loses it. */
 export function cachingScripts({
   byText,
   byDigest,
@@ -67,22 +67,22 @@ export function cachingScripts({
   return async (script, keys, values) => {
     const digest = digests.get(script)
     try {
-      if (digest !== undefined) return texts(await byDigest(digest, keys, values))
+      if (digest !== undefined) return toStrings(await byDigest(digest, keys, values))
     } catch (error) {
       // After any other error the script may have run.
       if (!(error instanceof Error && error.message.startsWith('NOSCRIPT'))) throw error
     }
     const [reply, known] = await Promise.all([byText(script, keys, values), sha1(script)])
     digests.set(script, known)
-    return texts(reply)
+    return toStrings(reply)
   }
 }
 
-function texts(reply: unknown): readonly string[] {
+function toStrings(reply: unknown): readonly string[] {
   return Array.isArray(reply) ? reply.map(String) : [String(reply)]
 }
 
-/** The SHA-1 digest of a text in UTF-8, as 40 hexadecimal digits. */
+/** The SHA-1 digest of a string in UTF-8, as 40 hexadecimal digits. */
 async function sha1(text: string): Promise<string> {
   const bytes = new platform.TextEncoder().encode(text)
   const digest = new Uint8Array(await platform.crypto.subtle.digest('SHA-1', bytes))

@@ -4,15 +4,15 @@ import type { ServerRisk } from '../server-risks.ts'
 import type { SqlConnection, SqlDefaults, SqlResult, SqlRunner, TextRow } from './port.ts'
 import type { SqlServer } from './versions.ts'
 
-/** What a server says of itself, and of the defaults of its sessions. */
+/** A server's version, session defaults and durability risks. */
 export interface Probe {
   readonly server: SqlServer | undefined
-  /** Only those that are unusual need to be there. */
+  /** Only those that differ from the standard defaults are required. */
   readonly defaults?: Partial<SqlDefaults>
   readonly risks?: readonly ServerRisk[]
 }
 
-/** The result of a statement that was meant to commit by itself. */
+/** The result of a statement that was meant to autocommit. */
 export interface Autocommitted {
   readonly result: SqlResult<TextRow>
   /** False if the statement has joined a transaction of the application. */
@@ -22,20 +22,20 @@ export interface Autocommitted {
 /** Runs one statement in one round trip. Its commit waits for the disk, whatever the session's settings are. */
 export type Autocommit = (sql: string, values?: readonly string[]) => Promise<Autocommitted>
 
-/** What differs between the client libraries. `CommonDriver` builds the rest on it. */
+/** The operations that differ between client libraries. `CommonDriver` builds on them. */
 export interface SqlAdapter<Client> {
-  /** Runs statements on the client that was given. */
+  /** Runs statements directly on the application's client. */
   readonly direct: SqlRunner
-  /** The query for a `Probe`. Left out for a client that an application wrote itself. */
+  /** The query for a `Probe`. Absent for a custom client. */
   readonly probe?: { readonly sql: string; read(row: TextRow): Probe } | undefined
-  /** Runs on the client that was given. Left out like `probe`. */
+  /** Runs on the application's client. Absent for a custom client. */
   readonly autocommit?: Autocommit | undefined
   readonly source:
     | {
         readonly type: 'pool'
         readonly size: number | undefined
         connect(signal: Signal | undefined): Promise<SqlConnection<Client>>
-        /** The `autocommit` of one lent client. */
+        /** The `autocommit` of one pooled connection. */
         autocommitOn?(this: void, client: Client): Autocommit
       }
     | {
@@ -46,7 +46,7 @@ export interface SqlAdapter<Client> {
       }
 }
 
-/** Nobody knows what is behind a bare `query`, so its statements run side by side, and never in a transaction. */
+/** Adapts a bare `query`. Its connections are unknown, so statements run concurrently and never in a transaction. */
 export function statementsOnly(direct: SqlRunner): SqlAdapter<never> {
   const text = 'transactions need a client of pg, mysql2, node:sqlite or PGlite, not only query()'
   const connect = (): Promise<never> => Promise.reject(new DriverError('unsupported-client', text))

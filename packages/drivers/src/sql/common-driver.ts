@@ -2,7 +2,7 @@ import { type Milliseconds, orAborted, type Signal, systemClock } from '@lockste
 import { DriverError } from '../driver-error.ts'
 import type { ServerRisk } from '../server-risks.ts'
 import type { Probe, SqlAdapter } from './adapter.ts'
-import { lending, onConnection, SingleConnection } from './connections.ts'
+import { perStatementRunner, onConnection, SingleConnection } from './connections.ts'
 import { type SqlFailure, sqlFailureOf } from './failures.ts'
 import type {
   SqlConnection,
@@ -18,19 +18,19 @@ import { checkVersion, oldestVersions, type SqlServer, type SqlVersions } from '
 
 /** After each conflict one statement gets through, so this many would have to run at the same moment. */
 const conflictsMax = 1_000
-/** Each of these failures means that another program has created one more object. */
+/** Each of these failures means that another process has created one more object. */
 const duplicatesMax = 50
 
-/** A question without an answer may be on a dead connection, so later callers ask again after this time. */
+/** A pending probe may be stuck on a dead connection, so callers start a new one after this time. */
 const probeSharedMs: Milliseconds = 1_000
 
-/** An operator can change a setting, and a failover the server. So an older answer is asked for again. */
-const risksKnownMs: Milliseconds = 10_000
+/** The TTL of cached risks: an operator can change a setting, and a failover changes the server. */
+const risksTtlMs: Milliseconds = 10_000
 
-const usualDefaults: SqlDefaults = { isDurable: true, autocommits: true, completion: '' }
+const standardDefaults: SqlDefaults = { isDurable: true, autocommits: true, completion: '' }
 
-const checking = new WeakMap<object, SqlDriver>()
-const accepting = new WeakMap<object, SqlDriver>()
+const checkedDrivers = new WeakMap<object, SqlDriver>()
+const uncheckedDrivers = new WeakMap<object, SqlDriver>()
 const clients = new WeakMap<object, object>()
 
 /** Whether two drivers are known to be of different pools or connections. */
@@ -38,20 +38,20 @@ export function haveDifferentClients(one: object, other: object): boolean {
   return clients.has(one) && clients.has(other) && clients.get(one) !== clients.get(other)
 }
 
-/** One driver for each client, so that the server is asked for its version once. */
+/** Caches one driver per client, so that the server is probed once. */
 export function driverFor<Client>(
   client: object,
   adapt: () => SqlAdapter<Client>,
   checksServer = true,
 ): SqlDriver<Client> {
-  const drivers = checksServer ? checking : accepting
+  const drivers = checksServer ? checkedDrivers : uncheckedDrivers
   const driver = drivers.get(client) ?? new CommonDriver(client, adapt(), checksServer)
   drivers.set(client, driver)
   clients.set(driver, client)
   return driver as SqlDriver<Client>
 }
 
-/** What is the same for every client library. */
+/** The driver logic that all client libraries share. */
 export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly dialect: SqlDialect
   readonly direct: SqlRunner
@@ -62,11 +62,11 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly checksServer: boolean
   readonly #adapter: SqlAdapter<Client>
   readonly #connections: { connect(signal: Signal | undefined): Promise<SqlConnection<Client>> }
-  #probing: { readonly answer: Promise<Probe>; readonly until: Milliseconds } | undefined
+  #probing: { readonly result: Promise<Probe>; readonly until: Milliseconds } | undefined
   #probe: Probe | undefined
   #probedAtMs: Milliseconds = 0
 
-  /** `undefined` for a driver of the application, and for a proxy, whose own `query` must be called. */
+  /** `undefined` for a custom driver, and for a proxy, whose own `query` must be called. */
   static of(driver: SqlDriver): CommonDriver<unknown> | undefined {
     return #adapter in driver ? driver : undefined
   }
@@ -92,7 +92,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     const { autocommitOn } = source
     const adapter: SqlAdapter<Client> = {
       probe,
-      direct: lending(this.dialect, connect),
+      direct: perStatementRunner(this.dialect, connect),
       autocommit:
         autocommit &&
         autocommitOn &&
@@ -115,8 +115,10 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     const defaults = defaultsOf(this.#probe ?? (await this.#probed()))
     if (!defaults.isDurable) return this.write(sql, values, true)
     const work = (runner: SqlRunner): Promise<SqlResult<TextRow>> => runner.query(sql, values)
-    return repeated('conflict', conflictsMax, () =>
-      defaults.autocommits || !this.isPool ? this.#alone(work) : this.#committed(defaults, work),
+    return retryOn('conflict', conflictsMax, () =>
+      defaults.autocommits || !this.isPool
+        ? this.#exclusively(work)
+        : this.#committed(defaults, work),
     )
   }
 
@@ -134,26 +136,27 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     const { autocommits } = defaultsOf(this.#probe ?? (await this.#probed()))
     if (autocommit === undefined || (this.isPool && !autocommits)) return this.query(sql, values)
     const work = async (): Promise<SqlResult<TextRow>> => {
-      if (!mayJoin && source.type === 'single' && (await source.isInTransaction())) throw joined()
-      // The application can begin a transaction at any moment, so the reply has the last word.
+      if (!mayJoin && source.type === 'single' && (await source.isInTransaction()))
+        throw inTransactionError()
+      // The application can begin a transaction at any moment, so only the response is conclusive.
       const { result, isCommitted } = await autocommit(sql, values)
       if (isCommitted || mayJoin) return result
-      throw joined()
+      throw inTransactionError()
     }
-    return repeated('conflict', conflictsMax, () => this.#alone(work))
+    return retryOn('conflict', conflictsMax, () => this.#exclusively(work))
   }
 
-  /** The risks of the server that `matter`. An answer with such a risk is not kept, so a repair counts at once. */
+  /** The server's risks that `matter`. Such risks are not cached, so a fix takes effect immediately. */
   async risks(matter: (risk: ServerRisk) => boolean): Promise<readonly ServerRisk[]> {
     if (this.#adapter.probe === undefined) return []
-    const isFresh = systemClock.elapsed() < this.#probedAtMs + risksKnownMs
+    const isFresh = systemClock.elapsed() < this.#probedAtMs + risksTtlMs
     if (isFresh && this.#probe?.risks?.some(matter) === false) return []
     return (await this.#probed()).risks?.filter(matter) ?? []
   }
 
   async execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult> {
     if (this.#probe === undefined) await this.#probed()
-    return this.#alone((runner) => runner.execute(sql, values))
+    return this.#exclusively((runner) => runner.execute(sql, values))
   }
 
   async create(...statements: readonly string[]): Promise<void> {
@@ -172,17 +175,17 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     checkVersion(await this.server(), feature, versions)
   }
 
-  /** Callers share one question. After a failure the next caller asks again. */
+  /** Concurrent callers share one probe. After a failure the next caller retries. */
   #probed(): Promise<Probe> {
     const now = systemClock.elapsed()
     if (this.#probing === undefined || now >= this.#probing.until) {
-      const answer = this.#ask().finally(() => (this.#probing = undefined))
-      this.#probing = { answer, until: now + probeSharedMs }
+      const result = this.#runProbe().finally(() => (this.#probing = undefined))
+      this.#probing = { result, until: now + probeSharedMs }
     }
-    return this.#probing.answer
+    return this.#probing.result
   }
 
-  async #ask(): Promise<Probe> {
+  async #runProbe(): Promise<Probe> {
     const { probe } = this.#adapter
     const [row = {}] = probe === undefined ? [] : (await this.direct.query(probe.sql)).rows
     const found = probe?.read(row) ?? { server: undefined }
@@ -192,7 +195,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return found
   }
 
-  async #alone<Result>(work: (runner: SqlRunner) => Promise<Result>): Promise<Result> {
+  async #exclusively<Result>(work: (runner: SqlRunner) => Promise<Result>): Promise<Result> {
     if (this.isPool) return work(this.direct)
     const connection = await this.#connections.connect(undefined)
     try {
@@ -222,27 +225,27 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
 }
 
 function defaultsOf({ defaults }: Probe): SqlDefaults {
-  return { ...usualDefaults, ...defaults }
+  return { ...standardDefaults, ...defaults }
 }
 
-function joined(): DriverError {
+function inTransactionError(): DriverError {
   const text =
     'this connection is in a transaction or has autocommit off, so a rollback would take the write back: give a pool or a connection of its own, or accept the risk with checksServer: false'
   return new DriverError('unsupported-client', text)
 }
 
 /**
- * `if not exists` does not see an object that another program is creating. The loser fails once the winner
+ * `if not exists` does not see an object that another process is creating. The loser fails once the winner
  * has committed, so its next attempt finds the object.
  */
 export async function createAll(
   runner: Pick<SqlRunner, 'query'>,
   statements: readonly string[],
 ): Promise<void> {
-  for (const sql of statements) await repeated('duplicate', duplicatesMax, () => runner.query(sql))
+  for (const sql of statements) await retryOn('duplicate', duplicatesMax, () => runner.query(sql))
 }
 
-async function repeated<Result>(
+async function retryOn<Result>(
   failure: SqlFailure,
   attemptsMax: number,
   attempt: () => Promise<Result>,

@@ -3,7 +3,7 @@ import { Deadline, type Release, Semaphore } from '@lockstep/process/async'
 import { DriverError } from '../driver-error.ts'
 import type { SqlConnection, SqlDialect, SqlRunner } from './port.ts'
 
-/** Makes a connection whose second `release` does nothing, because by then it may serve another caller. */
+/** Creates a connection whose `release` is idempotent, because it may already serve another caller. */
 export function connectionOf<Client>(
   runner: SqlRunner,
   client: Client,
@@ -21,7 +21,7 @@ export function connectionOf<Client>(
   }
 }
 
-/** Waits for a connection of a pool. One that arrives after the signal was aborted goes back. */
+/** Waits for a pooled connection. One that arrives after the abort is released. */
 export function fromPool<Client>(
   connecting: Promise<SqlConnection<Client>>,
   signal: Signal | undefined,
@@ -36,7 +36,7 @@ export function fromPool<Client>(
   })
 }
 
-/** Does work on a connection of its own. After a failure nobody knows the connection's state, so it is closed. */
+/** Runs `work` on a dedicated connection. After a failure its state is unknown, so it is closed. */
 export async function onConnection<Client, Result>(
   connect: () => Promise<SqlConnection<Client>>,
   work: (connection: SqlConnection<Client>) => Promise<Result>,
@@ -53,7 +53,10 @@ export async function onConnection<Client, Result>(
 }
 
 /** Runs each statement on a connection of its own. */
-export function lending(dialect: SqlDialect, connect: () => Promise<SqlConnection>): SqlRunner {
+export function perStatementRunner(
+  dialect: SqlDialect,
+  connect: () => Promise<SqlConnection>,
+): SqlRunner {
   return {
     dialect,
     query: (sql, values) => onConnection(connect, (runner) => runner.query(sql, values)),
@@ -63,41 +66,41 @@ export function lending(dialect: SqlDialect, connect: () => Promise<SqlConnectio
 
 const waitMsMax = 30_000
 
-function keptTooLong(): DriverError {
+function acquireTimeout(): DriverError {
   const text = `another transaction has kept the database's only connection for ${waitMsMax} ms. If this call is part of that transaction, give it a connection of its own`
   return new DriverError('timeout', text)
 }
 
-/** All drivers of one client take the same turns, whichever package has made them. */
-const turnsByClient = new WeakMap<object, Semaphore>()
+/** All drivers of one client share a mutex, whichever package created them. */
+const mutexByClient = new WeakMap<object, Semaphore>()
 
-/** Lends the only connection of a database to one caller after the other. */
+/** Serializes access to a database's only connection. */
 export class SingleConnection<Client> {
   readonly #runner: SqlRunner
   readonly #client: Client
-  readonly #turns: Semaphore
+  readonly #mutex: Semaphore
 
   constructor(given: object, runner: SqlRunner, client: Client) {
-    this.#turns = turnsByClient.get(given) ?? new Semaphore()
-    turnsByClient.set(given, this.#turns)
+    this.#mutex = mutexByClient.get(given) ?? new Semaphore()
+    mutexByClient.set(given, this.#mutex)
     this.#runner = runner
     this.#client = client
   }
 
   async connect(signal: Signal | undefined): Promise<SqlConnection<Client>> {
-    const endTurn = await this.#turn(signal)
+    const unlock = await this.#lock(signal)
     return connectionOf(this.#runner, this.#client, (isBroken) => {
       // The connection cannot be replaced, and the next caller must not join an old transaction.
-      if (isBroken) void this.#runner.query('rollback').then(endTurn, endTurn)
-      else endTurn()
+      if (isBroken) void this.#runner.query('rollback').then(unlock, unlock)
+      else unlock()
     })
   }
 
-  async #turn(signal: Signal | undefined): Promise<Release> {
-    if (signal !== undefined || this.#turns.held === 0) return this.#turns.acquire(signal)
-    const deadline = new Deadline({ timeoutMs: waitMsMax, late: keptTooLong })
+  async #lock(signal: Signal | undefined): Promise<Release> {
+    if (signal !== undefined || this.#mutex.held === 0) return this.#mutex.acquire(signal)
+    const deadline = new Deadline({ timeoutMs: waitMsMax, late: acquireTimeout })
     try {
-      return await this.#turns.acquire(deadline)
+      return await this.#mutex.acquire(deadline)
     } finally {
       deadline.clear()
     }

@@ -1,6 +1,6 @@
 /**
- * The write on which ids, leases and decisions rest. Once it has resolved, it is committed and on disk, and no
- * rollback of its caller can take it back. Where that cannot be, it is refused.
+ * Durable writes for ids, leases and decisions. A write that has resolved is committed and on disk, and the
+ * caller's rollback cannot undo it. It is rejected where that cannot be guaranteed.
  */
 import { DriverError } from '../driver-error.ts'
 import { refuseRisks } from '../server-risks.ts'
@@ -8,19 +8,17 @@ import { CommonDriver, createAll } from './common-driver.ts'
 import type { SqlDialect, SqlDriver, SqlResult, TextRow } from './port.ts'
 import { forcedFlush, unflushedSequence } from './postgres-flush.ts'
 import type { SqlClient } from './sql-driver.ts'
-import { ownDriver } from './stand-in.ts'
+import { unwrappedDriver } from './client-proxy.ts'
 import { tableRisks } from './table-risks.ts'
-
-/** What a store says about its writes. */
 interface DurableOptions {
-  /** False accepts what would be refused. Default: true. */
+  /** False skips the durability checks. Default: true. */
   readonly checksServer?: boolean | undefined
   /** The table or sequence that must survive a crash. */
   readonly table: string
 }
 
 /**
- * Refuses a server that can take back a commit in a `crash` of its process, or also in a `power-loss`.
+ * Rejects a server that can lose a commit in a `crash` of its process, or also in a `power-loss`.
  *
  * @throws {DriverError} `unsupported-server`.
  */
@@ -33,8 +31,8 @@ export async function checkSqlServer(
   refuseRisks(await common.risks((risk) => survives === 'power-loss' || !risk.needsPowerLoss))
 }
 
-/** The tables of each driver that have passed, so that a new store costs no round trip. */
-const soundTables = new WeakMap<SqlDriver, Set<string>>()
+/** Each driver's tables that passed the check, so that a new store costs no round trip. */
+const checkedTables = new WeakMap<SqlDriver, Set<string>>()
 
 /** The `forcedFlush` of each driver that has one. */
 const flushes = new WeakMap<SqlDriver, string>()
@@ -42,14 +40,14 @@ const flushes = new WeakMap<SqlDriver, string>()
 /** Runs the statements of one store, each as a durable transaction of its own. */
 export class DurableSql {
   readonly dialect: SqlDialect
-  /** The driver of the real client, if a stand-in was given. */
+  /** The driver of the underlying client, if a transaction-aware proxy was passed. */
   readonly driver: SqlDriver
   readonly table: string
   readonly #common: CommonDriver<unknown> | undefined
   readonly #checksServer: boolean
 
   constructor(client: SqlClient, { checksServer = true, table }: DurableOptions) {
-    this.driver = ownDriver(client)
+    this.driver = unwrappedDriver(client)
     this.dialect = this.driver.dialect
     this.#common = CommonDriver.of(this.driver)
     this.#checksServer = checksServer && this.#common?.checksServer === true
@@ -57,7 +55,8 @@ export class DurableSql {
   }
 
   /**
-   * Reads go this way too: in a transaction of the caller they could see what is then rolled back.
+   * Runs a statement. Reads use it too: in the caller's transaction they could see data that is later rolled
+   * back.
    *
    * @throws {DriverError} `unsupported-server` for a risky setting, and `unsupported-client` for a connection
    * that is in a transaction.
@@ -95,10 +94,10 @@ export class DurableSql {
 
   async #check(): Promise<void> {
     await checkSqlServer(this.driver, 'power-loss')
-    const sound = soundTables.get(this.driver) ?? new Set()
-    // An adapter of the application tells nothing about its server.
+    const sound = checkedTables.get(this.driver) ?? new Set()
+    // A custom adapter reports nothing about its server.
     if (sound.has(this.table) || (await this.driver.server()) === undefined) return
-    soundTables.set(this.driver, sound)
+    checkedTables.set(this.driver, sound)
     const risks = await tableRisks(this.driver, this.table)
     refuseRisks(risks ?? [])
     if (risks !== undefined) sound.add(this.table)

@@ -1,4 +1,4 @@
-/** What an error of a database means, in the same words for every product. */
+/** The vendor-independent class of a database error. */
 export type SqlFailure =
   /** There is no such table or sequence. */
   | 'missing-table'
@@ -6,7 +6,7 @@ export type SqlFailure =
   | 'missing-transaction'
   /** The key, or the object that was to be created, exists already. */
   | 'duplicate'
-  /** The server rolled the transaction back, for a deadlock or a serialization failure. It may be repeated. */
+  /** The server rolled the transaction back, for a deadlock or a serialization failure. It may be retried. */
   | 'conflict'
   /** Another connection has locked the SQLite database. The statement changed nothing. */
   | 'busy'
@@ -16,7 +16,7 @@ export type SqlFailure =
   | 'empty-transaction'
   /** A native sequence has reached its end. */
   | 'sequence-exhausted'
-  /** A function refused an argument, such as a transaction ID that has not been given out. */
+  /** A function rejected an argument, such as a transaction ID that has not been assigned. */
   | 'invalid-argument'
 
 /** PostgreSQL's SQLSTATE codes, from appendix A of its manual. */
@@ -53,11 +53,11 @@ const byCode: ReadonlyMap<unknown, SqlFailure> = new Map(
 /** SQLITE_BUSY and SQLITE_LOCKED. The upper bits of a code say why. */
 const sqliteBusy: ReadonlySet<number> = new Set([5, 6])
 
-/** Reads an error of `pg`, PGlite, `mysql2` or `node:sqlite`. `undefined` for every other failure. */
+/** Classifies an error of `pg`, PGlite, `mysql2` or `node:sqlite`. `undefined` for every other failure. */
 export function sqlFailureOf(error: unknown): SqlFailure | undefined {
   const { code, errcode, message } = Object(error) as Readonly<Record<string, unknown>>
   if (typeof errcode === 'number' && sqliteBusy.has(errcode & 0xff)) return 'busy'
-  // SQLite has one code for all mistakes in a statement, and PostgreSQL none for this race in its catalog.
+  // SQLite has one code for all errors in a statement, and PostgreSQL none for this race in its catalog.
   if (/no such table/.test(String(message))) return 'missing-table'
   if (code === 'XX000' && /tuple concurrently/.test(String(message))) return 'conflict'
   return byCode.get(code)

@@ -6,7 +6,7 @@ export type MysqlReply = readonly [result: unknown, ...rest: unknown[]]
 /** The result of a statement without rows. */
 interface Header {
   readonly affectedRows: number
-  /** Text if a number would be rounded. */
+  /** A string if a number would lose precision. */
   readonly insertId: number | string
   readonly info?: string
   readonly serverStatus?: number
@@ -17,7 +17,7 @@ interface Field {
   readonly table: string
 }
 
-/** The rows as the client made them. */
+/** Keeps the rows in the client's format. */
 export function resultOf([result]: MysqlReply): SqlResult {
   if (Array.isArray(result)) return { rows: result, insertId: '', changed: result.length }
   const { affectedRows, insertId, info = '' } = result as Header

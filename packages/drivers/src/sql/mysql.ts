@@ -3,7 +3,7 @@ import { hasMethods } from '../methods.ts'
 import { mysqlRisks } from '../server-risks.ts'
 import { type Autocommit, type SqlAdapter, statementsOnly } from './adapter.ts'
 import { driverFor } from './common-driver.ts'
-import { connectionOf, fromPool, lending, onConnection } from './connections.ts'
+import { connectionOf, fromPool, perStatementRunner, onConnection } from './connections.ts'
 import {
   leavesTransaction,
   type MysqlReply,
@@ -15,27 +15,27 @@ import type { SqlConnection, SqlDriver, SqlRunner } from './port.ts'
 import { asText } from './text-rows.ts'
 import { serverOf } from './versions.ts'
 
-/** What Lockstep uses of a connection of `mysql2/promise`. */
+/** The subset of a connection of `mysql2/promise` that Lockstep uses. */
 export interface MysqlClient {
   query(sql: string, values?: string[]): Promise<MysqlReply>
   execute?(sql: string, values: string[]): Promise<MysqlReply>
 }
 
-/** What Lockstep uses of a connection that a pool of `mysql2/promise` has lent. */
+/** The methods that Lockstep uses of a pooled `mysql2/promise` connection. */
 export interface MysqlConnection extends MysqlClient {
   release(): void
-  /** Closes the connection at once. */
+  /** Closes the connection immediately. */
   destroy(): void
 }
 
-/** What Lockstep uses of a pool of `mysql2/promise`. */
+/** The subset of a pool of `mysql2/promise` that Lockstep uses. */
 export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection> {
   getConnection(): Promise<Connection>
 }
 
-/** Says what a driver of MySQL or MariaDB accepts. */
+/** Options of `mysqlDriver`. */
 export interface MysqlOptions {
-  /** Whether a server is refused if it could take back a commit. Default: true. */
+  /** Whether to reject a server that could lose a commit. Default: true. */
   readonly checksServer?: boolean
 }
 
@@ -58,7 +58,7 @@ export function mysqlDriver(
 }
 
 function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
-  // The callback form of `mysql2` can make the promise form.
+  // Converts the callback API of `mysql2` to its promise API.
   const client = (given as { promise?(): MysqlPool | MysqlClient }).promise?.() ?? given
   const isMysql2 = hasMethods(client, 'escapeId')
   if (!('getConnection' in client)) {
@@ -69,22 +69,22 @@ function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
     return { direct, probe, autocommit, source: { type: 'single', client, isInTransaction } }
   }
   const connect = async (): Promise<SqlConnection<MysqlClient>> => {
-    const lent = await client.getConnection()
-    const release = (isBroken: boolean): void => (isBroken ? lent.destroy() : lent.release())
-    return connectionOf(runnerOf(lent), lent, release)
+    const pooled = await client.getConnection()
+    const release = (isBroken: boolean): void => (isBroken ? pooled.destroy() : pooled.release())
+    return connectionOf(runnerOf(pooled), pooled, release)
   }
-  // A pool cluster and its namespaces lack some methods of a pool, but they lend the same connections.
+  // A pool cluster and its namespaces lack some methods of a pool, but they hand out the same connections.
   const isCluster = 'poolCluster' in client || 'poolNamespace' in client
   const querying =
     hasMethods(client, 'query') && !isCluster ? (client as MysqlPool & MysqlClient) : undefined
-  const onLent: Autocommit = (sql, values) =>
-    onConnection(connect, (lent) => autocommitOf(lent.client)(sql, values))
+  const onPooled: Autocommit = (sql, values) =>
+    onConnection(connect, (pooled) => autocommitOf(pooled.client)(sql, values))
   return {
     ...((isMysql2 || isCluster) && {
       probe,
-      autocommit: querying === undefined ? onLent : autocommitOf(querying),
+      autocommit: querying === undefined ? onPooled : autocommitOf(querying),
     }),
-    direct: querying === undefined ? lending('mysql', connect) : runnerOf(querying),
+    direct: querying === undefined ? perStatementRunner('mysql', connect) : runnerOf(querying),
     source: {
       type: 'pool',
       size: sizeOf(client),
@@ -94,7 +94,7 @@ function adapterOf(given: MysqlPool | MysqlClient): SqlAdapter<MysqlClient> {
   }
 }
 
-/** The pool with promises wraps one with callbacks, whose limit of 0 means none. */
+/** The promise pool wraps a callback pool, where a limit of 0 means unlimited. */
 function sizeOf(pool: MysqlPool): number | undefined {
   const { pool: core } = pool as {
     readonly pool?: { readonly config?: { readonly connectionLimit?: number } }
@@ -135,7 +135,8 @@ function runnerOf(client: MysqlClient): SqlRunner {
     // A prepared statement keeps the values apart from the text. Not every statement can be prepared.
     execute: async (sql, values = []) => {
       const given = [...values] as string[]
-      // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. Now it gives its text.
+      // Otherwise the client rounds an integer above 2^53, such as a Snowflake ID. This returns it as a
+      // string.
       const statement = (isMysql2 ? { sql, supportBigNumbers: true } : sql) as string
       const prepared = given.length === 0 ? undefined : client.execute?.(statement, given)
       return resultOf(await (prepared ?? client.query(statement, given)))

@@ -4,7 +4,7 @@ interface PgliteResult {
   readonly command?: string
 }
 
-/** What Lockstep uses of a `PGlite`. */
+/** The subset of a `PGlite` that Lockstep uses. */
 export interface PgliteClient {
   query(sql: string, values: string[]): Promise<PgliteResult>
   /** Runs several statements, and returns a result for each. */

@@ -15,11 +15,11 @@ export function postgresLiteral(text: string): string {
 const opening = `select (now() = statement_timestamp())::text as alone,
   case when current_setting('synchronous_commit') = 'off' then set_config('synchronous_commit', 'on', true) end`
 
-/** A placeholder, or what may look like one inside: a string, a quoted name, a comment, or a word. */
+/** Matches a placeholder, or a token that may contain a false one: a string, quoted name, comment or word. */
 const tokens =
   /e'(?:[^'\\]|\\[^]|'')*'|'[^']*'|"[^"]*"|--.*|\/\*[^]*?\*\/|(\$(?:[a-z_]\w*)?\$)[^]*?\1|[a-z_][\w$]*|\$(\d+)/gi
 
-/** Writes the values into a statement. */
+/** Inlines the parameters as literals. */
 export function withLiterals(sql: string, values: readonly string[]): string {
   if (values.length === 0) return sql
   return sql.replaceAll(tokens, (token, _, position: string | undefined) => {

@@ -1,16 +1,16 @@
 /**
- * Makes the commit of a statement flush PostgreSQL's whole log.
+ * Makes the commit of a statement flush PostgreSQL's whole WAL.
  *
- * A commit waits for the disk only if its own transaction has written to the log. But `nextval` logs 32 values at
- * once, and that record may belong to a transaction that is still open.
+ * A commit waits for the disk only if its own transaction has written to the log. But `nextval` logs 32
+ * values at once, and that record may belong to a transaction that is still open.
  */
 import type { ServerRisk } from '../server-risks.ts'
 
-/** Saves the write while the log is on disk already. Aurora lacks these functions. */
+/** Skips the write if the WAL is already flushed. Aurora lacks these functions. */
 const isUnflushed = `pg_current_wal_flush_lsn() < pg_current_wal_insert_lsn()
   or current_setting('synchronous_standby_names') <> ''`
 
-/** Writes that leave nothing behind, the smallest first. By default every role may make them. */
+/** WAL writes without a lasting effect, the smallest first. By default every role may run them. */
 const writes = ["pg_logical_emit_message(true, 'lockstep', ''::text)", 'lo_unlink(lo_create(0))']
 
 /** The SQLSTATE codes of a function that is forbidden, missing, turned off or not supported. */

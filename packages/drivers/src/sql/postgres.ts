@@ -19,19 +19,19 @@ import { serverOf } from './versions.ts'
 
 /** The result of a statement, as `pg` or PGlite return it. */
 export interface PostgresResult {
-  /** The first word of the server's reply, such as `PREPARE`. */
+  /** The command tag, such as `PREPARE`. */
   readonly command?: string
   readonly rows: readonly unknown[]
   readonly rowCount?: number | null
   readonly affectedRows?: number
 }
 
-/** What Lockstep uses of a `Client` of `pg`. */
+/** The subset of a `Client` of `pg` that Lockstep uses. */
 export interface PostgresClient {
   query(sql: string, values?: string[]): Promise<PostgresResult>
 }
 
-/** What Lockstep uses of a client that a `Pool` of `pg` has lent. */
+/** The methods that Lockstep uses of a pooled `pg` client. */
 export interface PostgresPoolClient extends PostgresClient {
   /** With `true` the connection is closed. */
   release(destroy?: boolean): void
@@ -40,11 +40,11 @@ export interface PostgresPoolClient extends PostgresClient {
   off?(event: 'error', listener: () => void): unknown
 }
 
-/** What Lockstep uses of a `Pool` of `pg`. */
+/** The subset of a `Pool` of `pg` that Lockstep uses. */
 export interface PostgresPool<Client extends PostgresPoolClient = PostgresPoolClient> {
   readonly options?: { readonly max?: number | undefined }
   connect(): Promise<Client>
-  /** The form with a callback. Without it, TypeScript does not find the client of a `Pool`. */
+  /** The callback overload. Without it, TypeScript cannot infer the client type of a `Pool`. */
   connect(callback: never): void
   query?(sql: string, values?: string[]): Promise<PostgresResult>
 }
@@ -76,7 +76,7 @@ export function postgresDriver(
   })
 }
 
-/** PGlite never syncs, and leaves the fate of its files to the program that embeds it. */
+/** PGlite never syncs, and leaves durability to the embedding application. */
 function probeOf(isPglite: boolean): SqlAdapter<unknown>['probe'] {
   return {
     sql: "select current_setting('server_version') as version, current_setting('synchronous_commit') as sync, current_setting('fsync') as fsync",
@@ -88,7 +88,7 @@ function probeOf(isPglite: boolean): SqlAdapter<unknown>['probe'] {
   }
 }
 
-/** Older versions of `pg` do not tell. Then only the reply to the statement does. */
+/** Older versions of `pg` do not expose this. Then only the statement's response reveals it. */
 function isInTransaction(given: object): boolean {
   const client = given as { getTransactionStatus?(): string | null; isInTransaction?(): boolean }
   return client.isInTransaction?.() ?? (client.getTransactionStatus?.() ?? 'I') !== 'I'
@@ -100,7 +100,7 @@ function autocommitOf(client: PostgresClient): Autocommit {
   return (sql, values) => autocommitted(send, sql, values)
 }
 
-/** A text with several statements has a result for each. */
+/** A multi-statement query has a result for each statement. */
 function resultsOf(reply: PostgresResult): readonly SqlResult[] {
   return [reply].flat().map(({ rows, affectedRows, rowCount }) => ({
     rows: rows as readonly Row[],
@@ -128,11 +128,14 @@ function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
 }
 
 /**
- * Without a listener, a connection that breaks between two statements ends the program. A new connection can do
- * so in the very read in which it becomes ready, so a pool of `pg` is asked with a callback. An application's own
- * `connect` around it may take none, and would never call back.
+ * Without an error listener, a connection that breaks between two statements crashes the process. A new
+ * connection can break in the same socket read in which it becomes ready, so this uses pg's callback API. An
+ * application's wrapper around `connect` may take no callback, and would never call it.
  */
-function listenedClient(pool: PostgresPool, lost: () => void): Promise<PostgresPoolClient> {
+function connectWithErrorListener(
+  pool: PostgresPool,
+  lost: () => void,
+): Promise<PostgresPoolClient> {
   const listened = (client: PostgresPoolClient): PostgresPoolClient => {
     client.on('error', lost)
     return client
@@ -140,16 +143,16 @@ function listenedClient(pool: PostgresPool, lost: () => void): Promise<PostgresP
   const takesCallback = 'totalCount' in pool && pool.connect.length === 1
   if (!takesCallback) return pool.connect().then(listened)
   return new Promise((resolve, reject) => {
-    const lent = (error: unknown, client: PostgresPoolClient | undefined): void =>
+    const pooled = (error: unknown, client: PostgresPoolClient | undefined): void =>
       client === undefined ? reject(error) : resolve(listened(client))
-    pool.connect(lent as never)
+    pool.connect(pooled as never)
   })
 }
 
 async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>> {
   let isLost = false
   const lost = (): void => void (isLost = true)
-  const client = await listenedClient(pool, lost)
+  const client = await connectWithErrorListener(pool, lost)
   return connectionOf(runnerOf(client), client, (isBroken) => {
     if (client.removeListener === undefined) client.off?.('error', lost)
     else client.removeListener('error', lost)

@@ -5,17 +5,17 @@
  * 2. Ten statements of the application take all connections, and wait for this row.
  * 3. The commit of the branch finds no connection.
  *
- * Such a statement therefore gets one more connection, from a second pool with the same settings. That pool exists
- * only while somebody needs it.
+ * Such a statement therefore gets one more connection, from a second pool with the same settings. That pool
+ * exists only while it is in use.
  */
 import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
 import { hasMethods } from '../methods.ts'
 import { CommonDriver } from './common-driver.ts'
 import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
-import { ownDriver } from './stand-in.ts'
+import { unwrappedDriver } from './client-proxy.ts'
 
-/** What the pools of `pg` and `mysql2` have in common. */
+/** The members that the pools of `pg` and `mysql2` share. */
 interface LibraryPool {
   readonly constructor: new (options: object) => LibraryPool
   listeners(event: string): readonly unknown[]
@@ -26,52 +26,52 @@ interface LibraryPool {
 const withReserves = new WeakMap<SqlDriver, Map<Milliseconds, SqlDriver>>()
 
 /**
- * A driver for the same database that does not wait long for an exhausted pool of `pg` or `mysql2`. A pool that has
- * lent nothing for `queuedMs` counts as exhausted.
+ * A driver for the same database that does not wait long for an exhausted pool of `pg` or `mysql2`. A pool
+ * that yields no connection within `queuedMs` counts as exhausted.
  */
 export function withReserve(client: SqlClient, queuedMs: Milliseconds = 250): SqlDriver {
-  const driver = ownDriver(client)
+  const driver = unwrappedDriver(client)
   const byWait = withReserves.get(driver) ?? new Map<Milliseconds, SqlDriver>()
-  const known = byWait.get(queuedMs) ?? made(driver, queuedMs)
+  const known = byWait.get(queuedMs) ?? addReserve(driver, queuedMs)
   withReserves.set(driver, byWait.set(queuedMs, known))
   return known
 }
 
-function made(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
+function addReserve(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
   const common = CommonDriver.of(driver)
   if (common?.isPool !== true) return driver
-  // The promise form of `mysql2` wraps the pool with callbacks.
+  // The promise pool of `mysql2` wraps a callback pool.
   const pool: unknown = Reflect.get(common.given, 'pool') ?? common.given
   if (!hasMethods(pool, 'listeners', 'end')) return driver
   const reserve = new Reserve(pool as LibraryPool, driver.dialect === 'postgres')
   return common.connectingBy((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
 }
 
-/** The connection that comes first. The other one goes back, and a failure of the reserve does not count. */
+/** Races the pool against the reserve. The loser is released, and a failure of the reserve is ignored. */
 function firstOf(
-  usual: Promise<SqlConnection>,
+  primary: Promise<SqlConnection>,
   reserve: Reserve,
   queuedMs: Milliseconds,
 ): Promise<SqlConnection> {
-  const answered = new Cancellation()
+  const settled = new Cancellation()
   return new Promise((resolve, reject) => {
     const take = (connection: SqlConnection): void => {
-      if (answered.aborted) connection.release()
+      if (settled.aborted) connection.release()
       else resolve(connection)
-      answered.cancel()
+      settled.cancel()
     }
-    usual.then(take, (error: unknown) => {
-      answered.cancel()
+    primary.then(take, (error: unknown) => {
+      settled.cancel()
       reject(error)
     })
     systemClock
-      .sleep(queuedMs, { signal: answered, background: true })
+      .sleep(queuedMs, { signal: settled, background: true })
       .then(() => reserve.connect())
       .then(take, () => undefined)
   })
 }
 
-/** One connection beside a pool. */
+/** One extra connection outside a pool. */
 class Reserve {
   readonly #pool: LibraryPool
   readonly #isPostgres: boolean
@@ -83,7 +83,7 @@ class Reserve {
   }
 
   async connect(): Promise<SqlConnection> {
-    const open = (this.#open ??= { pool: this.#twin(), users: 0 })
+    const open = (this.#open ??= { pool: this.#clonePool(), users: 0 })
     open.users++
     let hasLeft = false
     const leave = (): void => {
@@ -107,13 +107,13 @@ class Reserve {
   }
 
   /** The application may set up each new connection in a listener, such as its `search_path` or role. */
-  #twin(): LibraryPool {
+  #clonePool(): LibraryPool {
     const { options, config } = this.#pool as {
       readonly options?: Settings
       readonly config?: Settings
     }
-    // `pg` hides the password from copies.
-    const twin = new this.#pool.constructor(
+    // `pg` makes the password non-enumerable.
+    const clone = new this.#pool.constructor(
       this.#isPostgres
         ? { ...options, password: options?.['password'], max: 1, min: 0 }
         : {
@@ -127,9 +127,9 @@ class Reserve {
           },
     )
     const event = this.#isPostgres ? 'connect' : 'connection'
-    for (const listener of this.#pool.listeners(event)) twin.on(event, listener)
-    twin.on('error', () => undefined)
-    return twin
+    for (const listener of this.#pool.listeners(event)) clone.on(event, listener)
+    clone.on('error', () => undefined)
+    return clone
   }
 }
 

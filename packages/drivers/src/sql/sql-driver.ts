@@ -9,7 +9,7 @@ import { type PostgresClient, postgresDriver, type PostgresPool } from './postgr
 import { type SqliteClient, sqliteDriver } from './sqlite.ts'
 import { asText } from './text-rows.ts'
 
-/** What every package takes as a database: a driver, or the client that a program already has. */
+/** A database argument: a driver, or the application's existing client. */
 export type SqlClient =
   | SqlStatements
   | PostgresPool

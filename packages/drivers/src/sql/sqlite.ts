@@ -17,29 +17,29 @@ interface SqliteStatement {
 
 type Prepare = (sql: string) => SqliteStatement
 
-/** What Lockstep uses of a `DatabaseSync` of `node:sqlite`. */
+/** The subset of a `DatabaseSync` of `node:sqlite` that Lockstep uses. */
 export interface SqliteClient {
   prepare(sql: string): SqliteStatement
 }
 
-/** Says how long Lockstep's own statements wait for other processes. */
+/** Options for how long Lockstep's own statements wait for other processes. */
 export interface SqliteOptions {
   /** The longest wait for a lock. Default: 5,000. */
   readonly waitMaxMs?: Milliseconds
-  /** Default: the clock of the system. */
+  /** Default: the system clock. */
   readonly clock?: InterruptibleClock
 }
 
-/** How often a locked database is tried again. */
+/** The retry interval for a locked database. */
 const pauseMs: Milliseconds = 10
-/** The most prepared statements that are kept. */
+/** The size of the prepared statement cache. */
 const preparedMax = 200
 
 /**
- * The driver for a database of `node:sqlite`, in a file or in memory. A boolean is sent as 0 or 1, and a
- * date as its ISO text. An integer that a number would round is read as a bigint.
+ * The driver for a database of `node:sqlite`, in a file or in memory. A boolean is sent as 0 or 1, and a date
+ * as its ISO string. An integer that a number would round is read as a bigint.
  *
- * While another process has locked the file, Lockstep's statements wait without blocking the program. So
+ * While another process has locked the file, Lockstep's statements wait without blocking the event loop. So
  * leave the `timeout` of the `DatabaseSync` at 0, unless the application's own statements need it.
  */
 export function sqliteDriver(
@@ -66,14 +66,14 @@ const probe: SqlAdapter<unknown>['probe'] = {
 }
 
 /**
- * Whether a statement would not commit by itself.
+ * Whether a statement would not autocommit.
  *
- * A write that the application is still iterating holds all commits back. No client tells of that, but SQLite then
- * refuses a savepoint. Before Node 22.16 the client tells nothing, but it cannot begin a second transaction.
+ * A write that the application is still iterating blocks all commits. No client reports that, but SQLite then
+ * rejects a savepoint. Before Node 22.16 there is no `isTransaction`, but a nested `begin` fails.
  */
 function isInTransaction(client: SqliteClient, own: Prepare): boolean {
-  const told: unknown = Reflect.get(client, 'isTransaction')
-  if (told === true) return true
+  const reported: unknown = Reflect.get(client, 'isTransaction')
+  if (reported === true) return true
   const opens = (begin: string, end: string): boolean => {
     try {
       own(begin).all()
@@ -84,13 +84,13 @@ function isInTransaction(client: SqliteClient, own: Prepare): boolean {
     return true
   }
   if (!opens('savepoint lockstep', 'release lockstep')) return true
-  return told !== false && !opens('begin', 'commit')
+  return reported !== false && !opens('begin', 'commit')
 }
 
 /** `EXTRA` also syncs the removal of a rollback journal, which is the commit. */
 const extra = 3
 
-/** Does the work with every sync turned on, in each attached file too. The application keeps its settings. */
+/** Runs `work` with full syncing, in attached files too, and then restores the application's settings. */
 function synced<Result>(client: SqliteClient, own: Prepare, work: () => Result): Result {
   const files = own("select name from pragma_database_list where name <> 'temp'").all()
   const lowered = (files as readonly Row[]).flatMap(({ name }) => {
@@ -123,7 +123,7 @@ function runnersOf(
     const [changes] = own('select changes() as count').all() as readonly Row[]
     return { rows, insertId: '', changed: Number(changes?.['count'] ?? 0) }
   }
-  const unlessBusy = async <Result>(attempt: () => Result): Promise<Result> => {
+  const retryWhileBusy = async <Result>(attempt: () => Result): Promise<Result> => {
     const lastTryMs = clock.elapsed() + waitMaxMs
     for (;;) {
       try {
@@ -135,14 +135,14 @@ function runnersOf(
     }
   }
   const autocommit: Autocommit = (sql, values = []) =>
-    unlessBusy(() => {
+    retryWhileBusy(() => {
       const work = (): SqlResult<TextRow> => asText(run(own(sql), values))
       if (isInTransaction(client, own)) return { result: work(), isCommitted: false }
       return { result: synced(client, own, work), isCommitted: true }
     })
   const direct: SqlRunner = {
     dialect: 'sqlite',
-    query: (sql, values = []) => unlessBusy(() => asText(run(own(sql), values))),
+    query: (sql, values = []) => retryWhileBusy(() => asText(run(own(sql), values))),
     async execute(sql, values = []) {
       readsBigInts ??=
         typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
@@ -178,7 +178,7 @@ function sqliteValueOf(value: SqlValue): Exclude<SqlValue, boolean | Date> {
   return typeof value === 'boolean' || Number.isSafeInteger(value) ? BigInt(value as number) : value
 }
 
-/** Makes a number of each integer that a number can hold. */
+/** Converts each bigint that is a safe integer to a number. */
 function narrowIntegers(row: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(row)) {
     if (typeof value === 'bigint' && Number.isSafeInteger(Number(value))) row[name] = Number(value)

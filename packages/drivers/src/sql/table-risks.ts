@@ -1,4 +1,4 @@
-/** Finds tables and sequences that lose or repeat values on any server. They may be older than Lockstep. */
+/** Finds tables and sequences that lose or repeat values on any server. They may predate Lockstep. */
 import { type ServerRisk, sqliteRisks } from '../server-risks.ts'
 import { sqlFailureOf } from './failures.ts'
 import type { SqlDialect, SqlRunner, TextRow } from './port.ts'
@@ -36,7 +36,7 @@ const byCatalog = `with recursive part (id) as (
     when exists (select from pg_sequence where seqrelid = id and seqcycle) then 'cycles' end as flaw
   from part join pg_class on pg_class.oid = id`
 
-/** These functions need no right on the catalog. Only an unlogged sequence has an initialization fork. */
+/** These functions need no privilege on the catalog. Only an unlogged sequence has an initialization fork. */
 const byFunctions = `select id::text as name, case
     when type = 'view' then 'hidden'
     when schema ~ '^pg_temp' then 'unlogged'

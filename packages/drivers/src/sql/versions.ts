@@ -3,7 +3,7 @@ import { DriverError } from '../driver-error.ts'
 /** A database product. */
 export type SqlProduct = 'PostgreSQL' | 'MySQL' | 'MariaDB' | 'SQLite'
 
-/** What a server says that it is. */
+/** A server's product and version. */
 export interface SqlServer {
   readonly product: SqlProduct
   /** Numbers with dots, such as `10.11.6`. */
@@ -13,7 +13,7 @@ export interface SqlServer {
 /** The oldest supported version of each product, such as `{ PostgreSQL: '13' }`. */
 export type SqlVersions = { readonly [Product in SqlProduct]?: string }
 
-/** What every use of a driver needs. Some features need more. */
+/** The minimum versions for any use of a driver. Some features need newer ones. */
 export const oldestVersions: Required<SqlVersions> = {
   PostgreSQL: '10',
   MySQL: '5.7',
@@ -21,7 +21,7 @@ export const oldestVersions: Required<SqlVersions> = {
   SQLite: '3.35',
 }
 
-/** Reads a version as the server prints it. `undefined` if it has no number. */
+/** Parses a version as the server prints it. `undefined` if it has no number. */
 export function serverOf(product: SqlProduct, text: string | null = null): SqlServer | undefined {
   // Proxies repeat the prefix that MariaDB 10 sends for the sake of old replicas.
   const [version] = /\d+(?:\.\d+)*/.exec(text?.replace(/^5\.5\.5-/, '') ?? '') ?? []

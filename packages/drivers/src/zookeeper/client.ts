@@ -5,9 +5,9 @@ export type NodeBuffer = typeof globalThis extends {
   ? Real
   : Uint8Array
 
-type Done<Answer> = (error: unknown, answer: Answer) => void
+type Callback<Result> = (error: unknown, result: Result) => void
 
-/** The parts of a `node-zookeeper-client` that tell of its session. */
+/** The session-related members of a `node-zookeeper-client`. */
 export interface NodeZooKeeperLink {
   on(event: 'expired', listener: () => void): unknown
   getSessionTimeout(): number
@@ -18,33 +18,33 @@ export interface NodeZooKeeperLink {
   }
 }
 
-/** What Lockstep uses of a connected `node-zookeeper-client`. */
+/** The subset of a connected `node-zookeeper-client` that Lockstep uses. */
 export interface NodeZooKeeperClient extends NodeZooKeeperLink {
-  create(path: string, mode: number, done: Done<string>): void
+  create(path: string, mode: number, done: Callback<string>): void
   mkdirp(path: string, done: (error: unknown) => void): void
-  getChildren(path: string, done: Done<string[]>): void
-  exists(path: string, done: Done<unknown>): void
+  getChildren(path: string, done: Callback<string[]>): void
+  exists(path: string, done: Callback<unknown>): void
   remove(path: string, done: (error: unknown) => void): void
-  getData(path: string, done: Done<NodeBuffer | undefined>): void
+  getData(path: string, done: Callback<NodeBuffer | undefined>): void
   transaction(): NodeZooKeeperTransaction
 }
 
-/** What Lockstep uses of a transaction of `node-zookeeper-client`. */
+/** The subset of a transaction of `node-zookeeper-client` that Lockstep uses. */
 export interface NodeZooKeeperTransaction {
   check(path: string): unknown
   setData(path: string, data: NodeBuffer): unknown
   commit(done: (error: unknown) => void): void
 }
 
-/** What Lockstep uses of a `node-zookeeper-client` that it connects and closes itself. */
+/** The subset of a `node-zookeeper-client` that Lockstep uses when it connects and closes the client itself. */
 export interface NodeZooKeeperSession extends NodeZooKeeperClient {
   on(
     event: 'connected' | 'disconnected' | 'expired' | 'authenticationFailed',
-    heard: () => void,
+    listener: () => void,
   ): unknown
   connect(): void
   close(): void
-  getData(path: string, done: Done<NodeBuffer | undefined>): void
-  getData(path: string, watcher: () => void, done: Done<NodeBuffer | undefined>): void
+  getData(path: string, done: Callback<NodeBuffer | undefined>): void
+  getData(path: string, watcher: () => void, done: Callback<NodeBuffer | undefined>): void
   setData(path: string, data: NodeBuffer, done: (error: unknown) => void): void
 }

@@ -5,10 +5,10 @@
  */
 import type { NodeZooKeeperLink, NodeZooKeeperSession } from './client.ts'
 
-/** The state in which the client does not connect again. */
+/** The state in which the client does not reconnect. */
 const closing = -1
 
-/** The client then connects again, in the same session. */
+/** The client then reconnects in the same session. */
 export function dropConnection({ connectionManager }: NodeZooKeeperLink): void {
   connectionManager?.socket?.destroy()
 }

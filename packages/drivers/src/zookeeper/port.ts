@@ -2,11 +2,11 @@ import type { AbortSignal, Milliseconds } from '@lockstep/process'
 
 /** The znodes of a ZooKeeper, as one session sees them. Each method rejects if it fails. */
 export interface ZooKeeperDriver {
-  /** How long the session lives without a message from its client. The server decides this. */
+  /** The session timeout that the server granted. */
   sessionMs(): Milliseconds
-  /** Creates a znode that disappears with the session. Returns its path, with ten more digits. */
+  /** Creates an ephemeral sequential znode. Returns its path, with the ten-digit suffix. */
   createEphemeralSequential(path: string): Promise<string>
-  /** Creates a znode of exactly this path that disappears with the session. */
+  /** Creates an ephemeral znode. */
   createEphemeral?(path: string): Promise<void>
   /** Creates a znode and its parents if they do not exist. Those that it creates hold `text`. */
   ensure(path: string, text?: string): Promise<void>
@@ -25,7 +25,7 @@ export interface ZooKeeperSession extends ZooKeeperDriver {
   readonly ended: AbortSignal
   /** The zxid that created a znode, or `undefined` if there is no such znode. */
   createdBy(path: string): Promise<number | undefined>
-  /** Whether a znode exists and belongs to a session. */
+  /** Whether a znode exists and is ephemeral. */
   isEphemeral?(path: string): Promise<boolean>
   write(path: string, text: string): Promise<void>
   /** Resolves with the data of a znode, and calls `changed` at its next change. */

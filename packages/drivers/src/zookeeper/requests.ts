@@ -11,11 +11,11 @@ import { dropConnection } from './connection-manager.ts'
 export const noNode = -101
 const sessionExpired = -112
 
-/** A connection may be silent for this share of a session. So the session survives a second try. */
+/** The fraction of the session timeout for which a connection may be silent, so that the session survives a retry. */
 const silentShare = 1 / 4
 const silentMsMin: Milliseconds = 1_000
 
-/** What the client says itself if it is asked at the end of its session. */
+/** Mirrors the client's own error for a request in an expired session. */
 class SessionExpired extends Error {
   constructor() {
     super('the session has expired')
@@ -30,8 +30,8 @@ export const codeOf = (error: unknown): unknown =>
   (error as { readonly getCode?: () => number }).getCode?.()
 
 /** Resolves with `undefined` if a request failed because its znode does not exist or the session is over. */
-export function unlessZnodeGone<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
-  return asked.catch((error: unknown) => {
+export function unlessZnodeGone<Result>(request: Promise<Result>): Promise<Result | undefined> {
+  return request.catch((error: unknown) => {
     if (codeOf(error) === noNode || codeOf(error) === sessionExpired) return undefined
     throw error
   })
@@ -42,14 +42,13 @@ export function unlessZnodeGone<Answer>(asked: Promise<Answer>): Promise<Answer 
  *
  * @internal
  */
-export type ZooKeeperRequest<Answer> = (done: (error: unknown, answer?: Answer) => void) => void
+export type ZooKeeperRequest<Result> = (done: (error: unknown, result?: Result) => void) => void
 
 /**
- * Makes promises of the requests of a `node-zookeeper-client`. That client would wait for ever in two
- * cases:
+ * Promisifies the requests of a `node-zookeeper-client`. That client would wait forever in two cases:
  *
- * 1. A server accepts the connection and never answers, as a starting ZooKeeper sometimes does. So this
- *    class drops a silent connection, and the client connects again.
+ * 1. A server accepts the connection and never responds, as a starting ZooKeeper sometimes does. So this
+ *    class drops a silent connection, and the client reconnects.
  * 2. The session ends while requests wait for a connection. So this class rejects them.
  *
  * @internal
@@ -72,19 +71,19 @@ export class ZooKeeperRequests {
     return this.#end.signal
   }
 
-  /** Resolves with the answer. Rejects with the exception of the client. */
-  ask<Answer>(request: ZooKeeperRequest<Answer>): Promise<Answer> {
+  /** Resolves with the response. Rejects with the exception of the client. */
+  ask<Result>(request: ZooKeeperRequest<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       if (this.#end.aborted) throw new SessionExpired()
-      const done = (error: unknown, answer?: Answer): void => {
+      const done = (error: unknown, result?: Result): void => {
         this.#waiting.delete(reject)
-        this.#expectAnswer()
-        if (error === null || error === undefined) return resolve(answer as Answer)
+        this.#resetReadTimeout()
+        if (error === null || error === undefined) return resolve(result as Result)
         if (codeOf(error) === sessionExpired) this.end()
         reject(error)
       }
       this.#waiting.add(reject)
-      if (this.#waiting.size === 1) this.#expectAnswer()
+      if (this.#waiting.size === 1) this.#resetReadTimeout()
       const send = (): void => {
         try {
           request(done)
@@ -97,12 +96,12 @@ export class ZooKeeperRequests {
     })
   }
 
-  /** Keeps later requests back. On a new connection, the client would send them before its credentials. */
+  /** Buffers later requests. On a new connection, the client would send them before its credentials. */
   hold(): void {
     this.#held ??= []
   }
 
-  /** Sends the requests that were kept back, in their order. */
+  /** Sends the buffered requests in order. */
   resume(): void {
     const held = this.#end.aborted ? [] : (this.#held ?? [])
     this.#held = undefined
@@ -110,11 +109,11 @@ export class ZooKeeperRequests {
   }
 
   /** Like `ask`, but resolves with `undefined` if the node does not exist or the session is over. */
-  ifThere<Answer>(request: ZooKeeperRequest<Answer>): Promise<Answer | undefined> {
+  ifThere<Result>(request: ZooKeeperRequest<Result>): Promise<Result | undefined> {
     return unlessZnodeGone(this.ask(request))
   }
 
-  /** Counts the session as over, and rejects all open and later requests. */
+  /** Treats the session as expired, and rejects all pending and future requests. */
   end(): void {
     this.#clearAlarm?.()
     for (const reject of this.#waiting) reject(new SessionExpired())
@@ -122,12 +121,12 @@ export class ZooKeeperRequests {
     this.#end.cancel(new SessionExpired())
   }
 
-  #expectAnswer(): void {
+  #resetReadTimeout(): void {
     this.#clearAlarm?.()
     if (this.#waiting.size === 0) return
     const silentMs = Math.max(silentMsMin, this.#client.getSessionTimeout() * silentShare)
     const drop = (): void => {
-      this.#expectAnswer()
+      this.#resetReadTimeout()
       dropConnection(this.#client)
     }
     this.#clearAlarm = setAlarm(systemClock, silentMs, drop, { background: true })

@@ -3,11 +3,11 @@ import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import type { NodeBuffer, NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
 import { stopConnecting } from './connection-manager.ts'
-import { Creation } from './creation.ts'
+import { ZnodeCreator } from './znode-creator.ts'
 import type { ZooKeeperDriver, ZooKeeperSession } from './port.ts'
 import { ZooKeeperRequests } from './requests.ts'
 
-/** What a package takes as a ZooKeeper: a driver, or the connected client that a program already has. */
+/** A ZooKeeper argument: a driver, or the application's connected client. */
 export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
 
 const [ephemeral, ephemeralSequential] = [1, 3]
@@ -37,8 +37,8 @@ export function zooKeeperDriver(given: ZooKeeperClient): ZooKeeperDriver {
 }
 
 /**
- * Connects a new client of `node-zookeeper-client`, and closes it at the end of its session. Requests wait.
- * The session gives `acl` to each znode that it creates.
+ * Connects a new client of `node-zookeeper-client`, and closes it at the end of its session. Requests wait
+ * for the connection. The session gives `acl` to each znode that it creates.
  */
 export function openZooKeeperSession(
   client: NodeZooKeeperSession,
@@ -72,13 +72,13 @@ function driverOf(
   requests: ZooKeeperRequests,
   acl?: readonly object[],
 ): ZooKeeperDriver {
-  const creation = new Creation(client, requests, acl)
+  const creator = new ZnodeCreator(client, requests, acl)
   return {
     sessionMs: () => client.getSessionTimeout(),
-    createEphemeralSequential: (path) => creation.create(path, ephemeralSequential),
-    createEphemeral: async (path) => void (await creation.create(path, ephemeral)),
+    createEphemeralSequential: (path) => creator.create(path, ephemeralSequential),
+    createEphemeral: async (path) => void (await creator.create(path, ephemeral)),
     ensure: (path, text) =>
-      creation.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
+      creator.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
     children: (path) => requests.ask((done) => client.getChildren(path, done)),
     async exists(path) {
       const stat = await requests.ifThere((done) => client.exists(path, done))
@@ -103,8 +103,8 @@ function textOf(data: NodeBuffer | undefined): string {
 }
 
 /**
- * A session that had no connection for its whole time is given up. A ZooKeeper that has lost its data
- * would never say that the session has expired.
+ * Abandons a session that was disconnected for its whole timeout. A ZooKeeper that has lost its data would
+ * never report the expiry.
  */
 function keepConnected(client: NodeZooKeeperSession, requests: ZooKeeperRequests): void {
   const end = (): void => requests.end()

@@ -1,5 +1,5 @@
 /**
- * A mark on methods, with a value.
+ * A method annotation with a value.
  *
  * ```ts
  * const cached = new Annotation<{ ttlMs: number }>('cached')
@@ -15,7 +15,7 @@ export class Annotation<V> {
     this.name = name
   }
 
-  /** Marks a method of a class. A class below inherits the mark, and may have one of its own. */
+  /** Annotates a method of a class. Subclasses inherit the annotation, and may override it. */
   on<T extends object>(
     type: abstract new (...parameters: never[]) => T,
     method: keyof T,
@@ -24,18 +24,18 @@ export class Annotation<V> {
     this.onPrototype(type.prototype as object, method, value)
   }
 
-  /** Does the same for the prototype of a class, as a decorator of `experimentalDecorators` sees it. */
+  /** Annotates a method by its prototype, as a decorator under `experimentalDecorators` sees it. */
   onPrototype(prototype: object, method: PropertyKey, value: V): void {
     const values = this.#byPrototype.get(prototype) ?? new Map<PropertyKey, V>()
     this.#byPrototype.set(prototype, values.set(method, value))
   }
 
-  /** Marks the function of a method, as a standard decorator sees it. */
+  /** Annotates a method by its function, as a standard decorator sees it. */
   onFunction(method: object, value: V): void {
     this.#byMethod.set(method, value)
   }
 
-  /** Returns the value of the nearest mark on a method of an object. */
+  /** Returns the value of a method's nearest annotation in the prototype chain. */
   of(target: object, method: PropertyKey): V | undefined {
     for (let at: object | null = target; at !== null; at = prototypeOf(at)) {
       const values = this.#byPrototype.get(at)

@@ -3,7 +3,7 @@
  *
  * When not to use it: if only one or two methods need the advice. A plain call is easier to follow.
  *
- * Lockstep has both kinds of proxies here: one in front of the object, and one that is a subclass.
+ * Lockstep uses both kinds of proxy here: an interface proxy and a subclass proxy.
  */
 import { checkOptions, option } from '@lockstep/process/async'
 import { BeanPostProcessor } from '../ioc/bean-post-processor.ts'
@@ -11,23 +11,23 @@ import { type BeanDefinition, beanMethod } from '../ioc/definition.ts'
 import { all } from '../ioc/dependency.ts'
 import { Aspect } from './aspect.ts'
 import { InterceptorChain } from './chain.ts'
-import { introducing } from './introduction.ts'
+import { withMixins } from './introduction.ts'
 import { isObject, methodsOf } from './methods.ts'
 import { perClass } from './per-class.ts'
-import { choosesByClass } from './pointcut.ts'
-import { type Chains, interfaceStandIn, subclassStandIn } from './stand-ins.ts'
+import { isStaticPointcut } from './pointcut.ts'
+import { type Chains, createInterfaceProxy, createSubclassProxy } from './proxies.ts'
 
 /** Options of the auto-proxy creator. */
 export interface AutoProxyOptions {
-  /** `interface` by default. `subclass` cannot stand in front of every object. */
+  /** `interface` by default. `subclass` cannot proxy every object. */
   readonly kind?: 'interface' | 'subclass'
 }
 
 /**
- * Defines the post-processor that puts a proxy in front of each bean with advice.
+ * Defines the post-processor that proxies each advised bean.
  *
- * It finds all aspects of the container. The aspects and the beans that they need get no advice
- * themselves, because they are made first.
+ * It finds all aspects of the container. The aspects and their dependencies get no advice themselves, because
+ * they are created first.
  */
 export function autoProxyCreator(options: AutoProxyOptions = {}): BeanDefinition {
   checkOptions(options, { kind: option.oneOf('interface', 'subclass') })
@@ -50,25 +50,25 @@ export function mayHaveAdvice(definition: BeanDefinition, bean: object): boolean
 
 type ProxyKind = NonNullable<AutoProxyOptions['kind']>
 
-/** Wraps beans. Its steps have the names that they have in Spring. */
+/** Wraps beans in proxies. The methods are named as in Spring. */
 class AutoProxyCreator implements BeanPostProcessor {
   readonly #aspects: readonly Aspect[]
   readonly #kind: ProxyKind
-  /** Beans that got their proxy early, for a circle. */
+  /** Beans that were proxied early, because of a circular dependency. */
   readonly #early = new WeakSet()
-  /** A pointcut of the program may choose by the state of each bean. */
-  readonly #choosesByClass: boolean
-  readonly #adviceOf: (target: object, definition: BeanDefinition) => readonly Advised[]
+  /** A custom pointcut may depend on each bean's state. */
+  readonly #hasStaticPointcuts: boolean
+  readonly #adviceOf: (target: object, definition: BeanDefinition) => readonly AdvisedMethod[]
 
   constructor(aspects: readonly Aspect[], kind: ProxyKind) {
     this.#aspects = aspects
     this.#kind = kind
-    this.#choosesByClass = aspects.every(
-      ({ pointcut }) => pointcut === undefined || choosesByClass(pointcut),
+    this.#hasStaticPointcuts = aspects.every(
+      ({ pointcut }) => pointcut === undefined || isStaticPointcut(pointcut),
     )
-    const find = (target: object, definition: BeanDefinition): readonly Advised[] =>
+    const find = (target: object, definition: BeanDefinition): readonly AdvisedMethod[] =>
       adviceOf(aspects, target, definition)
-    this.#adviceOf = this.#choosesByClass ? perClass(find) : find
+    this.#adviceOf = this.#hasStaticPointcuts ? perClass(find) : find
   }
 
   getEarlyBeanReference(bean: unknown, definition: BeanDefinition): unknown {
@@ -81,23 +81,23 @@ class AutoProxyCreator implements BeanPostProcessor {
     return !isObject(bean) || this.#early.has(bean) ? bean : this.wrapIfNecessary(bean, definition)
   }
 
-  /** An introduction, too, may choose by the state of each bean. */
+  /** An introduction may also depend on each bean's state. */
   ignores(bean: unknown, definition: BeanDefinition): boolean {
     const isSettled =
-      this.#choosesByClass && this.#aspects.every((aspect) => aspect.introduce === undefined)
+      this.#hasStaticPointcuts && this.#aspects.every((aspect) => aspect.introduce === undefined)
     return isSettled && isObject(bean) && this.findEligibleAdvisors(bean, definition).size === 0
   }
 
-  /** Returns the bean itself if no aspect has anything for it. */
+  /** Returns the bean itself if no aspect applies. */
   protected wrapIfNecessary(target: object, definition: BeanDefinition): object {
     seen.add(definition)
     const chains = this.findEligibleAdvisors(target, definition)
-    const parts = this.#aspects.flatMap((aspect) => aspect.introduce?.(target, definition) ?? [])
-    if (chains.size + parts.length === 0) return target
+    const mixins = this.#aspects.flatMap((aspect) => aspect.introduce?.(target, definition) ?? [])
+    if (chains.size + mixins.length === 0) return target
     const proxy = this.createAopProxy(this.#kind, target, chains)
-    const shown = parts.length === 0 ? proxy : introducing(proxy, parts)
-    seen.add(shown)
-    return shown
+    const exposed = mixins.length === 0 ? proxy : withMixins(proxy, mixins)
+    seen.add(exposed)
+    return exposed
   }
 
   protected findEligibleAdvisors(target: object, definition: BeanDefinition): Chains {
@@ -108,12 +108,12 @@ class AutoProxyCreator implements BeanPostProcessor {
   }
 
   protected createAopProxy(kind: ProxyKind, target: object, chains: Chains): object {
-    return (kind === 'interface' ? interfaceStandIn : subclassStandIn)(target, chains)
+    return (kind === 'interface' ? createInterfaceProxy : createSubclassProxy)(target, chains)
   }
 }
 
-/** A method, and the aspects that have chosen it. */
-interface Advised {
+/** A method and the aspects that match it. */
+interface AdvisedMethod {
   readonly method: string
   readonly aspects: readonly Aspect[]
 }
@@ -122,7 +122,7 @@ function adviceOf(
   candidates: readonly Aspect[],
   target: object,
   definition: BeanDefinition,
-): readonly Advised[] {
+): readonly AdvisedMethod[] {
   return [...methodsOf(target)].flatMap((method) => {
     const point = { definition, target, method }
     const aspects = candidates.filter(({ pointcut }) => pointcut?.(point) === true)

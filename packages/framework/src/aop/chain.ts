@@ -1,10 +1,10 @@
 /**
- * A call with advice: each interceptor does its part, and lets the rest of the chain proceed.
+ * The interceptor chain of an advised call: each interceptor runs its advice, and lets the rest proceed.
  *
- * When not to use it: for calls of a bean on itself. These calls never pass the proxy, so they get no advice.
+ * When not to use it: for self-invocation. Those calls bypass the proxy, so they get no advice.
  *
- * Lockstep has a chain of responsibility here. `interceptorsOf` is an adapter: it makes interceptors of
- * all kinds of advice.
+ * Lockstep uses a chain of responsibility here. `interceptorsOf` is an adapter from each kind of advice to an
+ * interceptor.
  */
 import type { Advice, MethodCall } from './aspect.ts'
 import type { JoinPoint } from './pointcut.ts'
@@ -29,22 +29,22 @@ function interceptorsOf(advice: Advice): readonly Around[] {
   const interceptors: Interceptor[] = []
   if (advice.before !== undefined)
     interceptors.push((call, proceed) =>
-      followed(
+      andThen(
         () => advice.before?.(call),
         () => proceed(),
       ),
     )
   if (advice.after !== undefined) {
     interceptors.push((call, proceed) =>
-      followed(
+      andThen(
         () => proceed(),
         (result) =>
-          followed(
+          andThen(
             () => advice.after?.(call),
             () => result,
           ),
         (error) =>
-          followed(
+          andThen(
             () => advice.after?.(call),
             () => raise(error),
           ),
@@ -53,10 +53,10 @@ function interceptorsOf(advice: Advice): readonly Around[] {
   }
   if (advice.afterReturning !== undefined) {
     interceptors.push((call, proceed) =>
-      followed(
+      andThen(
         () => proceed(),
         (result) =>
-          followed(
+          andThen(
             () => advice.afterReturning?.(call, result),
             () => result,
           ),
@@ -65,11 +65,11 @@ function interceptorsOf(advice: Advice): readonly Around[] {
   }
   if (advice.afterThrowing !== undefined) {
     interceptors.push((call, proceed) =>
-      followed(
+      andThen(
         () => proceed(),
         (result) => result,
         (error) =>
-          followed(
+          andThen(
             () => advice.afterThrowing?.(call, error),
             () => raise(error),
           ),
@@ -124,8 +124,8 @@ export class InterceptorChain {
   }
 }
 
-/** Goes on with the result of `work`, or with its error. Waits only for promises. */
-function followed(
+/** Continues with the result or error of `work`. Stays synchronous unless it returns a promise. */
+function andThen(
   work: () => unknown,
   onResult: (result: unknown) => unknown,
   onError: (error: unknown) => unknown = raise,

@@ -12,4 +12,4 @@ export {
   type Pointcut,
   within,
 } from './pointcut.ts'
-export { final } from './stand-ins.ts'
+export { final } from './proxies.ts'

@@ -1,9 +1,9 @@
 import { proxied } from '@lockstep/patterns/structural/proxy'
 
-/** Returns an object with the members of `bean`, and in addition with those of the parts. */
-export function introducing(bean: object, parts: readonly object[]): object {
-  // Methods of a part run on the part, so it may have private fields.
-  const members = parts.map((part) => proxied(part, ({ proceed }) => proceed()))
+/** Returns an object with the members of `bean` and of the mixins. */
+export function withMixins(bean: object, mixins: readonly object[]): object {
+  // A mixin's methods run on the mixin, so it may have private fields.
+  const members = mixins.map((mixin) => proxied(mixin, ({ proceed }) => proceed()))
   const ownerOf = (key: PropertyKey): object =>
     key in bean ? bean : (members.find((member) => key in member) ?? bean)
   return new Proxy(bean, {

@@ -1,4 +1,4 @@
-/** The names of all methods of an object, those of its classes too. */
+/** The names of all methods of an object, including inherited ones. */
 export function methodsOf(target: object): ReadonlySet<string> {
   const names = new Set<string>()
   let at: object | null = target
@@ -9,7 +9,7 @@ export function methodsOf(target: object): ReadonlySet<string> {
   return names
 }
 
-/** Only a bean that is an object has methods to advise or to mark. */
+/** Only a bean that is an object has methods to advise or annotate. */
 export function isObject(bean: unknown): bean is object {
   return typeof bean === 'object' && bean !== null
 }

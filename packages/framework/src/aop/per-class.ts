@@ -3,8 +3,8 @@ import type { BeanDefinition } from '../ioc/definition.ts'
 type Find<T> = (bean: object, definition: BeanDefinition) => T
 
 /**
- * Remembers what `find` says about the methods of a bean, for the next beans of the same definition and
- * class. A bean with a function in a field has methods that its class lacks, so it is searched each time.
+ * Memoizes `find` by bean definition and class. A bean with a function in a field has methods that its class
+ * lacks, so it is searched each time.
  */
 export function perClass<T>(find: Find<T>): Find<T> {
   const known = new WeakMap<BeanDefinition, { readonly prototype: unknown; readonly found: T }>()

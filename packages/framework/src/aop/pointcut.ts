@@ -12,23 +12,23 @@ export interface JoinPoint {
   readonly method: string
 }
 
-/** Chooses methods. It is asked at most once for each method of each bean, and not at each call. */
+/** Selects methods to advise. It is evaluated at most once per method and bean, not on each call. */
 export type Pointcut = (point: JoinPoint) => boolean
 
 const byClass = new WeakSet<Pointcut>()
 
-/** Whether a pointcut is known to choose the same methods of all beans of one definition and class. */
-export function choosesByClass(pointcut: Pointcut): boolean {
+/** Whether a pointcut is known to match the same methods of all beans of one definition and class. */
+export function isStaticPointcut(pointcut: Pointcut): boolean {
   return byClass.has(pointcut)
 }
 
-/** Notes that a pointcut looks at no state of a bean, unless one of its `parts` may. */
+/** Records that a pointcut ignores bean state, provided that all its `parts` do. */
 function stateless(pointcut: Pointcut, parts: readonly Pointcut[] = []): Pointcut {
-  if (parts.every(choosesByClass)) byClass.add(pointcut)
+  if (parts.every(isStaticPointcut)) byClass.add(pointcut)
   return pointcut
 }
 
-/** Chooses all methods of the beans of a type. */
+/** Matches all methods of the beans of a type. */
 export function within(type: BeanType<unknown>): Pointcut {
   return stateless(
     ({ definition, target }) =>
@@ -38,9 +38,9 @@ export function within(type: BeanType<unknown>): Pointcut {
 }
 
 /**
- * Chooses methods by the names of class and method, such as `Orders.place`, `*Store.find*` or `get*`.
+ * Matches methods by class and method name, such as `Orders.place`, `*Store.find*` or `get*`.
  *
- * `*` stands for any number of letters. The name of a class above the class of the bean counts too.
+ * `*` matches any characters. The names of superclasses match too.
  *
  * @throws {BeanError} `not-proxyable` for a `#private` method, or a pattern in AspectJ's syntax.
  */
@@ -68,13 +68,13 @@ export function execution(pattern: string): Pointcut {
   )
 }
 
-/** Chooses the methods that have a mark. */
+/** Matches the methods that have an annotation. */
 export function annotated(annotation: Annotation<unknown>): Pointcut {
   return stateless(({ target, method }) => annotation.of(target, method) !== undefined)
 }
 
 /**
- * Chooses methods by a condition over `bean`, `type` and `method`, which are names:
+ * Matches methods by a condition over `bean`, `type` and `method`, which are names:
  * `bean == 'orders' && method.startsWith('find')`.
  *
  * @throws {ExpressionError} `syntax`
@@ -86,17 +86,17 @@ export function matching(condition: string): Pointcut {
   )
 }
 
-/** Chooses what all of the pointcuts choose. */
+/** Matches if all of the pointcuts match. */
 export function both(...pointcuts: readonly Pointcut[]): Pointcut {
   return stateless((point) => pointcuts.every((pointcut) => pointcut(point)), pointcuts)
 }
 
-/** Chooses what one of the pointcuts chooses. */
+/** Matches if any of the pointcuts matches. */
 export function either(...pointcuts: readonly Pointcut[]): Pointcut {
   return stateless((point) => pointcuts.some((pointcut) => pointcut(point)), pointcuts)
 }
 
-/** Chooses what the pointcut leaves out. */
+/** Matches if the pointcut does not. */
 export function not(pointcut: Pointcut): Pointcut {
   return stateless((point) => !pointcut(point), [pointcut])
 }
@@ -106,7 +106,7 @@ function expressionOf(pattern: string): RegExp {
   return new RegExp(`^${parts.join('.*')}$`)
 }
 
-/** The names of the class of an object and of the classes above, the nearest first. */
+/** The names of an object's class and its superclasses, the nearest first. */
 function classNamesOf(target: object): readonly string[] {
   const names: string[] = []
   let at = Object.getPrototypeOf(target) as object | null

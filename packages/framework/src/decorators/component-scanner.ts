@@ -11,7 +11,7 @@ export interface ModuleTree extends FileTree {
   readonly load: (path: string) => Promise<Readonly<Record<string, unknown>>>
 }
 
-/** Collects the definitions that the modules of a folder export. Its steps have the names that they have in Spring. */
+/** Collects the definitions that the modules of a folder export. The methods are named as in Spring. */
 export class ComponentScanner {
   readonly #modules: ModuleTree
 

@@ -6,12 +6,12 @@ import { type BeanDefinition, existing, noProperties } from '../ioc/definition.t
 import type { Wanted } from '../ioc/dependency.ts'
 import { type MethodMark, markBy } from './method-mark.ts'
 
-/** Beans and prototypes, with the properties that the container fills. */
-const wantedBy = new WeakMap<object, Map<string, Wanted<unknown>>>()
+/** The properties to inject, by bean or prototype. */
+const injectionPoints = new WeakMap<object, Map<string, Wanted<unknown>>>()
 
-function note(owner: object, name: string | symbol, wanted: Wanted<unknown>): void {
-  const all = wantedBy.get(owner) ?? new Map<string, Wanted<unknown>>()
-  wantedBy.set(owner, all.set(String(name), wanted))
+function addInjectionPoint(owner: object, name: string | symbol, wanted: Wanted<unknown>): void {
+  const all = injectionPoints.get(owner) ?? new Map<string, Wanted<unknown>>()
+  injectionPoints.set(owner, all.set(String(name), wanted))
 }
 
 /** A decorator of fields, accessors and setters that hold a `T`. */
@@ -26,11 +26,11 @@ interface PropertyMark<T> {
   (prototype: object, name: string | symbol, descriptor?: PropertyDescriptor): void
 }
 
-/** Fills a field, an accessor or a setter with a bean. `annotationConfig` must be in the container. */
+/** Injects a bean into a field, accessor or setter. `annotationConfig` must be in the container. */
 export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
   return (first: unknown, second: unknown) => {
     if (typeof second !== 'object' || second === null) {
-      note(first as object, second as string | symbol, wanted)
+      addInjectionPoint(first as object, second as string | symbol, wanted)
       return
     }
     const context = second as ClassFieldDecoratorContext<object>
@@ -38,7 +38,7 @@ export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
     if (context.private)
       throw new TypeError(`${String(name)} is private, so no container can fill it`)
     context.addInitializer(function () {
-      note(this, name, wanted)
+      addInjectionPoint(this, name, wanted)
     })
   }
 }
@@ -46,7 +46,7 @@ export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
 const postConstruct = new Annotation<true>('PostConstruct')
 const preDestroy = new Annotation<true>('PreDestroy')
 
-/** Runs a method when the properties of a bean are filled, before `afterPropertiesSet`. A base class's run first. */
+/** Runs a method after injection and before `afterPropertiesSet`. Those of a base class run first. */
 export const PostConstruct: MethodMark = markBy(postConstruct, true)
 
 /** Runs a method before a bean is destroyed. */
@@ -54,11 +54,11 @@ export const PreDestroy: MethodMark = markBy(preDestroy, true)
 
 /** Defines the post-processor that `Autowired`, `PostConstruct` and `PreDestroy` need. */
 export function annotationConfig(): BeanDefinition {
-  const firstOf = perClass((bean, { initMethod }) =>
-    markedOf(bean, postConstruct, ['afterPropertiesSet', initMethod]).toReversed().flat(),
+  const initMethodsOf = perClass((bean, { initMethod }) =>
+    annotatedMethodsOf(bean, postConstruct, ['afterPropertiesSet', initMethod]).toReversed().flat(),
   )
-  const lastOf = perClass((bean, { destroyMethod }) =>
-    markedOf(bean, preDestroy, [destroyMethod]).flat(),
+  const destroyMethodsOf = perClass((bean, { destroyMethod }) =>
+    annotatedMethodsOf(bean, preDestroy, [destroyMethod]).flat(),
   )
   const processor: BeanPostProcessor = {
     postProcessProperties: (properties, bean) => {
@@ -66,32 +66,33 @@ export function annotationConfig(): BeanDefinition {
       return autowired === noProperties ? properties : { ...autowired, ...properties }
     },
     postProcessBeforeInitialization: (bean, definition) =>
-      isObject(bean) ? callInTurn(bean, firstOf(bean, definition)) : undefined,
+      isObject(bean) ? callInOrder(bean, initMethodsOf(bean, definition)) : undefined,
     postProcessBeforeDestruction: (bean, definition) =>
-      isObject(bean) ? callInTurn(bean, lastOf(bean, definition)) : undefined,
+      isObject(bean) ? callInOrder(bean, destroyMethodsOf(bean, definition)) : undefined,
     ignores: (bean) =>
-      Object.keys(autowiredOf(bean)).length + markedOf(bean, postConstruct, []).length === 0,
+      Object.keys(autowiredOf(bean)).length + annotatedMethodsOf(bean, postConstruct, []).length ===
+      0,
   }
   const order = Number.MIN_SAFE_INTEGER
   return existing(BeanPostProcessor, processor, { name: 'annotationConfig', order })
 }
 
-/** The properties that decorators have noted for a bean. Those of the nearest class count. */
+/** A bean's `Autowired` properties. A subclass overrides its base class. */
 function autowiredOf(bean: unknown): BeanDefinition['properties'] {
   const found: (readonly [name: string, wanted: Wanted<unknown>])[] = []
   let at = typeof bean === 'object' ? bean : null
   for (; at !== null; at = Object.getPrototypeOf(at) as object | null) {
-    const wanted = wantedBy.get(at)
+    const wanted = injectionPoints.get(at)
     if (wanted !== undefined) found.unshift(...wanted)
   }
   return found.length === 0 ? noProperties : Object.fromEntries(found)
 }
 
 /**
- * The marked methods of each class of a bean, the nearest class first. An overridden method counts where it
- * is declared first. The container calls the methods of `others` anyway.
+ * The annotated methods of each class of a bean, the nearest class first. An overridden method counts where
+ * it is declared first. The container calls the methods of `others` anyway.
  */
-function markedOf(
+function annotatedMethodsOf(
   bean: unknown,
   annotation: Annotation<true>,
   others: readonly unknown[],
@@ -109,8 +110,8 @@ function markedOf(
   return byClass
 }
 
-/** Calls methods one after the other. Returns a promise only if one of them does. */
-function callInTurn(bean: unknown, marked: readonly string[]): Promise<undefined> | undefined {
+/** Calls methods sequentially. Returns a promise only if one of them does. */
+function callInOrder(bean: unknown, marked: readonly string[]): Promise<undefined> | undefined {
   const callFrom = (first: number): Promise<undefined> | undefined => {
     for (const [at, name] of marked.entries()) {
       if (at < first) continue

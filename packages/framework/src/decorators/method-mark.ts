@@ -1,16 +1,16 @@
 import { checkOptions } from '@lockstep/process/async'
 import type { Annotation } from '../aop/annotation.ts'
-import { final } from '../aop/stand-ins.ts'
+import { final } from '../aop/proxies.ts'
 import { transactional } from '../transactions/transactional.ts'
 import { attributeRules, type TransactionAttributes } from '../transactions/transactions.ts'
 
-/** A decorator of methods, for the decorators of the standard and for those of before. */
+/** A method decorator that works both as a standard decorator and under `experimentalDecorators`. */
 export interface MethodMark {
   (method: (...parameters: never[]) => unknown, context: ClassMethodDecoratorContext): void
   (prototype: object, name: string | symbol, descriptor: PropertyDescriptor): void
 }
 
-/** Makes a decorator that marks a method. */
+/** Creates a decorator that annotates a method. */
 export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
   return (
     first: object,
@@ -31,7 +31,7 @@ export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
       throw new TypeError(`${String(name)} is private, so ${annotation.name} cannot reach it`)
     }
     annotation.onFunction(first, value)
-    // The standard shows a decorator no class, and another decorator may replace the function afterwards.
+    // A standard decorator cannot see the class, and another decorator may replace the function afterwards.
     second.addInitializer(function () {
       const bean = this as object
       if (!hasMethod(bean, name, first))
@@ -47,11 +47,11 @@ function hasMethod(target: object | null, name: string | symbol, method: object)
   return hasMethod(Object.getPrototypeOf(target) as object | null, name, method)
 }
 
-/** Runs a method in a transaction. An aspect by `transactionAspect` must be in the container. */
+/** Runs a method in a transaction. The `transactionAspect` must be in the container. */
 export function Transactional(attributes: TransactionAttributes = {}): MethodMark {
   checkOptions(attributes, attributeRules)
   return markBy(transactional, attributes)
 }
 
-/** Marks a method that no subclass proxy may replace. */
+/** Marks a method that no subclass proxy may override. */
 export const Final: MethodMark = markBy(final, true)

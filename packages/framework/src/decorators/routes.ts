@@ -74,7 +74,8 @@ export const PatchMapping: Mapping = mappingOf('PATCH')
 export const DeleteMapping: Mapping = mappingOf('DELETE')
 
 /**
- * Makes a controller of a class with mapped methods, which it may also inherit. Each of their paths begins with `prefix`.
+ * Declares a class with mapped methods, its own or inherited, as a controller. Each of their paths begins
+ * with `prefix`.
  *
  * `controllerOf(Class)` gives the definition to a context, and a component scan finds it.
  */

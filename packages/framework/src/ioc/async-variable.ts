@@ -1,7 +1,7 @@
 import { type AsyncVariable, asyncLocalStorage } from '@lockstep/process/internal'
 
 /**
- * Makes a variable of the platform. Node, Deno and Bun have one.
+ * Creates an `AsyncLocalStorage`, which Node, Deno and Bun have.
  *
  * Elsewhere, as in browsers, the value is lost after the first `await`.
  */
@@ -10,11 +10,11 @@ export function asyncVariable<T>(): AsyncVariable<T> {
 }
 
 /**
- * Makes a variable that keeps its value through `await`, for work that would do harm without it.
+ * Creates a variable that keeps its value across `await`, for code that is unsafe otherwise.
  *
  * @throws {Error} on a platform that has none.
  */
-export function lastingVariable<T>(): AsyncVariable<T> {
+export function requireAsyncVariable<T>(): AsyncVariable<T> {
   const variable = asyncVariable<T>()
   if (!(variable instanceof CallVariable)) return variable
   throw new Error(
@@ -22,7 +22,7 @@ export function lastingVariable<T>(): AsyncVariable<T> {
   )
 }
 
-/** Keeps its value for the time of one call. */
+/** A fallback that keeps its value for one synchronous call. */
 export class CallVariable<T> implements AsyncVariable<T> {
   #value: T | undefined
 

@@ -1,13 +1,9 @@
-/**
- * Runs all works one after the other, even if some of them fail. Returns their errors.
- *
- * Whoever cleans up must not stop at the first problem.
- */
-export async function attemptAll(works: Iterable<() => unknown>): Promise<readonly unknown[]> {
+/** Runs all tasks in order and returns their errors, because cleanup must not stop at the first failure. */
+export async function attemptAll(tasks: Iterable<() => unknown>): Promise<readonly unknown[]> {
   const errors: unknown[] = []
-  for (const work of works) {
+  for (const task of tasks) {
     try {
-      await work()
+      await task()
     } catch (error) {
       errors.push(error)
     }

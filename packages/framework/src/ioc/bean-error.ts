@@ -1,22 +1,22 @@
 import { type ErrorKind, LockstepError, messageOf } from '@lockstep/process/async'
 
 /**
- * The reasons for which a container refuses something.
+ * The codes of `BeanError`.
  *
  * - `no-such-bean`: no bean has this name or type.
- * - `no-unique-bean`: several beans fit, and none of them is preferred. `candidates` lists them.
+ * - `no-unique-bean`: several beans match, and none is primary. `candidates` lists them.
  * - `wrong-type`: the bean with this name has another type.
  * - `taken-name`: two beans have the same name.
- * - `in-creation`: beans need each other before any of them exists. `cycle` shows the circle.
+ * - `in-creation`: a circular dependency cannot be resolved. `cycle` shows it.
  * - `raw-version`: other beans hold a bean that a post-processor replaced later.
  * - `asynchronous`: the bean is not ready yet, and the caller cannot wait.
  * - `creation-failed`: a constructor, a factory or a callback threw. `cause` is its error.
  * - `destruction-failed`: a callback threw while the beans were destroyed.
  * - `inactive-scope`: the scope is unknown, or the code does not run in it.
- * - `narrower-scope`: the bean would be kept for longer than its scope exists.
+ * - `narrower-scope`: the bean would outlive its scope.
  * - `no-such-property`, `invalid-property`: a property of the environment is missing, or cannot be read.
- * - `not-proxyable`: advice cannot apply to a method, because JavaScript does not allow to replace it.
- * - `no-such-message`: no language has the text.
+ * - `not-proxyable`: advice cannot apply to a method, because JavaScript does not allow overriding it.
+ * - `no-such-message`: no language has the message.
  * - `closed`: the beans are destroyed already.
  */
 export type BeanErrorCode =
@@ -37,7 +37,7 @@ export type BeanErrorCode =
   | 'not-proxyable'
   | 'closed'
 
-/** What went wrong, and what the reader can do about it. */
+/** A problem and its remedy. */
 export interface BeanFault {
   readonly code: BeanErrorCode
   readonly problem: string
@@ -47,7 +47,7 @@ export interface BeanFault {
   readonly cause?: unknown
 }
 
-/** Every other code is a mistake in the definitions. */
+/** Every other code is an error in the definitions. */
 const kinds: Readonly<Partial<Record<BeanErrorCode, ErrorKind>>> = {
   'no-such-bean': 'not-found',
   'no-such-property': 'not-found',
@@ -57,14 +57,14 @@ const kinds: Readonly<Partial<Record<BeanErrorCode, ErrorKind>>> = {
   closed: 'closed',
 }
 
-/** The container refused a request, or could not make a bean. */
+/** The container rejected a request, or could not create a bean. */
 export class BeanError extends LockstepError<BeanErrorCode> {
   override readonly name = 'BeanError'
-  /** From the bean that was asked for to the bean that has the problem. Each one needs the next. */
+  /** The dependency path from the requested bean to the one that failed. */
   readonly path: readonly string[]
-  /** The names of the beans that fit, if the code is `no-unique-bean`. */
+  /** The names of the matching beans, if the code is `no-unique-bean`. */
   readonly candidates: readonly string[]
-  /** The circle, if the code is `in-creation`. Its first and its last name are the same. */
+  /** The cycle, if the code is `in-creation`. Its first and its last name are the same. */
   readonly cycle: readonly string[]
   readonly #fault: BeanFault
 
@@ -80,7 +80,7 @@ export class BeanError extends LockstepError<BeanErrorCode> {
     this.#fault = fault
   }
 
-  /** The error as the bean `name` sees it, whose creation failed by it. */
+  /** Wraps an error that failed the creation of the bean `name`, and prepends that name to the path. */
   static in(name: string, error: unknown): BeanError {
     if (error instanceof BeanError) return new BeanError([name, ...error.path], error.#fault)
     return new BeanError([name], {

@@ -1,29 +1,29 @@
 import { attemptAll } from './attempts.ts'
 import { BeanError, destructionFailed } from './bean-error.ts'
-import type { Creation, Home } from './creation.ts'
+import type { Creation, ScopeStore } from './creation.ts'
 import { awaitable } from './steps.ts'
 
-/** All that a store knows about one name. */
+/** The state of one bean name. */
 class Slot {
   /** Set while the bean is not finished. */
   creation: Creation | undefined
   bean: unknown
   dispose: (() => unknown) | undefined
-  /** The beans that got this one. They must be destroyed first. */
+  /** The dependents of this bean. They must be destroyed first. */
   users: Set<string> | undefined
 }
 
 /**
  * The beans of one scope: all singletons, or the beans of one request or session.
  *
- * Whoever opens a store closes it. Then its beans are destroyed.
+ * The store's owner must close it, which destroys its beans.
  */
-export class BeanStore implements Home {
+export class BeanStore implements ScopeStore {
   readonly #slots = new Map<string, Slot>()
   /** The names of finished beans, in the order in which they were finished. */
   readonly #finished: string[] = []
-  /** The ends of beans that were made, but failed with others. */
-  readonly #leaving = new Set<Promise<unknown>>()
+  /** Pending disposals of beans that were created, but failed together with others. */
+  readonly #disposals = new Set<Promise<unknown>>()
   #closing: Promise<void> | undefined
 
   /** Returns a finished bean. */
@@ -36,7 +36,7 @@ export class BeanStore implements Home {
     return this.#slots.get(name)?.creation
   }
 
-  /** Takes note of a new creation. @throws {BeanError} `closed` */
+  /** Registers a new creation. @throws {BeanError} `closed` */
   begin(creation: Creation): void {
     if (this.#closing !== undefined) {
       throw new BeanError([creation.definition.name], {
@@ -48,7 +48,7 @@ export class BeanStore implements Home {
     this.#slotOf(creation.definition.name).creation = creation
   }
 
-  /** Keeps the bean of a creation that is settled. */
+  /** Stores the bean of a settled creation. */
   keep({ definition, bean, dispose }: Creation): void {
     const slot = this.#slotOf(definition.name)
     slot.creation = undefined
@@ -57,25 +57,25 @@ export class BeanStore implements Home {
     this.#finished.push(definition.name)
   }
 
-  /** Forgets a creation that failed, so that the next request tries again. Destroys its bean. */
+  /** Drops a failed creation, so that the next request retries, and destroys its bean. */
   forget({ definition, dispose }: Creation): void {
     this.#slotOf(definition.name).creation = undefined
     if (dispose === undefined) return
-    // Callers hear of the first error. The errors of a bean that nobody gets would hide it.
-    const leaving: Promise<unknown> = attemptAll([dispose]).then(() =>
-      this.#leaving.delete(leaving),
+    // Disposal errors are ignored, because they would hide the creation error from callers.
+    const disposal: Promise<unknown> = attemptAll([dispose]).then(() =>
+      this.#disposals.delete(disposal),
     )
-    this.#leaving.add(leaving)
+    this.#disposals.add(disposal)
   }
 
-  /** Notes that the bean `user` has got the bean `name`. */
+  /** Records that the bean `user` depends on the bean `name`. */
   noteUse(name: string, user: string): void {
     const slot = this.#slotOf(name)
     slot.users ??= new Set()
     slot.users.add(user)
   }
 
-  /** Sorts names so that each comes after the beans that it uses, and otherwise keeps their order. */
+  /** Sorts names topologically, dependencies first, and otherwise keeps their order. */
   inOrderOfUse(names: readonly string[]): readonly string[] {
     const used = new Map<string, string[]>()
     for (const [name, { users = [] }] of this.#slots) {
@@ -90,7 +90,7 @@ export class BeanStore implements Home {
   }
 
   /**
-   * Destroys all beans, each before the beans that it uses. Waits for beans that are still being made.
+   * Destroys all beans, each before the beans that it uses. Waits for beans that are still being created.
    *
    * @throws {BeanError} `destruction-failed` after all callbacks have run.
    */
@@ -112,7 +112,7 @@ export class BeanStore implements Home {
     await Promise.allSettled(
       unfinished.map(async (creation) => awaitable(creation.giveTo(undefined))),
     )
-    await Promise.all(this.#leaving)
+    await Promise.all(this.#disposals)
     const names = this.#inOrderOfDestruction()
     const errors = await attemptAll(names.map((name) => () => this.#destroy(name)))
     if (errors.length > 0) throw destructionFailed('the scope', errors)
@@ -124,13 +124,13 @@ export class BeanStore implements Home {
     await dispose?.()
   }
 
-  /** The newest first, but each bean after all that use it. */
+  /** Newest first, but each bean after its dependents. */
   #inOrderOfDestruction(): readonly string[] {
     return postOrder(this.#finished.toReversed(), (name) => this.#slots.get(name)?.users ?? [])
   }
 }
 
-/** Each name after those that must come `before` it. A chain may be longer than the call stack is deep. */
+/** Depth-first post-order. It is iterative, because a dependency chain could overflow the call stack. */
 function postOrder(
   names: readonly string[],
   before: (name: string) => Iterable<string>,

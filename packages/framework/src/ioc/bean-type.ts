@@ -1,5 +1,5 @@
 /**
- * Stands for an interface, because interfaces are gone at run time.
+ * An injection token for an interface, because interfaces are erased at run time.
  *
  * Two tokens are two types, even if they have the same name.
  */
@@ -16,12 +16,12 @@ export class Token<T> {
 /** A class, abstract or not, with any constructor. */
 export type BeanClass<T> = abstract new (...dependencies: never[]) => T
 
-/** What a bean can be asked for by: its class, a class above it, or a token of an interface. */
+/** The key of a lookup by type: the bean's class, a superclass, or an interface's token. */
 export type BeanType<T> = BeanClass<T> | Token<T>
 
-/** Whether a bean of one type can be given to somebody who asks for the other type. */
-export function isA(type: BeanType<unknown>, asked: BeanType<unknown>): boolean {
-  if (type === asked) return true
-  if (type instanceof Token || asked instanceof Token) return false
-  return type.prototype instanceof asked
+/** Whether `type` is assignable to the requested type. */
+export function isA(type: BeanType<unknown>, lookup: BeanType<unknown>): boolean {
+  if (type === lookup) return true
+  if (type instanceof Token || lookup instanceof Token) return false
+  return type.prototype instanceof lookup
 }

@@ -2,28 +2,28 @@
 import type { BeanFactory } from './bean-factory.ts'
 import type { BeanDefinition } from './definition.ts'
 
-/** Learns its own name. */
+/** A bean that receives its own name. */
 export interface BeanNameAware {
   setBeanName(name: string): void
 }
 
-/** Learns the factory that made it. */
+/** A bean that receives its factory. */
 export interface BeanFactoryAware {
   setBeanFactory(factory: BeanFactory): void
 }
 
-/** Does something after its properties are filled. */
+/** A bean that initializes itself after its properties are injected. */
 export interface InitializingBean {
   afterPropertiesSet(): void | Promise<void>
 }
 
-/** A singleton that is not lazy, as others get it. */
+/** An eager singleton, as it is exposed to other beans. */
 export interface MadeSingleton {
   readonly definition: BeanDefinition
   readonly bean: unknown
 }
 
-/** Does something after all singletons are made. */
+/** A bean that is called after all singletons are created. */
 export interface SmartInitializingSingleton {
   afterSingletonsInstantiated(singletons?: readonly MadeSingleton[]): void | Promise<void>
 }
@@ -31,7 +31,7 @@ export interface SmartInitializingSingleton {
 /**
  * Calls a method if the bean has it. Returns what the method returns.
  *
- * A bean has a callback if it has a method of this name, because interfaces are gone at run time.
+ * A bean has a callback if it has a method of this name, because interfaces are erased at run time.
  */
 export function callback(bean: unknown, name: PropertyKey, ...parameters: unknown[]): unknown {
   const method = methodOf(bean, name)
@@ -44,8 +44,8 @@ export function methodOf(
   name: PropertyKey | undefined,
 ): (() => unknown) | undefined {
   if (name === undefined || typeof bean !== 'object' || bean === null) return undefined
-  // The stand-in of a remote object may answer every name with a function, but it does not have them.
-  // Beans have too many shapes for the caches of `in`, so `Reflect` is quicker.
+  // A remote object's proxy may return a function for any name, so check `has` first. Beans have too many
+  // shapes for the inline caches of `in`, so `Reflect` is faster.
   if (!Reflect.has(bean, name)) return undefined
   const value: unknown = Reflect.get(bean, name)
   return typeof value === 'function' ? (value as () => unknown) : undefined

@@ -1,51 +1,51 @@
 /**
- * Circular dependencies: one bean of a circle gets an early reference to a bean that is not finished.
+ * Circular dependencies: one bean of a cycle gets an early reference to an unfinished bean.
  *
- * Each bean that is being made is a `Creation`. It needs other creations in one of two ways:
+ * Each bean under construction is a `Creation`. It depends on other creations in one of two ways:
  *
- * - It *waits* for a bean, and cannot go on without it.
- * - It *holds* a reference to a bean that is not finished, and goes on.
+ * - It *waits* for a bean, and is blocked without it.
+ * - It *holds* a reference to an unfinished bean, and continues.
  *
  * ```text
- * a waits for b, b waits for c, c asks for a      if all of them waited, nobody would ever go on
+ * a waits for b, b waits for c, c requests a      if all of them waited, they would deadlock
  * ```
  *
- * One bean of such a circle must get an early reference. A bean can give one from the moment on when
- * its constructor or factory has returned. If no bean of the circle can, the circle is refused.
+ * One bean of such a cycle must get an early reference. A bean can expose one once its constructor or factory
+ * has returned. If no bean of the cycle can, the cycle is rejected.
  *
- * A bean that holds an unfinished one is `made`, but only its circle gets it. It is `settled` when
- * everything that it holds is made too. If one bean of a circle fails, all that hold it fail. So
- * nobody keeps a reference to a broken bean.
+ * A bean that holds an unfinished one is `made`, and is visible only within its cycle. It is `settled` when
+ * everything that it holds is made too. If one bean of a cycle fails, all its holders fail, so no reference
+ * to a broken bean survives.
  *
- * The result does not depend on who asks first, or on how long a factory takes.
+ * The result does not depend on the order of requests, or on how long a factory takes.
  *
- * When not to use it: if a third bean can take what both beans need. A program without circles is easier
- * to understand.
+ * When not to use it: if a third bean can take over what both need. Code without cycles is easier to
+ * understand.
  *
- * Lockstep has the three caches of Spring here. A `BeanStore` keeps the finished beans. Each `Creation`
- * keeps its early reference, and the factory of this reference.
+ * Lockstep implements Spring's three-level cache here: a `BeanStore` has the finished beans, and each
+ * `Creation` has its early reference and that reference's factory.
  */
 import type { AsyncVariable } from '@lockstep/process/internal'
 import { asyncVariable } from './async-variable.ts'
 import { BeanError } from './bean-error.ts'
 import type { BeanDefinition } from './definition.ts'
-import { Ending } from './steps.ts'
+import { SyncDeferred } from './steps.ts'
 
-/** Keeps the beans of one scope. */
-export interface Home {
-  /** Keeps a bean that is settled. */
+/** Stores the beans of one scope. */
+export interface ScopeStore {
+  /** Stores a settled bean. */
   keep(creation: Creation): void
-  /** Forgets a creation that failed. */
+  /** Drops a failed creation. */
   forget(creation: Creation): void
 }
 
 interface Waiter {
-  readonly asker: Creation | undefined
-  readonly ending: Ending
+  readonly requester: Creation | undefined
+  readonly deferred: SyncDeferred
 }
 
-/** What connects an unfinished bean with others. */
-class Ties {
+/** An unfinished bean's edges in the dependency graph, and its waiters. */
+class Edges {
   readonly needs = new Map<Creation, 'waits' | 'holds'>()
   readonly neededBy = new Set<Creation>()
   readonly waiters = new Set<Waiter>()
@@ -53,44 +53,48 @@ class Ties {
 
 const none: readonly Creation[] = []
 
-/** One bean on its way from nothing to a finished bean. */
+/** The state of one bean's creation. */
 export class Creation {
   readonly definition: BeanDefinition
-  /** Where all callers of one scope find the bean. Undefined if each caller gets one of its own. */
-  readonly home: Home | undefined
-  /** The creation that gets the bean, if nobody else gets it. */
+  /** The store of the bean's scope. Undefined for a prototype. */
+  readonly home: ScopeStore | undefined
+  /** For a prototype, the creation that requested it. */
   readonly owner: Creation | undefined
-  /** Ends the life of the bean, if there is anything to do. */
+  /** The bean's destruction callback, if it has one. */
   dispose: (() => Promise<void>) | undefined
   #state: 'making' | 'made' | 'settled' | 'failed' = 'making'
   #bean: unknown
   #error: BeanError | undefined
-  /** Makes the early reference on first use. */
+  /** Creates the early reference on first use. */
   #singletonFactory: (() => unknown) | undefined
   #earlyReference: unknown
-  /** Made on first use, because most beans need only finished beans. */
-  #ties: Ties | undefined
-  /** Counts all beans, so that the order of two beans is known. */
+  /** Allocated lazily, because most beans depend only on finished beans. */
+  #lazyEdges: Edges | undefined
+  /** A global counter that orders beans by completion. */
   static #madeCount = 0
   #madeAt = 0
 
-  constructor(definition: BeanDefinition, home: Home | undefined, asker: Creation | undefined) {
+  constructor(
+    definition: BeanDefinition,
+    home: ScopeStore | undefined,
+    requester: Creation | undefined,
+  ) {
     this.definition = definition
     this.home = home
-    this.owner = home === undefined ? asker : undefined
+    this.owner = home === undefined ? requester : undefined
   }
 
-  /** Whether the bean is not made yet, and may still ask for others. */
+  /** Whether the bean is still under construction, and may request others. */
   get isMaking(): boolean {
     return this.#state === 'making'
   }
 
-  /** The shared bean that keeps this one alive: itself, or the one at the end of its owners. */
+  /** The scoped bean that keeps this one alive: itself, or the root of its chain of owners. */
   get holder(): Creation | undefined {
     return this.home === undefined ? this.owner?.holder : this
   }
 
-  /** The bean, as everybody gets it. */
+  /** The exposed bean. */
   get bean(): unknown {
     return this.#bean
   }
@@ -100,68 +104,67 @@ export class Creation {
     return this.#earlyReference
   }
 
-  /** Whether the bean exists, so that it can give an early reference. */
+  /** Whether the bean is instantiated, so that it can expose an early reference. */
   get hasSingletonFactory(): boolean {
     return this.#singletonFactory !== undefined
   }
 
   /** The names of the beans that hold this one before it is finished. */
   get holders(): readonly string[] {
-    const holders = Array.from(this.#tied.neededBy).filter(
-      (one) => one.#tied.needs.get(this) === 'holds',
+    const holders = Array.from(this.#edges.neededBy).filter(
+      (one) => one.#edges.needs.get(this) === 'holds',
     )
     return holders.map(({ definition }) => definition.name)
   }
 
-  /** Notes that this creation needs another one to go on. */
+  /** Records that this creation is blocked on another. */
   waitFor(other: Creation): void {
     if (this.isMaking) this.#link(other, 'waits')
   }
 
-  /** From now on, beans in a circle with this one may hold the reference that `make` returns. */
+  /** From now on, beans in a cycle with this one may hold the reference that `make` returns. */
   addSingletonFactory(make: () => unknown): void {
     this.#singletonFactory = make
   }
 
   /**
-   * Gives the bean to `asker`, or the `Ending` to wait for.
+   * Returns the bean for `requester`, or the `SyncDeferred` to wait for.
    *
-   * @throws {BeanError} the reason if the creation failed. `in-creation` if nobody in a circle could go on.
+   * @throws {BeanError} the creation's error, or `in-creation` for an unresolvable cycle.
    */
-  giveTo(asker: Creation | undefined): unknown {
+  giveTo(requester: Creation | undefined): unknown {
     if (this.#state === 'settled') return this.#bean
     if (this.#error !== undefined) throw this.#error
-    const ending = new Ending()
-    if (asker?.isMaking !== true) {
-      this.#tied.waiters.add({ asker: undefined, ending })
-      return ending
+    const deferred = new SyncDeferred()
+    if (requester?.isMaking !== true) {
+      this.#edges.waiters.add({ requester: undefined, deferred })
+      return deferred
     }
-    const circle = this.#wayTo(asker, true)
-    const mayHold = circle !== undefined || (!this.isMaking && this.#wayTo(asker) !== undefined)
-    if (mayHold && this.#canGive) {
-      asker.#link(this, 'holds')
+    const cycle = this.#pathTo(requester, true)
+    const mayHold = cycle !== undefined || (!this.isMaking && this.#pathTo(requester) !== undefined)
+    if (mayHold && this.#canExpose) {
+      requester.#link(this, 'holds')
       return this.#reference()
     }
-    const giver = circle === undefined ? undefined : Creation.#giverIn(circle)
-    asker.#link(this, 'waits')
-    this.#tied.waiters.add({ asker, ending })
-    if (giver !== undefined) giver.needed.#tellWaiters(giver.user)
-    return ending
+    const edge = cycle === undefined ? undefined : Creation.#breakableEdgeIn(cycle)
+    requester.#link(this, 'waits')
+    this.#edges.waiters.add({ requester, deferred })
+    if (edge !== undefined) edge.needed.#notifyWaiters(edge.user)
+    return deferred
   }
 
   /**
-   * Ends the creation with its bean. Returns the creations that are settled by this, in the order in
-   * which they were made.
+   * Completes the creation. Returns the creations that this settles, in order of completion.
    *
    * @throws {BeanError} if a bean that this one holds has failed.
    */
   finish(bean: unknown): readonly Creation[] {
     if (this.#error !== undefined) throw this.#error
     this.#bean = bean
-    this.#state = this.#ties === undefined ? 'settled' : 'made'
-    if (this.#ties === undefined) return [this]
+    this.#state = this.#lazyEdges === undefined ? 'settled' : 'made'
+    if (this.#lazyEdges === undefined) return [this]
     this.#madeAt = Creation.#madeCount++
-    for (const [other, how] of this.#tied.needs) if (how === 'waits') this.#unlink(other)
+    for (const [other, how] of this.#edges.needs) if (how === 'waits') this.#unlink(other)
     const settled: Creation[] = []
     const open: Creation[] = [this]
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
@@ -169,7 +172,7 @@ export class Creation {
       settled.push(...group)
       for (const member of group) {
         member.#state = 'settled'
-        for (const user of member.#tied.neededBy) {
+        for (const user of member.#edges.neededBy) {
           if (user.#state === 'made') open.push(user)
           user.#unlink(member)
         }
@@ -178,22 +181,19 @@ export class Creation {
     return settled.sort((one, other) => one.#madeAt - other.#madeAt)
   }
 
-  /**
-   * Ends the creation without a bean. Returns the beans that fail with it, because they hold it. They
-   * were made already.
-   */
+  /** Fails the creation. Returns the completed beans that fail with it, because they hold it. */
   fail(cause: unknown): readonly Creation[] {
     const lost: Creation[] = []
     this.#error ??= BeanError.in(this.definition.name, cause)
     const open: Creation[] = [this]
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
-      // A bean that is still being made hears of it at its end.
+      // A bean that is still under construction sees the error when it finishes.
       if (one !== this && one.isMaking) continue
       if (one !== this) lost.push(one)
       one.#state = 'failed'
-      for (const other of one.#tied.needs.keys()) one.#unlink(other)
-      for (const user of one.#tied.neededBy) {
-        if (user.#tied.needs.get(one) === 'holds') {
+      for (const other of one.#edges.needs.keys()) one.#unlink(other)
+      for (const user of one.#edges.neededBy) {
+        if (user.#edges.needs.get(one) === 'holds') {
           user.#error ??= BeanError.in(user.definition.name, one.#error)
           open.push(user)
         }
@@ -203,54 +203,54 @@ export class Creation {
     return lost
   }
 
-  /** Tells the end to all who wait and may know it now. Their creations go on at once. */
+  /** Notifies all waiters that can proceed now. Their creations resume synchronously. */
   tell(): void {
-    if (this.#ties === undefined) return
+    if (this.#lazyEdges === undefined) return
     const open = new Set<Creation>([this])
     for (const one of open) {
-      one.#tellWaiters()
-      // A made bean that holds this one may have waiters in a circle that has closed only now.
-      for (const user of one.#tied.neededBy) if (user.#state === 'made') open.add(user)
+      one.#notifyWaiters()
+      // A made bean that holds this one may have waiters in a cycle that has closed only now.
+      for (const user of one.#edges.neededBy) if (user.#state === 'made') open.add(user)
     }
   }
 
   /** With `only`, just this creation gets the bean or its early reference. */
-  #tellWaiters(only?: Creation): void {
-    for (const waiter of this.#tied.waiters) {
-      const { asker, ending } = waiter
-      if (only !== undefined && asker !== only) continue
+  #notifyWaiters(only?: Creation): void {
+    for (const waiter of this.#edges.waiters) {
+      const { requester, deferred } = waiter
+      if (only !== undefined && requester !== only) continue
       if (this.#state === 'making' || this.#state === 'made') {
-        if (asker?.isMaking !== true || this.#wayTo(asker) === undefined) continue
-        asker.#link(this, 'holds')
+        if (requester?.isMaking !== true || this.#pathTo(requester) === undefined) continue
+        requester.#link(this, 'holds')
       }
-      this.#tied.waiters.delete(waiter)
-      if (this.#state === 'failed') ending.reject(this.#error)
-      else ending.resolve(this.#reference())
+      this.#edges.waiters.delete(waiter)
+      if (this.#state === 'failed') deferred.reject(this.#error)
+      else deferred.resolve(this.#reference())
     }
   }
 
   /**
-   * Finds two beans of a circle, of which one waits and the other one can give a reference.
+   * Finds two beans of a cycle, of which one waits and the other can expose a reference.
    *
    * @throws {BeanError} `in-creation` if there are none.
    */
-  static #giverIn(circle: readonly Creation[]): {
+  static #breakableEdgeIn(cycle: readonly Creation[]): {
     readonly user: Creation
     readonly needed: Creation
   } {
-    for (const [at, needed] of circle.entries()) {
-      const user = circle[at - 1]
-      if (user !== undefined && needed.#canGive && user.#tied.needs.get(needed) === 'waits')
+    for (const [at, needed] of cycle.entries()) {
+      const user = cycle[at - 1]
+      if (user !== undefined && needed.#canExpose && user.#edges.needs.get(needed) === 'waits')
         return { user, needed }
     }
-    throw circleOf(circle)
+    throw cycleError(cycle)
   }
 
-  get #tied(): Ties {
-    return (this.#ties ??= new Ties())
+  get #edges(): Edges {
+    return (this.#lazyEdges ??= new Edges())
   }
 
-  get #canGive(): boolean {
+  get #canExpose(): boolean {
     return this.#state !== 'making' || this.hasSingletonFactory
   }
 
@@ -262,53 +262,53 @@ export class Creation {
   }
 
   #link(other: Creation, how: 'waits' | 'holds'): void {
-    this.#tied.needs.set(other, how)
-    other.#tied.neededBy.add(this)
+    this.#edges.needs.set(other, how)
+    other.#edges.neededBy.add(this)
   }
 
   #unlink(other: Creation): void {
-    this.#tied.needs.delete(other)
-    other.#tied.neededBy.delete(this)
+    this.#edges.needs.delete(other)
+    other.#edges.neededBy.delete(this)
   }
 
   /**
-   * The creations from this one to another, each of which needs the next.
+   * The dependency path from this creation to another.
    *
-   * With `isBlocked`, none of them can end before the next one does.
+   * With `isBlocked`, only edges count on which a creation cannot settle before the next one.
    */
-  #wayTo(goal: Creation, isBlocked = false): readonly Creation[] | undefined {
+  #pathTo(goal: Creation, isBlocked = false): readonly Creation[] | undefined {
     const cameFrom = new Map<Creation, Creation | undefined>([[this, undefined]])
     for (const one of cameFrom.keys()) {
       if (one === goal) break
-      for (const [next, how] of one.#tied.needs) {
+      for (const [next, how] of one.#edges.needs) {
         const counts = !isBlocked || how === 'waits' || one.#state === 'made'
         if (counts && !cameFrom.has(next)) cameFrom.set(next, one)
       }
     }
     if (!cameFrom.has(goal)) return undefined
-    const way: Creation[] = []
-    for (let at: Creation | undefined = goal; at !== undefined; at = cameFrom.get(at)) way.push(at)
-    return way.toReversed()
+    const path: Creation[] = []
+    for (let at: Creation | undefined = goal; at !== undefined; at = cameFrom.get(at)) path.push(at)
+    return path.toReversed()
   }
 
   /** This creation and everything that it holds. Empty if one of them is not made yet. */
   #group(): readonly Creation[] {
-    if (this.#tied.needs.size === 0) return [this]
+    if (this.#edges.needs.size === 0) return [this]
     const group = new Set<Creation>([this])
     for (const one of group) {
       if (one.isMaking) return []
-      for (const held of one.#tied.needs.keys()) group.add(held)
+      for (const held of one.#edges.needs.keys()) group.add(held)
     }
     return [...group]
   }
 }
 
-/** The creation whose constructor, factory or callback runs. What it asks for belongs to its circles. */
+/** The creation whose constructor, factory or callback is running. Its lookups count as its dependencies. */
 export const runningCreation: AsyncVariable<Creation> = asyncVariable()
 
-/** The error of a circle in which each bean needs the next one before it exists. */
-export function circleOf(way: readonly Creation[]): BeanError {
-  const names = way.map(({ definition }) => definition.name)
+/** The error of a cycle in which each bean needs the next one before it exists. */
+export function cycleError(path: readonly Creation[]): BeanError {
+  const names = path.map(({ definition }) => definition.name)
   const first = names.slice(0, 1)
   const cycle = [...names, ...first]
   return new BeanError(first, {

@@ -1,36 +1,36 @@
 /**
- * Dependency injection: a bean says what it needs, and the factory finds or makes these beans.
+ * Dependency injection: a bean declares its dependencies, and the factory finds or creates them.
  *
  * When not to use it: for a few dozen objects. Call their constructors in one function.
  *
- * Lockstep has a factory method here: `getBean`. The singletons stand in a registry, and a factory
- * delegates unknown beans to its parent.
+ * Lockstep uses a factory method here: `getBean`. The singletons are in a registry, and a factory delegates
+ * unknown beans to its parent.
  */
 import { leavingGlobalTransaction } from '@lockstep/process/internal'
 import { BeanError } from './bean-error.ts'
 import type { BeanFactory } from './bean-factory.ts'
-import { BeanCreator } from './bean-life.ts'
+import { BeanCreator } from './bean-creator.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import { BeanStore } from './bean-store.ts'
 import { type BeanType, isA } from './bean-type.ts'
 import { callback, type MadeSingleton } from './callbacks.ts'
-import { circleOf, Creation, runningCreation } from './creation.ts'
+import { cycleError, Creation, runningCreation } from './creation.ts'
 import type { BeanDefinition } from './definition.ts'
 import type { Injector } from './dependency.ts'
 import { type FoundBean, readBeans } from './read-beans.ts'
 import { BeanRegistry, chooseFor, noSuchBean } from './registry.ts'
 import type { Scope } from './scope.ts'
 import { Shortcuts } from './shortcuts.ts'
-import { drive, Ending, awaitable, type Steps } from './steps.ts'
+import { drive, SyncDeferred, awaitable, type Steps } from './steps.ts'
 
-/** A type or a name, and for a type a name too, if several beans have the type. */
-type Asked = readonly [asked: string | BeanType<unknown>, name?: string | undefined]
+/** A lookup by name or type. A type may be qualified by a name. */
+type Lookup = readonly [lookup: string | BeanType<unknown>, name?: string | undefined]
 
 /**
- * Makes beans by their definitions, and keeps those that have a scope.
+ * Creates beans from their definitions, and caches the scoped ones.
  *
- * Concurrent callers of one bean get the same bean, and it is made once. Two beans that are made at
- * the same time may wait for each other's dependencies. Only a true circle is refused.
+ * Concurrent callers of one bean get the same bean, and it is created once. Two beans that are created at the
+ * same time may wait for each other's dependencies. Only a true cycle is refused.
  */
 export class DefaultBeanFactory implements BeanFactory {
   readonly #parent: DefaultBeanFactory | undefined
@@ -40,22 +40,22 @@ export class DefaultBeanFactory implements BeanFactory {
   readonly #postProcessors: BeanPostProcessor[] = []
   readonly #awareMethods = new Map<string, unknown>([['setBeanFactory', this]])
   readonly #shortcuts: Shortcuts
-  /** While a bean is being made, it may be the caller. Then the factory must note what it gets. */
-  #makingCount = 0
+  /** While any bean is in creation it may be the caller, so lookups must record dependencies. */
+  #inCreationCount = 0
   protected readonly creator: BeanCreator
 
-  /** A factory looks into `parent` for everything that it does not have itself. */
+  /** Lookups that fail here are delegated to `parent`. */
   constructor(parent?: DefaultBeanFactory) {
     this.#parent = parent
     this.creator = new BeanCreator({
       awareMethods: this.#awareMethods,
       postProcessors: this.#postProcessors,
-      find: (asked, creation, property) => this.#inject([asked], creation, property),
+      find: (lookup, creation, property) => this.#inject([lookup], creation, property),
       injectorFor: (creation) => this.#injectorFor(creation),
       notePrototype: (definition, bean) => this.#shortcuts.note(definition, bean),
     })
     this.#shortcuts = new Shortcuts({
-      find: (asked) => this.#find([asked]),
+      find: (lookup) => this.#find([lookup]),
       singletons: this.#singletons,
       awareMethods: this.#awareMethods,
       postProcessors: this.#postProcessors,
@@ -72,30 +72,30 @@ export class DefaultBeanFactory implements BeanFactory {
     return this.#registry.candidatesFor(type)
   }
 
-  /** Adds definitions. Nothing is made yet. @throws {BeanError} `taken-name` */
+  /** Adds definitions. Nothing is created yet. @throws {BeanError} `taken-name` */
   register(...definitions: readonly BeanDefinition[]): void {
     this.#shortcuts.forget()
     for (const definition of definitions) this.#registry.register(definition)
   }
 
-  /** Replaces the definition with the same name. A bean that is made already stays as it is. */
+  /** Replaces the definition with the same name. A bean that is created already stays as it is. */
   replace(definition: BeanDefinition): void {
     this.#shortcuts.forget()
     this.#registry.replace(definition)
   }
 
-  /** Makes a scope known, so that definitions can name it. */
+  /** Registers a scope, so that definitions can name it. */
   registerScope(name: string, scope: Scope): void {
     this.#scopes.set(name, scope)
   }
 
-  /** Adds a post-processor behind all others. It sees every bean that is made from now on. */
+  /** Appends a post-processor. It applies to every bean that is created from now on. */
   addBeanPostProcessor(processor: BeanPostProcessor): void {
     this.#shortcuts.forget()
     this.#postProcessors.push(processor)
   }
 
-  /** Each later bean that has this method gets `value` by it, before its initialization. */
+  /** Calls this method with `value` on each later bean that has it, before initialization. */
   addAwareMethod(method: string, value: unknown): void {
     this.#shortcuts.forget()
     this.#awareMethods.set(method, value)
@@ -103,24 +103,24 @@ export class DefaultBeanFactory implements BeanFactory {
 
   getBean<T>(type: BeanType<T>, name?: string): T
   getBean(name: string): unknown
-  getBean(asked: Asked[0], name?: string): unknown {
-    if (this.#makingCount > 0 || name !== undefined)
-      return this.#now([asked, name], runningCreation.getStore())
-    return this.#shortcuts.give(asked) ?? this.#learning(asked)
+  getBean(lookup: Lookup[0], name?: string): unknown {
+    if (this.#inCreationCount > 0 || name !== undefined)
+      return this.#getSync([lookup, name], runningCreation.getStore())
+    return this.#shortcuts.give(lookup) ?? this.#getAndCache(lookup)
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
   getBeanAsync(name: string): Promise<unknown>
-  getBeanAsync(...asked: Asked): Promise<unknown> {
-    return this.#soon(asked, runningCreation.getStore())
+  getBeanAsync(...lookup: Lookup): Promise<unknown> {
+    return this.#getAsync(lookup, runningCreation.getStore())
   }
 
-  containsBean(asked: string | BeanType<unknown>): boolean {
+  containsBean(lookup: string | BeanType<unknown>): boolean {
     const isHere =
-      typeof asked === 'string'
-        ? this.#registry.find(asked) !== undefined
-        : this.#registry.candidatesFor(asked).length > 0
-    return isHere || (this.#parent?.containsBean(asked) ?? false)
+      typeof lookup === 'string'
+        ? this.#registry.find(lookup) !== undefined
+        : this.#registry.candidatesFor(lookup).length > 0
+    return isHere || (this.#parent?.containsBean(lookup) ?? false)
   }
 
   getBeanNamesForType(type: BeanType<unknown>): readonly string[] {
@@ -130,7 +130,7 @@ export class DefaultBeanFactory implements BeanFactory {
   }
 
   /**
-   * Makes all singletons that are not lazy, in the order of their registration.
+   * Creates all eager singletons, in registration order.
    *
    * Then it calls `afterSingletonsInstantiated` of each.
    */
@@ -148,10 +148,10 @@ export class DefaultBeanFactory implements BeanFactory {
   }
 
   /**
-   * Destroys all singletons. Waits for beans that are still being made.
+   * Destroys all singletons. Waits for beans that are still being created.
    *
    * @throws {BeanError} `destruction-failed` after all callbacks have run. `in-creation` if a bean that is
-   * being made would wait for its own end.
+   * being created would wait for itself.
    */
   async close(): Promise<void> {
     const running = runningCreation.getStore()
@@ -167,72 +167,72 @@ export class DefaultBeanFactory implements BeanFactory {
   }
 
   /** Returns a bean, or throws because the caller cannot wait. */
-  #now(asked: Asked, asker: Creation | undefined): unknown {
-    const bean = this.#give(asked, asker)
-    if (!(bean instanceof Ending)) return bean
-    throw new BeanError([textOf(asked)], {
+  #getSync(lookup: Lookup, requester: Creation | undefined): unknown {
+    const bean = this.#resolve(lookup, requester)
+    if (!(bean instanceof SyncDeferred)) return bean
+    throw new BeanError([textOf(lookup)], {
       code: 'asynchronous',
       problem: 'it is still being made',
       remedy: 'wait for it by getBeanAsync',
     })
   }
 
-  /** Takes the long way, and looks for a shortcut for the next time. */
-  #learning(asked: Asked[0]): unknown {
-    const bean = this.#now([asked], runningCreation.getStore())
-    this.#shortcuts.learn(asked)
+  /** Takes the slow path, and caches a shortcut for the next lookup. */
+  #getAndCache(lookup: Lookup[0]): unknown {
+    const bean = this.#getSync([lookup], runningCreation.getStore())
+    this.#shortcuts.learn(lookup)
     return bean
   }
 
-  async #soon(asked: Asked, asker: Creation | undefined): Promise<unknown> {
-    return awaitable(this.#give(asked, asker))
+  async #getAsync(lookup: Lookup, requester: Creation | undefined): Promise<unknown> {
+    return awaitable(this.#resolve(lookup, requester))
   }
 
-  /** Returns a bean, or an `Ending` if it is not ready. */
-  #give(asked: Asked, asker: Creation | undefined): unknown {
-    const definition = this.#find(asked)
-    if (definition === undefined) return this.#above(asked).#give(asked, asker)
-    return this.doGetBean(definition, asker)
+  /** Returns a bean, or an `SyncDeferred` if it is not ready. */
+  #resolve(lookup: Lookup, requester: Creation | undefined): unknown {
+    const definition = this.#find(lookup)
+    if (definition === undefined) return this.#parentFor(lookup).#resolve(lookup, requester)
+    return this.doGetBean(definition, requester)
   }
 
   /** Does the same for a dependency that the bean of `creation` will keep. */
-  #inject(asked: Asked, creation: Creation, property?: string): unknown {
-    const definition = this.#find(asked, property)
-    if (definition === undefined) return this.#above(asked).#inject(asked, creation, property)
+  #inject(lookup: Lookup, creation: Creation, property?: string): unknown {
+    const definition = this.#find(lookup, property)
+    if (definition === undefined) return this.#parentFor(lookup).#inject(lookup, creation, property)
     refuseNarrowerScope(definition, creation.holder)
     return this.doGetBean(definition, creation)
   }
 
-  #above([asked, name]: Asked): DefaultBeanFactory {
-    if (this.#parent === undefined) throw noSuchBean(name ?? asked)
+  #parentFor([lookup, name]: Lookup): DefaultBeanFactory {
+    if (this.#parent === undefined) throw noSuchBean(name ?? lookup)
     return this.#parent
   }
 
-  #find([asked, name]: Asked, property?: string): BeanDefinition | undefined {
-    if (typeof asked === 'string') return this.#registry.find(asked)
-    if (name === undefined) return chooseFor(asked, this.#registry.candidatesFor(asked), property)
+  #find([lookup, name]: Lookup, property?: string): BeanDefinition | undefined {
+    if (typeof lookup === 'string') return this.#registry.find(lookup)
+    if (name === undefined) return chooseFor(lookup, this.#registry.candidatesFor(lookup), property)
     const definition = this.#registry.find(name)
-    if (definition === undefined || definition.types.some((type) => isA(type, asked)))
+    if (definition === undefined || definition.types.some((type) => isA(type, lookup)))
       return definition
     throw new BeanError([name], {
       code: 'wrong-type',
-      problem: `it is a ${definition.types.map((type) => type.name).join(', ')}, not a ${asked.name}`,
+      problem: `it is a ${definition.types.map((type) => type.name).join(', ')}, not a ${lookup.name}`,
       remedy: 'ask for another name, or let its definition provide the type',
     })
   }
 
-  protected doGetBean(definition: BeanDefinition, asker: Creation | undefined): unknown {
+  protected doGetBean(definition: BeanDefinition, requester: Creation | undefined): unknown {
     const { name } = definition
     const store = this.#storeOf(definition)
-    const holder = asker?.holder
+    const holder = requester?.holder
     if (store !== undefined && store === holder?.home) store.noteUse(name, holder.definition.name)
-    const known = store === undefined ? undefined : this.getSingleton(name, store, asker)
-    return known ?? this.#begin(definition, store, asker).giveTo(asker)
+    const known = store === undefined ? undefined : this.getSingleton(name, store, requester)
+    return known ?? this.#begin(definition, store, requester).giveTo(requester)
   }
 
-  /** Looks for the finished bean of a scope, and then for its early reference or its `Ending`. */
-  protected getSingleton(name: string, store: BeanStore, asker: Creation | undefined): unknown {
-    return store.get(name) ?? store.creationOf(name)?.giveTo(asker)
+  /** Looks for the finished bean of a scope, and then for its early reference or its `SyncDeferred`. */
+  protected getSingleton(name: string, store: BeanStore, requester: Creation | undefined): unknown {
+    return store.get(name) ?? store.creationOf(name)?.giveTo(requester)
   }
 
   /** Returns where the bean of a definition lives, or undefined for a prototype. */
@@ -255,13 +255,13 @@ export class DefaultBeanFactory implements BeanFactory {
   #begin(
     definition: BeanDefinition,
     store: BeanStore | undefined,
-    asker: Creation | undefined,
+    requester: Creation | undefined,
   ): Creation {
-    if (store === undefined) refuseEndlessChain(definition, asker)
-    const creation = new Creation(definition, store, asker)
+    if (store === undefined) rejectPrototypeCycle(definition, requester)
+    const creation = new Creation(definition, store, requester)
     store?.begin(creation)
-    asker?.waitFor(creation)
-    this.#makingCount += 1
+    requester?.waitFor(creation)
+    this.#inCreationCount += 1
     // A singleton outlives the global transaction that happens to need it first, and so do its timers.
     const isSingleton = definition.scope === 'singleton'
     drive(this.creator.createBean(creation), {
@@ -281,65 +281,65 @@ export class DefaultBeanFactory implements BeanFactory {
       return this.#fail(creation, error)
     }
     for (const one of ended) one.home?.keep(one)
-    this.#tell(creation, ended)
+    this.#notify(creation, ended)
   }
 
   #fail(creation: Creation, error: unknown): void {
     const ended = creation.fail(error)
     for (const one of [creation, ...ended]) one.home?.forget(one)
-    this.#tell(creation, ended)
+    this.#notify(creation, ended)
   }
 
-  #tell(creation: Creation, ended: readonly Creation[]): void {
-    this.#makingCount -= 1
+  #notify(creation: Creation, ended: readonly Creation[]): void {
+    this.#inCreationCount -= 1
     for (const one of ended) one.tell()
     if (!ended.includes(creation)) creation.tell()
   }
 
   #injectorFor(creation: Creation): Injector {
-    const inject = (...asked: Asked): unknown => this.#inject(asked, creation)
+    const inject = (...lookup: Lookup): unknown => this.#inject(lookup, creation)
     const find = (name: string): FoundBean => {
       if (!this.containsBean(name)) return undefined
       const bean = inject(name)
-      return bean instanceof Ending ? { ending: bean } : { bean }
+      return bean instanceof SyncDeferred ? { deferred: bean } : { bean }
     }
     return {
       *get<T>(type: BeanType<T>, name?: string): Steps<T> {
         const bean = inject(type, name)
-        return (bean instanceof Ending ? yield bean : bean) as T
+        return (bean instanceof SyncDeferred ? yield bean : bean) as T
       },
       has: (type, name) => this.containsBean(name ?? type),
       namesOf: (type) => this.getBeanNamesForType(type),
       read: (work) => readBeans(find, work),
-      later: this.#laterFor(creation),
+      later: this.#factoryFor(creation),
     }
   }
 
-  /** This factory as a finished bean uses it, so that the bean is destroyed before what it got. */
-  #laterFor(creation: Creation): BeanFactory {
+  /** A view of this factory for a bean's later lookups, which records them for the destruction order. */
+  #factoryFor(creation: Creation): BeanFactory {
     return {
-      getBean: (...asked: Asked) => this.#now(asked, creation) as never,
-      getBeanAsync: (...asked: Asked) => this.#soon(asked, creation) as Promise<never>,
-      containsBean: (asked) => this.containsBean(asked),
+      getBean: (...lookup: Lookup) => this.#getSync(lookup, creation) as never,
+      getBeanAsync: (...lookup: Lookup) => this.#getAsync(lookup, creation) as Promise<never>,
+      containsBean: (lookup) => this.containsBean(lookup),
       getBeanNamesForType: (type) => this.getBeanNamesForType(type),
     }
   }
 }
 
-function textOf([asked, name]: Asked): string {
-  return name ?? (typeof asked === 'string' ? asked : asked.name)
+function textOf([lookup, name]: Lookup): string {
+  return name ?? (typeof lookup === 'string' ? lookup : lookup.name)
 }
 
-/** Each new prototype would ask for another one of its own kind, without end. */
-function refuseEndlessChain(definition: BeanDefinition, asker: Creation | undefined): void {
+/** Rejects a cycle of prototypes, which would recurse forever. */
+function rejectPrototypeCycle(definition: BeanDefinition, requester: Creation | undefined): void {
   const isInChain = (one: Creation | undefined): one is Creation =>
     one?.isMaking === true && one.home === undefined
-  let first = asker
+  let first = requester
   while (isInChain(first) && first.definition !== definition) first = first.owner
   if (!isInChain(first)) return
-  const way: Creation[] = []
-  for (let at = asker; at !== first; at = at?.owner) if (at !== undefined) way.unshift(at)
-  throw circleOf([first, ...way])
+  const path: Creation[] = []
+  for (let at = requester; at !== first; at = at?.owner) if (at !== undefined) path.unshift(at)
+  throw cycleError([first, ...path])
 }
 
 /** A singleton would keep the bean of one request for all other requests. */

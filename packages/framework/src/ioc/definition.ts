@@ -1,42 +1,42 @@
 import type { BeanType } from './bean-type.ts'
 import { type Found, type FoundAll, named, type Wanted, type WantedAll } from './dependency.ts'
 
-/** How the container makes a bean, and how long the bean lives. Plain data that never changes. */
+/** Describes how the container creates a bean, and its scope. Immutable plain data. */
 export interface BeanDefinition {
   readonly name: string
   readonly aliases: readonly string[]
-  /** The type of the bean, and all that it provides besides. */
+  /** The bean's own type, and those that it `provides`. */
   readonly types: readonly BeanType<unknown>[]
   /** `singleton`, `prototype`, or the name of a registered scope. */
   readonly scope: string
-  /** What `create` gets, in this order. */
+  /** The arguments of `create`, in order. */
   readonly dependencies: readonly Wanted<unknown>[]
   readonly create: (...dependencies: readonly unknown[]) => unknown
   /** Whether `create` only calls a constructor. Then it never waits, and all its beans are alike. */
   readonly isConstructed: boolean
-  /** What is assigned to the properties of the new bean. A setter is such a property too. */
+  /** The dependencies to inject into fields and setters. */
   readonly properties: Readonly<Record<string, Wanted<unknown>>>
   /** The names of beans that must be finished before this one begins. */
   readonly dependsOn: readonly string[]
-  /** Whether a singleton waits for its first use, and is not made at the start. */
+  /** Whether a singleton is created on first use instead of at startup. */
   readonly isLazy: boolean
-  /** Whether the bean is taken where several fit. */
+  /** Whether the bean is preferred when several match. */
   readonly isPrimary: boolean
   /** Whether a search by type finds the bean. */
   readonly isCandidate: boolean
-  /** Beans with a smaller number stand first in lists, post-process first and hear events first. */
+  /** Beans with a lower number come first in lists, among post-processors and among listeners. */
   readonly order: number
   readonly initMethod: string | undefined
   readonly destroyMethod: string | undefined
   /**
-   * Who takes care of the object. The container calls all callbacks of a bean that it has `made`. Only
-   * `postProcessAfterInitialization` sees the `product` of a factory bean, and nothing touches an
+   * Determines which lifecycle steps apply. The container calls all callbacks of a bean that it has `made`.
+   * Only `postProcessAfterInitialization` sees the `product` of a factory bean, and nothing touches an
    * `existing` object.
    */
   readonly origin: 'made' | 'product' | 'existing'
 }
 
-/** The properties of a bean that has none to fill. */
+/** The shared value for a bean without injected properties. */
 export const noProperties: BeanDefinition['properties'] = {}
 
 const noNames: readonly string[] = []
@@ -47,14 +47,14 @@ type MethodOf<T> = {
 }[keyof T] &
   string
 
-/** Refuses every type in `Q` that `T` does not have. */
+/** Rejects every type in `Q` that `T` does not implement. */
 type ProvidedBy<T, Q extends readonly BeanType<unknown>[]> = {
   readonly [K in keyof Q]: T extends Found<Q[K]> ? Q[K] : never
 }
 
-/** What a definition can say about any bean. */
+/** The bean options that do not depend on its type. */
 export interface BeanSettings {
-  /** The name of the type by default, with a small first letter. */
+  /** Default: the type's name with a lowercase first letter. */
   readonly name?: string
   readonly aliases?: readonly string[]
   /** `singleton` by default. */
@@ -68,13 +68,13 @@ export interface BeanSettings {
   readonly order?: number
 }
 
-/** What a definition can say about a bean of type `T`. */
+/** The options of a bean of type `T`. */
 export interface BeanOptions<T, Q extends readonly BeanType<unknown>[]> extends BeanSettings {
   /** Interfaces of the bean, so that others find it by them. */
   readonly provides?: Q & ProvidedBy<T, Q>
-  /** Fields and setters that are filled after the constructor. Beans in a circle need them. */
+  /** Fields and setters to inject after construction. Circular dependencies need them. */
   readonly properties?: { readonly [K in keyof T]?: Wanted<T[K]> }
-  /** Runs after the properties are filled. It may be asynchronous. */
+  /** Runs after the properties are injected. It may be asynchronous. */
   readonly initMethod?: MethodOf<T>
   /** Runs when the scope of the bean ends. It may be asynchronous. */
   readonly destroyMethod?: MethodOf<T>
@@ -96,7 +96,7 @@ export type Rest<P extends readonly unknown[], O> = [] extends P
 /**
  * Defines a bean that is an instance of a class.
  *
- * The dependencies fill the parameters of the constructor. The compiler checks their types and order.
+ * The dependencies are the constructor's arguments. The compiler checks their types and order.
  */
 export function component<
   T,
@@ -112,10 +112,9 @@ export function component<
 }
 
 /**
- * Defines a bean that a function makes.
+ * Defines a bean that a factory function creates.
  *
- * The function may return a promise. Then the container waits, and makes the bean once for all
- * callers.
+ * The function may return a promise. Then the container waits, and creates the bean once for all callers.
  */
 export function beanMethod<
   T,
@@ -135,7 +134,7 @@ export function beanMethod<
   )
 }
 
-/** Defines a bean that exists already. Post-processors do not see it, and nobody destroys it. */
+/** Registers an existing object as a bean. It is neither post-processed nor destroyed. */
 export function existing<T, const Q extends readonly BeanType<unknown>[] = readonly []>(
   type: BeanType<T>,
   bean: T,
@@ -144,15 +143,15 @@ export function existing<T, const Q extends readonly BeanType<unknown>[] = reado
   return { ...definitionOf(type, [], () => bean, options), origin: 'existing' }
 }
 
-/** Makes a bean, and is a bean itself. */
+/** A bean that creates another bean. */
 export interface FactoryBean<T> {
-  /** Makes the product. The container asks once, unless the product is a prototype. */
+  /** Creates the product. It is called once, unless the product is a prototype. */
   getObject(): T | PromiseLike<T>
 }
 
 /**
- * Defines a bean that another bean makes. The product has the name of its type, and the factory has
- * the same name behind a `&`.
+ * Defines a bean that a `FactoryBean` creates. The product has the name of its type, and the factory has the
+ * same name with the prefix `&`.
  */
 export function factoryBean<T, P extends readonly unknown[]>(
   type: BeanType<T>,
@@ -202,7 +201,7 @@ function definitionOf(
   }
 }
 
-/** `OrderBook` becomes `orderBook`. A name such as `URLParser` stays, because it begins with a word of its own. */
+/** `OrderBook` becomes `orderBook`. A name such as `URLParser` stays, because it begins with an acronym. */
 function nameOf({ name }: BeanType<unknown>): string {
   return /^[A-Z]{2}/.test(name) ? name : name.slice(0, 1).toLowerCase() + name.slice(1)
 }

@@ -1,8 +1,8 @@
 /**
- * What a bean can ask the container for.
+ * Dependency descriptors.
  *
- * A class or a token asks for the one bean of this type. The functions of this module ask for more:
- * a bean by its name, all beans of a type, or a bean that may be missing.
+ * A class or a token requests the one bean of its type. The functions here request a bean by name, all beans
+ * of a type, or an optional bean.
  */
 import { Expression, Template } from '@lockstep/patterns/behavioral/interpreter/expression'
 import { forwarding } from '@lockstep/patterns/structural/proxy'
@@ -10,7 +10,7 @@ import type { BeanFactory } from './bean-factory.ts'
 import type { BeanType, Token } from './bean-type.ts'
 import type { Steps } from './steps.ts'
 
-/** Finds beans for the dependencies of one bean. */
+/** Resolves the dependencies of one bean. */
 export interface Injector {
   /** Finds the bean, and waits until it is ready. */
   get<T>(type: BeanType<T>, name?: string): Steps<T>
@@ -20,11 +20,11 @@ export interface Injector {
   namesOf(type: BeanType<unknown>): readonly string[]
   /** Gives `work` an object whose properties are the beans, by their names. */
   read<T>(work: (beans: object) => T): Steps<T>
-  /** Gives beans also after the bean that asks is finished. */
+  /** A factory for lookups after the requesting bean is finished. */
   readonly later: BeanFactory
 }
 
-/** A value that the container finds for a bean. */
+/** A value that the container resolves for a bean. */
 export class Dependency<T> {
   readonly resolve: (injector: Injector) => Steps<T>
 
@@ -33,13 +33,13 @@ export class Dependency<T> {
   }
 }
 
-/** What a parameter or a property of type `T` can be filled with. */
+/** A dependency descriptor for a parameter or property of type `T`. */
 export type Wanted<T> = BeanType<T> | Dependency<T>
 
-/** What the parameters of a constructor can be filled with, in their order. */
+/** The dependency descriptors for a constructor's parameters, in order. */
 export type WantedAll<P extends readonly unknown[]> = { readonly [K in keyof P]: Wanted<P[K]> }
 
-/** The type of the value that fills a parameter. */
+/** The type to which a dependency resolves. */
 export type Found<W> =
   W extends Dependency<infer T>
     ? T
@@ -51,22 +51,22 @@ export type Found<W> =
         ? T
         : never
 
-/** The types of the values that fill several parameters. */
+/** The types to which several dependencies resolve. */
 export type FoundAll<W extends readonly unknown[]> = { readonly [K in keyof W]: Found<W[K]> }
 
-/** Asks for the bean with a name, which must have the type. */
+/** Injects the bean with a name, which must have the type. */
 export function named<T>(type: BeanType<T>, name: string): Dependency<T> {
   return new Dependency((injector) => injector.get(type, name))
 }
 
-/** Asks for a bean that may be missing. */
+/** Injects a bean that may be missing. */
 export function optional<T>(type: BeanType<T>, name?: string): Dependency<T | undefined> {
   return new Dependency<T | undefined>(function* (injector) {
     return injector.has(type, name) ? yield* injector.get(type, name) : undefined
   })
 }
 
-/** Asks for all beans of a type, in their order. There may be none. */
+/** Injects all beans of a type, in their order. There may be none. */
 export function all<T>(type: BeanType<T>): Dependency<readonly T[]> {
   return new Dependency(function* (injector) {
     const beans: T[] = []
@@ -76,23 +76,23 @@ export function all<T>(type: BeanType<T>): Dependency<readonly T[]> {
 }
 
 /**
- * Asks for an object that finds the bean anew for each call of a method, and not before.
+ * Injects a proxy that looks the bean up on each method call, and not before.
  *
- * It breaks circles of constructors. It also lets a singleton use a bean of a request or a session.
+ * It breaks constructor cycles, and lets a singleton use a request- or session-scoped bean.
  */
 export function lazy<T extends object>(type: BeanType<T>, name?: string): Dependency<T> {
   return now(({ later }) => forwarding(() => later.getBean(type, name)))
 }
 
-/** Gives a bean whenever its owner asks. */
+/** Looks up a bean on demand. */
 export interface BeanProvider<T> {
-  /** Returns the bean at once. @throws {BeanError} `asynchronous` if the bean is not ready. */
+  /** Returns the bean synchronously. @throws {BeanError} `asynchronous` if the bean is not ready. */
   getBean(): T
   /** Waits for the bean. */
   getBeanAsync(): Promise<T>
 }
 
-/** Asks for a provider, from which a bean takes as many prototypes as it needs. */
+/** Injects a provider, from which a bean takes as many prototypes as it needs. */
 export function provider<T>(type: BeanType<T>, name?: string): Dependency<BeanProvider<T>> {
   return now(({ later }) => ({
     getBean: () => later.getBean(type, name),
@@ -100,17 +100,17 @@ export function provider<T>(type: BeanType<T>, name?: string): Dependency<BeanPr
   }))
 }
 
-/** Fills a parameter or a property with a value that is not a bean. */
+/** Injects a value that is not a bean. */
 export function constant<T>(value: T): Dependency<T> {
   return now(() => value)
 }
 
 /**
- * Fills a parameter with the value of an expression over all beans, such as `#{settings.port + 1}`.
+ * Injects the value of an expression over all beans, such as `#{settings.port + 1}`.
  *
- * With text around the braces, the value is a text. The language is that of
- * `@lockstep/patterns/behavioral/interpreter/expression`. An expression reads getters and calls methods
- * of beans. So its text comes from the author of the program, and never from its users.
+ * With text around the braces, the value is a string. The language is that of
+ * `@lockstep/patterns/behavioral/interpreter/expression`. An expression reads getters and calls methods of
+ * beans. So it must never come from user input.
  *
  * @throws {ExpressionError} `syntax`
  */
@@ -136,7 +136,7 @@ function evaluatorOf(text: string): (beans: object) => unknown {
       : whole.evaluate(beans, { access: 'open' })
 }
 
-/** The expression of a text that has nothing else, such as `#{a}` but not `#{a}, #{b}`. */
+/** Parses a template that is a single expression, such as `#{a}` but not `#{a}, #{b}`. */
 function wholeExpression(text: string): Expression | undefined {
   if (!text.startsWith('#{') || !text.endsWith('}')) return undefined
   try {

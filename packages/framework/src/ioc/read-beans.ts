@@ -1,12 +1,12 @@
-import type { Ending, Steps } from './steps.ts'
+import type { SyncDeferred, Steps } from './steps.ts'
 
-/** What `find` knows of a bean: the bean, the end to wait for, or nothing. */
-export type FoundBean = { readonly bean: unknown } | { readonly ending: Ending } | undefined
+/** The result of a lookup: the bean, the `SyncDeferred` to wait for, or nothing. */
+export type FoundBean = { readonly bean: unknown } | { readonly deferred: SyncDeferred } | undefined
 
 /**
- * Lets `work` read beans as the properties of one object. Only the beans that it reads are made.
+ * Lets `work` read beans as the properties of one object. Only the beans that it reads are created.
  *
- * If a bean is not ready, the work is started again when the bean is.
+ * If a bean is not ready, `work` is rerun once it is.
  */
 export function* readBeans<T>(
   find: (name: string) => FoundBean,
@@ -14,7 +14,7 @@ export function* readBeans<T>(
 ): Steps<T> {
   const known = new Map<PropertyKey, unknown>()
   for (;;) {
-    let missing: { readonly name: PropertyKey; readonly ending: Ending } | undefined
+    let missing: { readonly name: PropertyKey; readonly deferred: SyncDeferred } | undefined
     const getOwnPropertyDescriptor = (
       _: object,
       name: PropertyKey,
@@ -23,7 +23,7 @@ export function* readBeans<T>(
       if (found === undefined) return undefined
       if ('bean' in found)
         return { value: found.bean, configurable: true, enumerable: true, writable: true }
-      missing = { name, ending: found.ending }
+      missing = { name, deferred: found.deferred }
       throw new Error(`the bean ${String(name)} is not ready`)
     }
     try {
@@ -31,6 +31,6 @@ export function* readBeans<T>(
     } catch (error) {
       if (missing === undefined) throw error
     }
-    known.set(missing.name, yield missing.ending)
+    known.set(missing.name, yield missing.deferred)
   }
 }

@@ -6,7 +6,7 @@ import type { BeanDefinition } from './definition.ts'
 export class BeanRegistry {
   readonly #definitions = new Map<string, BeanDefinition>()
   readonly #namesByAlias = new Map<string, string>()
-  /** What a search by type finds, for tokens and for classes. Made anew by the first search after a `replace`. */
+  /** The index by type. The first lookup after a `replace` rebuilds it. */
   #candidates: Candidates | undefined
 
   /** All definitions, in the order of their registration. */
@@ -19,7 +19,7 @@ export class BeanRegistry {
     this.#set(definition, undefined)
   }
 
-  /** Puts a definition in the place of the one with the same name. @throws {BeanError} `no-such-bean` */
+  /** Replaces the definition with the same name. @throws {BeanError} `no-such-bean` */
   replace(definition: BeanDefinition): void {
     const old = this.#definitions.get(definition.name)
     if (old === undefined) throw noSuchBean(definition.name)
@@ -69,7 +69,7 @@ class Candidates {
     for (const type of definition.types) {
       this.#addAs(type, definition)
       if (typeof type !== 'function') continue
-      // A bean is also found by all classes above its own.
+      // A bean is also indexed under its superclasses.
       let above = Reflect.getPrototypeOf(Reflect.get(type, 'prototype') as object)
       for (; above !== null; above = Reflect.getPrototypeOf(above))
         this.#addAs(above.constructor, definition)
@@ -96,8 +96,7 @@ class Candidates {
 }
 
 /**
- * Chooses one of the beans that fit: the only one, then the primary one, then the one that is called
- * like the property to fill.
+ * Chooses among candidates: the only one, then the primary one, then the one named like the property.
  *
  * @throws {BeanError} `no-unique-bean` if there is no reason to prefer one of them.
  */
@@ -109,10 +108,10 @@ export function chooseFor(
   if (candidates.length < 2) return candidates[0]
   const primary = candidates.filter(({ isPrimary }) => isPrimary)
   if (primary.length === 1) return primary[0]
-  const namesake = candidates.find(({ name, aliases }) =>
+  const sameName = candidates.find(({ name, aliases }) =>
     [name, ...aliases].includes(property ?? ''),
   )
-  if (primary.length === 0 && namesake !== undefined) return namesake
+  if (primary.length === 0 && sameName !== undefined) return sameName
   const names = (primary.length === 0 ? candidates : primary).map(({ name }) => name)
   throw new BeanError([type.name], {
     code: 'no-unique-bean',
@@ -123,9 +122,9 @@ export function chooseFor(
 }
 
 /** The error for a name or a type that no bean has. */
-export function noSuchBean(asked: string | BeanType<unknown>): BeanError {
-  const isName = typeof asked === 'string'
-  return new BeanError([isName ? asked : asked.name], {
+export function noSuchBean(lookup: string | BeanType<unknown>): BeanError {
+  const isName = typeof lookup === 'string'
+  return new BeanError([isName ? lookup : lookup.name], {
     code: 'no-such-bean',
     problem: isName ? 'no bean has this name' : 'no bean has this type',
     remedy: 'register one, or ask for it by optional(…)',

@@ -2,21 +2,21 @@ import type { AsyncVariable } from '@lockstep/process/internal'
 import { asyncVariable } from './async-variable.ts'
 import { BeanStore } from './bean-store.ts'
 
-/** Says in which store the beans of a scope live at this moment. */
+/** Provides the current store of a scope's beans. */
 export interface Scope {
-  /** Returns undefined if the code that asks does not run in the scope. */
+  /** Returns undefined if the calling code does not run in the scope. */
   current(): BeanStore | undefined
 }
 
 /**
- * Takes over the end of a scope, and returns whether it has. A server sets it around a request's scopes,
- * because a streamed body is still being made when their work has returned.
+ * Defers the end of a scope, and returns whether it did. A server sets it around a request's scopes, because
+ * a streamed body is still being produced after the handler returns.
  */
-export const postponing: AsyncVariable<((end: () => Promise<void>) => boolean) | undefined> =
+export const deferScopeEnd: AsyncVariable<((end: () => Promise<void>) => boolean) | undefined> =
   asyncVariable()
 
 /**
- * A scope that follows work through `await`: a request, a session, a job.
+ * A scope that propagates across `await`: a request, a session, a job.
  *
  * A request has a new store, and a session keeps its store from one request to the next.
  */
@@ -30,7 +30,7 @@ export class WorkScope implements Scope {
   /**
    * Runs work with a store of its own, and destroys the beans of the store at the end.
    *
-   * If the work fails, its error counts, and not one of the end.
+   * If the work fails, its error takes precedence over destruction errors.
    */
   async run<R>(work: () => R | Promise<R>): Promise<R> {
     const store = new BeanStore()
@@ -41,11 +41,11 @@ export class WorkScope implements Scope {
       await store.close().catch(() => undefined)
       throw error
     }
-    if (postponing.getStore()?.(() => store.close()) !== true) await store.close()
+    if (deferScopeEnd.getStore()?.(() => store.close()) !== true) await store.close()
     return result
   }
 
-  /** Runs work with a store that lives on. Its owner closes the store. */
+  /** Runs work with a store that outlives it. Its owner closes the store. */
   runIn<R>(store: BeanStore, work: () => R): R {
     return this.#stores.run(store, work)
   }

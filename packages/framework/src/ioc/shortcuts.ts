@@ -6,23 +6,23 @@ import { methodOf } from './callbacks.ts'
 import { type BeanDefinition, noProperties } from './definition.ts'
 import { Dependency } from './dependency.ts'
 
-type Asked = string | BeanType<unknown>
+type Lookup = string | BeanType<unknown>
 
-/** Gives a bean without a search, and without a `Creation`. */
+/** A fast path to a bean, without a lookup or a `Creation`. */
 interface Shortcut {
   readonly singleton: unknown
   readonly construct: (() => unknown) | undefined
 }
 
-/** What a factory lets its shortcuts see. */
+/** The parts of a factory that shortcuts use. */
 interface Factory {
-  readonly find: (asked: Asked) => BeanDefinition | undefined
+  readonly find: (lookup: Lookup) => BeanDefinition | undefined
   readonly singletons: BeanStore
   readonly awareMethods: ReadonlyMap<string, unknown>
   readonly postProcessors: readonly BeanPostProcessor[]
 }
 
-/** The methods of a post-processor that the making of a prototype calls. */
+/** The post-processor methods that creating a prototype calls. */
 const hooks = [
   'postProcessBeforeInstantiation',
   'postProcessMergedBeanDefinition',
@@ -33,14 +33,14 @@ const hooks = [
 ] as const
 
 /**
- * Remembers how a factory has answered, as Spring remembers a resolved constructor.
+ * Caches a factory's lookups, as Spring caches a resolved constructor.
  *
  * A finished singleton has a shortcut. A prototype has one if it needs only its constructor, every
- * post-processor ignores it, and all its dependencies have one. The first request takes the long way,
- * which finds circles and mistakes.
+ * post-processor ignores it, and all its dependencies have one. The first request takes the slow path, which
+ * detects cycles and errors.
  */
 export class Shortcuts {
-  readonly #known = new Map<Asked, Shortcut>()
+  readonly #known = new Map<Lookup, Shortcut>()
   /** Whether the prototypes of a definition need only their constructor. */
   readonly #plain = new Map<BeanDefinition, boolean>()
   readonly #factory: Factory
@@ -51,33 +51,33 @@ export class Shortcuts {
   }
 
   /** Returns the bean, or undefined if no shortcut is known. */
-  give(asked: Asked): unknown {
-    const shortcut = this.#known.get(asked)
+  give(lookup: Lookup): unknown {
+    const shortcut = this.#known.get(lookup)
     return shortcut === undefined ? undefined : beanBy(shortcut)
   }
 
-  /** Judges the prototypes of a definition by the first of them. */
+  /** Decides from a definition's first prototype whether its constructor is enough. */
   note(definition: BeanDefinition, bean: unknown): void {
     if (definition.isConstructed && !this.#plain.has(definition))
       this.#plain.set(definition, isPlain(definition, bean, this.#factory))
   }
 
   /** Looks for a shortcut for a request that has just succeeded. */
-  learn(asked: Asked): Shortcut | undefined {
-    const definition = this.#isClosed ? undefined : this.#factory.find(asked)
+  learn(lookup: Lookup): Shortcut | undefined {
+    const definition = this.#isClosed ? undefined : this.#factory.find(lookup)
     const shortcut = definition === undefined ? undefined : this.#shortcutTo(definition)
-    if (shortcut !== undefined) this.#known.set(asked, shortcut)
+    if (shortcut !== undefined) this.#known.set(lookup, shortcut)
     return shortcut
   }
 
-  /** Forgets everything, because the factory may answer otherwise from now on. */
+  /** Invalidates the cache, because lookups may now resolve differently. */
   forget(): void {
     if (this.#known.size + this.#plain.size === 0) return
     this.#known.clear()
     this.#plain.clear()
   }
 
-  /** Forgets everything, and learns nothing more. */
+  /** Clears and disables the cache. */
   close(): void {
     this.#isClosed = true
     this.forget()
@@ -89,11 +89,11 @@ export class Shortcuts {
       return bean === undefined ? undefined : { singleton: bean, construct: undefined }
     }
     if (this.#plain.get(definition) !== true) return undefined
-    const parts = definition.dependencies.map((wanted) =>
+    const dependencies = definition.dependencies.map((wanted) =>
       wanted instanceof Dependency ? undefined : (this.#known.get(wanted) ?? this.learn(wanted)),
     )
-    return parts.every((part) => part !== undefined)
-      ? { singleton: undefined, construct: constructing(definition, parts) }
+    return dependencies.every((dependency) => dependency !== undefined)
+      ? { singleton: undefined, construct: constructorOf(definition, dependencies) }
       : undefined
   }
 }
@@ -119,15 +119,18 @@ function beanBy({ singleton, construct }: Shortcut): unknown {
   return construct === undefined ? singleton : construct()
 }
 
-function constructing({ name, create }: BeanDefinition, parts: readonly Shortcut[]): () => unknown {
-  const [first, second, third] = parts
+function constructorOf(
+  { name, create }: BeanDefinition,
+  dependencies: readonly Shortcut[],
+): () => unknown {
+  const [first, second, third] = dependencies
   return () => {
     try {
-      // A list of arguments would cost as much as most constructors.
+      // An argument array would cost as much as most constructors.
       if (first === undefined) return create()
       if (second === undefined) return create(beanBy(first))
       if (third === undefined) return create(beanBy(first), beanBy(second))
-      return create(...parts.map(beanBy))
+      return create(...dependencies.map(beanBy))
     } catch (error) {
       throw BeanError.in(name, error)
     }

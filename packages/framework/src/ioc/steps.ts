@@ -1,22 +1,22 @@
 /**
- * Work that waits only where it must. It yields what it waits for.
+ * A coroutine that yields whatever it must wait for.
  *
- * Work that never waits is done within one call, so most beans need no turn of the event loop.
+ * One that never waits completes synchronously, so most beans need no turn of the event loop.
  */
-export type Steps<T> = Generator<PromiseLike<unknown> | Ending, T, unknown>
+export type Steps<T> = Generator<PromiseLike<unknown> | SyncDeferred, T, unknown>
 
-/** Goes on with the work after a wait. */
+/** The continuations of a wait. */
 interface Listener {
   readonly onValue: (value: unknown) => void
   readonly onError: (error: unknown) => void
 }
 
 /**
- * The end of some work. A listener hears of it at once, and not in a later turn as with a promise.
+ * A deferred result that, unlike a promise, notifies its listener synchronously.
  *
- * So beans that wait for each other can be finished within one synchronous call.
+ * So beans that wait for each other can be finished within one call.
  */
-export class Ending {
+export class SyncDeferred {
   #outcome: { readonly value: unknown } | { readonly error: unknown } | undefined
   #listener: Listener | undefined
 
@@ -30,7 +30,7 @@ export class Ending {
     this.#listener?.onError(error)
   }
 
-  /** Tells the one listener of the end, which may have been already. */
+  /** Sets the only listener, and calls it immediately if the result is already known. */
   tell(listener: Listener): void {
     this.#listener = listener
     if (this.#outcome === undefined) return
@@ -39,9 +39,9 @@ export class Ending {
   }
 }
 
-/** Turns an `Ending` into a promise, for callers who await it. Other values stay as they are. */
+/** Turns an `SyncDeferred` into a promise, for callers who await it. Other values stay as they are. */
 export function awaitable(value: unknown): unknown {
-  if (!(value instanceof Ending)) return value
+  if (!(value instanceof SyncDeferred)) return value
   return new Promise((onValue, onError) => value.tell({ onValue, onError }))
 }
 
@@ -56,43 +56,43 @@ export function* ready(value: unknown): Steps<unknown> {
   return isThenable(value) ? yield value : value
 }
 
-/** Hears of the end of steps. */
+/** Receives the result of a coroutine. */
 interface Driver extends Listener {
-  /** Runs each part between two waits. */
-  readonly enter: <R>(part: () => R) => R
+  /** Wraps each resumption of the coroutine. */
+  readonly enter: <R>(resume: () => R) => R
 }
 
 type Step = ReturnType<Steps<unknown>['next']>
 
-/** The call stack holds some hundred beans that ask for each other. Deeper work goes on in a microtask. */
+/** The call stack fits a few hundred nested creations. Deeper ones continue in a microtask. */
 const depthMax = 250
 let depth = 0
 
-/** Runs steps, beginning with `part`. Returns when they wait, or when they are done. */
+/** Runs a coroutine, beginning with `resume`, until it waits or completes. */
 export function drive(
   steps: Steps<unknown>,
   driver: Driver,
-  part = (): Step => steps.next(),
+  resume = (): Step => steps.next(),
 ): void {
-  if (depth === depthMax) return void Promise.resolve().then(() => drive(steps, driver, part))
+  if (depth === depthMax) return void Promise.resolve().then(() => drive(steps, driver, resume))
   depth++
   try {
-    advance(steps, driver, part)
+    advance(steps, driver, resume)
   } finally {
     depth--
   }
 }
 
-function advance(steps: Steps<unknown>, driver: Driver, part: () => Step): void {
+function advance(steps: Steps<unknown>, driver: Driver, resume: () => Step): void {
   let step: Step
   try {
-    step = driver.enter(part)
+    step = driver.enter(resume)
   } catch (error) {
     return driver.onError(error)
   }
   if (step.done === true) return driver.onValue(step.value)
   const onValue = (found: unknown): void => drive(steps, driver, () => steps.next(found))
   const onError = (error: unknown): void => drive(steps, driver, () => steps.throw(error))
-  if (step.value instanceof Ending) step.value.tell({ onValue, onError })
+  if (step.value instanceof SyncDeferred) step.value.tell({ onValue, onError })
   else void Promise.resolve(step.value).then(onValue, onError)
 }

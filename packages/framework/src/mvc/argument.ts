@@ -1,10 +1,10 @@
-/** Where the parameters of a handler method come from. */
-import { expectedBy, isMissing, readStrictly } from '../ioc/read-text.ts'
+/** Argument resolvers for handler methods. */
+import { expectedBy, isMissing, readStrictly } from '../ioc/converters.ts'
 import type { Exchange } from './exchange.ts'
 import { formOf } from './form.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
-/** Finds the value of one parameter in a request. */
+/** Resolves one handler argument from a request. */
 export class Argument<T> {
   readonly resolve: (exchange: Exchange) => T | Promise<T>
   /** The variable that the path of its mapping must have, if any. */
@@ -21,10 +21,10 @@ export type ValuesOf<A extends readonly Argument<unknown>[]> = {
   readonly [K in keyof A]: A[K] extends Argument<infer T> ? T : never
 }
 
-/** Turns a text into the wanted type. It throws or returns `NaN` if it cannot. `Number` and `Boolean` are strict. */
+/** Converts a string. It throws or returns `NaN` if it cannot. `Number` and `Boolean` are strict. */
 export type Read<T> = (text: string) => T
 
-/** A variable of the path. */
+/** A path variable. */
 export function pathVariable(name: string): Argument<string>
 export function pathVariable<T>(name: string, read: Read<T>): Argument<T>
 export function pathVariable(name: string, read: Read<unknown> = String): Argument<unknown> {
@@ -32,7 +32,7 @@ export function pathVariable(name: string, read: Read<unknown> = String): Argume
   return new Argument(({ pathVariables }) => valueOf(what, pathVariables[name], read, []), name)
 }
 
-/** A parameter of the query, and the first one if there are several. */
+/** A query parameter. If it is repeated, the first value is used. */
 export function requestParam(name: string): Argument<string>
 export function requestParam<T>(
   name: string,
@@ -49,7 +49,7 @@ export function requestParam(
   return new Argument(({ request }) => valueOf(what, request.query.get(name)?.[0], read, fallback))
 }
 
-/** A header. Its name may have any letters. */
+/** A request header. Its name is case-insensitive. */
 export function requestHeader(name: string): Argument<string>
 export function requestHeader<T>(
   name: string,
@@ -66,7 +66,7 @@ export function requestHeader(
   return new Argument(({ request }) => valueOf(what, request.headers[key], read, fallback))
 }
 
-/** What any library of schemas offers that follows https://standardschema.dev. */
+/** A schema of any library that implements https://standardschema.dev. */
 export interface StandardSchema<T> {
   readonly '~standard': {
     readonly validate: (value: unknown) => Validated<T> | Promise<Validated<T>>
@@ -82,12 +82,12 @@ interface Issue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined
 }
 
-/** The body, checked by a schema. */
+/** The body, validated by a schema. */
 export function requestBody<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async (exchange) => validated(schema, await exchange.readBody()))
 }
 
-/** The fields of a form, checked by a schema. A repeated field is an array, and an upload is a `File`. */
+/** The fields of a form, validated by a schema. A repeated field is an array, and an upload is a `File`. */
 export function requestForm<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async ({ request }) => validated(schema, await formOf(request)))
 }

@@ -1,4 +1,4 @@
-/** What `joinCallers` needs of a dispatcher, beyond the interfaces of its strategies. */
+/** Dispatcher hooks for `joinCallers`, beyond the strategy interfaces. */
 import type { Exchange } from './exchange.ts'
 import type { HandlerMapping } from './handler.ts'
 import type { HandlerInterceptor } from './handler-interceptor.ts'
@@ -9,8 +9,8 @@ export type AroundDispatch = (
   dispatch: () => Promise<WebAnswer>,
 ) => Promise<WebAnswer>
 
-/** The interceptors that also surround all others, the exception resolvers and the view. */
+/** The interceptors that also wrap all others, the exception resolvers and the view. */
 export const aroundDispatches: WeakMap<HandlerInterceptor, AroundDispatch> = new WeakMap()
 
-/** The mappings that are asked before the controllers, so that no pattern of a route hides their paths. */
+/** The mappings that are tried before the controllers, so that no route pattern shadows their paths. */
 export const leadingMappings: WeakSet<HandlerMapping> = new WeakSet()

@@ -1,8 +1,8 @@
 /**
- * A front controller: one object takes all requests, and asks others what to do with each of them.
+ * A front controller: one object receives all requests, and delegates each step.
  *
  * ```text
- * request ──▶ handler mapping ──▶ preHandle ──▶ handler adapter ──▶ postHandle ──▶ view ──▶ answer
+ * request ──▶ handler mapping ──▶ preHandle ──▶ handler adapter ──▶ postHandle ──▶ view ──▶ response
  *                                    │                 │                                     ▲
  *                                    └──── error ──────┴──▶ exception resolver ──────────────┘
  * ```
@@ -11,8 +11,8 @@
  *
  * When not to use it: for a few routes without beans. One function with a `switch` is enough.
  *
- * Lockstep has three patterns here. Adapters call the handlers, converters and views are strategies, and
- * the interceptors are a chain of responsibility.
+ * Lockstep uses three patterns here. Adapters call the handlers, converters and views are strategies, and the
+ * interceptors are a chain of responsibility.
  */
 import { all, beanMethod, type Configuration } from '../ioc/index.ts'
 import type { WebRequest } from './web-request.ts'
@@ -20,7 +20,7 @@ import type { WebAnswer } from './web-answer.ts'
 import { aroundDispatches, leadingMappings } from './dispatch-hooks.ts'
 import { Exchange } from './exchange.ts'
 import {
-  answerOf,
+  responseOf,
   type Handler,
   HandlerAdapter,
   HandlerMapping,
@@ -30,15 +30,15 @@ import {
 import { HandlerExceptionResolver, nearestFirst, problem } from './handler-exception-resolver.ts'
 import { HandlerExecutionChain, HandlerInterceptor } from './handler-interceptor.ts'
 import { ModelAndView } from './handler-result.ts'
-import { type Head, joinedHead, withHead } from './headers.ts'
-import { HttpMessageConverter, usualConverters } from './http-message-converter.ts'
+import { type Head, mergeHeads, withHead } from './headers.ts'
+import { HttpMessageConverter, defaultConverters } from './http-message-converter.ts'
 import { withNormalPath } from './normal-path.ts'
 import { Controller, RequestMappingHandlerMapping } from './request-mapping.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import { adopt, release } from './streamed-body.ts'
 import { ViewResolver } from './view-resolver.ts'
 
-/** The parts of a dispatcher. It asks the parts of each kind in their order. */
+/** A dispatcher's strategies. Those of each kind are tried in order. */
 export interface DispatcherStrategies {
   readonly handlerMappings: readonly HandlerMapping[]
   readonly handlerAdapters: readonly HandlerAdapter[]
@@ -51,8 +51,8 @@ export interface DispatcherStrategies {
 type Outcome = { readonly result: ModelAndView | WebAnswer } | { readonly error: unknown }
 
 /**
- * A request can still fail while its answer is sent. A server's request with this key gets its exchange
- * there, which costs the garbage collector far less than a weak map.
+ * A request can still fail while its response is sent. So a request with this key stores its exchange there,
+ * which costs the garbage collector far less than a weak map.
  */
 export const exchangeKey: unique symbol = Symbol('exchange')
 
@@ -62,10 +62,10 @@ export type ServedRequest = WebRequest & { [exchangeKey]: Exchange | undefined }
 /** The headers that interceptors have set for a request that failed. Without those of CORS, a browser hides the status. */
 export function headAfterFailure(request: ServedRequest): Head {
   const exchange = request[exchangeKey]
-  return exchange === undefined ? { headers: {} } : joinedHead(exchange)
+  return exchange === undefined ? { headers: {} } : mergeHeads(exchange)
 }
 
-/** Takes all requests of a program. */
+/** The front controller for all of an application's requests. */
 export class DispatcherServlet {
   protected readonly strategies: DispatcherStrategies
   readonly #dispatch: (exchange: Exchange) => Promise<WebAnswer>
@@ -81,18 +81,18 @@ export class DispatcherServlet {
   }
 
   /**
-   * Answers a request. Rejects with an error of the program that no exception resolver knows, and the
-   * server then answers with status 500. Streams that are not part of the answer are ended.
+   * Handles a request. Rejects with an application error that no exception resolver handles, and the server
+   * then responds with status 500. Streams that are not part of the response are closed.
    */
   async service(request: WebRequest): Promise<WebAnswer> {
     const exchange = new Exchange(withNormalPath(request), this.strategies.converters)
     if (exchangeKey in request) request[exchangeKey] = exchange
-    let answer: WebAnswer | undefined
+    let response: WebAnswer | undefined
     try {
-      answer = await this.#dispatch(exchange)
-      return withHead(answer, joinedHead(exchange, answer))
+      response = await this.#dispatch(exchange)
+      return withHead(response, mergeHeads(exchange, response))
     } finally {
-      release(exchange, answer?.body)
+      release(exchange, response?.body)
     }
   }
 
@@ -109,18 +109,18 @@ export class DispatcherServlet {
     } catch (error) {
       outcome = { error }
     }
-    let answer: WebAnswer
+    let response: WebAnswer
     try {
-      answer = await this.processDispatchResult(exchange, outcome)
-      adopt(exchange, answer.body)
+      response = await this.processDispatchResult(exchange, outcome)
+      adopt(exchange, response.body)
     } catch (error) {
       await chain?.triggerAfterCompletion(exchange, error)
       throw error
     }
-    if (chain === undefined || chain.isEmpty) return answer
+    if (chain === undefined || chain.isEmpty) return response
     const [failure] = await chain.triggerAfterCompletion(exchange)
     if (failure !== undefined) throw failure
-    return answer
+    return response
   }
 
   #getHandler(exchange: Exchange): Handler {
@@ -148,7 +148,7 @@ export class DispatcherServlet {
   ): Promise<ModelAndView | WebAnswer> {
     const decision = await chain.applyPreHandle(exchange)
     if (decision !== true)
-      return answerOf(
+      return responseOf(
         decision === false ? undefined : decision,
         exchange,
         this.strategies.converters,
@@ -176,10 +176,10 @@ export class DispatcherServlet {
     try {
       for (const resolver of this.strategies.exceptionResolvers) {
         const result: unknown = await resolver.resolveException(error, exchange)
-        if (result !== undefined) return answerOf(result, exchange, this.strategies.converters)
+        if (result !== undefined) return responseOf(result, exchange, this.strategies.converters)
       }
     } catch (refusal) {
-      // The client may accept no form of the resolver's answer.
+      // The client may accept no media type of the resolver's response.
       return problem(refusal)
     }
     return problem(error)
@@ -224,7 +224,7 @@ export const webMvc: Configuration = {
         ownConverters,
         returnValueHandlers,
       ) => {
-        const converters = [...ownConverters, ...usualConverters]
+        const converters = [...ownConverters, ...defaultConverters]
         return new DispatcherServlet({
           handlerMappings: [
             ...mappings.filter((one) => leadingMappings.has(one)),

@@ -2,16 +2,16 @@ import type { HttpMessageConverter } from './http-message-converter.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import type { WebRequest } from './web-request.ts'
 
-/** One request on its way through a dispatcher. */
+/** The state of one request while it is dispatched. */
 export class Exchange {
   readonly request: WebRequest
-  /** The variables of the path pattern that fits. */
+  /** The variables of the path pattern that matches. */
   pathVariables: Readonly<Record<string, string>> = {}
-  /** Headers for the answer, whoever makes it. */
+  /** Headers to add to the response, whichever component produces it. */
   readonly headers: Record<string, string> = {}
-  /** Values of `set-cookie` for the answer. Add to this list, so that no cookie replaces another. */
+  /** Values of `set-cookie` for the response. Add to this list, so that no cookie replaces another. */
   readonly cookies: string[] = []
-  /** Notes of interceptors, for each other and for handlers. */
+  /** Request attributes, shared by interceptors and handlers. */
   readonly attributes: Map<string, unknown> = new Map()
   readonly #converters: readonly HttpMessageConverter[]
 
@@ -23,7 +23,7 @@ export class Exchange {
   /**
    * Reads the body by its content type.
    *
-   * @throws {ResponseStatusError} 415 if nobody can read this type, and 400 if the body is malformed.
+   * @throws {ResponseStatusError} 415 if no converter can read this type, and 400 if the body is malformed.
    */
   async readBody(): Promise<unknown> {
     const type = (this.request.headers['content-type'] ?? '').split(';', 1)[0]?.trim().toLowerCase()

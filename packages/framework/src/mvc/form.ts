@@ -35,7 +35,7 @@ export async function formOf(request: WebRequest): Promise<Readonly<Record<strin
   )
 }
 
-/** The platform's parser knows only UTF-8, and replaces other bytes without an error. */
+/** The platform's parser knows only UTF-8, and replaces invalid bytes silently. */
 function urlEncoded(body: Uint8Array, type: string): readonly Field[] {
   const decoder = decoderOf(type)
   const textOf = (part: string): string => {
@@ -64,7 +64,7 @@ async function multipartOf(body: Uint8Array, type: string): Promise<readonly Fie
   const hasReplacement = fields
     .flat()
     .some((one) => typeof one === 'string' && one.includes('\ufffd'))
-  // The parser puts U+FFFD for other bytes. A client may also have sent that character.
+  // The parser substitutes U+FFFD for invalid bytes. A client may also have sent that character.
   if (hasReplacement && !asCharacters(body).includes('\xef\xbf\xbd')) {
     throw new ResponseStatusError(400, 'a field of the form is not UTF-8')
   }

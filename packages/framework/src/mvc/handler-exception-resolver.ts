@@ -1,28 +1,25 @@
 import { type BeanClass, type BeanDefinition, existing, Token } from '../ioc/index.ts'
 import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
-import { joinedHead } from './headers.ts'
+import { mergeHeads } from './headers.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
-/** Makes an answer of an error. */
+/** Converts an error to a response. */
 export interface HandlerExceptionResolver {
-  /**
-   * Returns a resolved error as a handler would return its result, and `undefined` for an error that it
-   * does not know.
-   */
+  /** Returns a result as a handler would, or `undefined` for an error that it does not handle. */
   resolveException(error: unknown, exchange: Exchange): unknown
 }
 
-/** By this type a dispatcher finds the resolvers. The first one that knows an error wins. */
+/** The token by which a dispatcher finds the resolvers. The first one that handles an error wins. */
 export const HandlerExceptionResolver: Token<HandlerExceptionResolver> = new Token(
   'HandlerExceptionResolver',
 )
 
 let handlers = 0
-/** How many classes stand above that of each `exceptionHandler`. */
+/** The inheritance depth of each `exceptionHandler`'s error class. */
 const depths = new WeakMap<HandlerExceptionResolver, number>()
 
-/** Answers all errors of a class. If several handlers fit an error, that of the nearest class wins. */
+/** Handles all errors of a class. If several handlers match an error, that of the nearest class wins. */
 export function exceptionHandler<E>(
   type: BeanClass<E>,
   handle: (error: E, exchange: Exchange) => unknown,
@@ -40,7 +37,7 @@ function depthOf(prototype: unknown): number {
   return prototype === null ? 0 : 1 + depthOf(Object.getPrototypeOf(prototype))
 }
 
-/** Puts the handler of each class before those of the classes above it. Other resolvers keep their places. */
+/** Sorts the handlers of subclasses before those of their superclasses. Other resolvers keep their positions. */
 export function nearestFirst(
   resolvers: readonly HandlerExceptionResolver[],
 ): readonly HandlerExceptionResolver[] {
@@ -51,13 +48,13 @@ export function nearestFirst(
   return resolvers.map((one) => (depths.has(one) ? (sorted.next().value ?? one) : one))
 }
 
-/** Says in JSON what was wrong with a request (RFC 9457). Throws every other error again. */
+/** Renders a `ResponseStatusError` as JSON problem details (RFC 9457). Rethrows any other error. */
 export function problem(error: unknown): WebAnswer {
   if (!(error instanceof ResponseStatusError)) throw error
   const { status, message, headers } = error
   return {
     status,
-    ...joinedHead({ headers: { 'content-type': 'application/problem+json' } }, { headers }),
+    ...mergeHeads({ headers: { 'content-type': 'application/problem+json' } }, { headers }),
     body: JSON.stringify({ status, detail: message }),
   }
 }

@@ -4,27 +4,27 @@ import type { Exchange } from './exchange.ts'
 import type { Handler } from './handler.ts'
 import type { ModelAndView, ResponseEntity } from './handler-result.ts'
 
-/** Sees every request that has a handler, before and after it. */
+/** Runs before and after the handler of every request that has one. */
 export interface HandlerInterceptor {
   /**
-   * Runs before the handler. `true` goes on. `false` ends the request with an empty answer, and an
-   * entity ends it with that.
+   * Runs before the handler. `true` continues. `false` ends the request with an empty response, and an entity
+   * ends it with that.
    */
   preHandle?(exchange: Exchange, handler: Handler): Decision | Promise<Decision>
-  /** Surrounds the handler, the first interceptor outermost. It must call `proceed` at most once. */
+  /** Wraps the handler, the first interceptor outermost. It must call `proceed` at most once. */
   aroundHandle?<Result>(exchange: Exchange, proceed: () => Promise<Result>): Promise<Result>
   /** Runs after the handler if it has not failed, the last interceptor first. It may change a model. */
   postHandle?(exchange: Exchange, result: ModelAndView | WebAnswer): void | Promise<void>
   /**
-   * Runs at the end if `preHandle` has returned `true`, the last interceptor first. `error` is what
-   * nobody has resolved. If this throws, the request fails.
+   * Runs at the end if `preHandle` has returned `true`, the last interceptor first. `error` is the unresolved
+   * error, if any. If this throws, the request fails.
    */
   afterCompletion?(exchange: Exchange, error?: unknown): void | Promise<void>
 }
 
 type Decision = boolean | ResponseEntity
 
-/** By this type a dispatcher finds the interceptors, in their order. */
+/** The token by which a dispatcher finds the interceptors, in their order. */
 export const HandlerInterceptor: Token<HandlerInterceptor> = new Token('HandlerInterceptor')
 
 /** A handler and the interceptors around it, for one request. */
@@ -64,7 +64,7 @@ export class HandlerExecutionChain {
     for (const one of this.#interceptors.toReversed()) await one.postHandle?.(exchange, result)
   }
 
-  /** Ends all interceptors that have begun. Those that fail do not keep the others from it. */
+  /** Calls `afterCompletion` on all interceptors that passed the request, even if some throw. */
   async triggerAfterCompletion(exchange: Exchange, error?: unknown): Promise<readonly unknown[]> {
     const failures: unknown[] = []
     for (const interceptor of this.#interceptors.slice(0, this.#passed).toReversed()) {

@@ -1,6 +1,6 @@
-/** What a handler can return besides a plain value, which becomes the body. */
+/** The results that a handler can return besides a plain value, which becomes the body. */
 
-import { type GivenHeaders, type Head, joinedHead } from './headers.ts'
+import { type GivenHeaders, type Head, mergeHeads } from './headers.ts'
 
 /** A body with its status and headers. */
 export class ResponseEntity {
@@ -13,7 +13,7 @@ export class ResponseEntity {
   /** Give a list for a header that is repeated, such as `set-cookie`. */
   constructor(status: number, body?: unknown, headers: GivenHeaders = {}) {
     const head: Head = Object.values(headers).some(Array.isArray)
-      ? joinedHead({ headers })
+      ? mergeHeads({ headers })
       : { headers: headers as Head['headers'] }
     this.status = status
     this.body = body
@@ -22,7 +22,7 @@ export class ResponseEntity {
   }
 }
 
-/** Sends the client to another address. A header has only ASCII, so other characters become escapes. */
+/** Redirects the client. Non-ASCII characters are percent-encoded, because headers are ASCII. */
 export function redirect(
   location: string,
   status: 301 | 302 | 303 | 307 | 308 = 302,
@@ -32,7 +32,7 @@ export function redirect(
   })
 }
 
-/** The name of a view, and what it shows. An interceptor may change the model. */
+/** A view name and its model. An interceptor may change the model. */
 export class ModelAndView {
   readonly viewName: string
   readonly model: Record<string, unknown>

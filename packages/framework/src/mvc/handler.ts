@@ -4,11 +4,11 @@ import type { Argument } from './argument.ts'
 import type { WebAnswer } from './web-answer.ts'
 import type { Exchange } from './exchange.ts'
 import { ModelAndView, ResponseEntity } from './handler-result.ts'
-import { joinedHead, withHead } from './headers.ts'
-import { type HttpMessageConverter, written, writtenAs } from './http-message-converter.ts'
+import { mergeHeads, withHead } from './headers.ts'
+import { type HttpMessageConverter, serialize, serializeAs } from './http-message-converter.ts'
 import { adopt } from './streamed-body.ts'
 
-/** What handles a request. A handler mapping finds it, and a handler adapter knows how to call it. */
+/** A request handler. A handler mapping finds it, and a handler adapter knows how to call it. */
 export type Handler = object
 
 /** Finds the handler of a request. */
@@ -21,7 +21,7 @@ export interface HandlerMapping {
   getHandler(exchange: Exchange): Handler | undefined
 }
 
-/** By this type a dispatcher finds the mappings. It asks them in their order. */
+/** The token by which a dispatcher finds the mappings. It tries them in order. */
 export const HandlerMapping: Token<HandlerMapping> = new Token('HandlerMapping')
 
 /** Calls handlers of one kind. */
@@ -30,7 +30,7 @@ export interface HandlerAdapter {
   handle(exchange: Exchange, handler: Handler): Promise<ModelAndView | WebAnswer>
 }
 
-/** By this type a dispatcher finds the adapters. */
+/** The token by which a dispatcher finds the adapters. */
 export const HandlerAdapter: Token<HandlerAdapter> = new Token('HandlerAdapter')
 
 /** Lets handler methods return values of a new kind. */
@@ -40,12 +40,12 @@ export interface ReturnValueHandler {
   handleReturnValue(value: unknown, exchange: Exchange): unknown
 }
 
-/** By this type a dispatcher finds the return-value handlers. The first one that supports a value wins. */
+/** The token by which a dispatcher finds the return-value handlers. The first one that supports a value wins. */
 export const ReturnValueHandler: Token<ReturnValueHandler> = new Token('ReturnValueHandler')
 
 /** A method of a bean, with the arguments that it needs. */
 export class HandlerMethod {
-  /** For people: the class and the path. */
+  /** The display name: the class and the path. */
   readonly name: string
   readonly parameters: readonly Argument<unknown>[]
   readonly invoke: (values: readonly unknown[]) => unknown
@@ -61,7 +61,7 @@ export class HandlerMethod {
   }
 }
 
-/** Finds the arguments of a method, calls it, and makes an answer of what it returns. */
+/** Resolves a method's arguments, calls it, and converts its result to a response. */
 export class HandlerMethodAdapter implements HandlerAdapter {
   readonly #converters: readonly HttpMessageConverter[]
   readonly #returnValueHandlers: readonly ReturnValueHandler[]
@@ -86,7 +86,7 @@ export class HandlerMethodAdapter implements HandlerAdapter {
 
   /** Returns what the method returns, or a promise of it if an argument must be waited for. */
   protected invokeHandlerMethod(method: HandlerMethod, exchange: Exchange): unknown {
-    return invoked(method, exchange, [])
+    return resolveAndInvoke(method, exchange, [])
   }
 
   protected handleReturnValue(
@@ -94,27 +94,29 @@ export class HandlerMethodAdapter implements HandlerAdapter {
     exchange: Exchange,
   ): ModelAndView | WebAnswer | Promise<ModelAndView | WebAnswer> {
     const own = this.#returnValueHandlers.find((one) => one.supports(returned))
-    if (own === undefined) return answerOf(returned, exchange, this.#converters)
+    if (own === undefined) return responseOf(returned, exchange, this.#converters)
     return Promise.resolve(own.handleReturnValue(returned, exchange)).then((value) =>
-      answerOf(value, exchange, this.#converters),
+      responseOf(value, exchange, this.#converters),
     )
   }
 }
 
-/** Finds the arguments that follow `values`, each after the one before it is ready, and calls the method. */
-function invoked(method: HandlerMethod, exchange: Exchange, values: unknown[]): unknown {
+/** Resolves the remaining arguments in order, and calls the method. */
+function resolveAndInvoke(method: HandlerMethod, exchange: Exchange, values: unknown[]): unknown {
   const { parameters, invoke } = method
   while (values.length < parameters.length) {
     const value = parameters[values.length]?.resolve(exchange)
     if (isThenable(value))
-      return Promise.resolve(value).then((ready) => invoked(method, exchange, [...values, ready]))
+      return Promise.resolve(value).then((ready) =>
+        resolveAndInvoke(method, exchange, [...values, ready]),
+      )
     values.push(value)
   }
   return invoke(values)
 }
 
-/** Makes an answer of what a handler has returned. */
-export function answerOf(
+/** Converts a handler's return value to a response. */
+export function responseOf(
   returned: unknown,
   exchange: Exchange,
   converters: readonly HttpMessageConverter[],
@@ -122,15 +124,15 @@ export function answerOf(
   if (returned instanceof ModelAndView) return returned
   adopt(exchange, returned)
   const isEntity = returned instanceof ResponseEntity
-  const own = isEntity ? joinedHead(returned) : undefined
+  const own = isEntity ? mergeHeads(returned) : undefined
   // An entity that names its type leaves nothing to negotiate.
   const type = own?.headers['content-type']
   const value = isEntity ? returned.body : returned
   const { headers, body } =
     type === undefined
-      ? written(value, exchange.request.headers['accept'], converters)
-      : writtenAs(value, type, converters)
+      ? serialize(value, exchange.request.headers['accept'], converters)
+      : serializeAs(value, type, converters)
   const status = isEntity ? returned.status : 200
-  const answer = body === undefined ? { status, headers } : { status, headers, body }
-  return own === undefined ? answer : withHead(answer, joinedHead(answer, own))
+  const response = body === undefined ? { status, headers } : { status, headers, body }
+  return own === undefined ? response : withHead(response, mergeHeads(response, own))
 }

@@ -1,16 +1,16 @@
 import type { WebAnswer } from './web-answer.ts'
 
-/** Headers as a program writes them: names in any case, and a list for a header that is repeated. */
+/** Headers as an application writes them: names in any case, and a list for a header that is repeated. */
 export type GivenHeaders = Readonly<Record<string, string | readonly string[]>>
 
-/** The headers and the cookies of an answer. */
+/** The headers and the cookies of a response. */
 export type Head = Pick<WebAnswer, 'headers' | 'cookies'>
 
 /**
- * Joins headers under names in small letters. A later header replaces an earlier one of the same name, but
- * every cookie stays, and so does every name in `vary`.
+ * Merges headers under lowercase names. A later header replaces an earlier one of the same name, but every
+ * cookie stays, and so does every name in `vary`.
  */
-export function joinedHead(
+export function mergeHeads(
   ...heads: readonly { readonly headers: GivenHeaders; readonly cookies?: readonly string[] }[]
 ): Head {
   const headers: Record<string, string> = {}
@@ -36,7 +36,7 @@ function joinedVary(before: string | undefined, more: GivenHeaders[string]): str
   return [...new Map(names.map((name) => [name.toLowerCase(), name])).values()].join(', ')
 }
 
-/** Returns an answer with other headers and cookies. */
-export function withHead(answer: WebAnswer, { headers, cookies }: Head): WebAnswer {
-  return cookies === undefined ? { ...answer, headers } : { ...answer, headers, cookies }
+/** Returns a response with other headers and cookies. */
+export function withHead(response: WebAnswer, { headers, cookies }: Head): WebAnswer {
+  return cookies === undefined ? { ...response, headers } : { ...response, headers, cookies }
 }

@@ -13,12 +13,12 @@ export interface HttpMessageConverter {
   readonly read?: (text: string) => unknown
 }
 
-/** By this type a dispatcher finds the converters. Those of the program come before the usual ones. */
+/** The token by which a dispatcher finds the converters. Custom ones come before the defaults. */
 export const HttpMessageConverter: Token<HttpMessageConverter> = new Token('HttpMessageConverter')
 
 const isBinary = (value: unknown): boolean => value instanceof Uint8Array || isStreamed(value)
 
-/** A bigint becomes its decimal text, because most readers of JSON would round such a number. */
+/** A bigint becomes its decimal string, because most JSON parsers would round such a number. */
 function jsonOf(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'null'
@@ -31,7 +31,7 @@ function jsonOf(value: unknown): string {
 }
 
 /** Real clients write `q=.2`, and name UTF-8 for types that have no charset. RFC 9110 allows neither. */
-function tolerated(accept: string): string {
+function normalizeAccept(accept: string): string {
   if (!accept.includes(';')) return accept
   return accept.replaceAll(/\bq=\./gi, 'q=0.').replaceAll(/; ?charset="?utf-?8"?/gi, '')
 }
@@ -40,20 +40,20 @@ function tolerated(accept: string): string {
 const choices = new Map<string, number>()
 const choicesMax = 100
 
-/** The place of the offer that a client prefers, or -1. */
-function placeOfBest(accept: string, offers: readonly string[]): number {
+/** The index of the offer that a client prefers, or -1. */
+function indexOfBest(accept: string, offers: readonly string[]): number {
   const key = `${offers.join()}\n${accept}`
-  let place = choices.get(key)
-  if (place === undefined) {
-    place = offers.indexOf(negotiate(tolerated(accept), offers) ?? '')
+  let index = choices.get(key)
+  if (index === undefined) {
+    index = offers.indexOf(negotiate(normalizeAccept(accept), offers) ?? '')
     if (choices.size === choicesMax) choices.clear()
-    choices.set(key, place)
+    choices.set(key, index)
   }
-  return place
+  return index
 }
 
-/** Texts, bytes, server-sent events and JSON, in this order. */
-export const usualConverters: readonly HttpMessageConverter[] = [
+/** Strings, bytes, server-sent events and JSON, in this order. */
+export const defaultConverters: readonly HttpMessageConverter[] = [
   {
     mediaType: 'text/plain; charset=utf-8',
     canWrite: (value) => typeof value === 'string',
@@ -79,45 +79,48 @@ export const usualConverters: readonly HttpMessageConverter[] = [
 ]
 
 /**
- * Writes a value in the form that the client prefers. Nothing becomes an empty body.
+ * Serializes a value in the media type that the client prefers. `undefined` becomes an empty body.
  *
- * @throws {ResponseStatusError} 406 if the client accepts no form.
+ * @throws {ResponseStatusError} 406 if the client accepts none.
  */
-export function written(
+export function serialize(
   value: unknown,
   accept: string | undefined,
   converters: readonly HttpMessageConverter[],
 ): Pick<WebAnswer, 'headers' | 'body'> {
   if (value === undefined) return { headers: {} }
-  const able = converters.filter((converter) => converter.canWrite(value))
-  const chosen = able[accept === undefined ? 0 : placeOfBest(accept, offersOf(able))]
+  const writers = converters.filter((converter) => converter.canWrite(value))
+  const chosen = writers[accept === undefined ? 0 : indexOfBest(accept, offersOf(writers))]
   if (chosen === undefined) {
-    throw new ResponseStatusError(406, `the answer can be ${offersOf(able).join(' or ')}`)
+    throw new ResponseStatusError(406, `the answer can be ${offersOf(writers).join(' or ')}`)
   }
-  const headers = { 'content-type': chosen.mediaType, ...(able.length > 1 && { vary: 'Accept' }) }
+  const headers = {
+    'content-type': chosen.mediaType,
+    ...(writers.length > 1 && { vary: 'Accept' }),
+  }
   return { headers, body: chosen.write(value) }
 }
 
 /**
- * Writes a value as the type that its handler has named. A string is JSON already, and is not quoted again. For a
- * type that no converter has, the first one writes that can.
+ * Writes a value as the type that its handler has named. A string is JSON already, and is not quoted again.
+ * An unknown type uses the first converter that can write the value.
  */
-export function writtenAs(
+export function serializeAs(
   value: unknown,
   type: string,
   converters: readonly HttpMessageConverter[],
 ): Pick<WebAnswer, 'headers' | 'body'> {
   if (value === undefined) return { headers: {} }
-  const able = converters.filter((converter) => converter.canWrite(value))
+  const writers = converters.filter((converter) => converter.canWrite(value))
   const writerOf = (wanted: string): HttpMessageConverter | undefined =>
-    able.find(({ mediaType }) => essenceOf(mediaType) === wanted)
+    writers.find(({ mediaType }) => essenceOf(mediaType) === wanted)
   const named =
     writerOf(essenceOf(type)) ?? writerOf(essenceOf(type).replace(/\/.+\+json$/, '/json'))
   const isBody = typeof value === 'string' || isBinary(value)
-  if (isBody && named !== undefined && usualConverters.includes(named)) {
+  if (isBody && named !== undefined && defaultConverters.includes(named)) {
     return { headers: {}, body: value as AnswerBody }
   }
-  return written(value, undefined, named === undefined ? able.slice(0, 1) : [named])
+  return serialize(value, undefined, named === undefined ? writers.slice(0, 1) : [named])
 }
 
 /** A media type without its parameters. */

@@ -7,7 +7,7 @@ import { PathPattern, segmentsOf } from './path-pattern.ts'
 export interface InterceptedPaths {
   /** Default: all paths. */
   readonly include?: readonly string[]
-  /** A path that fits one of these is not intercepted, even if it is included. */
+  /** A path that matches one of these is not intercepted, even if it is included. */
   readonly exclude?: readonly string[]
 }
 
@@ -25,7 +25,7 @@ function patternOf(text: string): PathPattern {
 /**
  * Limits an interceptor to some paths, like Spring's `addPathPatterns` and `excludePathPatterns`.
  *
- * @throws {SyntaxError} if a text is not a pattern, or if `include` is empty.
+ * @throws {SyntaxError} if a string is not a pattern, or if `include` is empty.
  */
 export function mappedInterceptor(
   paths: InterceptedPaths,

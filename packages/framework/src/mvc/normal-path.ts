@@ -1,14 +1,14 @@
 import type { WebRequest } from './web-request.ts'
 
-/** A character that a path in its normal form has only as an escape (RFC 3986, section 3.3). */
+/** A character that a normalized path must percent-encode (RFC 3986, section 3.3). */
 const escaped = /[^\w\-.~!$&'()*+,;=:@/]/
 
-/** What `encodeURIComponent` escapes although a segment may have it. */
+/** The escapes that `encodeURIComponent` adds although a segment allows those characters. */
 const needless = /%(?:24|26|2B|2C|3A|3B|3D|40)/g
 
 /**
- * The one spelling of all paths that routes take for the same (RFC 3986, section 6.2.2). Without it,
- * `/%61dmin` would pass an interceptor that guards `/admin`, and still reach that route.
+ * Normalizes a path's percent-encoding (RFC 3986, section 6.2.2). Without it, `/%61dmin` would pass an
+ * interceptor that guards `/admin`, and still reach that route.
  *
  * A malformed path stays as it is, and routing refuses it.
  */
@@ -23,7 +23,7 @@ export function normalPath(path: string): string {
   }
 }
 
-/** The same request with its path in the normal form. It may come from a server of the program's own. */
+/** The same request with its path normalized. It may come from a custom server. */
 export function withNormalPath(request: WebRequest): WebRequest {
   const path = normalPath(request.path)
   if (path === request.path) return request

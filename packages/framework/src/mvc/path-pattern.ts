@@ -1,7 +1,7 @@
 /**
  * Patterns for the paths of requests.
  *
- * | part | what it stands for |
+ * | part | what it matches |
  * |---|---|
  * | `?` | one character |
  * | `*` | any characters of one segment |
@@ -9,11 +9,11 @@
  * | `{name:[a-z]+}` | the same, if it has this form |
  * | `/**` at the end | any number of segments, also none |
  *
- * A segment with several variables or stars fits at most 255 characters.
+ * A segment with several variables or stars matches at most 255 characters.
  */
 import { ResponseStatusError } from './response-status-error.ts'
 
-/** The characters of one segment, and what each wildcard in it stands for. */
+/** Tokenizes a segment into variables, wildcards and literals. */
 const pieces = /\{(\w+)(?::((?:[^{}]|\{[^{}]*\})+))?\}|[?*]|[^{}?*]+/g
 
 const everything = '/**'
@@ -22,7 +22,7 @@ const lengthMax = 255
 const oneCharacter = '(?:[\\ud800-\\udbff][\\udc00-\\udfff]|[^\\ud800-\\udbff])'
 
 /** A segment with wildcards. Its variables are named groups. */
-interface Form {
+interface WildcardSegment {
   readonly expression: RegExp
   /** The name of the variable, if the segment is nothing but `{name}`. */
   readonly whole: string | undefined
@@ -30,12 +30,12 @@ interface Form {
   readonly isBounded: boolean
 }
 
-/** A pattern that paths fit or not. */
+/** A compiled path pattern. */
 export class PathPattern {
   readonly text: string
   /** The names of its variables. */
   readonly variables: readonly string[]
-  readonly #segments: readonly (string | Form)[]
+  readonly #segments: readonly (string | WildcardSegment)[]
   /** Whether more segments may follow. */
   readonly isPrefix: boolean
 
@@ -52,7 +52,7 @@ export class PathPattern {
     }
   }
 
-  /** Whether only one path fits, which is the text itself. */
+  /** Whether only one path matches, which is the text itself. */
   get isLiteral(): boolean {
     return !this.isPrefix && this.#segments.every((segment) => typeof segment === 'string')
   }
@@ -62,7 +62,7 @@ export class PathPattern {
     return this.#segments.map((segment) => (typeof segment === 'string' ? segment : undefined))
   }
 
-  /** Returns the variables, or `undefined` if the path does not fit. The segments are decoded. */
+  /** Returns the variables, or `undefined` if the path does not match. The segments are decoded. */
   match(path: readonly string[]): Readonly<Record<string, string>> | undefined {
     const { length } = this.#segments
     if (this.isPrefix ? path.length < length : path.length !== length) return undefined
@@ -85,7 +85,7 @@ export class PathPattern {
     return variables
   }
 
-  /** Whether the path fits, or has a segment that is too long to tell. A guard must not let that one pass. */
+  /** Whether the path matches, or has a segment that is too long to tell. A guard must not let that one pass. */
   mayMatch(path: readonly string[]): boolean {
     const { length } = this.#segments
     if (this.isPrefix ? path.length < length : path.length !== length) return false
@@ -166,7 +166,7 @@ function segmentsIn(text: string): readonly string[] {
   return segments
 }
 
-function segmentOf(segment: string, pattern: string): string | Form {
+function segmentOf(segment: string, pattern: string): string | WildcardSegment {
   const found = [...segment.matchAll(pieces)]
   if (found.map(([piece]) => piece).join('') !== segment || segment.includes('**')) {
     throw new SyntaxError(`the path pattern '${pattern}' has a malformed segment '${segment}'`)

@@ -1,28 +1,28 @@
 import type { PathPattern } from './path-pattern.ts'
 
-/** The patterns that begin alike, by their places in the list. */
-class Branch {
-  readonly byText = new Map<string, Branch>()
+/** A trie node. It holds patterns by their indexes in the list. */
+class TrieNode {
+  readonly byText = new Map<string, TrieNode>()
   /** Where the next segment has a wildcard. */
-  byWildcard: Branch | undefined
+  byWildcard: TrieNode | undefined
   readonly ending: number[] = []
-  /** Those that end with `/**`. */
+  /** The patterns that end with `/**` here. */
   readonly open: number[] = []
 }
 
-/** Finds the patterns that a path may fit, in a time that does not grow with the number of the others. */
+/** A trie that finds a path's candidate patterns, in time independent of the number of other patterns. */
 export class PathTree {
-  readonly #root = new Branch()
+  readonly #root = new TrieNode()
 
   constructor(patterns: readonly PathPattern[]) {
-    for (const [place, { literals, isPrefix }] of patterns.entries()) {
-      const branch = literals.reduce(grown, this.#root)
-      const list = isPrefix ? branch.open : branch.ending
-      list.push(place)
+    for (const [index, { literals, isPrefix }] of patterns.entries()) {
+      const node = literals.reduce(childOf, this.#root)
+      const list = isPrefix ? node.open : node.ending
+      list.push(index)
     }
   }
 
-  /** The places of the patterns whose literal segments fit, in ascending order. */
+  /** The indexes of the patterns whose literal segments match, in ascending order. */
   candidatesFor(path: readonly string[]): readonly number[] {
     const found: number[] = []
     collect(this.#root, path, 0, found)
@@ -30,27 +30,27 @@ export class PathTree {
   }
 }
 
-function grown(branch: Branch, segment: string | undefined): Branch {
-  if (segment === undefined) return (branch.byWildcard ??= new Branch())
-  const next = branch.byText.get(segment) ?? new Branch()
-  branch.byText.set(segment, next)
+function childOf(node: TrieNode, segment: string | undefined): TrieNode {
+  if (segment === undefined) return (node.byWildcard ??= new TrieNode())
+  const next = node.byText.get(segment) ?? new TrieNode()
+  node.byText.set(segment, next)
   return next
 }
 
 function collect(
-  branch: Branch | undefined,
+  node: TrieNode | undefined,
   path: readonly string[],
   at: number,
   found: number[],
 ): void {
-  if (branch === undefined) return
-  for (const place of branch.open) found.push(place)
+  if (node === undefined) return
+  for (const index of node.open) found.push(index)
   const text = path[at]
   if (text === undefined) {
-    for (const place of branch.ending) found.push(place)
+    for (const index of node.ending) found.push(index)
     return
   }
   // A look-up computes the hash of the text, even in an empty map.
-  if (branch.byText.size > 0) collect(branch.byText.get(text), path, at + 1, found)
-  collect(branch.byWildcard, path, at + 1, found)
+  if (node.byText.size > 0) collect(node.byText.get(text), path, at + 1, found)
+  collect(node.byWildcard, path, at + 1, found)
 }

@@ -17,7 +17,7 @@ import { bySpecificity, PathPattern, segmentsOf } from './path-pattern.ts'
 import { PathTree } from './path-tree.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 
-/** Sends the requests with a method and a path to a function of `C`. */
+/** Routes requests with a method and a path to a function of `C`. */
 export interface RequestMapping<C> {
   readonly method: string
   readonly pattern: PathPattern
@@ -73,7 +73,7 @@ export interface Controller {
   readonly mappings: readonly RequestMapping<never>[]
 }
 
-/** By this type the handler mapping finds the controllers. */
+/** The token by which the handler mapping finds the controllers. */
 export const Controller: Token<Controller> = new Token('Controller')
 
 /** Lets a bean handle requests. It is looked up for each request, so it may live in the request's scope. */
@@ -91,7 +91,7 @@ export function controller<C>(
   })
 }
 
-interface Mapped {
+interface Route {
   readonly method: string
   readonly pattern: PathPattern
   readonly handler: HandlerMethod
@@ -99,18 +99,18 @@ interface Mapped {
 
 /** Finds the method for a request. The most specific path wins, and then the first one. */
 export class RequestMappingHandlerMapping implements HandlerMapping {
-  readonly #mapped: readonly Mapped[]
+  readonly #routes: readonly Route[]
   readonly #tree: PathTree
   /** Paths without wildcards. No other pattern is more specific. */
-  readonly #literal = new Map<string, Mapped[]>()
+  readonly #literal = new Map<string, Route[]>()
 
   constructor(controllers: readonly Controller[]) {
-    this.#mapped = controllers
-      .flatMap(mappedOf)
+    this.#routes = controllers
+      .flatMap(routesOf)
       .toSorted((a, b) => bySpecificity(a.pattern, b.pattern))
-    refuseDuplicates(this.#mapped)
-    this.#tree = new PathTree(this.#mapped.map(({ pattern }) => pattern))
-    for (const one of this.#mapped) {
+    refuseDuplicates(this.#routes)
+    this.#tree = new PathTree(this.#routes.map(({ pattern }) => pattern))
+    for (const one of this.#routes) {
       if (!one.pattern.isLiteral) continue
       const others = this.#literal.get(one.pattern.text)
       if (others === undefined) this.#literal.set(one.pattern.text, [one])
@@ -120,15 +120,15 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
 
   getHandler(exchange: Exchange): HandlerMethod | undefined {
     const { method, path } = exchange.request
-    const literal = this.#literal.get(path)?.find((one) => takes(one, method))
+    const literal = this.#literal.get(path)?.find((one) => acceptsMethod(one, method))
     if (literal !== undefined) return literal.handler
     const segments = segmentsOf(path)
     const allowed: string[] = []
-    for (const place of this.#tree.candidatesFor(segments)) {
-      const one = this.#mapped[place] as Mapped
+    for (const index of this.#tree.candidatesFor(segments)) {
+      const one = this.#routes[index] as Route
       const pathVariables = one.pattern.match(segments)
       if (pathVariables === undefined) continue
-      if (takes(one, method)) {
+      if (acceptsMethod(one, method)) {
         exchange.pathVariables = pathVariables
         return one.handler
       }
@@ -145,7 +145,7 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
 }
 
 /** Of two mappings that differ at most in the names of their variables, the second would never be called. */
-function refuseDuplicates(mapped: readonly Mapped[]): void {
+function refuseDuplicates(mapped: readonly Route[]): void {
   const known = new Map<string, HandlerMethod>()
   for (const { method, pattern, handler } of mapped) {
     const route = `${method} ${pattern.text.replaceAll(/\{[A-Za-z_]\w*/g, '{')}`
@@ -157,11 +157,11 @@ function refuseDuplicates(mapped: readonly Mapped[]): void {
   }
 }
 
-function takes({ method }: Mapped, asked: string): boolean {
-  return method === asked || (method === 'GET' && asked === 'HEAD')
+function acceptsMethod({ method }: Route, requested: string): boolean {
+  return method === requested || (method === 'GET' && requested === 'HEAD')
 }
 
-function mappedOf({ name, bean, mappings }: Controller): readonly Mapped[] {
+function routesOf({ name, bean, mappings }: Controller): readonly Route[] {
   return mappings.map(({ method, pattern, parameters, handle }) => ({
     method,
     pattern,

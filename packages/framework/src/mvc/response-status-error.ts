@@ -8,11 +8,11 @@ const kinds: Readonly<Record<number, ErrorKind>> = {
   504: 'timeout',
 }
 
-/** Ends a request with a status. The client sees the message. The `code` is `response-status`. */
+/** Fails a request with an HTTP status. The client sees the message. The `code` is `response-status`. */
 export class ResponseStatusError extends LockstepError {
   override readonly name = 'ResponseStatusError'
   readonly status: number
-  /** Headers of the answer, such as `allow`. */
+  /** Headers of the response, such as `allow`. */
   readonly headers: Readonly<Record<string, string>>
 
   constructor(

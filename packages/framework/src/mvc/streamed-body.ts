@@ -1,16 +1,16 @@
 /**
- * A streamed body holds a file or a connection from the moment that a handler returns it, whether
- * or not anybody reads it. And an error of a Node stream without a listener ends the process.
+ * A streamed body holds a file or a connection from the moment that a handler returns it, whether or not
+ * anybody reads it. And an error of a Node stream without a listener crashes the process.
  */
 import type { Exchange } from './exchange.ts'
 import { ResponseEntity } from './handler-result.ts'
 import { isStreamed, type StreamedBody } from './web-answer.ts'
 
-/** The streams that an exchange has seen. Any of them may feed the body of its answer. */
+/** The streams that an exchange has seen. Any of them may feed the body of its response. */
 const seen = new WeakMap<Exchange, Set<StreamedBody>>()
 const sources = new WeakMap<StreamedBody, ReadonlySet<StreamedBody>>()
 
-/** Takes charge of a returned value, if it is a stream or an entity with one. */
+/** Takes ownership of a returned value, if it is a stream or an entity with one. */
 export function adopt(exchange: Exchange, returned: unknown): void {
   const body = returned instanceof ResponseEntity ? returned.body : returned
   if (!isStreamed(body)) return
@@ -21,8 +21,8 @@ export function adopt(exchange: Exchange, returned: unknown): void {
 }
 
 /**
- * Ends the streams of an exchange. If the answer has a streamed `body`, they end with that instead.
- * Otherwise the request has an answer or an error of its own, and their errors do not matter.
+ * Closes the streams of an exchange. If the response has a streamed `body`, they close with that instead.
+ * Otherwise the request has a response or an error of its own, and their errors do not matter.
  */
 export function release(exchange: Exchange, body?: unknown): void {
   const bodies = seen.get(exchange)
@@ -31,7 +31,7 @@ export function release(exchange: Exchange, body?: unknown): void {
   else for (const one of bodies) end(one).catch(() => undefined)
 }
 
-/** Ends a body and the streams that feed it, whether they were read whole, in part or not at all. */
+/** Closes a body and the streams that feed it, whether they were read whole, in part or not at all. */
 export async function discard(body: StreamedBody): Promise<void> {
   await Promise.all([...new Set([body, ...(sources.get(body) ?? [])])].map(end))
 }
@@ -39,6 +39,6 @@ export async function discard(body: StreamedBody): Promise<void> {
 async function end(body: StreamedBody): Promise<void> {
   if (body.destroy !== undefined) body.destroy()
   else if (body.cancel === undefined) await body.return?.()
-  // A web stream that is being read is ended by its reader.
+  // A web stream that is being read is cancelled by its reader.
   else if (body.locked !== true) await body.cancel()
 }

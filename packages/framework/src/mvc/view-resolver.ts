@@ -1,6 +1,6 @@
 import { Token } from '../ioc/index.ts'
 
-/** Shows a model. */
+/** Renders a model. */
 export interface View {
   readonly contentType: string
   render(model: Readonly<Record<string, unknown>>): string | Promise<string>
@@ -11,7 +11,7 @@ export interface ViewResolver {
   resolveViewName(viewName: string): View | undefined | Promise<View | undefined>
 }
 
-/** By this type a dispatcher finds the resolvers. It asks them in their order. */
+/** The token by which a dispatcher finds the resolvers. It tries them in order. */
 export const ViewResolver: Token<ViewResolver> = new Token('ViewResolver')
 
 /** The functions of a template engine that views need. An `Eta` of the package `eta` has them. */
@@ -19,7 +19,7 @@ export interface TemplateEngine {
   renderAsync(template: string, model: object): Promise<string>
 }
 
-/** Views in HTML that are templates of an engine. */
+/** Resolves view names to the HTML templates of an engine. */
 export function templateViews(engine: TemplateEngine): ViewResolver {
   return {
     resolveViewName: (viewName) => ({

@@ -1,7 +1,7 @@
-/** What a body can be made of. The parts of an iterable are sent as they come. */
+/** A response body. The chunks of an iterable are streamed. */
 export type AnswerBody = string | Uint8Array | AsyncIterable<string | Uint8Array>
 
-/** An answer as a server sends it. */
+/** An HTTP response, independent of the server. */
 export interface WebAnswer {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
@@ -10,7 +10,7 @@ export interface WebAnswer {
   readonly body?: AnswerBody
 }
 
-/** What streams of Node, streams of the web and iterators offer to those who do not read them. */
+/** The members by which Node streams, web streams and iterators can be closed without being read. */
 export interface StreamedBody extends AsyncIterable<unknown> {
   on?(event: 'error', listener: (error: unknown) => void): unknown
   destroy?(): unknown
@@ -19,7 +19,7 @@ export interface StreamedBody extends AsyncIterable<unknown> {
   return?(): Promise<unknown>
 }
 
-/** Whether the parts of a value are sent as they come. */
+/** Whether a value is sent as a stream. */
 export function isStreamed(value: unknown): value is StreamedBody {
   return typeof value === 'object' && value !== null && Symbol.asyncIterator in value
 }

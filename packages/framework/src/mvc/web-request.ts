@@ -1,20 +1,20 @@
 import type { AbortSignal } from '@lockstep/process'
 
-/** A request as a server has read it. */
+/** An HTTP request, independent of the server. */
 export interface WebRequest {
-  /** In capitals, such as `GET`. */
+  /** Uppercase, such as `GET`. */
   readonly method: string
-  /** The path without the query. It has escapes only where it needs them, and in capitals. */
+  /** The normalized path without the query: only necessary escapes, in uppercase. */
   readonly path: string
-  /** The path as the client spelt it, for a signature or a log. Decide nothing by it. */
+  /** The path as the client sent it, for a signature or a log. Base no decision on it. */
   readonly rawPath?: string
   /** All values of each parameter in the query. */
   readonly query: ReadonlyMap<string, readonly string[]>
-  /** The headers by their names in small letters. */
+  /** The headers by lowercase name. */
   readonly headers: Readonly<Record<string, string | undefined>>
   /** The address of the client, or of the proxy in front of the server. */
   readonly remoteAddress?: string | undefined
-  /** Aborted when the client leaves before the whole response is sent. */
+  /** Aborted when the client disconnects before the whole response is sent. */
   readonly signal?: AbortSignal
   /** Reads the body. @throws {ResponseStatusError} 413 if it is too long, and 400 if it is not in its charset. */
   text(): Promise<string>

@@ -15,11 +15,11 @@ export interface ScanOptions {
 /**
  * Imports all modules of a folder and below it, and collects the definitions that they export.
  *
- * So a program gets a new bean when somebody adds a file. The modules are imported by their path, one
- * after the other. An export may also be a list of definitions, or a class with the decorator `Component`.
- * Links are not followed. The main module is left out if it awaits the scan at its top level.
+ * So adding a file adds a bean. The modules are imported by their path, one after the other. An export may
+ * also be a list of definitions, or a class with the decorator `Component`. Symbolic links are not followed.
+ * The main module is left out if it awaits the scan at its top level.
  *
- * Importing runs code. The folder must be part of the program.
+ * Importing runs code. The folder must be part of the application.
  */
 export async function componentScan(
   folder: string | URL,
@@ -34,7 +34,7 @@ export async function componentScan(
   return scanner.doScan(folder instanceof URL ? fileURLToPath(folder) : folder)
 }
 
-/** The main module is loaded already, so its import ends at once unless it awaits this very scan. */
+/** The main module is loaded already, so its import completes immediately unless it awaits this very scan. */
 const mainMsMax = 250
 const importMsMax = 60_000
 
@@ -56,7 +56,7 @@ function isModule(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path) && !/\.(?:d|test|spec)\.[cm]?[jt]s$/.test(path)
 }
 
-/** The files of this machine. */
+/** The local file system. */
 const files: Pick<ModuleTree, 'stat' | 'list'> = {
   async stat(path, follow) {
     const found = await (follow ? stat(path) : lstat(path))

@@ -10,7 +10,7 @@ const origin = /^https?:\/\/[^/?]*/i
 
 const signalKey = Symbol('signal')
 
-interface Signalling {
+interface SignalSource {
   readonly [signalKey]: () => AbortSignal
 }
 
@@ -18,7 +18,7 @@ interface Signalling {
 const lazySignal: PropertyDescriptor = {
   configurable: true,
   enumerable: true,
-  get(this: Signalling) {
+  get(this: SignalSource) {
     return this[signalKey]()
   },
 }
@@ -31,7 +31,7 @@ const unreadableQuery: PropertyDescriptor = {
   },
 }
 
-/** Reads a request of `node:http`. Its body is read once, however many ask for it. */
+/** Adapts a `node:http` request. Its body is read once and cached. */
 export function requestOf(
   incoming: IncomingMessage,
   outgoing: ServerResponse,
@@ -45,8 +45,8 @@ export function requestOf(
   let reading: Promise<Uint8Array> | undefined
   let signal: AbortSignal | undefined
   const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
-  const signalOf = (): AbortSignal => (signal ??= endOf(incoming, outgoing))
-  const request: Omit<ServedRequest, 'signal'> & Signalling = {
+  const signalOf = (): AbortSignal => (signal ??= disconnectSignalOf(incoming, outgoing))
+  const request: Omit<ServedRequest, 'signal'> & SignalSource = {
     method: incoming.method ?? 'GET',
     path: normalPath(rawPath),
     rawPath,
@@ -62,7 +62,7 @@ export function requestOf(
   return Object.defineProperty(request, 'signal', lazySignal)
 }
 
-/** The platform's parser replaces other bytes, such as those of GBK, without an error. */
+/** The platform's parser silently replaces invalid bytes, such as those of GBK. */
 function isUtf8Query(query: string): boolean {
   const escapes = query.match(/(?:%[89a-f][\da-f])+/gi) ?? []
   return escapes.every((run) => isUtf8(Buffer.from(run.replaceAll('%', ''), 'hex')))
@@ -78,13 +78,13 @@ function queryOf(text: string): WebRequest['query'] {
   return query
 }
 
-/** Aborted when the client leaves before the whole response is sent. */
-function endOf({ socket }: IncomingMessage, outgoing: ServerResponse): AbortSignal {
+/** Aborted when the client disconnects before the whole response is sent. */
+function disconnectSignalOf({ socket }: IncomingMessage, outgoing: ServerResponse): AbortSignal {
   const left = new AbortController()
   const leave = (): void => left.abort()
   if (outgoing.writableFinished) return left.signal
   if (socket.destroyed) leave()
-  // A response that waits behind another one on its connection gets no 'close' of its own.
+  // A queued pipelined response gets no 'close' event of its own.
   else socket.once('close', leave)
   outgoing.once('finish', () => socket.off('close', leave))
   return left.signal

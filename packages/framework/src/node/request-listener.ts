@@ -8,12 +8,12 @@ import {
 } from '@lockstep/framework/mvc'
 import { checkOptions, guarded, option, type OptionRules } from '@lockstep/process/async'
 import { attemptAll } from '../ioc/attempts.ts'
-import { postponing } from '../ioc/scope.ts'
+import { deferScopeEnd } from '../ioc/scope.ts'
 import { headAfterFailure, type ServedRequest } from '../mvc/dispatcher-servlet.ts'
 import { problem } from '../mvc/handler-exception-resolver.ts'
-import { joinedHead, withHead } from '../mvc/headers.ts'
+import { mergeHeads, withHead } from '../mvc/headers.ts'
 import { isStreamed } from '../mvc/web-answer.ts'
-import { Bodies } from './bodies.ts'
+import { StreamedBodies } from './streamed-bodies.ts'
 import { requestOf } from './incoming-request.ts'
 import { send } from './send.ts'
 
@@ -22,12 +22,12 @@ export interface RequestListenerOptions {
   /** The longest body that a client may send. A million bytes by default. */
   readonly bodyBytesMax?: number
   /**
-   * Runs the work of each request, for example in a scope: `(work) => requests.run(work)`. The work
-   * ends before the answer is sent, but a `WorkScope` lasts until a streamed body has ended. The request
-   * tells which session it belongs to.
+   * Runs the work of each request, for example in a scope: `(work) => requests.run(work)`. The work ends
+   * before the response is sent, but a `WorkScope` lasts until a streamed body has ended. The request tells
+   * which session it belongs to.
    */
   readonly around?: (work: () => Promise<WebAnswer>, request: WebRequest) => Promise<WebAnswer>
-  /** Hears every error of the program. The client only sees status 500. Default: `console.error`. */
+  /** Is called with every application error. The client only sees status 500. Default: `console.error`. */
   readonly onError?: (error: unknown) => void
 }
 
@@ -38,10 +38,10 @@ export const listenerRules: OptionRules<RequestListenerOptions> = {
 }
 
 type Work = () => Promise<WebAnswer>
-type Send = (answer: WebAnswer) => Promise<void> | undefined
+type Send = (response: WebAnswer) => Promise<void> | undefined
 
 /**
- * Lets a dispatcher answer the requests of a server.
+ * Adapts a dispatcher to a `node:http` request listener.
  *
  * @example
  * createServer(requestListener(context.getBean(DispatcherServlet))).listen(8080)
@@ -53,8 +53,8 @@ export function requestListener(
   checkOptions(options, listenerRules)
   const { bodyBytesMax = 1_000_000, around } = options
   const onError = guarded('onError', options.onError ?? console.error)
-  const answer = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
-    const bodies = new Bodies(incoming, outgoing, onError)
+  const handle = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
+    const bodies = new StreamedBodies(incoming, outgoing, onError)
     const request = requestOf(incoming, outgoing, bodyBytesMax)
     const reply: Send = (served) => send(served, incoming, outgoing, bodies)
     const work: Work = () => servlet.service(request)
@@ -72,28 +72,28 @@ export function requestListener(
       bodies.end()
     }
   }
-  return (incoming, outgoing) => void answer(incoming, outgoing)
+  return (incoming, outgoing) => void handle(incoming, outgoing)
 }
 
-/** A streamed body is made while it is sent. So it is sent within the scopes of its request, which end after it. */
+/** A streamed body is produced while it is sent. So it is sent within the scopes of its request, which end after it. */
 async function inScopes(
   around: (work: Work) => Promise<WebAnswer>,
   work: Work,
   reply: Send,
-  bodies: Bodies,
+  bodies: StreamedBodies,
 ): Promise<void> {
   const ends: (() => Promise<void>)[] = []
   let enter: ReturnType<typeof AsyncLocalStorage.snapshot> | undefined
   const postpone = (end: () => Promise<void>): boolean => enter !== undefined && ends.push(end) > 0
   const inner: Work = () =>
-    postponing.run(undefined, async () => {
+    deferScopeEnd.run(undefined, async () => {
       const served = await work()
       bodies.hold(served.body)
       if (isStreamed(served.body)) enter = AsyncLocalStorage.snapshot()
       return served
     })
   try {
-    const served = await postponing.run(postpone, () => around(inner))
+    const served = await deferScopeEnd.run(postpone, () => around(inner))
     await (enter === undefined ? reply(served) : enter(reply, served))
   } finally {
     enter = undefined
@@ -101,12 +101,12 @@ async function inScopes(
   }
 }
 
-/** A body can refuse the request with a status until it gives its first part. */
+/** A body can fail the request with a status until it yields its first chunk. */
 async function replyToFailure(error: unknown, request: ServedRequest, reply: Send): Promise<void> {
   const bare = { status: 500, headers: {} }
-  const answer = error instanceof ResponseStatusError ? problem(error) : bare
+  const response = error instanceof ResponseStatusError ? problem(error) : bare
   try {
-    await reply(withHead(answer, joinedHead(headAfterFailure(request), answer)))
+    await reply(withHead(response, mergeHeads(headAfterFailure(request), response)))
   } catch {
     // The headers of an interceptor may be what has failed.
     await reply(bare)

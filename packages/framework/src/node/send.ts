@@ -7,30 +7,30 @@ import {
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import type { WebAnswer } from '@lockstep/framework/mvc'
-import { joinedHead } from '../mvc/headers.ts'
-import type { Bodies } from './bodies.ts'
+import { mergeHeads } from '../mvc/headers.ts'
+import type { StreamedBodies } from './streamed-bodies.ts'
 
-/** Statuses whose answers have no body, and no length either. */
-const bare: readonly number[] = [204, 304]
+/** Statuses whose responses have no body, and no length either. */
+const bodilessStatuses: readonly number[] = [204, 304]
 
 /**
- * Writes an answer, and returns a promise only if it has to wait for the parts of a body. That promise
- * rejects before the head is written if the body fails before its first part.
+ * Writes a response, and returns a promise only if it has to wait for the chunks of a body. That promise
+ * rejects before the head is written if the body fails before its first chunk.
  */
 export function send(
-  answer: WebAnswer,
+  response: WebAnswer,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
-  bodies: Bodies,
+  bodies: StreamedBodies,
 ): Promise<void> | undefined {
-  const { status, body = '' } = answer
+  const { status, body = '' } = response
   bodies.hold(body)
-  const headers = headersOf(answer)
-  // The reason is given each time, because Node keeps that of a head which it has refused.
+  const headers = headersOf(response)
+  // Always pass the reason phrase, because Node keeps the one of a head that it has rejected.
   const writeHead = (): ServerResponse =>
     outgoing.writeHead(status, STATUS_CODES[status] ?? 'unknown', headers)
   const isHead = incoming.method === 'HEAD'
-  if (bare.includes(status)) return void writeHead().end()
+  if (bodilessStatuses.includes(status)) return void writeHead().end()
   if (typeof body === 'string' || body instanceof Uint8Array) {
     // A mapping of HEAD states the length of a body that it does not have.
     const stated = isHead && body.length === 0 ? headers['content-length'] : undefined
@@ -49,41 +49,41 @@ async function stream(
   isEvents: boolean,
   writeHead: () => ServerResponse,
   outgoing: ServerResponse,
-  bodies: Bodies,
+  bodies: StreamedBodies,
 ): Promise<void> {
-  // The iterator of a web stream cannot be ended while it waits for a part.
+  // The iterator of a web stream cannot be closed while it waits for a chunk.
   const source =
     body instanceof ReadableStream
       ? Readable.fromWeb(body, { objectMode: true })
       : Readable.from(body)
   bodies.hold(source)
-  const parts = source.map(checkedPart)
-  // The failure of a part is heard before it destroys the connection, so it is not taken for the client's.
-  bodies.hold(parts)
-  // A body of another length than its header says would become a part of the next response.
+  const chunks = source.map(checkedChunk)
+  // Observe a chunk's error before it destroys the connection, so that it is not mistaken for a disconnect.
+  bodies.hold(chunks)
+  // A body that does not match its `content-length` would corrupt the next response.
   outgoing.strictContentLength = true
   // The first event may be hours away. Any other body, such as a missing file, can still get a status.
   if (isEvents) writeHead().flushHeaders()
-  else await begun(parts).then(writeHead)
-  await pipeline(parts, outgoing)
+  else await firstChunk(chunks).then(writeHead)
+  await pipeline(chunks, outgoing)
 }
 
-function headersOf(answer: WebAnswer): OutgoingHttpHeaders {
-  const { headers, cookies } = joinedHead(answer)
+function headersOf(response: WebAnswer): OutgoingHttpHeaders {
+  const { headers, cookies } = mergeHeads(response)
   if (cookies === undefined) return headers
   return { ...headers, 'set-cookie': cookies.concat(headers['set-cookie'] ?? []) }
 }
 
-function checkedPart(part: unknown): unknown {
-  if (typeof part === 'string' || part instanceof Uint8Array) return part
+function checkedChunk(chunk: unknown): unknown {
+  if (typeof chunk === 'string' || chunk instanceof Uint8Array) return chunk
   throw new TypeError(
-    `a part of a streamed body must be a string or bytes, not of type ${typeof part}`,
+    `a part of a streamed body must be a string or bytes, not of type ${typeof chunk}`,
   )
 }
 
-/** Waits for the first part, or for the end of a body without any. */
-function begun(parts: Readable): Promise<void> {
+/** Waits for the first chunk, or for the end of an empty body. */
+function firstChunk(chunks: Readable): Promise<void> {
   return new Promise((resolve, reject) => {
-    parts.once('readable', resolve).once('close', resolve).on('error', reject)
+    chunks.once('readable', resolve).once('close', resolve).on('error', reject)
   })
 }

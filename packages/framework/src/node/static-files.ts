@@ -16,9 +16,9 @@ import { RequestMappingHandlerMapping } from '../mvc/request-mapping.ts'
 /**
  * Serves the files of a folder below a path: `staticFiles('/static', folder)`.
  *
- * Controllers are asked first, and interceptors see these requests too. A path that ends with a slash
- * means its `index.html`. Names that begin with a dot, and links out of the folder, have status 404.
- * A client that has the file already gets status 304.
+ * Controllers are tried first, and interceptors see these requests too. A path that ends with a slash means
+ * its `index.html`. Names that begin with a dot, and links out of the folder, have status 404. A client that
+ * has the file already gets status 304.
  */
 export function staticFiles(path: string, folder: string | URL): BeanDefinition {
   const prefix = path.replace(/\/$/, '')
@@ -35,7 +35,7 @@ export function staticFiles(path: string, folder: string | URL): BeanDefinition 
     const bean = { getBean: () => root, getBeanAsync: async () => root }
     return new RequestMappingHandlerMapping([{ name, bean, mappings: [mapping] }])
   }
-  // The longer path is asked first, so `/` does not hide `/pictures`.
+  // The longer path is tried first, so `/` does not shadow `/pictures`.
   return beanMethod(HandlerMapping, [], create, {
     name,
     order: Number.MAX_SAFE_INTEGER - prefix.length,
@@ -49,14 +49,14 @@ async function fileIn(
 ): Promise<ResponseEntity> {
   // An empty segment would give a file a second path, which an interceptor does not guard.
   if (names.some((name) => /^\.|[/\\]/.test(name)) || names.slice(0, -1).includes('')) refuse()
-  const asked = join(root, ...names, names.at(-1) === '' ? 'index.html' : '')
-  const file = await realpath(asked).catch(refuse)
+  const requested = join(root, ...names, names.at(-1) === '' ? 'index.html' : '')
+  const file = await realpath(requested).catch(refuse)
   const found = await stat(file).catch(refuse)
   if (!file.startsWith(join(root, sep)) || !found.isFile()) refuse()
   const headers = { etag: `W/"${found.size}-${found.mtimeMs}"`, 'cache-control': 'no-cache' }
   if (knownTags === '*' || knownTags.includes(headers.etag))
     return new ResponseEntity(304, undefined, headers)
-  const type = lookup(asked) ?? 'application/octet-stream'
+  const type = lookup(requested) ?? 'application/octet-stream'
   return new ResponseEntity(200, bytesOf(file, found.size), {
     ...headers,
     'content-length': String(found.size),
@@ -65,7 +65,7 @@ async function fileIn(
   })
 }
 
-/** Opens the file only when somebody reads the body. The body of an answer to `HEAD` is never read. */
+/** Opens the file only when somebody reads the body. The body of a response to `HEAD` is never read. */
 async function* bytesOf(file: string, size: number): AsyncGenerator<Uint8Array> {
   if (size > 0) yield* createReadStream(file, { end: size - 1 })
 }

@@ -9,7 +9,7 @@ import { checkOptions, endsWithin, option } from '@lockstep/process/async'
 import { leavingTransactions } from '@lockstep/process/internal'
 import { listenerRules, requestListener, type RequestListenerOptions } from './request-listener.ts'
 
-/** Says where a server listens, and how long its shutdown may take. */
+/** Options of `webServer`: its address and timeouts. */
 export interface WebServerOptions extends RequestListenerOptions {
   /** 0 lets the system choose. */
   readonly port: number
@@ -27,7 +27,7 @@ export interface WebServer extends Lifecycle {
   readonly port: number
 }
 
-/** By this type a program finds its server. */
+/** The token by which an application finds its server. */
 export const WebServer: Token<WebServer> = new Token('WebServer')
 
 /**
@@ -43,15 +43,15 @@ export function webServer(options: WebServerOptions): BeanDefinition {
     keepAliveMs: option.duration(),
   })
   const create = (servlet: DispatcherServlet): WebServer => {
-    const dispatches = new Dispatches(servlet)
-    const server = httpServer(options).on('request', requestListener(dispatches, options))
-    return serverOf(server, dispatches, options)
+    const inFlight = new InFlightRequests(servlet)
+    const server = httpServer(options).on('request', requestListener(inFlight, options))
+    return serverOf(server, inFlight, options)
   }
   return beanMethod(WebServer, [DispatcherServlet], create, { provides: [Lifecycle] })
 }
 
-/** Counts the requests that are being handled. A handler goes on after its client has left. */
-class Dispatches {
+/** Counts the requests in flight. A handler keeps running after its client disconnects. */
+class InFlightRequests {
   readonly #servlet: DispatcherServlet
   #count = 0
   #onIdle: (() => void) | undefined
@@ -64,10 +64,10 @@ class Dispatches {
   }
 
   service(request: WebRequest): Promise<WebAnswer> {
-    const answering = this.#servlet.service(request)
+    const pending = this.#servlet.service(request)
     this.#count++
-    answering.then(this.#end, this.#end)
-    return answering
+    pending.then(this.#end, this.#end)
+    return pending
   }
 
   async idle(): Promise<void> {
@@ -89,7 +89,7 @@ function httpServer({ keepAliveMs = 75_000 }: WebServerOptions): Server {
 
 function serverOf(
   server: Server,
-  dispatches: Dispatches,
+  inFlight: InFlightRequests,
   { port, host = '127.0.0.1', graceMs = 20_000 }: WebServerOptions,
 ): WebServer {
   // A kept-alive connection would hold the shutdown up after its last response.
@@ -113,7 +113,7 @@ function serverOf(
     async stop() {
       const closed = once(server.close(), 'close')
       for (const socket of sockets) if (socket.bytesRead === 0) socket.destroy()
-      const drained = closed.then(() => dispatches.idle())
+      const drained = closed.then(() => inFlight.idle())
       if (!(await endsWithin(drained, { timeoutMs: graceMs }))) server.closeAllConnections()
       await closed
     },
@@ -121,8 +121,8 @@ function serverOf(
 }
 
 /**
- * Closes a context on SIGTERM or SIGINT. A second signal ends the program at once. If closing fails, the
- * error is printed and the exit code is 1.
+ * Closes a context on SIGTERM or SIGINT. A second signal kills the process. If closing fails, the error is
+ * printed and the exit code is 1.
  */
 export function registerShutdownHook(context: { close(): Promise<void> }): void {
   const close = (): void => {

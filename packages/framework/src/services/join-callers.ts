@@ -14,7 +14,7 @@ import { normalPath } from '../mvc/normal-path.ts'
 import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 import type { Transactions } from '../transactions/index.ts'
 
-/** What the framework uses of a `Service` of `@lockstep/tx/services`. */
+/** The subset of a `Service` of `@lockstep/tx/services` that the framework uses. */
 export interface JoiningService {
   hasTransaction(request: WebRequest): boolean
   join<Result>(
@@ -26,8 +26,9 @@ export interface JoiningService {
 }
 
 /**
- * Runs the handler of each request that brings a transaction in that transaction, so that transactional
- * methods join it. Other requests are handled as usual. Coordinators send their orders to `orderPath`.
+ * Runs the handler of each request that carries a transaction in that transaction, so that transactional
+ * methods join it. Other requests are handled as usual. Coordinators send their phase-two requests to
+ * `orderPath`.
  *
  * @throws {InvalidOptionError} if that is not a path.
  */
@@ -52,28 +53,31 @@ export function joinCallers<T>(
   return {
     beans: [
       existing(HandlerInterceptor, interceptor, { name: 'callersTransactions' }),
-      ...orderBeans(service, orderPath),
+      ...phaseTwoBeans(service, orderPath),
     ],
   }
 }
 
-/** Locks wait for these answers. So they pass the program's routes, converters and return-value handlers by. */
-function orderBeans(service: JoiningService, orderPath: string): readonly BeanDefinition[] {
+/**
+ * Locks are held until these requests complete, so they bypass the application's routes, converters and
+ * return-value handlers.
+ */
+function phaseTwoBeans(service: JoiningService, orderPath: string): readonly BeanDefinition[] {
   if (!/^\/[^?#]*$/.test(orderPath))
     throw new InvalidOptionError('orderPath must begin with a slash, and have no query')
   const wanted = normalPath(orderPath)
-  const orders = { name: `POST ${orderPath}` }
+  const phaseTwoHandler = { name: `POST ${orderPath}` }
   const mapping: HandlerMapping = {
     getHandler: ({ request: { method, path } }) =>
-      method === 'POST' && path === wanted ? orders : undefined,
+      method === 'POST' && path === wanted ? phaseTwoHandler : undefined,
   }
   leadingMappings.add(mapping)
   const adapter: HandlerAdapter = {
-    supports: (handler) => handler === orders,
+    supports: (handler) => handler === phaseTwoHandler,
     handle: async ({ request }) => {
-      const answer = await service.answer(await request.text()).catch(withStatus)
+      const response = await service.answer(await request.text()).catch(withStatus)
       const headers = { 'content-type': 'application/json' }
-      return { status: 200, headers, body: JSON.stringify(answer) }
+      return { status: 200, headers, body: JSON.stringify(response) }
     },
   }
   return [
@@ -86,7 +90,7 @@ function orderBeans(service: JoiningService, orderPath: string): readonly BeanDe
 }
 
 /**
- * A streamed body is produced after the vote, in the context of whoever reads it. There it would find no
+ * A streamed body is produced after the vote, in the context of its reader. There it would find no
  * transaction, and commit alone. In the handler's context it finds the caller's, which refuses further work.
  */
 function withBodyInContext<Result>(result: Result): Result {
@@ -94,10 +98,11 @@ function withBodyInContext<Result>(result: Result): Result {
   if (!isStreamed(body)) return result
   const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
   const read = (): AsyncIterator<unknown> => {
-    const parts = enter(() => partsOf(body))
+    const chunks = enter(() => chunksOf(body))
     return {
-      next: () => enter(() => parts.next()),
-      return: async () => (await enter(() => parts.return?.())) ?? { done: true, value: undefined },
+      next: () => enter(() => chunks.next()),
+      return: async () =>
+        (await enter(() => chunks.return?.())) ?? { done: true, value: undefined },
     }
   }
   return { ...result, body: { [Symbol.asyncIterator]: read } }
@@ -107,8 +112,8 @@ interface WebStream {
   getReader(): { read(): Promise<IteratorResult<unknown>>; cancel(): Promise<unknown> }
 }
 
-/** The iterator of a web stream cannot be ended while it waits for a part, but its reader can. */
-function partsOf(body: StreamedBody): AsyncIterator<unknown> {
+/** The iterator of a web stream cannot be closed while it waits for a chunk, but its reader can. */
+function chunksOf(body: StreamedBody): AsyncIterator<unknown> {
   if (!('getReader' in body)) return body[Symbol.asyncIterator]()
   const reader = (body as WebStream).getReader()
   return {
@@ -117,7 +122,7 @@ function partsOf(body: StreamedBody): AsyncIterator<unknown> {
   }
 }
 
-/** The refusal of a token has a status of its own. */
+/** A rejected token has its own HTTP status. */
 function withStatus(cause: unknown): never {
   if (cause instanceof Error && cause.name === 'ServiceError' && 'status' in cause)
     throw new ResponseStatusError(Number(cause.status), cause.message, { cause })

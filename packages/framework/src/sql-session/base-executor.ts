@@ -20,7 +20,7 @@ export interface Executor {
 /** How long the first-level cache keeps a result. */
 export type LocalCacheScope = 'session' | 'statement'
 
-/** Asks the first-level cache, and then the database. Each update and each end of a transaction clears the cache. */
+/** Queries the first-level cache, and then the database. Each update, commit and rollback clears the cache. */
 export class BaseExecutor implements Executor {
   protected readonly localCache: Map<string, readonly Row[]> = new Map()
   readonly #transaction: Transaction
@@ -36,7 +36,7 @@ export class BaseExecutor implements Executor {
   }
 
   async query(query: Query, key: string): Promise<readonly Row[]> {
-    // A lock may have waited for a change, which the rows that were read before do not show.
+    // A locking read may have waited for a change that the cached rows do not show.
     if (query.flushCache || !query.isCacheable) this.clearLocalCache()
     const rows = this.localCache.get(key) ?? (await this.#queryFromDatabase(query))
     if (this.#scope === 'session' && query.isCacheable) this.localCache.set(key, rows)
@@ -83,8 +83,8 @@ export class BaseExecutor implements Executor {
 }
 
 /**
- * Makes the rows of all drivers alike. A row is frozen, because the caches keep the object that the
- * caller gets. Bytes are copied, because a driver's buffer also holds other data.
+ * Normalizes a driver's row. A row is frozen, because the caches keep the object that the caller gets. Bytes
+ * are copied, because a driver's buffer also holds other data.
  */
 function plainRow(row: Row): Row {
   const columns = Object.entries(row).map(

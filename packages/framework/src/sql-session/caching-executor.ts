@@ -1,5 +1,5 @@
 /**
- * Two caches: a query asks the cache of its namespace, then the cache of its session, then the database.
+ * Two caches: a query tries the cache of its namespace, then the cache of its session, then the database.
  *
  * ```text
  * SqlSession ──▶ CachingExecutor ──▶ BaseExecutor ──▶ database
@@ -7,11 +7,11 @@
  *                all sessions        one session
  * ```
  *
- * When not to use it: if other programs write the same tables. The second-level cache does not hear of
- * their changes.
+ * When not to use it: if other applications write the same tables. The second-level cache does not see their
+ * changes.
  *
- * Lockstep has decorators here. `CachingExecutor` wraps another executor, and each option of a cache
- * wraps another cache.
+ * Lockstep uses decorators here. `CachingExecutor` wraps another executor, and each option of a cache wraps
+ * another cache.
  */
 import type { Executor } from './base-executor.ts'
 import { TransactionalCaches } from './cache/transactional-caches.ts'

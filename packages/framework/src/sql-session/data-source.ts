@@ -6,16 +6,16 @@ import {
   sqlDriver,
   type SqlValue,
 } from '@lockstep/drivers'
-import { isStandIn } from '@lockstep/drivers/internal'
+import { isClientProxy } from '@lockstep/drivers/internal'
 import { waitFor, type WaitOptions } from './key-locks.ts'
 
 export type { Row, SqlValue } from '@lockstep/drivers'
 
-/** The answer of a database to one statement. */
+/** The result of one statement. */
 export interface SqlResult {
   /** The rows of a `select`, or those of a `returning` clause. */
   readonly rows: readonly Row[]
-  /** How many rows an `insert`, `update` or `delete` has touched. */
+  /** How many rows an `insert`, `update` or `delete` has affected. */
   readonly rowCount: number
 }
 
@@ -23,20 +23,20 @@ export interface SqlResult {
 export interface SqlConnection {
   /** Runs one statement. */
   execute(sql: string, values: readonly SqlValue[]): Promise<SqlResult>
-  /** Gives the connection back. A broken connection may have an open transaction. */
+  /** Releases the connection. A broken connection may have an open transaction. */
   release(isBroken: boolean): void
 }
 
-/** Lends connections to one database. Implement it for a client library that has no driver. */
+/** Provides connections to one database. Implement it for a client library that has no driver. */
 export interface DataSource {
   /** With it, statements are checked by the dialect's rules, and transactions can have an isolation level. */
   readonly dialect?: SqlDialect
-  /** The text that stands for a value, such as `?` or `$1`. The first value has position 1. */
+  /** The placeholder for a parameter, such as `?` or `$1`. Positions start at 1. */
   placeholder(position: number): string
   connect(): Promise<SqlConnection>
 }
 
-/** The data source for whatever a program has given. @throws {DriverError} `unsupported-client` */
+/** Adapts a client to a data source. @throws {DriverError} `unsupported-client` */
 export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): DataSource {
   const isOwn = 'placeholder' in Object(given) && !('connectionsMax' in given)
   return isOwn ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
@@ -45,8 +45,8 @@ export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): 
 const plainSources = new WeakSet<DataSource>()
 const followingSources = new WeakSet<DataSource>()
 
-/** Whether a source is known to ignore global transactions. One of the program's own may follow them. */
-export function commitsAlone(source: DataSource): boolean {
+/** Whether a source is known to ignore global transactions. A custom source may join them. */
+export function ignoresGlobalTransactions(source: DataSource): boolean {
   return plainSources.has(source)
 }
 
@@ -79,7 +79,7 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
       }
     },
   }
-  if (isStandIn(driver)) followingSources.add(source)
+  if (isClientProxy(driver)) followingSources.add(source)
   else plainSources.add(source)
   return source
 }

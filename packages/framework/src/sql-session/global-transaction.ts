@@ -1,17 +1,17 @@
-/** What a session may do while a global transaction of `@lockstep/tx` is current. */
+/** The rules for sessions inside a global transaction of `@lockstep/tx`. */
 import type { AmbientTransaction } from '@lockstep/process/internal'
 import { ambientTransaction, hasCommitted } from '../transactions/global-transactions.ts'
-import { commitsAlone, followsGlobal, type DataSource } from './data-source.ts'
+import { ignoresGlobalTransactions, followsGlobal, type DataSource } from './data-source.ts'
 import type { MappedStatement } from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
-/** What a statement is about to do. */
+/** A statement's side effects. */
 interface Effects {
   readonly writes: boolean
   readonly clearsCache: boolean
 }
 
-/** The global transaction that a connection joins if the code that asks takes it. */
+/** The global transaction that a connection would join if the caller acquired it now. */
 export function globalTransactionOf(source: DataSource): AmbientTransaction | undefined {
   return followsGlobal(source) ? ambientTransaction() : undefined
 }
@@ -38,7 +38,7 @@ export function admitInGlobalTransaction(
     throw new SqlSessionError('global-transaction', text)
   }
   if (transaction === undefined) return joined !== undefined
-  if (commitsAlone(source)) {
+  if (ignoresGlobalTransactions(source)) {
     if (!writes || hasCommitted(transaction)) return false
     const text = `${id} would commit apart from the global transaction; give the sessions a postgresOrmPool or mysqlOrmPool as their dataSource, or call it in outsideTransaction`
     throw new SqlSessionError('global-transaction', text)

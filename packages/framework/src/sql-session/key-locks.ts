@@ -8,9 +8,9 @@ import {
 } from '@lockstep/process/async'
 import { SqlSessionError } from './sql-session-error.ts'
 
-/** Says how long a session waits for another session. */
+/** Options for how long a session waits for another session. */
 export interface WaitOptions {
-  /** 30,000 by default. Two sessions can wait for each other, so every wait has a limit. */
+  /** 30,000 by default. Two sessions can deadlock, so every wait has a limit. */
   readonly timeoutMs?: number
   /** The clock of the system by default. */
   readonly clock?: InterruptibleClock
@@ -21,7 +21,7 @@ export const waitRules: OptionRules<WaitOptions> = {
   clock: option.having('elapsed'),
 }
 
-/** Waits for something that another session keeps. `subject` names it in the error `timed-out`. */
+/** Waits for something that another session holds. `subject` names it in the error `timed-out`. */
 export async function waitFor<Value>(
   subject: string,
   { timeoutMs = 30_000, clock }: WaitOptions,
@@ -44,7 +44,7 @@ interface KeyLock {
   holder?: { readonly owner: object; readonly release: Release } | undefined
 }
 
-/** One lock for each key of a cache. Owners get a lock in the order in which they asked. */
+/** One FIFO lock for each cache key. */
 export class KeyLocks {
   /** A free key has no entry. */
   readonly #locks = new Map<string, KeyLock>()

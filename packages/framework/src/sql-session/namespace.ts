@@ -14,9 +14,9 @@ export type NamespaceOptions = { readonly cache: SharedCache } | { readonly cach
 
 /** Options of a statement that reads. */
 export interface SelectOptions<R> {
-  /** Makes a result of each row, and may check the row. Caches keep rows, so it runs after hits too. */
+  /** Maps each row to a result, and may validate it. Caches keep rows, so it runs after hits too. */
   readonly resultMap?: (row: Row) => R
-  /** Whether the second-level cache answers and keeps the rows. True by default. */
+  /** Whether the statement uses the second-level cache. True by default. */
   readonly useCache?: boolean
   /** Whether the statement clears both caches first. False by default. */
   readonly flushCache?: boolean

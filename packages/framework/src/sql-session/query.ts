@@ -3,23 +3,23 @@ import type { MappedStatement, SelectStatement, SqlParameter } from './mapped-st
 import { SqlSessionError } from './sql-session-error.ts'
 import { shapeOf } from './statement-shape.ts'
 
-/** A statement as the database gets it. */
+/** A statement with its placeholders and bound values. */
 export interface BoundSql {
   readonly sql: string
   readonly values: readonly SqlValue[]
 }
 
-/** A part of a result. As in MyBatis, the database still sends all rows. */
+/** A page of a result. As in MyBatis, the database still sends all rows. */
 export interface RowBounds {
   readonly offset: number
   readonly limit: number
 }
 
-/** One run of a statement that reads. */
+/** One execution of a select statement. */
 export interface Query extends BoundSql {
   readonly statement: SelectStatement<never, unknown>
   readonly bounds: RowBounds | undefined
-  /** False if the statement locks or changes rows, so that only the database can answer it. */
+  /** False if the statement locks or changes rows, so that it must reach the database. */
   readonly isCacheable: boolean
   /** Whether both caches are cleared first. */
   readonly flushCache: boolean
@@ -29,7 +29,7 @@ export interface Query extends BoundSql {
 const valuesMax = 65_535
 
 /**
- * Writes a statement in the dialect of a database.
+ * Binds a statement for the dialect of a database.
  *
  * @throws {SqlSessionError} `invalid-parameter` or `invalid-mapping`
  */
@@ -43,20 +43,25 @@ export function boundSql<P>(
   const refuse = (problem: string): never => {
     throw new SqlSessionError('invalid-parameter', `${statement.id}: ${problem}`)
   }
-  const placeOf = (value: SqlParameter): string =>
+  const placeholderFor = (value: SqlParameter): string =>
     values.length === valuesMax
       ? refuse(`a statement has at most ${valuesMax} values; split the list`)
       : source.placeholder(values.push(value as SqlValue))
-  const places = statement.valuesOf(parameters).map((value, at) => {
-    if (!Array.isArray(value)) return placeOf(value)
+  const placeholders = statement.valuesOf(parameters).map((value, at) => {
+    if (!Array.isArray(value)) return placeholderFor(value)
     if (isList[at] === true) {
-      return value.map(placeOf).join(', ') || refuse('SQL has no empty list; leave the call out')
+      return (
+        value.map(placeholderFor).join(', ') || refuse('SQL has no empty list; leave the call out')
+      )
     }
     return source.dialect === 'postgres'
-      ? placeOf(value)
+      ? placeholderFor(value)
       : refuse('a list belongs in: in (#{name})')
   })
-  return { sql: statement.texts.reduce((sql, text, at) => sql + places[at - 1] + text), values }
+  return {
+    sql: statement.texts.reduce((sql, text, at) => sql + placeholders[at - 1] + text),
+    values,
+  }
 }
 
 /**

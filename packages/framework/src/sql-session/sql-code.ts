@@ -2,7 +2,7 @@ import type { SqlDialect } from '@lockstep/drivers'
 
 const blockComment = String.raw`/\*[^]*?\*/`
 const lineComment = String.raw`--[^\n]*`
-/** A doubled quote reads as two quoted texts in a row, which hides the same characters. */
+/** A doubled quote reads as two literals in a row, which hides the same characters. */
 const quoted = (quote: string): string => `${quote}[^${quote}]*${quote}`
 const escaping = (quote: string): string => String.raw`${quote}(?:[^${quote}\\]|\\[^])*${quote}`
 const anyOf = (...forms: readonly string[]): RegExp => new RegExp(forms.join('|'), 'g')
@@ -10,8 +10,8 @@ const anyOf = (...forms: readonly string[]): RegExp => new RegExp(forms.join('|'
 /** MySQL runs a comment that begins with `!`, and needs a space after `--`. */
 const mysqlComments = [String.raw`/\*(?!M?!)[^]*?\*/`, String.raw`(?:--\s|#)[^\n]*`, quoted('`')]
 
-/** What hides its content in each dialect. A later reading counts if the one before leaves a quote open. */
-const readings: Readonly<Record<SqlDialect, readonly RegExp[]>> = {
+/** Each dialect's comments and quoted strings. The next pattern is tried if one leaves a quote open. */
+const quotingPatterns: Readonly<Record<SqlDialect, readonly RegExp[]>> = {
   postgres: [
     anyOf(
       blockComment,
@@ -30,10 +30,10 @@ const readings: Readonly<Record<SqlDialect, readonly RegExp[]>> = {
   sqlite: [anyOf(blockComment, lineComment, quoted("'"), quoted('"'), quoted('`'))],
 }
 
-/** The SQL with a space for each character of its comments and quoted texts, so that positions stay. */
+/** Blanks out comments and quoted strings with spaces, which preserves positions. */
 export function codeOf(sql: string, dialect: SqlDialect): string {
   let code = sql
-  for (const hidden of readings[dialect]) {
+  for (const hidden of quotingPatterns[dialect]) {
     code = sql.replaceAll(hidden, (text) => ' '.repeat(text.length))
     if (!/['"]/.test(code)) break
   }

@@ -1,7 +1,7 @@
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
 /**
- * The reasons for which a session refuses something. Errors of the database keep their own class.
+ * The codes of `SqlSessionError`. Errors of the database keep their own class.
  *
  * - `invalid-mapping`: a namespace or a statement is defined wrongly.
  * - `invalid-parameter`: a parameter is missing, or is not an SQL value. Nothing was sent.
@@ -10,7 +10,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  * - `rollback-only`: an earlier statement has failed, so the transaction cannot commit. `cause` is its error.
  * - `timed-out`: another session kept a connection or a cache key for too long. Nothing was sent.
  * - `not-serializable`: a cache cannot copy a row.
- * - `cache-failed`: the transaction has committed, but a second-level cache may hold old rows.
+ * - `cache-failed`: the transaction has committed, but a second-level cache may hold stale rows.
  * - `global-transaction`: the statement cannot be part of the current global transaction. Nothing was sent.
  * - `closed`: the session is closed.
  */
@@ -39,7 +39,7 @@ const kinds: Readonly<Record<SqlSessionErrorCode, ErrorKind>> = {
   closed: 'closed',
 }
 
-/** A session, a statement or a cache refused something. The message has the remedy. */
+/** An error of a session, statement or cache. The message has the remedy. */
 export class SqlSessionError extends LockstepError<SqlSessionErrorCode> {
   override readonly name = 'SqlSessionError'
 

@@ -13,7 +13,7 @@ import { SqlSessionError } from './sql-session-error.ts'
 import { shapeOf } from './statement-shape.ts'
 import { type SessionOptions, Transaction } from './transaction.ts'
 
-/** What all sessions of one database have in common. `timeoutMs` limits the wait for a connection. */
+/** The configuration of one database's sessions. `timeoutMs` limits the wait for a connection. */
 export interface SqlConfiguration extends WaitOptions {
   /** The name of the database in cache keys. Two databases need two names. */
   readonly environment: string
@@ -21,7 +21,7 @@ export interface SqlConfiguration extends WaitOptions {
   readonly dataSource: SqlClient | DataSource
   /** False switches all second-level caches off. True by default. */
   readonly cacheEnabled?: boolean
-  /** `session` by default. With `statement`, the first-level cache never answers. */
+  /** `session` by default. With `statement`, the first-level cache is never hit. */
   readonly localCacheScope?: LocalCacheScope
 }
 
@@ -50,7 +50,7 @@ export class SqlSessionFactory {
     this.#configuration = { ...configuration, dataSource }
   }
 
-  /** The global transaction that a session joins if the code that asks uses it. @internal */
+  /** The global transaction that a session joins if the calling code uses it. @internal */
   globalTransaction(): object | undefined {
     return globalTransactionOf(this.#configuration.dataSource)
   }
@@ -63,7 +63,7 @@ export class SqlSessionFactory {
 }
 
 /**
- * Runs mapped statements in one transaction after the other, and has the first-level cache.
+ * Runs mapped statements in successive transactions, and owns the first-level cache.
  *
  * Concurrent calls run in the order of their arrival. Methods reject with `SqlSessionError`, or with the
  * error of the database or of a cache.
@@ -72,7 +72,7 @@ export class SqlSession {
   protected readonly executor: Executor
   readonly #configuration: CheckedConfiguration
   readonly #options: SessionOptions
-  readonly #turns = new Semaphore()
+  readonly #mutex = new Semaphore()
   /** Whether the transaction has changes that are not committed. */
   #isDirty = false
   /** The global transaction in which the session's connection was taken. */
@@ -109,7 +109,7 @@ export class SqlSession {
       flushCache: statement.flushCache || writes,
       ...boundSql(statement, parameters, dataSource),
     }
-    const rows = await this.#inTurn(() => {
+    const rows = await this.#serially(() => {
       if (writes) this.#isDirty = this.#options.isAutoCommit !== true
       return this.executor.query(query, cacheKeyOf(query, environment))
     })
@@ -131,17 +131,17 @@ export class SqlSession {
   async update<P>(statement: UpdateStatement<P>, parameters: P): Promise<SqlResult> {
     this.#admit(statement, true, statement.flushCache)
     const sql = boundSql(statement, parameters, this.#configuration.dataSource)
-    return this.#inTurn(() => {
+    return this.#serially(() => {
       this.#isDirty = this.#options.isAutoCommit !== true
       return this.executor.update(statement, sql)
     })
   }
 
-  /** Marks the present state of the transaction. Returns what undoes all later statements. Not for auto-commit. */
+  /** Sets a savepoint, and returns a function that rolls back to it. Not for auto-commit. */
   async savepoint(): Promise<() => Promise<void>> {
     this.#joinedGlobal()
-    const undo = await this.#inTurn(() => this.executor.savepoint())
-    return () => this.#inTurn(undo)
+    const undo = await this.#serially(() => this.executor.savepoint())
+    return () => this.#serially(undo)
   }
 
   /**
@@ -151,28 +151,31 @@ export class SqlSession {
    * an error of the connection, the outcome is unknown.
    */
   commit(): Promise<void> {
-    return this.#ending(() => this.executor.commit())
+    return this.#endTransaction(() => this.executor.commit())
   }
 
-  /** Undoes the changes of the transaction. No other session sees what was read together with them. */
+  /** Rolls the transaction back. If it had changes, its reads are not published to other sessions. */
   rollback(): Promise<void> {
-    return this.#ending((isDirty) => this.executor.rollback(isDirty))
+    return this.#endTransaction((isDirty) => this.executor.rollback(isDirty))
   }
 
   /** Clears the first-level cache. */
   clearCache(): Promise<void> {
-    return this.#inTurn(() => this.executor.clearLocalCache())
+    return this.#serially(() => this.executor.clearLocalCache())
   }
 
-  /** Undoes changes that are not committed. A session without such changes publishes what it has read. */
+  /**
+   * Closes the session and rolls back uncommitted changes. A session without such changes publishes what it
+   * has read.
+   */
   close(): Promise<void> {
-    this.#closing ??= this.#ending((isDirty) => this.executor.close(isDirty))
+    this.#closing ??= this.#endTransaction((isDirty) => this.executor.close(isDirty))
     return this.#closing
   }
 
-  /** Closes the session after a failure. It undoes all changes, and publishes nothing that it has read. */
+  /** Closes the session after a failure. It rolls back all changes, and publishes nothing that it has read. */
   abort(): Promise<void> {
-    this.#closing ??= this.#ending(() => this.executor.close(true))
+    this.#closing ??= this.#endTransaction(() => this.executor.close(true))
     return this.#closing
   }
 
@@ -202,21 +205,21 @@ export class SqlSession {
   /** The global transaction in which the next statement runs. */
   #joinedGlobal(): AmbientTransaction | undefined {
     const isBound =
-      this.#options.isAutoCommit !== true && (this.executor.hasConnection || this.#turns.held > 0)
+      this.#options.isAutoCommit !== true && (this.executor.hasConnection || this.#mutex.held > 0)
     if (!isBound) this.#global = globalTransactionOf(this.#configuration.dataSource)
     return this.#global
   }
 
-  #ending(end: (isDirty: boolean) => Promise<void>): Promise<void> {
-    return this.#inTurn(() => {
+  #endTransaction(end: (isDirty: boolean) => Promise<void>): Promise<void> {
+    return this.#serially(() => {
       const isDirty = this.#isDirty
       this.#isDirty = false
       return end(isDirty)
     })
   }
 
-  #inTurn<R>(work: () => R | Promise<R>): Promise<R> {
-    if (this.#closing === undefined) return this.#turns.run(async () => work())
+  #serially<R>(work: () => R | Promise<R>): Promise<R> {
+    if (this.#closing === undefined) return this.#mutex.run(async () => work())
     return Promise.reject(new SqlSessionError('closed', 'the session is closed; open a new one'))
   }
 }

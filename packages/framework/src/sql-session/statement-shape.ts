@@ -3,7 +3,7 @@ import type { MappedStatement } from './mapped-statement.ts'
 import { codeOf } from './sql-code.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
-/** What the text of a statement says about it. */
+/** The properties of a statement that follow from its SQL. */
 export interface StatementShape {
   /** Whether it changes rows, as `insert … returning` does. */
   readonly writes: boolean
@@ -22,7 +22,7 @@ const trigger = /^\s*create\s+(?:temp\w*\s+)?trigger\b/i
 const known = new WeakMap<object, Map<SqlDialect | undefined, StatementShape>>()
 
 /**
- * Reads a statement, once for each dialect. A data source of the program's own may not name its dialect.
+ * Analyzes a statement, once for each dialect. A custom data source may not name its dialect.
  *
  * @throws {SqlSessionError} `invalid-mapping` if the database would silently do something else.
  */
@@ -31,20 +31,20 @@ export function shapeOf(
   dialect: SqlDialect | undefined,
 ): StatementShape {
   const shapes = known.get(statement) ?? new Map<SqlDialect | undefined, StatementShape>()
-  const shape = shapes.get(dialect) ?? read(statement, dialect)
+  const shape = shapes.get(dialect) ?? analyze(statement, dialect)
   known.set(statement, shapes.set(dialect, shape))
   return shape
 }
 
-function read(
+function analyze(
   { id, texts }: MappedStatement<never>,
   dialect: SqlDialect | undefined,
 ): StatementShape {
   const code = codeOf(texts.join('?'), dialect ?? 'sqlite')
   let at = -1
-  const places = texts.slice(0, -1).map((text) => (at += text.length + 1))
-  // MySQL would give each later value to the parameter before.
-  const hidden = places.findIndex((place) => code[place] !== '?')
+  const offsets = texts.slice(0, -1).map((text) => (at += text.length + 1))
+  // MySQL would bind each later value to the wrong parameter.
+  const hidden = offsets.findIndex((offset) => code[offset] !== '?')
   if (dialect !== undefined && hidden >= 0) {
     const message = `${id}: parameter ${hidden + 1} is in a comment or in quotes, where the database does not see it; remove it, or join texts with concat() or ||`
     throw new SqlSessionError('invalid-mapping', message)
@@ -53,10 +53,10 @@ function read(
     const message = `${id} has several statements, and SQLite would run only the first; define each one on its own`
     throw new SqlSessionError('invalid-mapping', message)
   }
-  const isList = places.map(
-    (place, index) =>
-      /\bin\s*\(\s*$/i.test(code.slice(places[index - 1] ?? 0, place)) &&
-      /^\s*\)/.test(code.slice(place + 1, places[index + 1])),
+  const isList = offsets.map(
+    (offset, index) =>
+      /\bin\s*\(\s*$/i.test(code.slice(offsets[index - 1] ?? 0, offset)) &&
+      /^\s*\)/.test(code.slice(offset + 1, offsets[index + 1])),
   )
   return { writes: writing.test(code), locks: locking.test(code), isList }
 }

@@ -16,29 +16,29 @@ export interface SessionOptions {
 }
 
 /**
- * The connection of a session. The first statement takes it, and the end of the transaction gives it back.
+ * The connection of a session. The first statement acquires it, and the end of the transaction releases it.
  *
- * After a failed statement, the transaction can only roll back. PostgreSQL would answer a commit with
- * a silent rollback. After a deadlock, MariaDB would commit each further statement alone.
+ * After a failed statement, the transaction can only roll back. PostgreSQL would turn a commit into a silent
+ * rollback. After a deadlock, MariaDB would commit each further statement alone.
  */
 export class Transaction {
   readonly #source: DataSource
   readonly #isAutoCommit: boolean
-  readonly #opening: readonly string[]
+  readonly #beginStatements: readonly string[]
   /** A branch cannot be read-only for one of its users. The session still refuses statements that write. */
-  readonly #openingInBranch: readonly string[]
+  readonly #branchBeginStatements: readonly string[]
   #connection: SqlConnection | undefined
-  #refusal: SqlSessionError | undefined
+  #rollbackOnly: SqlSessionError | undefined
   #savepoints = 0
 
   constructor(source: DataSource, options: SessionOptions) {
     this.#source = source
     this.#isAutoCommit = options.isAutoCommit === true
-    this.#opening = openingOf(source, options)
-    this.#openingInBranch =
+    this.#beginStatements = beginStatementsOf(source, options)
+    this.#branchBeginStatements =
       options.isReadOnly === true
-        ? openingOf(source, { ...options, isReadOnly: false })
-        : this.#opening
+        ? beginStatementsOf(source, { ...options, isReadOnly: false })
+        : this.#beginStatements
   }
 
   get hasConnection(): boolean {
@@ -46,36 +46,36 @@ export class Transaction {
   }
 
   async execute({ sql, values }: BoundSql): Promise<SqlResult> {
-    if (this.#isAutoCommit) return lastOn(await this.#source.connect(), { sql, values })
-    if (this.#refusal !== undefined) throw this.#refusal
+    if (this.#isAutoCommit) return executeAndRelease(await this.#source.connect(), { sql, values })
+    if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     try {
       if (this.#connection === undefined) {
         this.#connection = await this.#source.connect()
         const isInBranch = globalTransactionOf(this.#source) !== undefined
-        const openings = isInBranch ? this.#openingInBranch : this.#opening
-        for (const opening of openings) await this.#connection.execute(opening, [])
+        const statements = isInBranch ? this.#branchBeginStatements : this.#beginStatements
+        for (const statement of statements) await this.#connection.execute(statement, [])
       }
       return await this.#connection.execute(sql, values)
     } catch (cause) {
       const message =
         'a statement has failed, so the transaction cannot commit; roll back and begin again'
-      this.#refusal = new SqlSessionError('rollback-only', message, { cause })
+      this.#rollbackOnly = new SqlSessionError('rollback-only', message, { cause })
       throw cause
     }
   }
 
-  /** Returns what undoes all later statements, and their failures too. */
+  /** Sets a savepoint. Returns a function that rolls back to it, which also clears later failures. */
   async savepoint(): Promise<() => Promise<void>> {
     const savepoint = `savepoint nested_${++this.#savepoints}`
     await this.execute({ sql: savepoint, values: [] })
     return async () => {
-      this.#refusal = undefined
+      this.#rollbackOnly = undefined
       await this.execute({ sql: `rollback to ${savepoint}`, values: [] })
     }
   }
 
   async commit(): Promise<void> {
-    const refusal = this.#refusal
+    const refusal = this.#rollbackOnly
     if (refusal === undefined) return this.#end('commit')
     await this.rollback()
     throw refusal
@@ -89,12 +89,12 @@ export class Transaction {
   async #end(sql: 'commit' | 'rollback'): Promise<void> {
     const connection = this.#connection
     this.#connection = undefined
-    this.#refusal = undefined
-    if (connection !== undefined) await lastOn(connection, { sql, values: [] })
+    this.#rollbackOnly = undefined
+    if (connection !== undefined) await executeAndRelease(connection, { sql, values: [] })
   }
 }
 
-function openingOf(
+function beginStatementsOf(
   { dialect }: DataSource,
   { isAutoCommit, isReadOnly, isolation }: SessionOptions,
 ): readonly string[] {
@@ -110,8 +110,11 @@ function openingOf(
   return level === '' ? [begin] : [`set transaction${level}`, begin]
 }
 
-/** Runs a statement, and gives the connection back. */
-async function lastOn(connection: SqlConnection, { sql, values }: BoundSql): Promise<SqlResult> {
+/** Runs a statement, and releases the connection. */
+async function executeAndRelease(
+  connection: SqlConnection,
+  { sql, values }: BoundSql,
+): Promise<SqlResult> {
   let isBroken = true
   try {
     const result = await connection.execute(sql, values)

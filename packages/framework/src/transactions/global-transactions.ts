@@ -1,18 +1,18 @@
-/** How `Transactions` and the global transactions of `@lockstep/tx` agree on which transaction some code is in. */
+/** Keeps `Transactions` and the global transactions of `@lockstep/tx` in agreement on the current transaction. */
 import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { Unit } from './unit.ts'
 
-/** What Lockstep's own managers have besides the members of `TransactionManager`. */
+/** The members that Lockstep's own managers add to `TransactionManager`. */
 export interface GlobalAware<T> {
   /** For global transactions: whether work joins one that other code has begun. */
   joinsGlobal?(found: AmbientTransaction): boolean
-  /** For local transactions: the global one of which a transaction is a part. */
+  /** For local transactions: the enclosing global transaction. */
   globalOf?(transaction: T): AmbientTransaction | undefined
-  /** For local transactions: whether the code that asks has left a transaction by entering or leaving a global one. */
+  /** For local transactions: whether the calling code has left a transaction by entering or leaving a global one. */
   isSuspended?(transaction: T): boolean
 }
 
-/** The global transaction of the code that asks, also after its end. */
+/** The global transaction of the calling code, also after its end. */
 export function ambientTransaction(): AmbientTransaction | undefined {
   return transactionVariables()?.global.getStore()
 }

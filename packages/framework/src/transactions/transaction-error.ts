@@ -1,7 +1,7 @@
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
 /**
- * The reasons for which a transaction is refused or has ended otherwise than expected.
+ * The codes of `TransactionError`.
  *
  * - `no-transaction`: the work needs a transaction, and runs in none.
  * - `unwanted-transaction`: the work must not run in a transaction.

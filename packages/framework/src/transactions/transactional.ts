@@ -12,9 +12,9 @@ import type { TransactionAttributes, Transactions } from './transactions.ts'
 export const transactional: Annotation<TransactionAttributes> = new Annotation('transactional')
 
 /**
- * Makes the aspect that runs all marked methods in transactions. The methods must be asynchronous.
+ * Creates the aspect that runs all annotated methods in transactions. The methods must be asynchronous.
  *
- * A context refuses to start if no proxy can reach a marked singleton.
+ * A context refuses to start if no proxy can reach an annotated singleton.
  */
 export function transactionAspect(transactions: Transactions<unknown>): Aspect {
   const aspect: Aspect & SmartInitializingSingleton = {
@@ -27,7 +27,7 @@ export function transactionAspect(transactions: Transactions<unknown>): Aspect {
       }
       return await transactions.run(() => proceed(), attributes)
     },
-    afterSingletonsInstantiated: (singletons) => singletons?.forEach(refuseIdleMark),
+    afterSingletonsInstantiated: (singletons) => singletons?.forEach(refuseUnproxiedBean),
   }
   return aspect
 }
@@ -44,7 +44,7 @@ function wouldBegin(
   return propagation === 'requires-new' || propagation === 'nested'
 }
 
-function refuseIdleMark({ definition, bean }: MadeSingleton): void {
+function refuseUnproxiedBean({ definition, bean }: MadeSingleton): void {
   if (typeof bean !== 'object' || bean === null || mayHaveAdvice(definition, bean)) return
   const marked = [...methodsOf(bean)].find((name) => transactional.of(bean, name) !== undefined)
   if (marked === undefined) return

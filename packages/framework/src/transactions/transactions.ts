@@ -5,7 +5,7 @@ import {
   leavingGlobalTransaction,
   transactionVariables,
 } from '@lockstep/process/internal'
-import { lastingVariable } from '../ioc/async-variable.ts'
+import { requireAsyncVariable } from '../ioc/async-variable.ts'
 import { attemptAll } from '../ioc/attempts.ts'
 import {
   ambientTransaction,
@@ -19,15 +19,15 @@ import { TransactionError } from './transaction-error.ts'
 import { Unit } from './unit.ts'
 
 /**
- * What work does with the transaction that it finds.
+ * The propagation behaviour of transactional work, as in Spring.
  *
  * | | in a transaction | in none |
  * |---|---|---|
  * | `required` | joins it | begins one |
  * | `requires-new` | begins another one | begins one |
- * | `nested` | can be undone alone, by a savepoint | begins one |
+ * | `nested` | sets a savepoint | begins one |
  * | `supports` | joins it | has none |
- * | `not-supported` | has none for a while | has none |
+ * | `not-supported` | suspends it | has none |
  * | `mandatory` | joins it | is refused |
  * | `never` | is refused | has none |
  */
@@ -52,15 +52,15 @@ const actions: Readonly<Record<Propagation, readonly [inside: Action, outside: A
   never: ['refuse', 'leave'],
 }
 
-/** How some work runs. */
+/** The attributes of transactional work. */
 export interface TransactionAttributes {
   /** `required` by default. */
   readonly propagation?: Propagation
   /** Whether a new transaction only reads. False by default. */
   readonly isReadOnly?: boolean
-  /** By default that of the database. Work refuses to join a transaction that has not asked for as much. */
+  /** Default: the database's. Work cannot join a transaction that did not request at least this level. */
   readonly isolation?: Isolation
-  /** Whether an error of the work undoes its changes. Every error does by default. */
+  /** Whether an error causes a rollback, like Spring's `rollbackFor`. Every error does by default. */
   readonly undoes?: (error: unknown) => boolean
 }
 
@@ -73,19 +73,19 @@ export const attributeRules: OptionRules<TransactionAttributes> = {
 
 /** Begins and ends transactions of one resource, such as a database. */
 export interface TransactionManager<T> {
-  /** Whether `begin` heeds `isolation`. Otherwise work that asks for a level is refused. */
+  /** Whether `begin` supports `isolation`. Otherwise work that asks for a level is refused. */
   readonly hasIsolation?: boolean
   begin(options: { readonly isReadOnly: boolean; readonly isolation?: Isolation }): Promise<T>
   commit(transaction: T): Promise<unknown>
   rollback(transaction: T): Promise<unknown>
-  /** Marks the present state, for `nested` work. Returns what undoes all later changes. */
+  /** Sets a savepoint for `nested` work, and returns a function that rolls back to it. */
   savepoint?(transaction: T): Promise<() => Promise<unknown>>
-  /** Surrounds the work of each transaction, and work that leaves one, for a manager with a context of its own. */
+  /** Wraps the work of each transaction, and work that suspends one, for a manager with a context of its own. */
   around?<R>(transaction: T | undefined, work: () => Promise<R>): Promise<R>
 }
 
-/** The units without a transaction that stand for the rest of a caller's request. */
-const besideHandlers = new WeakSet<object>()
+/** Placeholder units for the parts of a remote caller's request that run outside its handler. */
+const outsideHandlerUnits = new WeakSet<object>()
 
 /** Runs work in transactions. The work finds its transaction by `current`, also after an `await`. */
 export class Transactions<T> {
@@ -101,7 +101,7 @@ export class Transactions<T> {
     variable: {
       getStore(): unknown
       run(value: unknown, work: () => unknown): unknown
-    } = lastingVariable(),
+    } = requireAsyncVariable(),
   ) {
     followTransactions()
     this.#manager = manager
@@ -109,15 +109,15 @@ export class Transactions<T> {
   }
 
   /**
-   * The transaction of the code that asks, or undefined.
+   * The current transaction, or undefined.
    *
-   * @throws {TransactionError} `rolled-back` if the code belongs to work that was undone, and `no-transaction`
-   *   if it has outlived `runIn`.
+   * @throws {TransactionError} `rolled-back` if the code belongs to work that was rolled back, and
+   * `no-transaction` if it has outlived `runIn`.
    */
   current(): T | undefined {
     const unit = this.#unit()
     if (unit === undefined) return undefined
-    if (unit.state !== 'open') throw tooLate(unit)
+    if (unit.state !== 'open') throw endedError(unit)
     unit.uses++
     return unit.transaction
   }
@@ -125,8 +125,8 @@ export class Transactions<T> {
   /**
    * Runs a hook once the current transaction has committed, outside of it. After a rollback it never runs.
    *
-   * @throws {TransactionError} `no-transaction`, `unwanted-transaction` if other code commits, as under `runIn`, or `rolled-back` if the
-   *   code belongs to work that was undone.
+   * @throws {TransactionError} `no-transaction`, `unwanted-transaction` if other code commits, as under
+   * `runIn`, or `rolled-back` if the code belongs to work that was rolled back.
    */
   afterCommit(hook: () => unknown): void {
     const unit = this.#unit()
@@ -136,7 +136,7 @@ export class Transactions<T> {
         'afterCommit needs a transaction; begin one around it',
       )
     }
-    if (unit.state !== 'open') throw tooLate(unit)
+    if (unit.state !== 'open') throw endedError(unit)
     const global = this.#manager.globalOf?.(unit.transaction)
     if (unit.isForeign || (global !== undefined && globalUnits.get(global)?.isForeign !== false)) {
       const message =
@@ -147,10 +147,10 @@ export class Transactions<T> {
   }
 
   /**
-   * Runs work and commits its changes, or undoes them if the work fails.
+   * Runs work and commits its changes, or rolls them back if the work fails.
    *
-   * Work that joins a transaction commits nothing itself. If it fails, the whole transaction is undone,
-   * even if somebody catches the error. If a commit fails, its error replaces one of the work.
+   * Work that joins a transaction commits nothing itself. If it fails, the whole transaction becomes
+   * rollback-only, even if the error is caught. If a commit fails, its error replaces one of the work.
    *
    * @throws {TransactionError} and the errors of the work and of the manager.
    */
@@ -175,16 +175,16 @@ export class Transactions<T> {
       }
       if (outside === 'leave') return this.#without(work, propagation)
       if (propagation !== 'requires-new' && attributes.isReadOnly !== true)
-        this.#refuseBesideHandler()
+        this.#refuseOutsideHandler()
       return this.#begin(work, attributes, undoes)
     }
-    if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw tooLate(outer)
+    if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw endedError(outer)
     if (inside === 'join' || inside === 'nest') refuseWeaker(outer, attributes.isolation)
     switch (inside) {
       case 'join':
-        // Work that only supports a transaction may go on without it.
-        if (propagation === 'supports') return joined(outer, work, undoes)
-        return outer.including(joined(outer, work, undoes))
+        // Work that only supports a transaction may continue without it.
+        if (propagation === 'supports') return participate(outer, work, undoes)
+        return outer.including(participate(outer, work, undoes))
       case 'begin':
         return this.#begin(work, attributes, undoes)
       case 'nest':
@@ -199,7 +199,7 @@ export class Transactions<T> {
   }
 
   /**
-   * Runs work in a transaction that somebody else has begun and will end, such as the caller of a service.
+   * Runs work in a transaction that other code has begun and will end, such as the caller of a service.
    * Rejects if any part of the work has failed, even if that error was caught.
    *
    * @throws {TransactionError} `rolled-back`, and the errors of the work.
@@ -211,22 +211,22 @@ export class Transactions<T> {
     return this.#unitOfWork(unit, work, () => true, { keep: nothing, undo: nothing })
   }
 
-  /** Runs a request that has brought a transaction. Around its handler, no work may begin one unasked. @internal */
+  /** Runs a request that carries a transaction. Outside its handler, no work may begin one implicitly. @internal */
   aroundCallersRequest<R>(work: () => R): R {
     const unit = new Unit(undefined as T, undefined)
-    besideHandlers.add(unit)
+    outsideHandlerUnits.add(unit)
     return this.#units.run(unit, work)
   }
 
-  #refuseBesideHandler(): void {
+  #refuseOutsideHandler(): void {
     const unit = this.#units.getStore()
-    if (unit === undefined || !besideHandlers.has(unit) || unit.isLeftBehind) return
+    if (unit === undefined || !outsideHandlerUnits.has(unit) || unit.isLeftBehind) return
     const message =
       "only the handler runs in the caller's transaction, so this work would commit alone; move it there, or use requires-new"
     throw new TransactionError('no-transaction', message)
   }
 
-  /** Runs work that has found no transaction. It must not meet one that has committed, either. */
+  /** Runs work without a transaction, and hides one that has already committed. */
   #without<R>(work: () => R | Promise<R>, propagation: Propagation): R | Promise<R> {
     const found = this.#manager.joinsGlobal && ambientTransaction()
     const leaves = propagation === 'not-supported' || (found !== undefined && hasCommitted(found))
@@ -240,7 +240,7 @@ export class Transactions<T> {
     )
   }
 
-  /** The unit of the code that asks. That code may have entered or left a global transaction by other means. */
+  /** The current unit. The caller may have entered or left a global transaction by other means. */
   #unit(): Unit<T> | undefined {
     const manager = this.#manager
     const own = this.#ownUnit()
@@ -253,12 +253,13 @@ export class Transactions<T> {
   }
 
   /**
-   * Work may outlive its unit. If the unit was kept, the work belongs to the one around it, or to none. But a
-   * caller's transaction may still roll back then, so work that outlives its vote stays with it, and is refused.
+   * Work may outlive its unit. If the unit has committed, the work belongs to the one around it, or to none.
+   * But a caller's transaction may still roll back then, so work that outlives its vote stays with it, and is
+   * refused.
    */
   #ownUnit(): Unit<T> | undefined {
     let unit = this.#units.getStore()
-    if (unit === undefined || unit.isLeftBehind || besideHandlers.has(unit)) return undefined
+    if (unit === undefined || unit.isLeftBehind || outsideHandlerUnits.has(unit)) return undefined
     while (unit?.state === 'kept' && !(unit.isForeign && unit.outer === undefined))
       unit = unit.outer
     return unit
@@ -293,8 +294,8 @@ export class Transactions<T> {
     work: () => R | Promise<R>,
     undoes: (error: unknown) => boolean,
   ): Promise<R> {
-    // The transaction may have failed while this part waited for its turn.
-    if (outer.state === 'undone') throw tooLate(outer)
+    // The transaction may have failed while this nested unit was queued.
+    if (outer.state === 'undone') throw endedError(outer)
     const { uses } = outer
     const undo = await this.#manager.savepoint?.(outer.transaction)
     if (undo === undefined) {
@@ -310,8 +311,8 @@ export class Transactions<T> {
     const unit = new Unit(outer.transaction, outer.isolation, outer)
     return this.#unitOfWork(unit, work, undoes, {
       keep: async () => outer.afterCommit.push(...unit.afterCommit),
-      // If the part cannot be undone alone, the whole transaction must be undone.
-      undo: () => joined(outer, undoAlone, () => true),
+      // If the rollback to the savepoint fails, the whole transaction must roll back.
+      undo: () => participate(outer, undoAlone, () => true),
     })
   }
 
@@ -324,10 +325,10 @@ export class Transactions<T> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
     try {
-      result = await this.#in(unit, () => joined(unit, work, undoes))
+      result = await this.#in(unit, () => participate(unit, work, undoes))
     } catch (error) {
       if ((await unit.end()) === 'kept') await end.keep()
-      // The error of the work explains more than one of the end.
+      // The work's error explains more than one of the rollback.
       else await end.undo().catch(() => undefined)
       throw error
     }
@@ -341,10 +342,11 @@ export class Transactions<T> {
   }
 }
 
-function refuseWeaker({ isolation }: Unit<unknown>, asked: Isolation | undefined): void {
-  if (asked === undefined) return
-  if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(asked)) return
-  const message = `this work needs ${asked}, but would join a transaction that has not asked for it; give the level to the outer work, or use requires-new`
+function refuseWeaker({ isolation }: Unit<unknown>, requested: Isolation | undefined): void {
+  if (requested === undefined) return
+  if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(requested))
+    return
+  const message = `this work needs ${requested}, but would join a transaction that has not asked for it; give the level to the outer work, or use requires-new`
   throw new TransactionError('no-isolation', message)
 }
 
@@ -357,13 +359,13 @@ async function runHooks({ afterCommit }: Unit<unknown>): Promise<void> {
 }
 
 /**
- * The refusal of work that has outlived a rollback. Without a transaction, its changes would stay:
+ * The error for work that has outlived a rollback. Without a transaction, its changes would stay:
  *
  * 1. The work waits for `Promise.all([debit(), credit()])`.
- * 2. `debit` fails, and the transaction is undone.
- * 3. `credit` goes on, and writes.
+ * 2. `debit` fails, and the transaction is rolled back.
+ * 3. `credit` continues, and writes.
  */
-function tooLate({ state, failures }: Unit<unknown>): TransactionError {
+function endedError({ state, failures }: Unit<unknown>): TransactionError {
   if (state === 'kept') {
     const text =
       "this service has voted in its caller's transaction, so no more work can join it; do the work before the handler returns, or use requires-new"
@@ -374,8 +376,8 @@ function tooLate({ state, failures }: Unit<unknown>): TransactionError {
   return new TransactionError('rolled-back', message, { cause: failures[0] })
 }
 
-/** Runs a part of a unit. If the part fails, the whole unit must be undone. */
-async function joined<R>(
+/** Runs work that participates in a unit. If it fails, the unit becomes rollback-only. */
+async function participate<R>(
   unit: Unit<unknown>,
   work: () => R | Promise<R>,
   undoes: (error: unknown) => boolean,

@@ -9,25 +9,28 @@ const unfinishedMsMax = 30_000
 
 type UnitState = 'open' | 'kept' | 'undone'
 
-/** A transaction, or a nested part of it that can be undone alone. */
+/** A unit of work: a transaction, or a nested one with a savepoint. */
 export class Unit<T> {
   readonly transaction: T
   readonly isolation: Isolation | undefined
   /** The unit around a nested one. */
   readonly outer: Unit<T> | undefined
-  /** The errors of the parts that have failed. Any value can be thrown. */
+  /** The errors of failed participants. Any value can be thrown. */
   readonly failures: unknown[] = []
   readonly afterCommit: (() => unknown)[] = []
-  /** A savepoint undoes everything after it, so nested parts run one at a time. */
+  /** A rollback to a savepoint undoes everything after it, so nested units run one at a time. */
   readonly nesting: Semaphore = new Semaphore()
   /** How often the unit's own work has asked for the transaction. */
   uses = 0
-  /** Whether somebody else decides the end. */
+  /** Whether other code commits or rolls back the transaction. */
   isForeign: boolean
   #state: UnitState = 'open'
-  /** A global transaction that was begun without the framework. It cannot wait for parts, but they can veto it. */
-  #found: AmbientTransaction | undefined
-  readonly #parts = new Set<Promise<unknown>>()
+  /**
+   * A global transaction that was begun without the framework. It cannot wait for participants, but they can
+   * veto it.
+   */
+  #external: AmbientTransaction | undefined
+  readonly #participants = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()
   readonly #scope: object | undefined = transactionVariables()?.scope.getStore()
 
@@ -42,17 +45,17 @@ export class Unit<T> {
   static found(transaction: AmbientTransaction): Unit<AmbientTransaction> {
     const unit = new Unit(transaction, undefined)
     unit.isForeign = true
-    unit.#found = transaction
+    unit.#external = transaction
     return unit
   }
 
   get state(): UnitState {
-    if (this.#found === undefined || this.#found.isOpen) return this.#state
-    return this.#found.isRolledBack === true ? 'undone' : 'kept'
+    if (this.#external === undefined || this.#external.isOpen) return this.#state
+    return this.#external.isRolledBack === true ? 'undone' : 'kept'
   }
 
   /**
-   * Whether the code that asks was only started in this unit, and does not belong to it: the step of a saga, or
+   * Whether the calling code was only started in this unit, and does not belong to it: the step of a saga, or
    * the timer of a singleton that happened to be created here.
    */
   get isLeftBehind(): boolean {
@@ -66,26 +69,26 @@ export class Unit<T> {
   /** Makes the unit rollback-only. */
   fail(error: unknown): void {
     this.failures.push(error)
-    this.#found?.veto('a transactional method has failed')
+    this.#external?.veto('a transactional method has failed')
   }
 
-  /** Lets the unit's end wait for a part, even if its caller does not. */
+  /** Makes the unit wait for participating work at its end, even if no caller awaits it. */
   async including<R>(part: Promise<R>): Promise<R> {
-    this.#parts.add(part)
-    const withdrawVeto = this.#found?.veto('the work ended before a transactional method')
+    this.#participants.add(part)
+    const withdrawVeto = this.#external?.veto('the work ended before a transactional method')
     try {
       return await part
     } finally {
-      this.#parts.delete(part)
+      this.#participants.delete(part)
       withdrawVeto?.()
     }
   }
 
-  /** Decides the end. A unit that has not failed first waits for its parts, so that none commits halfway. */
+  /** Decides the outcome. A unit that has not failed first waits for its participants, so that none commits halfway. */
   async end(): Promise<'kept' | 'undone'> {
-    const isWaiting = (): boolean => this.failures.length === 0 && this.#parts.size > 0
+    const isWaiting = (): boolean => this.failures.length === 0 && this.#participants.size > 0
     const drain = async (): Promise<void> => {
-      while (isWaiting()) await Promise.allSettled(this.#parts)
+      while (isWaiting()) await Promise.allSettled(this.#participants)
     }
     if (isWaiting()) await endsWithin(drain(), { timeoutMs: unfinishedMsMax })
     if (isWaiting()) {

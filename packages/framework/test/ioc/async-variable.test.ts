@@ -3,7 +3,7 @@ import {
   type AsyncVariable,
   asyncVariable,
   CallVariable,
-  lastingVariable,
+  requireAsyncVariable,
 } from '../../src/ioc/async-variable.ts'
 
 const kinds = {
@@ -38,11 +38,11 @@ test('only the variable of the platform keeps its value through await', async ()
 })
 
 test('a platform without such variables is refused where a lost value would do harm', () => {
-  expect(lastingVariable()).not.toBeInstanceOf(CallVariable)
+  expect(requireAsyncVariable()).not.toBeInstanceOf(CallVariable)
   vi.stubGlobal('process', undefined)
   try {
     expect(asyncVariable()).toBeInstanceOf(CallVariable)
-    expect(() => lastingVariable()).toThrow('this needs AsyncLocalStorage')
+    expect(() => requireAsyncVariable()).toThrow('this needs AsyncLocalStorage')
   } finally {
     vi.unstubAllGlobals()
   }

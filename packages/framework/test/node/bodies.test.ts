@@ -5,7 +5,7 @@ import { type AddressInfo, connect } from 'node:net'
 import { PassThrough, type Readable } from 'node:stream'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { HandlerMethodAdapter } from '../../src/mvc/handler.ts'
-import { usualConverters } from '../../src/mvc/http-message-converter.ts'
+import { defaultConverters } from '../../src/mvc/http-message-converter.ts'
 import {
   DispatcherServlet,
   type HandlerInterceptor,
@@ -31,12 +31,12 @@ async function served(body: () => unknown, setting: Setting = {}) {
   const servlet = new DispatcherServlet({
     handlerMappings: [{ getHandler: () => handler }],
     handlerAdapters: [
-      new HandlerMethodAdapter(usualConverters, returnValues === undefined ? [] : [returnValues]),
+      new HandlerMethodAdapter(defaultConverters, returnValues === undefined ? [] : [returnValues]),
     ],
     interceptors: [interceptor],
     exceptionResolvers: [],
     viewResolvers: [],
-    converters: usualConverters,
+    converters: defaultConverters,
   })
   const errors: unknown[] = []
   const server = createServer(requestListener(servlet, { around, onError: (e) => errors.push(e) }))

@@ -2,21 +2,21 @@ import { assert, type InterruptibleClock, type Milliseconds, systemClock } from 
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 
-/** Somebody who waits for a lock, until a time of the store's clock. */
-interface Place {
+/** A queued waiter, which expires at a time of the store's clock. */
+interface Waiter {
   readonly holder: string
   untilMs: Milliseconds
 }
 
-/** One lock that is held, or that somebody waits for. */
+/** The state of a lock that is held or awaited. */
 interface Entry {
-  /** Until when each holder has the lock. */
+  /** The expiry of each holder. */
   readonly holders: Map<string, Milliseconds>
-  /** The smallest `holdersMax` of those who came since the lock was free. */
-  room: number
+  /** The smallest `holdersMax` among the holders since the lock was last free. */
+  capacity: number
   token: number
   /** In the order of their arrival. */
-  readonly queue: Place[]
+  readonly queue: Waiter[]
 }
 
 /** Keeps locks in the memory of this process. */
@@ -37,7 +37,7 @@ export class MemoryLockStore implements LockStore {
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     const entry = this.#current(claim.resource)
-    if (entry.holders.has(claim.holder) || this.#hasRoom(entry, claim)) {
+    if (entry.holders.has(claim.holder) || this.#hasCapacity(entry, claim)) {
       this.#grant(entry, claim)
       return { is: 'granted', token: entry.token }
     }
@@ -54,29 +54,29 @@ export class MemoryLockStore implements LockStore {
     const { holders } = this.#current(resource)
     const isOurs = holders.has(holder)
     if (isOurs) holders.set(holder, this.#clock.elapsed() + ttlMs)
-    this.#tidy(resource)
+    this.#deleteIfUnused(resource)
     return isOurs
   }
 
   async leave({ resource, holder }: LockClaim): Promise<boolean> {
     const entry = this.#current(resource)
     const wasOurs = entry.holders.delete(holder)
-    const place = entry.queue.findIndex((one) => one.holder === holder)
-    if (place >= 0) entry.queue.splice(place, 1)
+    const position = entry.queue.findIndex((one) => one.holder === holder)
+    if (position >= 0) entry.queue.splice(position, 1)
     this.#wakeNext(entry)
-    this.#tidy(resource)
+    this.#deleteIfUnused(resource)
     return wasOurs
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
     const { holders, token } = this.#current(resource)
     const [holder] = holders.keys()
-    this.#tidy(resource)
+    this.#deleteIfUnused(resource)
     return holder === undefined ? undefined : { client: clientOf(holder), token }
   }
 
-  async listen(client: string, woken: (holder: string) => void): Promise<void> {
-    this.#listeners.set(client, woken)
+  async listen(client: string, onWake: (holder: string) => void): Promise<void> {
+    this.#listeners.set(client, onWake)
   }
 
   async close(): Promise<void> {
@@ -84,36 +84,39 @@ export class MemoryLockStore implements LockStore {
   }
 
   /** Whether it is this holder's turn, and all holders together allow one more. */
-  #hasRoom({ holders, room, queue }: Entry, { holder, holdersMax }: LockClaim): boolean {
+  #hasCapacity({ holders, capacity, queue }: Entry, { holder, holdersMax }: LockClaim): boolean {
     const [first] = queue
     if (first !== undefined && first.holder !== holder) return false
-    return holders.size === 0 || holders.size < Math.min(room, holdersMax)
+    return holders.size === 0 || holders.size < Math.min(capacity, holdersMax)
   }
 
   #grant(entry: Entry, { holder, holdersMax, ttlMs }: LockClaim): void {
     if (entry.holders.size === 0) {
-      entry.room = holdersMax
+      entry.capacity = holdersMax
       entry.token = ++this.#lastToken
     }
-    entry.room = Math.min(entry.room, holdersMax)
-    assert(entry.holders.has(holder) || entry.holders.size < entry.room, 'a new holder finds room')
+    entry.capacity = Math.min(entry.capacity, holdersMax)
+    assert(
+      entry.holders.has(holder) || entry.holders.size < entry.capacity,
+      'a new holder finds room',
+    )
     entry.holders.set(holder, this.#clock.elapsed() + ttlMs)
     if (entry.queue[0]?.holder === holder) entry.queue.shift()
     this.#wakeNext(entry)
   }
 
-  /** Calls the first one in the queue if somebody more may have the lock. */
-  #wakeNext({ holders, room, queue }: Entry): void {
+  /** Wakes the first waiter if the lock has spare capacity. */
+  #wakeNext({ holders, capacity, queue }: Entry): void {
     const [next] = queue
-    if (next === undefined || holders.size >= room) return
+    if (next === undefined || holders.size >= capacity) return
     this.#listeners.get(clientOf(next.holder))?.(next.holder)
   }
 
-  /** The entry of a resource, without those whose time is over. */
+  /** The entry of a resource, with expired holders and waiters dropped. */
   #current(resource: string): Entry {
     const entry = this.#entries.get(resource) ?? {
       holders: new Map<string, Milliseconds>(),
-      room: 1,
+      capacity: 1,
       token: 0,
       queue: [],
     }
@@ -126,7 +129,7 @@ export class MemoryLockStore implements LockStore {
     return entry
   }
 
-  #tidy(resource: string): void {
+  #deleteIfUnused(resource: string): void {
     const entry = this.#entries.get(resource)
     if (entry?.holders.size === 0 && entry.queue.length === 0) this.#entries.delete(resource)
   }

@@ -17,12 +17,12 @@ import { type EtcdTls, tlsFetch } from './tls-fetch.ts'
 export interface EtcdLocksOptions extends ClientOptions, LeaseSettings {
   /**
    * The client addresses of the members, such as `['http://etcd-1:2379', 'http://etcd-2:2379']`, or a driver.
-   * One text may have several addresses, with commas between them.
+   * One string may have several addresses, with commas between them.
    */
   readonly etcd?: EtcdClient
   /** @deprecated Give it as `etcd`. */
   readonly url?: string
-  /** The user, if etcd has authentication. It can also stand in an address, with its password. */
+  /** The user, if etcd has authentication. It can also be part of a URL, with its password. */
   readonly user?: string
   readonly password?: string
   /** The CA to trust and the client's certificate, for `https` addresses. */

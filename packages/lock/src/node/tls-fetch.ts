@@ -7,14 +7,14 @@ import { messageOf, option } from '@lockstep/process/async'
 
 /** The TLS settings for etcd. Each is the content of a PEM file, not its path. */
 export interface EtcdTls {
-  /** The certificates to trust, in place of the usual ones. */
+  /** The certificates to trust, in place of the default CAs. */
   readonly ca?: string | Buffer | undefined
   /** The client's certificate. It needs `key`. */
   readonly cert?: string | Buffer | undefined
   readonly key?: string | Buffer | undefined
 }
 
-/** An idle connection is closed after this time. It never keeps the program running. */
+/** An idle connection is closed after this time. It never keeps the process alive. */
 const idleMs = 5_000
 
 /** Sends requests by `node:https`, because Node's `fetch` takes no certificates without another package. */
@@ -32,7 +32,7 @@ export function tlsFetch(tls: EtcdTls): GatewayFetch {
 
 /** Node would take a path as a CA without certificates, and a certificate without its key. */
 function contextOf(tls: EtcdTls): SecureContext {
-  // A refusal by a rule would show the value, which may be a private key.
+  // No value has a rule, because a validation error could show a private key.
   checkLockOptions(tls, { ca: option.any, cert: option.any, key: option.any })
   const wrong = (['ca', 'cert', 'key'] as const).find(
     (name) => tls[name]?.toString().includes('-----BEGIN') === false,

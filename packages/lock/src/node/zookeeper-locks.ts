@@ -13,7 +13,7 @@ import { zooKeeperSession } from './zookeeper-session.ts'
 
 /** The options of locks in ZooKeeper. */
 export interface ZooKeeperLocksOptions extends ClientOptions, TreeSettings {
-  /** Makes a new client of `node-zookeeper-client` that is not connected yet. */
+  /** Creates a new client of `node-zookeeper-client` that is not connected yet. */
   readonly connect: () => NodeZooKeeperSession
   /**
    * The ACL of the znodes that the locks create, as `ACL` objects of the client library. Call

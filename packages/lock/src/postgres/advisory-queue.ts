@@ -1,27 +1,28 @@
 /**
  * A fair queue for an advisory lock, in which no statement waits for long.
  *
- * One `pg_advisory_lock` would keep the order, but a statement that waits has a snapshot. That stops `VACUUM`,
- * and a holder's `CREATE INDEX CONCURRENTLY` would wait for the waiter. Short statements lose their place in
- * the server's queue. So the order is kept by further advisory locks, which end with the connection too:
+ * One `pg_advisory_lock` would keep the order, but a statement that waits has a snapshot. That stops
+ * `VACUUM`, and a holder's `CREATE INDEX CONCURRENTLY` would wait for the waiter. Short statements lose their
+ * position in the server's queue. So the order is kept by further advisory locks, which end with the
+ * connection too:
  *
- * - Each waiter shares the lock `queueKey`, which shows for what it waits.
+ * - Each waiter shares the lock `queueKey`, which shows the lock that it waits for.
  * - Each waiter has a ticket: a lock of its own, whose two keys are the halves of its time of arrival.
  *
- * A waiter waits for the ticket before its own, and the first one for the lock itself. Only `lockKey` keeps
- * holders apart, so a client that knows nothing of tickets is excluded too.
+ * A waiter waits for the ticket before its own, and the first one for the lock itself. Only `lockKey`
+ * provides mutual exclusion, so a client that knows nothing of tickets is excluded too.
  */
 import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
-import type { Statements } from './connections.ts'
+import type { Queryable } from './connections.ts'
 
 /** Two names with the same hash share a lock. With 64 bits this does not happen by chance. */
 const lockKey = "hashtextextended('lockstep/' || $1, 0)"
 const queueKey = "hashtextextended('lockstep-queue/' || $1, 0)"
 
-/** A waiter gives up its snapshot this often. The server logs waits of more than a second. */
+/** A waiter releases its snapshot this often. The server logs waits of more than a second. */
 const sliceMs = 500
 
-/** Tickets before and behind all others. */
+/** Tickets that sort before and after all others. */
 const firstTicket = '0'
 const lastTicket = String(2n ** 63n - 1n)
 
@@ -50,14 +51,14 @@ export async function tryLock(backend: Backend, name: string): Promise<boolean> 
   return (await inBackend(backend, tryInTurn, name, lastTicket))['hasLock'] === 't'
 }
 
-/** Takes the last place in the queue. Resolves with its ticket. */
+/** Joins the end of the queue. Resolves with the ticket. */
 export async function enterQueue(backend: Backend, name: string): Promise<string> {
   const { ticket, isOwn } = await inBackend(backend, drawTicket, name)
   if (isOwn !== 't') throw new Error('another waiter came in the same microsecond')
   return String(ticket)
 }
 
-/** Resolves when the backend has the lock. Only the end of its connection ends the wait before. */
+/** Resolves when the backend has the lock. Only closing its connection aborts the wait. */
 export async function waitInQueue(backend: Backend, name: string, ticket: string): Promise<void> {
   for (let own = ticket; ; ) {
     const { ahead, key, hasLock } = await inBackend(backend, tryInTurn, name, own)
@@ -79,7 +80,7 @@ export async function unlock({ connection, pid }: Backend): Promise<boolean> {
 }
 
 /** The `application_name` of the connection that has the lock of a name. */
-export async function holderNameOf(connection: Statements, name: string): Promise<string> {
+export async function holderNameOf(connection: Queryable, name: string): Promise<string> {
   const sql = `with ${advisory} select application_name as name
     from advisory join pg_stat_activity using (pid) where objsubid = 1 and key = ${lockKey}`
   return (await connection.query(sql, [name])).rows[0]?.['name'] ?? ''
@@ -93,7 +94,7 @@ async function waitBriefly({ connection, pid }: Backend, call: string): Promise<
     exception when lock_not_available then null; end $$`)
 }
 
-/** A block takes no parameters. */
+/** A `DO` block takes no parameters. */
 function literal(number: string): string {
   return `'${BigInt(number)}'::bigint`
 }

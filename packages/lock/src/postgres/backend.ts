@@ -1,10 +1,10 @@
 import type { TextRow } from '@lockstep/drivers'
-import type { Statements } from './connections.ts'
+import type { Queryable } from './connections.ts'
 import { sharedBackends } from './pooler.ts'
 
-/** A connection, with the process of the server that has its advisory locks. */
+/** A connection, with the PID of the backend that holds its advisory locks. */
 export interface Backend {
-  readonly connection: Statements
+  readonly connection: Queryable
   readonly pid: string
 }
 

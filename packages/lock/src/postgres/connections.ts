@@ -5,40 +5,40 @@ import {
   type SqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
-import { ownDriver } from '@lockstep/drivers/internal'
+import { unwrappedDriver } from '@lockstep/drivers/internal'
 import { LockError } from '../lock-error.ts'
 
-/** The functions of a `Client` of `pg` that the locks use. */
+/** The methods of a `Client` of `pg` that the locks use. */
 export interface PostgresConnection extends PostgresClient {
   connect(): Promise<unknown>
   end(): Promise<void>
-  on(event: 'error' | 'end', heard: () => void): unknown
+  on(event: 'error' | 'end', listener: () => void): unknown
 }
 
 /** A connection that serves one holder, and is closed afterwards. */
-interface OwnConnection {
+interface DedicatedConnection {
   /** Resolves once it is connected. */
-  readonly opened: Promise<Statements>
-  /** The server ends the session whether it still hears the good-bye or not. */
+  readonly opened: Promise<Queryable>
+  /** Closes the connection. The server ends the session even if the termination message is lost. */
   end(): void
 }
 
-/** The statements of a connection. */
-export interface Statements extends Pick<SqlDriver, 'query' | 'require'> {
+/** A connection's query interface. */
+export interface Queryable extends Pick<SqlDriver, 'query' | 'require'> {
   /** The process id that the server, or a pooler, has told the client. `pg` does not document it. */
   readonly processID: unknown
 }
 
 /** Begins to connect. `ended` is called when the connection breaks or ends. */
-export type OpenConnection = (ended?: (error?: unknown) => void) => OwnConnection
+export type OpenConnection = (ended?: (error?: unknown) => void) => DedicatedConnection
 
 export function newConnections(connect: () => PostgresConnection): OpenConnection {
   return (ended) => {
-    const client = watched(connect(), ended)
+    const client = withListeners(connect(), ended)
     return {
       opened: client.connect().then(() => {
         const driver = postgresDriver(client)
-        return statementsOf(client, driver.direct, driver)
+        return queryableOf(client, driver.direct, driver)
       }),
       end: () => void client.end().catch(() => undefined),
     }
@@ -47,28 +47,28 @@ export function newConnections(connect: () => PostgresConnection): OpenConnectio
 
 /** No connection returns to the pool, because its settings and its advisory locks would stay with it. */
 export function pooledConnections(database: SqlClient): OpenConnection {
-  const driver = ownDriver(database)
+  const driver = unwrappedDriver(database)
   if (driver.dialect !== 'postgres' || driver.connectionsMax === 1) {
     const text = 'each holder needs a connection of its own: give a Pool of pg, or connect'
     throw new LockError('invalid-option', text)
   }
   return (ended) => {
-    const lending = driver.connect()
+    const acquiring = driver.connect()
     return {
-      opened: lending.then((lent) =>
-        statementsOf(watched(lent.client as PostgresConnection, ended), lent, driver),
+      opened: acquiring.then((pooled) =>
+        queryableOf(withListeners(pooled.client as PostgresConnection, ended), pooled, driver),
       ),
       end: () =>
-        void lending.then(
-          (lent) => lent.release(true),
+        void acquiring.then(
+          (pooled) => pooled.release(true),
           () => undefined,
         ),
     }
   }
 }
 
-/** Without a listener, a connection that breaks would end the program. */
-function watched(
+/** Without a listener, a connection that breaks would crash the process. */
+function withListeners(
   client: PostgresConnection,
   ended: () => void = () => undefined,
 ): PostgresConnection {
@@ -77,7 +77,7 @@ function watched(
   return client
 }
 
-function statementsOf(client: object, runner: SqlRunner, driver: SqlDriver): Statements {
+function queryableOf(client: object, runner: SqlRunner, driver: SqlDriver): Queryable {
   return {
     processID: Reflect.get(client, 'processID'),
     query: (sql, values) => runner.query(sql, values),

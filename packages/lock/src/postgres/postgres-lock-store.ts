@@ -1,9 +1,9 @@
 /**
- * Locks by the advisory locks of PostgreSQL, version 14 or later.
+ * Locks built on the advisory locks of PostgreSQL, version 14 or later.
  *
- * An advisory lock belongs to a connection, and ends with it. So each holder has a connection of its
- * own, and so has each waiter. The server ends a connection on which nothing was said for the time to live
- * of the lock (`idle_session_timeout`). That makes a lease of it.
+ * An advisory lock belongs to a connection, and ends with it. So each holder has a connection of its own, and
+ * so has each waiter. The server ends a connection that is idle for the lock's TTL (`idle_session_timeout`).
+ * That turns the lock into a lease.
  */
 import type { SqlClient } from '@lockstep/drivers'
 import {
@@ -20,7 +20,7 @@ import { closedError, LockError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
 import { checkLockOptions } from '../options.ts'
-import { nameOf, textOf } from '../queue/names.ts'
+import { encodeName, decodeName } from '../queue/names.ts'
 import { enterQueue, holderNameOf, tryLock, unlock, waitInQueue } from './advisory-queue.ts'
 import { type Backend, inBackend, inOwnBackend } from './backend.ts'
 import {
@@ -28,26 +28,29 @@ import {
   type OpenConnection,
   pooledConnections,
   type PostgresConnection,
-  type Statements,
+  type Queryable,
 } from './connections.ts'
 import { backendOf, checkOwnBackends, sharedBackends } from './pooler.ts'
 import { Tokens } from './tokens.ts'
 
-/** Says how to connect. Give either `database` or `connect`. */
+/** The connection options. Give either `database` or `connect`. */
 export interface PostgresLockStoreOptions {
   /** A `Pool` of `pg`. Each holder and each waiter takes a connection out of it, and closes it at the end. */
   readonly database?: SqlClient
-  /** Makes a new `Client` of `pg` that is not connected yet. */
+  /** Creates a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection
-  /** Whether a sequence that a crash can set back is refused for a role whose tokens cannot follow the clock. Default: true. */
+  /**
+   * Whether to reject a sequence that a crash can set back, if the role cannot advance it to the clock.
+   * Default: true.
+   */
   readonly checksServer?: boolean
-  /** Default: the clock of this machine. */
+  /** Default: the system clock. */
   readonly clock?: InterruptibleClock
 }
 
 /** A holder with its connection, which has the lock or waits for it. */
-interface Place {
-  /** Aborted when the connection has ended, and ends it. */
+interface Contender {
+  /** Aborted when the connection has ended. Cancelling it closes the connection. */
   readonly ended: Cancellation
   /** Known once the holder has the lock or a ticket. */
   backend: Backend | undefined
@@ -75,7 +78,7 @@ const holdsAny = `select from pg_locks where locktype = 'advisory' and pid = pg_
 const connectingMax = 16
 
 /** A connection of `holderOf` that hangs is ended after this time. */
-const lookMsMax: Milliseconds = 60_000
+const lookupTimeoutMs: Milliseconds = 60_000
 
 /** Keeps locks in one PostgreSQL server. */
 export class PostgresLockStore implements LockStore {
@@ -84,12 +87,12 @@ export class PostgresLockStore implements LockStore {
   readonly #open: OpenConnection
   readonly #clock: InterruptibleClock
   readonly #tokens: Tokens
-  readonly #places = new Map<string, Place>()
-  /** Ends each connection that is open or wanted. */
+  readonly #contenders = new Map<string, Contender>()
+  /** A cancellation for each open or pending connection. */
   readonly #connections = new Set<Cancellation>()
   readonly #connecting = new Semaphore(connectingMax)
-  #woken: (holder: string) => void = () => undefined
-  /** The check of the pooler before the server, if there is one. A check that failed is made again. */
+  #onWake: (holder: string) => void = () => undefined
+  /** The check of the pooler, if there is one. A failed check is retried. */
   #poolerCheck: Promise<void> | undefined
   #isVersionChecked = false
 
@@ -113,58 +116,66 @@ export class PostgresLockStore implements LockStore {
       const text = 'locks in PostgreSQL have one holder: leave holdersMax out, or use another store'
       throw new LockError('invalid-option', text)
     }
-    const place = this.#places.get(claim.holder) ?? this.#newPlace(claim.holder)
+    const contender = this.#contenders.get(claim.holder) ?? this.#newContender(claim.holder)
     try {
-      const backend = (place.backend ??= await this.#begin(claim, place, waits))
-      if (place.failure !== undefined) throw place.failure as Error
-      if (place.hasLock) {
-        // The idle time of the server begins again here, and so does that of the holder.
-        const token = await this.#tokens.draw(backend, nameOf(clientOf(claim.holder)))
-        return { is: 'granted', token, session: { ttlMs: claim.ttlMs, ended: place.ended.signal } }
+      const backend = (contender.backend ??= await this.#begin(claim, contender, waits))
+      if (contender.failure !== undefined) throw contender.failure as Error
+      if (contender.hasLock) {
+        // This statement restarts the server's idle timer, and so the holder's lease.
+        const token = await this.#tokens.draw(backend, encodeName(clientOf(claim.holder)))
+        return {
+          is: 'granted',
+          token,
+          session: { ttlMs: claim.ttlMs, ended: contender.ended.signal },
+        }
       }
     } catch (error) {
-      place.ended.cancel()
+      contender.ended.cancel()
       throw error
     }
-    if (!waits) place.ended.cancel()
+    if (!waits) contender.ended.cancel()
     return { is: 'taken', againMs: claim.ttlMs }
   }
 
   async extend({ holder }: LockClaim): Promise<boolean> {
-    const backend = this.#places.get(holder)?.backend
+    const backend = this.#contenders.get(holder)?.backend
     return backend !== undefined && (await backendOf(backend.connection)) === backend.pid
   }
 
   async leave({ holder }: LockClaim): Promise<boolean> {
-    const place = this.#places.get(holder)
+    const contender = this.#contenders.get(holder)
     try {
-      // If an earlier attempt is still open, the connection hangs.
-      if (place?.backend === undefined || !place.hasLock || place.isLeaving) return false
-      place.isLeaving = true
-      return await unlock(place.backend)
+      // If an earlier attempt is still in flight, the connection hangs.
+      if (contender?.backend === undefined || !contender.hasLock || contender.isLeaving)
+        return false
+      contender.isLeaving = true
+      return await unlock(contender.backend)
     } finally {
-      place?.ended.cancel()
+      contender?.ended.cancel()
     }
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
     const ended = this.#newEnd()
-    // Nobody tells this call that its caller has given up.
-    const late = (): void => ended.cancel(new Error(`no answer came within ${lookMsMax} ms`))
-    ended.addEventListener('abort', setAlarm(this.#clock, lookMsMax, late, { background: true }))
+    // This call is not notified when its caller times out.
+    const late = (): void => ended.cancel(new Error(`no answer came within ${lookupTimeoutMs} ms`))
+    ended.addEventListener(
+      'abort',
+      setAlarm(this.#clock, lookupTimeoutMs, late, { background: true }),
+    )
     try {
       const name = await this.#connect(ended, (connection) =>
-        holderNameOf(connection, nameOf(resource)),
+        holderNameOf(connection, encodeName(resource)),
       )
       const [, token, client] = /^(\d+) (.+)$/.exec(name) ?? []
-      return client === undefined ? undefined : { client: textOf(client), token: Number(token) }
+      return client === undefined ? undefined : { client: decodeName(client), token: Number(token) }
     } finally {
       ended.cancel()
     }
   }
 
-  async listen(_client: string, woken: (holder: string) => void): Promise<void> {
-    this.#woken = woken
+  async listen(_client: string, onWake: (holder: string) => void): Promise<void> {
+    this.#onWake = onWake
   }
 
   async close(): Promise<void> {
@@ -178,18 +189,23 @@ export class PostgresLockStore implements LockStore {
     return ended
   }
 
-  /** A waiter whose connection has ended asks again, and begins anew. */
-  #newPlace(holder: string): Place {
-    const place = { ended: this.#newEnd(), backend: undefined, hasLock: false, isLeaving: false }
-    this.#places.set(holder, place)
-    place.ended.addEventListener('abort', () => this.#places.delete(holder))
-    return place
+  /** A waiter whose connection has ended starts over with its next request. */
+  #newContender(holder: string): Contender {
+    const contender = {
+      ended: this.#newEnd(),
+      backend: undefined,
+      hasLock: false,
+      isLeaving: false,
+    }
+    this.#contenders.set(holder, contender)
+    contender.ended.addEventListener('abort', () => this.#contenders.delete(holder))
+    return contender
   }
 
   /** Opens a connection that lasts until `ended`, and does its first work. */
   #connect<Result>(
     ended: Cancellation,
-    work: (connection: Statements) => Promise<Result>,
+    work: (connection: Queryable) => Promise<Result>,
   ): Promise<Result> {
     return this.#connecting.run(() => {
       throwIfAborted(ended)
@@ -202,28 +218,32 @@ export class PostgresLockStore implements LockStore {
   }
 
   /** Connects a holder, and tries to get the lock or begins to wait for it. */
-  #begin({ resource, holder, ttlMs }: LockClaim, place: Place, waits: boolean): Promise<Backend> {
-    return this.#connect(place.ended, async (connection) => {
+  #begin(
+    { resource, holder, ttlMs }: LockClaim,
+    contender: Contender,
+    waits: boolean,
+  ): Promise<Backend> {
+    return this.#connect(contender.ended, async (connection) => {
       const backend = { connection, pid: await this.#prepare(connection, String(ttlMs)) }
-      const name = nameOf(resource)
-      place.hasLock = await tryLock(backend, name)
-      if (place.hasLock || !waits) return backend
+      const name = encodeName(resource)
+      contender.hasLock = await tryLock(backend, name)
+      if (contender.hasLock || !waits) return backend
       const ticket = await enterQueue(backend, name)
       void waitInQueue(backend, name, ticket)
         .then(
-          () => (place.hasLock = true),
-          (error: unknown) => (place.failure = error),
+          () => (contender.hasLock = true),
+          (error: unknown) => (contender.failure = error),
         )
-        .then(() => this.#woken(holder))
+        .then(() => this.#onWake(holder))
       return backend
     })
   }
 
   /**
-   * Gives a connection its settings, and returns its backend. The server tells each new connection the
-   * id of its backend. A pooler tells one of its own, and then nothing is set before it has been checked.
+   * Configures a connection, and returns its backend's PID. The server reports that PID in the handshake. A
+   * pooler reports a made-up one, and then nothing is set until the pooler has been checked.
    */
-  async #prepare(connection: Statements, ttl: string): Promise<string> {
+  async #prepare(connection: Queryable, ttl: string): Promise<string> {
     if (!this.#isVersionChecked) await connection.require('postgresLocks', { PostgreSQL: '14' })
     this.#isVersionChecked = true
     const { processID } = connection
@@ -239,7 +259,7 @@ export class PostgresLockStore implements LockStore {
     return pid
   }
 
-  async #checkPooler(first: Statements): Promise<void> {
+  async #checkPooler(first: Queryable): Promise<void> {
     const second = this.#open()
     // If the first connection fails, nobody else waits for this one.
     second.opened.catch(() => undefined)

@@ -2,7 +2,7 @@
 import type { SqlClient } from '@lockstep/drivers'
 import {
   forcedFlush,
-  ownDriver,
+  unwrappedDriver,
   postgresRisks,
   refuseRisks,
   tableRisks,
@@ -18,8 +18,8 @@ import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
  * @param database A `Pool` or a connected `Client` of `pg`.
  */
 export async function createPostgresLocks(database: SqlClient): Promise<void> {
-  const driver = ownDriver(database)
-  // Where the sequence exists, this needs no right to create one.
+  const driver = unwrappedDriver(database)
+  // Where the sequence exists, this needs no privilege to create one.
   const { rows } = await driver.query(
     `select to_regclass('lock_tokens') is not null as "isThere", ${micros}::text as start`,
   )
@@ -31,13 +31,13 @@ export async function createPostgresLocks(database: SqlClient): Promise<void> {
 const drawingKey = "hashtextextended('lockstep-tokens', 0)"
 
 /**
- * A lock belongs to the database, but each `search_path` can find another sequence, and a promoted replica can
- * have an older value. So a draw moves the sequence up to the clock. Draws take turns, or a slow one could move
- * it back. A role that may not move it gets a token only while the database has one such sequence.
+ * A lock belongs to the database, but each `search_path` can find another sequence, and a promoted replica
+ * can have an older value. So a draw moves the sequence up to the clock. Draws are serialized, or a slow one
+ * could move it back. A role that may not move it gets a token only while the database has one such sequence.
  *
- * `setval` writes to the log. A value of `nextval` may rest on another backend's record, so that is flushed.
+ * `setval` writes to the WAL. A value of `nextval` may rest on another backend's record, so that is flushed.
  *
- * A holder shows its token and its client in the name of its connection, which keeps 63 characters.
+ * A holder publishes its token and client in `application_name`, which keeps 63 characters.
  */
 const draw = (
   flush: string,

@@ -8,7 +8,7 @@ export class HolderSteps {
   readonly #mutexes = new Map<string, Semaphore>()
 
   /** Runs a step after all earlier steps of the same holder, also after failed ones. */
-  run<Answer>(holder: string, step: () => Promise<Answer>): Promise<Answer> {
+  run<Result>(holder: string, step: () => Promise<Result>): Promise<Result> {
     const mutex = this.#mutexes.get(holder) ?? new Semaphore()
     this.#mutexes.set(holder, mutex)
     return mutex.run(async () => {

@@ -3,23 +3,23 @@ import { option } from '@lockstep/process/async'
 import { ttlRule } from '../claim.ts'
 import { checkLockOptions } from '../options.ts'
 import type { LeasedKey, LeasedKeys } from './leased-keys.ts'
-import { entryNameOf, entryOf, nameOf } from './names.ts'
+import { entryNameOf, entryOf, encodeName } from './names.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
 
-/** Says where locks are kept in a store with leases, and for how long. */
+/** The key prefix and lease TTL of locks in a store with leases. */
 export interface LeaseSettings {
-  /** The beginning of every key. `lockstep/locks` by default. */
+  /** The prefix of every key. `lockstep/locks` by default. */
   readonly prefix?: string
   /**
-   * All locks are free again after this time if their client falls silent. From 100 ms to a day; 10 s by
-   * default. The store can make it longer.
+   * The lease TTL: a client's locks expire after this time without a keep-alive. From 100 ms to a day; 10 s
+   * by default. The store can make it longer.
    */
   readonly sessionMs?: Milliseconds
 }
 
 /**
- * Opens sessions that are leases. One lease serves all locks of a client. It lasts while somebody
- * holds a lock or waits for one, and so it needs no timer of its own.
+ * Opens sessions that are leases. One lease serves all locks of a client. Holders and waiters renew it, so it
+ * needs no timer of its own.
  */
 export function leasedKeySessions<Lease>(
   keys: LeasedKeys<Lease>,
@@ -33,7 +33,7 @@ export function leasedKeySessions<Lease>(
   }
 }
 
-/** The queue that the keys with one beginning make, the oldest entry first. */
+/** The queue formed by the keys with one prefix, oldest first. */
 export function queueOfKeys(start: string, keys: readonly LeasedKey[]): readonly QueueEntry[] {
   return keys
     .toSorted((a, b) => a.createRevision - b.createRevision)
@@ -60,16 +60,16 @@ class LeaseSession<Lease> implements QueueSession {
   }
 
   async keepAlive(): Promise<boolean> {
-    return this.#livesIf(await this.#keys.keepAlive(this.#lease))
+    return this.#endUnless(await this.#keys.keepAlive(this.#lease))
   }
 
   async enter(queue: string, entry: Omit<QueueEntry, 'id'>): Promise<boolean> {
-    const key = this.#startOf(queue) + entryNameOf(entry)
-    return this.#livesIf(await this.#keys.create(key, this.#lease))
+    const key = this.#prefixOf(queue) + entryNameOf(entry)
+    return this.#endUnless(await this.#keys.create(key, this.#lease))
   }
 
   async entries(queue: string): Promise<readonly QueueEntry[]> {
-    const start = this.#startOf(queue)
+    const start = this.#prefixOf(queue)
     return queueOfKeys(start, await this.#keys.list(start))
   }
 
@@ -91,15 +91,15 @@ class LeaseSession<Lease> implements QueueSession {
 
   async close(): Promise<void> {
     this.#end.cancel()
-    // If the store does not answer, the lease ends by itself.
+    // If the store does not respond, the lease expires.
     await this.#keys.revoke(this.#lease).catch(() => undefined)
   }
 
-  #startOf(queue: string): string {
-    return `${this.#prefix}/${nameOf(queue)}/`
+  #prefixOf(queue: string): string {
+    return `${this.#prefix}/${encodeName(queue)}/`
   }
 
-  #livesIf(isThere: boolean): boolean {
+  #endUnless(isThere: boolean): boolean {
     if (!isThere) this.#end.cancel()
     return isThere
   }

@@ -8,16 +8,16 @@ export interface LeasedKey {
 }
 
 /**
- * The functions of a replicated store with leases, such as etcd. All of them ask its majority.
+ * The operations of a replicated store with leases, such as etcd. All of them go through its quorum.
  *
- * A function that rejects may have done its work or not.
+ * A function that rejects may or may not have taken effect.
  */
 export interface LeasedKeys<Lease> {
-  /** Grants a lease. It can last longer than asked for. */
+  /** Grants a lease, possibly with a longer TTL than requested. */
   grant(ttlMs: Milliseconds): Promise<{ readonly lease: Lease; readonly ttlMs: Milliseconds }>
-  /** Lets a lease last its full time from now. Resolves with false if there is no such lease. */
+  /** Renews a lease for its full TTL. Resolves with false if there is no such lease. */
   keepAlive(lease: Lease): Promise<boolean>
-  /** Ends a lease, and removes its keys. */
+  /** Revokes a lease, which deletes its keys. */
   revoke(lease: Lease): Promise<void>
   /** Creates a key without a value. Resolves with false if there is no such lease. */
   create(key: string, lease: Lease): Promise<boolean>

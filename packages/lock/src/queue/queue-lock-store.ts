@@ -1,49 +1,49 @@
 /**
  * Locks as queues in a coordination service, such as ZooKeeper or etcd.
  *
- * A caller that wants the lock adds an entry at the end of the queue. The owner of the first entry
- * has the lock. Every other caller watches the entry before its own one. So a release wakes one
- * caller, even if a thousand wait ('Recipes and Solutions' in the documentation of ZooKeeper).
+ * A caller that wants the lock adds an entry at the end of the queue. The owner of the first entry has the
+ * lock. Every other caller watches its predecessor. So a release wakes one caller, with no thundering herd
+ * ('Recipes and Solutions' in the documentation of ZooKeeper).
  *
- * If all those before a caller have the lock and leave room, the caller has it too. That makes
- * semaphores and read-write locks of the same queue.
+ * If all of a caller's predecessors hold the lock and leave capacity, the caller has it too. So the same
+ * queue implements semaphores and read-write locks.
  */
 import { assert, Cancellation, throwIfAborted } from '@lockstep/process'
 import { HolderSteps } from './holder-steps.ts'
 import { closedError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
-import { joint } from './joint.ts'
+import { coalesce } from './coalesce.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
-import { inTheWay, roomFor } from './room.ts'
-import { Strays } from './strays.ts'
+import { blockersOf, capacityOf } from './capacity.ts'
+import { OrphanedEntries } from './orphaned-entries.ts'
 
-/** A session, and one way to extend it for all its locks. */
+/** A session, with one coalesced keep-alive for all its locks. */
 interface SharedSession {
   readonly session: QueueSession
   readonly keepAlive: () => Promise<boolean>
-  readonly strays: Strays
+  readonly orphans: OrphanedEntries
 }
 
-/** What a client knows of the entry of one holder. */
-interface Place extends SharedSession {
-  /** Unknown until the service has told it. */
+/** The client-side state of one holder's queue entry. */
+interface Contender extends SharedSession {
+  /** Unknown until the queue has been listed. */
   entry: QueueEntry | undefined
   hasLock: boolean
-  /** Ends the watch of entries before. `undefined` while nothing is watched. */
+  /** Cancels the watch on the predecessors. `undefined` while nothing is watched. */
   watch: Cancellation | undefined
-  /** The watched entries, with the marks that they had. */
+  /** The watched entries, with their last seen values. */
   watched: readonly (readonly [QueueEntry, string | undefined])[]
 }
 
-/** A caller that waits looks after its entry when this share of the session has passed. */
-const lookAfter = 1 / 3
+/** A waiter rechecks its entry after this fraction of the session timeout. */
+const recheckAfter = 1 / 3
 
 /** With this signal, a watch only reads. */
 const noWatch = new Cancellation()
 noWatch.cancel()
 
-/** A session can end just before it is used. This often, a caller tries a new one. */
+/** The number of sessions that a caller tries, because one can expire just before its use. */
 const sessionsMax = 3
 const sessionsEnd = `${sessionsMax} sessions ended as soon as they had begun`
 
@@ -53,9 +53,9 @@ export class QueueLockStore implements LockStore {
   readonly #open: OpenQueueSession
   readonly #closing = new Cancellation()
   #shared: Promise<SharedSession> | undefined
-  readonly #places = new Map<string, Place>()
+  readonly #contenders = new Map<string, Contender>()
   readonly #steps = new HolderSteps()
-  #woken: (holder: string) => void = () => undefined
+  #onWake: (holder: string) => void = () => undefined
 
   constructor(open: OpenQueueSession) {
     this.#open = open
@@ -64,51 +64,53 @@ export class QueueLockStore implements LockStore {
   ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     return this.#steps.run(claim.holder, async () => {
       for (let left = sessionsMax; left > 0; left--) {
-        const place = this.#places.get(claim.holder) ?? (await this.#enter(claim))
-        // The caller counts the time of its lock from this question. So the session must last as long.
-        const answer = (await place.keepAlive()) ? await this.#look(claim, place, waits) : undefined
-        if (answer !== undefined) return answer
-        place.watch?.cancel()
-        this.#places.delete(claim.holder)
+        const contender = this.#contenders.get(claim.holder) ?? (await this.#enter(claim))
+        // The caller measures its lease from this request, so renew the session first.
+        const response = (await contender.keepAlive())
+          ? await this.#checkQueue(claim, contender, waits)
+          : undefined
+        if (response !== undefined) return response
+        contender.watch?.cancel()
+        this.#contenders.delete(claim.holder)
       }
       throw new Error(sessionsEnd)
     })
   }
 
   async extend({ holder }: LockClaim): Promise<boolean> {
-    const place = this.#places.get(holder)
-    if (place === undefined) return false
-    const isOurs = (await place.keepAlive()) && (await isThere(place))
-    if (!isOurs && this.#places.get(holder) === place) this.#places.delete(holder)
+    const contender = this.#contenders.get(holder)
+    if (contender === undefined) return false
+    const isOurs = (await contender.keepAlive()) && (await isThere(contender))
+    if (!isOurs && this.#contenders.get(holder) === contender) this.#contenders.delete(holder)
     return isOurs
   }
 
   leave(claim: LockClaim): Promise<boolean> {
     return this.#steps.run(claim.holder, async () => {
-      const place = this.#places.get(claim.holder)
-      if (place === undefined) return false
-      place.watch?.cancel()
-      const wasThere = await removed(claim, place)
-      this.#places.delete(claim.holder)
-      return wasThere && place.hasLock
+      const contender = this.#contenders.get(claim.holder)
+      if (contender === undefined) return false
+      contender.watch?.cancel()
+      const wasThere = await removeEntry(claim, contender)
+      this.#contenders.delete(claim.holder)
+      return wasThere && contender.hasLock
     })
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
     for (let left = sessionsMax; left > 0; left--) {
-      const { session } = await (this.#shared ?? this.#opened())
+      const { session } = await (this.#shared ?? this.#openSession())
       const [first] = await session.entries(resource)
       const token = first && (await session.tokenOf(first))
       if (first !== undefined && token !== undefined)
         return { client: clientOf(first.holder), token }
-      // Nobody extends a session that only looks. When it has ended, it sees no entries.
+      // A session that only reads is never renewed, and once expired it sees no entries.
       if (!session.ended.aborted) return undefined
     }
     throw new Error(sessionsEnd)
   }
 
-  async listen(_client: string, woken: (holder: string) => void): Promise<void> {
-    this.#woken = woken
+  async listen(_client: string, onWake: (holder: string) => void): Promise<void> {
+    this.#onWake = onWake
   }
 
   async close(): Promise<void> {
@@ -117,80 +119,85 @@ export class QueueLockStore implements LockStore {
     await shared?.session.close()
   }
 
-  /** Adds an entry at the end. A look at the queue would not do for a refusal: the server can be behind. */
-  async #enter(claim: LockClaim): Promise<Place> {
+  /** Appends an entry. A mere read could not justify a refusal, because the server can be stale. */
+  async #enter(claim: LockClaim): Promise<Contender> {
     const { resource, holder } = claim
     for (let left = sessionsMax; left > 0; left--) {
-      const shared = await (this.#shared ?? this.#opened())
+      const shared = await (this.#shared ?? this.#openSession())
       const { session } = shared
-      const place: Place = {
+      const contender: Contender = {
         ...shared,
         entry: undefined,
         hasLock: false,
         watch: undefined,
         watched: [],
       }
-      // Noted before the answer: if the answer gets lost, `leave` still finds the entry.
-      this.#places.set(holder, place)
+      // Recorded before the response, so that `leave` finds the entry even if the response is lost.
+      this.#contenders.set(holder, contender)
       try {
-        if (await session.enter(resource, claim)) return place
+        if (await session.enter(resource, claim)) return contender
       } catch (error) {
-        shared.strays.expect(claim)
+        shared.orphans.expect(claim)
         throw error
       }
     }
     throw new Error(sessionsEnd)
   }
 
-  /** Looks who stands before a holder, and takes the lock if there is room. `undefined` if its entry is gone. */
-  async #look(claim: LockClaim, place: Place, waits: boolean): Promise<LockAnswer | undefined> {
-    const { session } = place
-    if (place.watch?.aborted === false && (await isUnchanged(place))) return taken(place)
+  /** Checks a holder's predecessors, and takes the lock if it has capacity. `undefined` if its entry is gone. */
+  async #checkQueue(
+    claim: LockClaim,
+    contender: Contender,
+    waits: boolean,
+  ): Promise<LockAnswer | undefined> {
+    const { session } = contender
+    if (contender.watch?.aborted === false && (await isUnchanged(contender)))
+      return taken(contender)
     for (;;) {
       const entries = await session.entries(claim.resource)
       const index = entries.findIndex(({ id, holder }) =>
-        place.entry === undefined ? holder === claim.holder : id === place.entry.id,
+        contender.entry === undefined ? holder === claim.holder : id === contender.entry.id,
       )
       const own = entries[index]
       if (own === undefined) return undefined
-      place.entry = own
+      contender.entry = own
       const shared = await (index === 0
         ? session.tokenOf(own)
-        : this.#join(place, entries.slice(0, index + 1), waits))
+        : this.#join(contender, entries.slice(0, index + 1), waits))
       if (shared === undefined) return undefined
       if (shared === 'again') continue
-      if (shared !== 'wait') return take(place, own, shared)
-      if (waits) return taken(place)
-      place.watch?.cancel()
+      if (shared !== 'wait') return take(contender, own, shared)
+      if (waits) return taken(contender)
+      contender.watch?.cancel()
       await session.remove(own)
-      this.#places.delete(claim.holder)
-      return taken(place)
+      this.#contenders.delete(claim.holder)
+      return taken(contender)
     }
   }
 
   /**
-   * Tries to have the lock together with all those before. Resolves with their token, with 'wait' if
-   * there is no room, or with 'again' if one of them has just left.
+   * Tries to share the lock with all predecessors. Resolves with their token, with 'wait' if there is no
+   * capacity, or with 'again' if one of them has just left.
    *
-   * A holder that allows others marks its entry with the token. So if the entry just before has a mark,
-   * all entries before have the lock.
+   * A holder that allows sharing marks its entry by writing the token into it. So if the direct predecessor
+   * has a mark, all predecessors hold the lock.
    */
   async #join(
-    place: Place,
+    contender: Contender,
     upToOwn: readonly QueueEntry[],
     waits: boolean,
   ): Promise<number | 'wait' | 'again'> {
     const before = upToOwn.slice(0, -1)
     assert(before.length > 0, 'the first entry of a queue joins nobody')
-    const room = roomFor(upToOwn)
-    const marks = await this.#watch(place, before.slice(-1), waits)
+    const capacity = capacityOf(upToOwn)
+    const marks = await this.#watch(contender, before.slice(-1), waits)
     if (marks === undefined) return 'again'
     if (marks[0] === '') return 'wait'
-    if (before.length < room) {
-      place.watch?.cancel()
+    if (before.length < capacity) {
+      contender.watch?.cancel()
       return Number(marks[0])
     }
-    return (await this.#watch(place, inTheWay(before, room), waits)) === undefined
+    return (await this.#watch(contender, blockersOf(before, capacity), waits)) === undefined
       ? 'again'
       : 'wait'
   }
@@ -200,42 +207,42 @@ export class QueueLockStore implements LockStore {
    * `undefined` if one of them is gone already.
    */
   async #watch(
-    place: Place,
+    contender: Contender,
     entries: readonly QueueEntry[],
     waits: boolean,
   ): Promise<readonly string[] | undefined> {
-    place.watch?.cancel()
+    contender.watch?.cancel()
     const watch = new Cancellation()
-    place.watch = watch
+    contender.watch = watch
     const changed = (): void => {
       if (watch.aborted) return
       watch.cancel()
-      place.watch = undefined
-      if (place.entry !== undefined) this.#woken(place.entry.holder)
+      contender.watch = undefined
+      if (contender.entry !== undefined) this.#onWake(contender.entry.holder)
     }
     if (!waits) watch.cancel()
-    // If a watch fails, the next look finds an entry without a mark, and watches again.
-    place.watched = entries.map((entry) => [entry, undefined])
+    // If a watch fails, the next check finds an entry without a mark, and watches again.
+    contender.watched = entries.map((entry) => [entry, undefined])
     const marks = await Promise.all(
-      entries.map((entry) => place.session.watch(entry, changed, watch.signal)),
+      entries.map((entry) => contender.session.watch(entry, changed, watch.signal)),
     )
-    place.watched = entries.map((entry, at) => [entry, marks[at]])
+    contender.watched = entries.map((entry, at) => [entry, marks[at]])
     return marks.every((mark) => mark !== undefined) ? marks : undefined
   }
 
-  #opened(): Promise<SharedSession> {
+  #openSession(): Promise<SharedSession> {
     throwIfAborted(this.#closing)
     const opening = this.#open(this.#closing.signal).then((session) => {
       session.ended.addEventListener('abort', () => {
         forget()
-        this.#dismiss(session)
+        this.#dropEntriesOf(session)
       })
-      const strays = new Strays((claim) => this.#removeStrays(session, claim))
+      const orphans = new OrphanedEntries((claim) => this.#removeOrphans(session, claim))
       const keepAlive = (): Promise<boolean> => {
-        strays.sweep()
+        orphans.sweep()
         return session.keepAlive()
       }
-      return { session, keepAlive: joint(keepAlive), strays }
+      return { session, keepAlive: coalesce(keepAlive), orphans }
     })
     const forget = (): void => {
       if (this.#shared === opening) this.#shared = undefined
@@ -246,60 +253,64 @@ export class QueueLockStore implements LockStore {
     return opening
   }
 
-  /** Removes the entries of a holder that it does not know as its own. */
-  #removeStrays(session: QueueSession, { resource, holder }: LockClaim): Promise<void> {
+  /** Removes a holder's entries other than its known one. */
+  #removeOrphans(session: QueueSession, { resource, holder }: LockClaim): Promise<void> {
     return this.#steps.run(holder, async () => {
-      const place = this.#places.get(holder)
-      // Its next look or its `leave` takes the first entry that it finds.
-      if (place !== undefined && place.entry === undefined) return
+      const contender = this.#contenders.get(holder)
+      // Its next check or its `leave` takes the first entry that it finds.
+      if (contender !== undefined && contender.entry === undefined) return
       for (const entry of await session.entries(resource)) {
-        if (entry.holder === holder && entry.id !== place?.entry?.id) await session.remove(entry)
+        if (entry.holder === holder && entry.id !== contender?.entry?.id)
+          await session.remove(entry)
       }
     })
   }
 
-  /** All entries of an ended session are gone. The holders that wait ask again, and begin anew. */
-  #dismiss(session: QueueSession): void {
-    for (const [holder, place] of this.#places) {
-      if (place.session !== session) continue
-      place.watch?.cancel()
-      this.#places.delete(holder)
-      this.#woken(holder)
+  /** All entries of an ended session are gone, so its waiters are woken to start over. */
+  #dropEntriesOf(session: QueueSession): void {
+    for (const [holder, contender] of this.#contenders) {
+      if (contender.session !== session) continue
+      contender.watch?.cancel()
+      this.#contenders.delete(holder)
+      this.#onWake(holder)
     }
   }
 }
 
-/** Takes the lock, and shows the token to those who may have the lock as well. */
-async function take(place: Place, own: QueueEntry, token: number): Promise<LockAnswer> {
-  const { session } = place
+/** Takes the lock, and publishes the token to those that may share it. */
+async function take(contender: Contender, own: QueueEntry, token: number): Promise<LockAnswer> {
+  const { session } = contender
   if (own.holdersMax > 1) await session.mark(own, String(token))
-  place.hasLock = true
+  contender.hasLock = true
   return { is: 'granted', token, session }
 }
 
-async function isThere({ session, entry }: Place): Promise<boolean> {
+async function isThere({ session, entry }: Contender): Promise<boolean> {
   return entry !== undefined && (await session.tokenOf(entry)) !== undefined
 }
 
-/** A notification can get lost, as when a proxy forgets an idle connection. So a waiter also reads what it watches. */
-async function isUnchanged(place: Place): Promise<boolean> {
-  const sameMarks = place.watched.map(
+/** A notification can get lost, as when a proxy drops an idle connection. So a waiter also reads what it watches. */
+async function isUnchanged(contender: Contender): Promise<boolean> {
+  const sameMarks = contender.watched.map(
     async ([entry, mark]) =>
       mark !== undefined &&
-      mark === (await place.session.watch(entry, () => undefined, noWatch.signal)),
+      mark === (await contender.session.watch(entry, () => undefined, noWatch.signal)),
   )
-  return (await Promise.all([isThere(place), ...sameMarks])).every(Boolean)
+  return (await Promise.all([isThere(contender), ...sameMarks])).every(Boolean)
 }
 
-function taken({ session }: Place): LockAnswer {
-  return { is: 'taken', againMs: session.ttlMs * lookAfter }
+function taken({ session }: Contender): LockAnswer {
+  return { is: 'taken', againMs: session.ttlMs * recheckAfter }
 }
 
-/** Removes the entry of a holder, even if the holder has never heard that it exists. */
-async function removed({ resource, holder }: LockClaim, place: Place): Promise<boolean> {
-  const { session, keepAlive, entry } = place
+/** Removes a holder's entry, even if the response to its creation was lost. */
+async function removeEntry(
+  { resource, holder }: LockClaim,
+  contender: Contender,
+): Promise<boolean> {
+  const { session, keepAlive, entry } = contender
   if (entry !== undefined) return session.remove(entry)
-  // The server that answers may be behind the one that has made the entry.
+  // The responding server may lag behind the one that created the entry.
   if (!(await keepAlive())) return false
   const own = (await session.entries(resource)).find((one) => one.holder === holder)
   return own !== undefined && session.remove(own)

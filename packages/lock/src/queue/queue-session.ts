@@ -1,41 +1,41 @@
 import type { AbortSignal } from '@lockstep/process'
 import type { LockSession } from '../lock-store.ts'
 
-/** A place in the queue of a lock. */
+/** An entry in a lock's queue. */
 export interface QueueEntry {
-  /** Who stands there: the holder of a `LockClaim`. */
+  /** The holder ID of a `LockClaim`. */
   readonly holder: string
-  /** The most holders that this one allows. */
+  /** The maximum number of holders that this one allows. */
   readonly holdersMax: number
   /** The name of the entry in the service. No later entry has the same name. */
   readonly id: string
 }
 
 /**
- * A session with a service that keeps queues, such as ZooKeeper or etcd. All entries of a session
- * disappear with it.
+ * A session with a service that keeps queues, such as ZooKeeper or etcd. All entries of a session disappear
+ * with it.
  *
- * A method that rejects may have done its work or not. A session that has ended has no entries. Before
- * a method says that the session has ended, it aborts `ended`.
+ * A method that rejects may or may not have taken effect. A session that has ended has no entries. Before a
+ * method says that the session has ended, it aborts `ended`.
  */
 export interface QueueSession extends LockSession {
   /**
-   * Lets the session last for `ttlMs` from now. Resolves with false if it has ended.
+   * Renews the session for `ttlMs` from now. Resolves with false if it has ended.
    *
-   * Only a server that knows the ends of sessions may answer this. Reads that begin later see
-   * everything that happened before the answer.
+   * Only a server that decides session expiry may serve this. Reads that begin later see everything that
+   * happened before the response.
    */
   keepAlive(): Promise<boolean>
   /** Adds an entry at the end of a queue. Resolves with false if the session has ended. */
   enter(queue: string, entry: Omit<QueueEntry, 'id'>): Promise<boolean>
-  /** The entries of a queue, the oldest first. No entry is missing that is older than an own one. */
+  /** The entries of a queue, the oldest first. No entry is missing that is older than one of this session. */
   entries(queue: string): Promise<readonly QueueEntry[]>
   /**
    * The fencing token of an entry. Later entries of the queue have higher ones. Resolves with
    * `undefined` if the entry is gone.
    */
   tokenOf(entry: QueueEntry): Promise<number | undefined>
-  /** Writes a text on an entry, which is empty before. */
+  /** Writes an entry's value (its mark), which is initially empty. */
   mark(entry: QueueEntry, text: string): Promise<void>
   /**
    * Calls `changed` once when the entry has disappeared or has another mark, or earlier. Resolves with

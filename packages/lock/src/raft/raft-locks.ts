@@ -1,6 +1,6 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { refusal } from '../lock-error.ts'
+import { permanentFailure } from '../lock-error.ts'
 import type { Locks } from '../locks.ts'
 import { checkLockOptions } from '../options.ts'
 import { type LeaseSettings, leasedKeySessions } from '../queue/leased-key-sessions.ts'
@@ -18,7 +18,7 @@ export interface RaftKey extends LeasedKey {
   readonly value: string
 }
 
-/** The functions of `StoreClient.try` of `@lockstep/raft` that the locks use. */
+/** The methods of `StoreClient.try` of `@lockstep/raft` that the locks use. */
 export interface RaftStore {
   grant(
     ttlMs: Milliseconds,
@@ -60,7 +60,7 @@ export function raftLocks(options: RaftLocksOptions): Locks & AsyncDisposable {
   return new StoredLocks({ ...options, store })
 }
 
-/** The keys and leases of a store. */
+/** Adapts a Raft store to `LeasedKeys`. */
 export function raftKeys(raft: RaftStore): LeasedKeys<number> {
   return {
     grant: async (ttlMs) => valueOf(await raft.grant(ttlMs)),
@@ -89,7 +89,7 @@ export function raftKeys(raft: RaftStore): LeasedKeys<number> {
   }
 }
 
-/** Resolves when the key was written or removed, and also when nobody can tell any more. */
+/** Resolves when the key was written or removed, and also when the watch ends. */
 async function firstChange(
   raft: RaftStore,
   key: string,
@@ -101,5 +101,5 @@ async function firstChange(
 function valueOf<Value>(outcome: RaftOutcome<Value>): Value {
   if (outcome.type === 'ok') return outcome.value
   const text = `the store of Raft did not answer for locks: ${outcome.text}`
-  throw outcome.code === 'closed' ? refusal(text) : new Error(text)
+  throw outcome.code === 'closed' ? permanentFailure(text) : new Error(text)
 }

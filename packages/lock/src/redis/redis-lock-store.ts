@@ -10,15 +10,15 @@ import { ScriptRunner, type ScriptRunnerOptions } from './script-runner.ts'
 /** The options of locks in one Redis server. */
 export interface RedisLockStoreOptions extends ScriptRunnerOptions {
   /**
-   * How many replicas must have a lock before its holder hears of it (`WAIT`). Say as many as can take
-   * over from the server. 0 by default: a lock can get lost when a replica takes over.
+   * How many replicas must have a lock before it is granted (`WAIT`). Use the number of replicas that can be
+   * promoted. 0 by default: a lock can get lost in a failover.
    *
    * While Redis waits, other commands of the same connection wait too.
    */
   readonly replicasMin?: number
 }
 
-/** How long the replicas may take. */
+/** The timeout of `WAIT`. */
 const replicasMs: Milliseconds = 500
 
 /** How often a lock is written if its connection keeps changing. */
@@ -31,8 +31,8 @@ export class RedisLockStore implements LockStore {
   readonly #redis: RedisDriver
   readonly #scripts: ScriptRunner
   readonly #replicasMin: number
-  /** The last place of each waiter. Redis forgets it if a request is late, and the waiter names it again. */
-  readonly #places = new WeakMap<LockClaim, string>()
+  /** Each waiter's last queue position. Redis drops it if a request is late, so the waiter sends it again. */
+  readonly #positions = new WeakMap<LockClaim, string>()
 
   constructor(options: RedisLockStoreOptions) {
     checkLockOptions(options, {
@@ -54,20 +54,21 @@ export class RedisLockStore implements LockStore {
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
-    const had = this.#places.get(claim)
-    const values = waits && had !== undefined ? [1, had] : [Number(waits)]
-    const [said, number, place = '', stamp = ''] = await this.#written('granted', () =>
+    const previous = this.#positions.get(claim)
+    const values = waits && previous !== undefined ? [1, previous] : [Number(waits)]
+    const [status, number, position = '', stamp = ''] = await this.#write('granted', () =>
       this.#scripts.run('ask', claim, values),
     )
-    if (said === 'granted') return { is: 'granted', token: Number(number) }
-    if (waits) this.#places.set(claim, place)
+    if (status === 'granted') return { is: 'granted', token: Number(number) }
+    if (waits) this.#positions.set(claim, position)
     const taken = { is: 'taken', againMs: Math.max(1, Number(number)) } as const
-    // Replicas may not know of a handover. Without the stamp the holder asks again, and waits for them.
+    // Replicas may not know of a handover. Without the stamp the holder sends another request, and waits for
+    // them.
     return this.#replicasMin === 0 ? { ...taken, stamp } : taken
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
-    const [isOurs] = await this.#written('1', () => this.#scripts.run('extend', claim))
+    const [isOurs] = await this.#write('1', () => this.#scripts.run('extend', claim))
     return isOurs === '1'
   }
 
@@ -90,25 +91,25 @@ export class RedisLockStore implements LockStore {
   }
 
   /** Runs a script, and waits for the replicas if there must be any. */
-  #written(success: string, write: Write): ReturnType<Write> {
+  #write(success: string, write: Write): ReturnType<Write> {
     return this.#replicasMin === 0 ? write() : this.#replicated(success, write)
   }
 
   /**
-   * Runs a script. If it answers `success`, waits for the replicas: one that took over without the lock would
-   * give it to somebody else.
+   * Runs a script. If it returns `success`, waits for the replicas: one that was promoted without the lock
+   * would grant it again.
    *
    * `WAIT` counts only the writes of its own connection. A client library sends it again on a new connection,
-   * where it would pass at once. So the script runs again there.
+   * where it would pass immediately. So the script runs again there.
    */
   async #replicated(success: string, write: Write): ReturnType<Write> {
     for (let left = writesMax; left > 0; left--) {
       const connection = this.#redis.connection?.()
-      const answer = await write()
-      if (answer[0] !== success) return answer
+      const reply = await write()
+      if (reply[0] !== success) return reply
       const have = (await this.#redis.wait?.(this.#replicasMin, replicasMs)) ?? 0
       if (connection !== this.#redis.connection?.()) continue
-      if (have >= this.#replicasMin) return answer
+      if (have >= this.#replicasMin) return reply
       const text = `${have} replicas have the lock after ${replicasMs} ms, and ${this.#replicasMin} must`
       throw new LockError('unavailable', text)
     }

@@ -2,52 +2,52 @@
  * The scripts that run in Redis. A lock is one key, so each script reads once and writes once:
  *
  *     1767225600310000                  the newest token
- *     a/1 1767225610310 1|              each holder: name, end in ms, the most holders that it allows
- *     b/1 1767225610330 1 1             after the bar, each waiter: the same, and its place
+ *     a/1 1767225610310 1|              each holder: name, expiry in ms, the most holders that it allows
+ *     b/1 1767225610330 1 1             after the bar, each waiter: the same, and its position
  *     c/4 1767225610350 1 2
  *
- * A release hands the lock to the first waiter, and tells it the token. The lock ends when the place would
- * have ended. So the waiter knows the time of its lock, and need not ask again. If its next request comes too
- * late for the place or for that lock, the request names the place, and the waiter returns to it.
+ * A release hands the lock to the first waiter, and tells it the token. The lock expires when the queue entry
+ * would have, so the waiter knows its validity without another request. If its next request comes after the
+ * entry or that lock has expired, it names its position and returns to it.
  *
  * A master of Redlock gets two more keys, see `youth`. It only wakes the first waiter, who must count votes.
  *
- * Every script gets five values: the name of the asker, its time to live in milliseconds, the most holders
- * that it allows, the beginning of the name of each client's channel, and '1' if Redis evicts keys that expire.
- * A request leaves out its last values if they are the `usualValues`.
- * Numbers become text by `%.0f`, because Lua would write large ones as `1.7e+15`.
+ * Every script gets five arguments: the requester's holder ID (`asker`), its TTL in milliseconds, the most
+ * holders that it allows, the prefix of each client's channel, and '1' if Redis evicts keys that expire. A
+ * request omits trailing arguments that equal the `defaultArguments`. Numbers are formatted with `%.0f`, because
+ * Lua would write large ones as `1.7e+15`.
  */
 
-/** The scripts by what they do. Each answers `foreign` with the name of a key that holds another program's value. */
+/** The lock scripts. Each returns `foreign` and the key's name if the key holds another application's value. */
 export interface LockScripts {
   /**
-   * Asks for the lock. The further values:
+   * Requests the lock. The further arguments:
    *
-   * 6. '1' if the asker waits in the queue, '2' if it overtakes the queue, and '0' otherwise.
-   * 7. With Redlock: the longest time to live of any lock. Otherwise: the place that the asker had, if any.
-   * 8. With Redlock: the least token.
-   * 9. With Redlock: the token that the asker proposes.
+   * 6. '1' to wait in the queue, '2' to bypass it, and '0' otherwise.
+   * 7. With Redlock: the longest TTL of any lock. Otherwise: the requester's previous position, if any.
+   * 8. With Redlock: the minimum token.
+   * 9. With Redlock: the proposed token.
    *
-   * Answers `granted` with the token, or `full`, or `taken` with four numbers: the milliseconds after
-   * which the answer can change by itself, the place of the asker, the end of this place, and the
-   * milliseconds for which a master of Redlock grants nothing.
+   * Returns `granted` with the token, or `full`, or `taken` with four numbers: the milliseconds after which
+   * to retry, the queue position, the queue entry's expiry, and the milliseconds for which a Redlock master
+   * grants nothing.
    */
   readonly ask: string
-  /** Extends the lock. Answers '1', or '0' if the lock is not the asker's. */
+  /** Renews the lock. Returns '1', or '0' if the requester does not hold it. */
   readonly extend: string
-  /** Gives up the lock or the place in the queue. Answers '1' if the lock was the asker's, and '0' if not. */
+  /** Releases the lock or leaves the queue. Returns '1' if the requester held the lock, and '0' if not. */
   readonly leave: string
   /**
-   * Gives back a vote of Redlock, because too few masters gave one. The further values:
+   * Releases a Redlock vote that did not reach a majority. The further arguments:
    *
-   * 6. The asker waits at this place or behind it, unless the place is '0'.
+   * 6. The requester queues at this position or behind it, unless it is '0'.
    * 7. As in `ask`.
-   * 8. The token of the vote. A newer vote stays.
+   * 8. The vote's token. A newer vote stays.
    *
-   * Answers '1' if the asker would get the lock now, and '0' if not.
+   * Returns '1' if the requester would get the lock now, and '0' if not.
    */
   readonly stepBack: string
-  /** Answers a holder with the token, or nothing if the lock is free. */
+  /** Returns a holder with the token, or nothing if the lock is free. */
   readonly look: string
 }
 
@@ -64,28 +64,28 @@ export const freeKeptMs = 60_000
 export const lockBytesMax: number = 160 * 1024
 
 /**
- * A master of Redlock takes a proposed token for its time, if the token is at most this old. After a loss of
- * its data a master is silent for at least 100 ms, so its tokens still rise.
+ * A master of Redlock uses a proposed token as its time, if the token is at most this old. After a loss of
+ * its data a master grants nothing for at least 100 ms, so its tokens still rise.
  */
 export const proposalAgeMsMax = 80
 
-const [usualAllowed, usualChannels] = ['1', 'lock:turn:']
+const [defaultAllowed, defaultChannels] = ['1', 'lock:turn:']
 
 /**
- * What the first six values are taken to be if they are missing. Each value that is sent costs Redis and its
- * client time, and most requests need only the first two.
+ * The defaults of the first six arguments. Each argument costs Redis and its client time, and most requests
+ * need only the first two.
  */
-export const usualValues: readonly (string | undefined)[] = [
+export const defaultArguments: readonly (string | undefined)[] = [
   undefined,
   undefined,
-  usualAllowed,
-  usualChannels,
+  defaultAllowed,
+  defaultChannels,
   '0',
   '1',
 ]
 
 const get = `
-local asker, allowed = ARGV[1], ARGV[3] or '${usualAllowed}'
+local asker, allowed = ARGV[1], ARGV[3] or '${defaultAllowed}'
 local text = redis.call('GET', KEYS[1]) or '0|'`
 
 const micros = `
@@ -111,8 +111,8 @@ const plainSet = `
 local set = redis.call`
 
 /**
- * A Redis at `maxmemory` refuses `SET`, unless the script has already written. Extensions and releases need no
- * more memory, and must go on.
+ * A Redis at `maxmemory` refuses `SET`, unless the script has already written. Renewals and releases need no
+ * more memory, and must still succeed.
  */
 const forcedSet = `
 local function set(...)
@@ -121,7 +121,7 @@ local function set(...)
   redis.call(...)
 end`
 
-/** `holders` are those whose time is not over, without the asker. A value of another program stays as it is. */
+/** `holders` are the unexpired holders other than the requester. A foreign value is left unchanged. */
 const parse = String.raw`
 local _, bar, token, lines = text:find('^(%d+)([^|]*)|')
 local queue = bar and text:sub(bar + 1)
@@ -147,7 +147,7 @@ end`
 
 /**
  * A token is the time of its grant in microseconds, or one more than the last token if that is higher. So
- * tokens also rise if Redis has lost its data, and no key must be kept for ever.
+ * tokens also rise if Redis has lost its data, and no key must be kept forever.
  */
 export const nextToken = `string.format('%.0f', math.max(token + 1, micros, least))`
 
@@ -159,8 +159,8 @@ local function grant(name, ends, allows, least)
 end`
 
 /**
- * `head` is the first waiter. Those who have not asked again in time lose their place.
- * `takeOut` removes a waiter, and returns its place and where its line began.
+ * `head` is the first waiter, after dropping expired ones. `takeOut` removes a waiter, and returns its
+ * position and the offset of its line.
  */
 const queueing = String.raw`
 local function takeOut(name)
@@ -178,10 +178,10 @@ local function head()
 end`
 
 /**
- * `ownPlace` takes the asker out of the queue. An asker that was not there comes last. `slotOf` finds where
- * the line of a place belongs.
+ * `ownPlace` removes the requester from the queue and returns its position, which is last for a new one.
+ * `slotOf` finds the offset for a position's line.
  *
- * All masters of Redlock must sort equal places alike. Lua's own order of texts depends on the locale.
+ * All Redlock masters must break ties alike, and Lua's own string order depends on the locale.
  */
 const placing = String.raw`
 local function isBehindAsker(name)
@@ -206,8 +206,8 @@ local function queueUp(place, at)
 end`
 
 /**
- * Gives the room that is left to the first waiters, if `mayServe`, and writes the lock. The calls come after
- * the write, which can fail. A call may fail too: the waiter then finds its lock when it asks.
+ * Grants the remaining capacity to the first waiters, if `mayServe`, and writes the lock. Notifications
+ * follow the write, which can fail. If a notification fails, the waiter finds its lock at its next poll.
  */
 const serve = `
 local calls = {}
@@ -224,12 +224,12 @@ while mayServe and name and fits(allows) do
 end
 ${write}
 for _, call in ipairs(calls) do
-  pcall(redis.call, 'PUBLISH', (ARGV[4] or '${usualChannels}') .. call:match('^(.*)/'), call)
+  pcall(redis.call, 'PUBLISH', (ARGV[4] or '${defaultChannels}') .. call:match('^(.*)/'), call)
 end`
 
 /**
- * A master of Redlock that has lost data could give away a lock that somebody still has. So it gives
- * no lock until all old ones are over. Antirez calls this a delayed restart.
+ * A master of Redlock that has lost data could grant a lock that is still held. So it grants none until all
+ * old ones have expired. Antirez calls this a delayed restart.
  *
  * The second key has the time from which the master votes. A snapshot can bring that key back without the
  * newest locks, so the third key has the `run_id` of the server that wrote it. Where only the third key is
@@ -259,7 +259,7 @@ end`
 const proposing = `
 if ARGV[9] then micros = math.min(micros, math.max(ARGV[9] + 0, micros - ${proposalAgeMsMax * 1000})) end`
 
-/** Most locks are free, and nobody waits for them. These need no lists of holders and waiters. */
+/** The fast path for an uncontended lock, which needs no lists of holders and waiters. */
 const askAlone = String.raw`
 local token, least = text:match('^(%d+)|$'), (ARGV[8] or 0) + 0
 if token and youngMs <= 0 then
@@ -298,7 +298,7 @@ hold(asker, untilMs, allowed)${forcedSet}
 ${write}
 return {1}`
 
-/** The only holder need not look at its time to leave: its line would be gone if another had got the lock. */
+/** A sole holder need not check its expiry: its line would be gone if another had acquired the lock. */
 const leaveAlone = String.raw`
 local token, only = text:match('^(%d+)\n(%S+) %d+ %d+|$')
 if only == asker then ${micros}${setFree}
@@ -312,7 +312,7 @@ local mayServe = true
 ${serve}
 return {isHolder and 1 or 0}`
 
-/** A vote has taken the asker out of this queue, so it returns to the place that the other masters know. */
+/** A vote has dequeued the requester here, so it returns to the position that the other masters have. */
 const stepBack = `${read}${plainSet}${granting}${queueing}${placing}${youth}
 if isHolder and token ~= ARGV[8] then hold(asker, heldUntil, allowed) end
 if ARGV[6] ~= '0' then
@@ -326,11 +326,11 @@ return {head() == asker and fits(allowed) and youngMs <= 0 and 1 or 0}`
 const look = `${read}
 return holders[1] and {holders[1]:match('%S+'), token} or {}`
 
-/** The scripts as they should be. */
+/** The correct scripts, which the lab's flaws modify. */
 export const soundScripts: LockScripts = { ask, extend, leave, stepBack, look }
 
-/** The words of an answer. A grant comes as one text, because a list costs Redis and its client more time. */
-export function wordsOf(answer: readonly string[]): readonly string[] {
-  const text = answer[0]
-  return text?.startsWith('granted ') === true ? ['granted', text.slice('granted '.length)] : answer
+/** Splits a reply into fields. A grant is one string, because a list costs Redis and its client more time. */
+export function wordsOf(reply: readonly string[]): readonly string[] {
+  const text = reply[0]
+  return text?.startsWith('granted ') === true ? ['granted', text.slice('granted '.length)] : reply
 }

@@ -16,9 +16,9 @@ export interface TransactionSession {
 }
 
 /**
- * Sets a savepoint in the caller's transaction, and returns what runs further statements in it.
+ * Sets a savepoint in the caller's transaction, and returns a runner for further statements in it.
  *
- * A session does not show its database. But this statement is the same in all of them, and its reply does.
+ * A session does not reveal its dialect. But this statement is the same in all of them, and its reply does.
  */
 export async function savepointIn(
   connection: SqlClient | TransactionSession,
@@ -48,7 +48,7 @@ function runnerOf(connection: SqlClient | TransactionSession): SqlRunner | undef
   }
 }
 
-/** A session cannot tell how its client escapes values, so they stay apart from the statement. */
+/** A session cannot tell how its client escapes values, so they are sent as parameters. */
 function prepared(session: MysqlClient): MysqlClient {
   return {
     query: (sql, values = []) =>

@@ -1,5 +1,5 @@
 import type { SqlClient, SqlDialect, SqlResult } from '@lockstep/drivers'
-import { ownDriver } from '@lockstep/drivers/internal'
+import { unwrappedDriver } from '@lockstep/drivers/internal'
 import { LockError, storeFailure } from '../lock-error.ts'
 import type { Lock } from '../locks.ts'
 import { mayPass } from '../rules.ts'
@@ -53,7 +53,7 @@ const statements: Readonly<Record<SqlDialect, Statements>> = {
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
 export async function createSqlFence(database: SqlClient): Promise<void> {
-  const driver = ownDriver(database)
+  const driver = unwrappedDriver(database)
   await run(driver.create(statements[driver.dialect].create), 'the table of fences was not created')
 }
 

@@ -9,7 +9,7 @@ import { zabSession } from './zab-session.ts'
 
 /** The options of locks in a tree of `@lockstep/zab`. */
 export interface ZabLocksOptions extends ClientOptions, TreeSettings {
-  /** Makes a new client. The locks close it. */
+  /** Creates a new client. The locks close it. */
   readonly connect: () => TreeClient
 }
 

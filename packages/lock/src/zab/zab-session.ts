@@ -1,6 +1,6 @@
 import { Cancellation } from '@lockstep/process'
 import type { TreeClient, TreeOutcome, Zxid } from '@lockstep/zab'
-import { refusal } from '../lock-error.ts'
+import { permanentFailure } from '../lock-error.ts'
 import type { TreeSession } from '../zookeeper/tree-session.ts'
 
 /** A zxid as one number, as ZooKeeper packs it. */
@@ -8,7 +8,7 @@ function zxidToken({ epoch, counter }: Zxid): number {
   return epoch * 2 ** 32 + counter
 }
 
-/** The failures that the same request would meet again. */
+/** The codes of permanent failures. */
 const refusals: ReadonlySet<string> = new Set([
   'bad-arguments',
   'no-auth',
@@ -18,7 +18,7 @@ const refusals: ReadonlySet<string> = new Set([
 
 function errorOf(outcome: Exclude<TreeOutcome<unknown>, { type: 'ok' }>): Error {
   const isRefused = outcome.type === 'failed' && refusals.has(outcome.code)
-  return isRefused ? refusal(outcome.text) : new Error(outcome.text)
+  return isRefused ? permanentFailure(outcome.text) : new Error(outcome.text)
 }
 
 /** The session of a client of `@lockstep/zab`. */

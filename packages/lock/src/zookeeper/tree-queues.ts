@@ -1,19 +1,19 @@
 import { type AbortSignal, Cancellation, type Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { LockError, refusal } from '../lock-error.ts'
+import { LockError, permanentFailure } from '../lock-error.ts'
 import { checkLockOptions } from '../options.ts'
-import { entryNameOf, entryOf, nameOf } from '../queue/names.ts'
+import { entryNameOf, entryOf, encodeName } from '../queue/names.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from '../queue/queue-session.ts'
 import type { TreeSession } from './tree-session.ts'
 import { TreeWatches } from './tree-watches.ts'
 
-/** Says where locks are kept in a tree. */
+/** The location of the locks in a znode tree. */
 export interface TreeSettings {
-  /** The node above all others. `/lockstep/locks` by default. */
+  /** The root znode of the locks. `/lockstep/locks` by default. */
   readonly path?: string
 }
 
-/** Opens sessions whose entries are ephemeral sequential nodes, below one parent for each queue. */
+/** Opens sessions whose entries are ephemeral sequential znodes, below one parent for each queue. */
 export function treeQueues(open: () => TreeSession, settings: TreeSettings): OpenQueueSession {
   checkLockOptions(settings, { path: option.text })
   const { path = '/lockstep/locks' } = settings
@@ -38,7 +38,7 @@ export function treeQueues(open: () => TreeSession, settings: TreeSettings): Ope
   }
 }
 
-/** The highest number of a node that another one can follow. ZooKeeper counts with 31 bits. */
+/** The highest sequence number that can have a successor. ZooKeeper's counter has 31 bits. */
 const numberMax = 2 ** 31 - 2
 
 /**
@@ -50,10 +50,10 @@ export const idleParentsMax = 64
 /** Another session can remove an empty parent just after this one has created it. */
 const parentAttempts = 3
 
-/** The data of a parent that the locks have created. Any other node is the application's, and stays. */
+/** The data of a parent that the locks have created. Any other znode is the application's, and stays. */
 const ownParent = 'lockstep lock'
 
-/** The name of no queue, because `nameOf` leaves no dot. */
+/** No queue has this name, because `encodeName` escapes dots. */
 const absentName = '.lockstep-keep-alive'
 
 class TreeQueues implements QueueSession {
@@ -76,9 +76,9 @@ class TreeQueues implements QueueSession {
   }
 
   /**
-   * Writes, because a read proves nothing. A server that has lost its leader still answers reads for
-   * a while, and the leader may have ended the session. The node does not exist, so nothing changes,
-   * but only the leader can say so, through its log and after it has checked the session.
+   * Writes, because a read proves nothing. A server that has lost its leader still serves reads for a while,
+   * and the leader may have expired the session. The znode does not exist, so nothing changes, but only the
+   * leader can say so, through its log and after it has checked the session.
    */
   async keepAlive(): Promise<boolean> {
     await this.#tree.write(`${this.#path}/${absentName}`, '')
@@ -99,13 +99,14 @@ class TreeQueues implements QueueSession {
     if (id === undefined) return false
     if (numberOf(id) <= numberMax) return true
     await this.#tree.remove(id)
-    throw refusal(`no numbers are left below ${parent}: delete it while nobody uses it`)
+    throw permanentFailure(`no numbers are left below ${parent}: delete it while nobody uses it`)
   }
 
   async entries(queue: string): Promise<readonly QueueEntry[]> {
     const parent = this.#parentOf(queue)
     const all = queueBelow(parent, (await this.#tree.children(parent)) ?? [])
-    // Another program's ephemeral node may be its lock, as with Curator. A permanent one is data, and never leaves.
+    // A foreign ephemeral znode may be a lock, as with Curator. A persistent one is data, and never goes
+    // away.
     const foreign = all.filter(({ holdersMax }) => Number.isNaN(holdersMax))
     if (foreign.length === 0) return all
     const ephemeral = await Promise.all(foreign.map(async ({ id }) => this.#tree.isEphemeral?.(id)))
@@ -115,9 +116,9 @@ class TreeQueues implements QueueSession {
 
   async tokenOf({ id }: QueueEntry): Promise<number | undefined> {
     const token = await this.#tree.createdBy(id)
-    // The upper half counts leaders. Two million of them fit.
+    // The upper half is the epoch. Two million epochs fit.
     if (token === undefined || Number.isSafeInteger(token)) return token
-    throw refusal(`the zxids are too high for tokens: ${token}`)
+    throw permanentFailure(`the zxids are too high for tokens: ${token}`)
   }
 
   async mark({ id }: QueueEntry, text: string): Promise<void> {
@@ -152,7 +153,7 @@ class TreeQueues implements QueueSession {
     return (await reading.catch(() => undefined)) === ownParent
   }
 
-  /** The tree refuses to remove a parent that has entries. The last session that leaves it tries again. */
+  /** The tree refuses to remove a parent that has entries. The last session that leaves it retries. */
   #removeParents(kept: number): void {
     for (const parent of this.#idleParents) {
       if (this.#idleParents.size <= kept) return
@@ -162,11 +163,11 @@ class TreeQueues implements QueueSession {
   }
 
   #parentOf(queue: string): string {
-    return `${this.#path}/${nameOf(queue)}`
+    return `${this.#path}/${encodeName(queue)}`
   }
 }
 
-/** The queue that the children of a node make, the oldest entry first. */
+/** The queue formed by a znode's children, oldest first. */
 export function queueBelow(parent: string, names: readonly string[]): readonly QueueEntry[] {
   return names
     .filter((name) => Number.isInteger(numberOf(name)))
@@ -174,7 +175,7 @@ export function queueBelow(parent: string, names: readonly string[]): readonly Q
     .map((name) => entryOf(name.slice(0, -'-0000000000'.length), `${parent}/${name}`))
 }
 
-/** The digits that the server has added to a name. `NaN` if there are none. */
+/** The sequence number that the server appended to a name. `NaN` if there is none. */
 function numberOf(name: string): number {
   return Number(/-(\d{10})$/.exec(name)?.[1])
 }

@@ -1,15 +1,15 @@
 import type { AbortSignal } from '@lockstep/process'
 import type { TreeSession } from './tree-session.ts'
 
-/** Those who wait for the change of one node. */
+/** The listeners of one znode. */
 interface Watch {
   readonly listeners: Set<() => void>
   readonly fire: () => void
 }
 
 /**
- * Gives a tree one watcher for each node, however many callers come and go. A client of ZooKeeper cannot take
- * a watcher back, so each caller that gave up would leave one until the holder leaves.
+ * Shares one watcher per znode among all callers. A ZooKeeper client cannot remove a watcher, so each caller
+ * that gave up would leak one until the holder leaves.
  */
 export class TreeWatches {
   readonly #tree: TreeSession

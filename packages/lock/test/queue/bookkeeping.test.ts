@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { joint } from '../../src/queue/joint.ts'
-import { Strays } from '../../src/queue/strays.ts'
+import { coalesce } from '../../src/queue/coalesce.ts'
+import { OrphanedEntries } from '../../src/queue/orphaned-entries.ts'
 
 test('the newest thousand failed requests are looked for, at ever longer intervals', () => {
   const looks = new Map<string, number[]>()
   let extensions = 0
-  const strays = new Strays(
+  const orphans = new OrphanedEntries(
     async ({ holder }) => void looks.set(holder, [...(looks.get(holder) ?? []), extensions]),
   )
   for (let i = 0; i <= 1_000; i++)
-    strays.expect({ resource: 'r', holder: `a/${i}`, ttlMs: 100, holdersMax: 1 })
-  while (++extensions <= 20) strays.sweep()
+    orphans.expect({ resource: 'r', holder: `a/${i}`, ttlMs: 100, holdersMax: 1 })
+  while (++extensions <= 20) orphans.sweep()
   expect([looks.size, looks.get('a/0'), looks.get('a/1000')]).toEqual([
     1_000,
     undefined,
@@ -20,7 +20,9 @@ test('the newest thousand failed requests are looked for, at ever longer interva
 
 test('a caller never shares a question that began before it, and a failure ends with its question', async () => {
   let questions = 0
-  const ask = joint(async () => (++questions === 1 ? Promise.reject(new Error('lost')) : questions))
+  const ask = coalesce(async () =>
+    ++questions === 1 ? Promise.reject(new Error('lost')) : questions,
+  )
   const first = ask().catch(() => 'failed')
   await Promise.resolve()
   expect(await Promise.all([first, ask(), ask()])).toEqual(['failed', 2, 2])

@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
-import { soundScripts, usualValues } from '../../src/redis/scripts.ts'
+import { soundScripts, defaultArguments } from '../../src/redis/scripts.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 import { ShakyMaster } from './shaky-master.ts'
 
@@ -19,7 +19,7 @@ const released = new Map(
 function asReleased(master: ShakyMaster): RedisDriver {
   return {
     async eval(script, keys, sent) {
-      const values = [...sent, ...usualValues.slice(sent.length).map(String)]
+      const values = [...sent, ...defaultArguments.slice(sent.length).map(String)]
       const [name] = Object.entries(soundScripts).find(([, own]) => own === script) ?? []
       expect(keys[0]).toBe('lock:{r}')
       const ownValues = [...values.slice(0, 3), 'lock:turn:', ...values.slice(5)]

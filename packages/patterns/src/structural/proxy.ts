@@ -17,7 +17,7 @@
  * proxy sees them.
  *
  * Lockstep uses it in its container: for lazy dependencies (`packages/framework/src/ioc/dependency.ts`),
- * advice (`packages/framework/src/aop/stand-ins.ts`) and added methods
+ * advice (`packages/framework/src/aop/proxies.ts`) and added methods
  * (`packages/framework/src/aop/introduction.ts`).
  */
 import { isAllowing } from '../answers.ts'

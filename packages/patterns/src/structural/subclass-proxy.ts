@@ -13,7 +13,7 @@
  * When not to use it: if the instance exists already, use `proxied` of `structural/proxy`. Methods
  * kept in fields (`go = () => …`) are not seen.
  *
- * Lockstep uses it in `packages/framework/src/aop/stand-ins.ts`, for beans with advice.
+ * Lockstep uses it in `packages/framework/src/aop/proxies.ts`, for beans with advice.
  */
 import type { CallbackFilter, InvocationHandler } from './proxy.ts'
 

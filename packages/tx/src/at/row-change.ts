@@ -1,7 +1,7 @@
-/** How a row looks, as a text that only its database understands. `null`: there is no such row. */
+/** A row image, as a string that only its database understands. `null`: there is no such row. */
 export type Image = string | null
 
-/** What one statement did to one row. */
+/** One statement's change to one row. */
 export interface RowChange {
   readonly table: string
   /** The primary key. It never changes. */
@@ -10,12 +10,12 @@ export interface RowChange {
   readonly after: Image
 }
 
-/** What tells a row from all others in its database. */
+/** A row's unique identity in its database. */
 export function rowOf({ table, key }: Pick<RowChange, 'table' | 'key'>): string {
   return `${table}\0${key}`
 }
 
-/** The most rows that one branch may change: a rollback must read them all. */
+/** The maximum number of rows that one branch may change: a rollback must read them all. */
 export const rowsMax = 10_000
-/** The most bytes of all images of one branch. */
+/** The maximum number of bytes of all images of one branch. */
 export const bytesMax: number = 64 * 2 ** 20

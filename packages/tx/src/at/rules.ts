@@ -3,10 +3,10 @@ import type { Image, RowChange } from './row-change.ts'
 /** The decisions on which the isolation of undone changes rests. A flaw of the lab replaces one. */
 export interface AtRules {
   /**
-   * What a rollback does with a row that stands like `now`.
+   * What a rollback does with a row whose current image is `now`.
    *
-   * `refuse`: somebody else has changed the row since, without a global lock. This is a dirty write.
-   * To restore the old image would destroy it.
+   * `refuse`: another writer has changed the row since, without a global lock. This is a dirty write. To
+   * restore the old image would destroy it.
    */
   undo(change: RowChange, now: Image): 'restore' | 'keep' | 'refuse'
 }
@@ -19,12 +19,12 @@ export const soundAtRules: AtRules = {
   },
 }
 
-/** The rules after a person has decided what happens to the rows with a dirty write. */
+/** The rules after an operator has decided what happens to the rows with a dirty write. */
 export function resolvingRules(dirtyRows: 'keep' | 'restore'): AtRules {
   return {
     undo: (change, now) => {
-      const todo = soundAtRules.undo(change, now)
-      return todo === 'refuse' ? dirtyRows : todo
+      const action = soundAtRules.undo(change, now)
+      return action === 'refuse' ? dirtyRows : action
     },
   }
 }

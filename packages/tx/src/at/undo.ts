@@ -11,60 +11,58 @@ import type { AtRules } from './rules.ts'
 
 /** The local transaction in which changes are undone. */
 export interface UndoTransaction {
-  /** What must be undone, the latest change first. */
+  /** The changes to undo, the latest first. */
   changes(): Promise<readonly RowChange[]>
   /**
-   * Locks the rows of these changes, and returns how each one stands now. The changes belong to one
-   * table, and no row comes twice.
+   * Locks the rows of these changes, and returns their current images. The changes belong to one table, and
+   * no row comes twice.
    */
   lock(changes: readonly RowChange[]): Promise<readonly Image[]>
-  /** Gives the rows their images from before. The changes are of one table and one kind. */
+  /** Restores the rows' before images. The changes are of one table and one kind. */
   restore(changes: readonly RowChange[]): Promise<void>
 }
 
 /**
  * Undoes all changes.
  *
- * @throws {TxError} `dirty-write` if a row was changed by somebody who did not ask for its lock.
+ * @throws {TxError} `dirty-write` if a row was changed without its global lock.
  */
 export async function undoChanges(transaction: UndoTransaction, rules: AtRules): Promise<void> {
   for (const group of groupsOf(await transaction.changes())) {
     const images = await transaction.lock(group)
     const changed = group.filter((change, at) => {
-      const todo = rules.undo(change, images[at] ?? null)
-      if (todo === 'refuse') throw dirtyWrite(change)
-      return todo === 'restore'
+      const action = rules.undo(change, images[at] ?? null)
+      if (action === 'refuse') throw dirtyWrite(change)
+      return action === 'restore'
     })
     if (changed.length > 0) await transaction.restore(changed)
   }
 }
 
 /**
- * What a rollback does with a new row that a row of somebody else refers to by a cascading foreign key.
- * That is a dirty write too, although the row itself is unchanged.
+ * What a rollback does with a new row that a row of another writer refers to by a cascading foreign key. That
+ * is a dirty write too, although the row itself is unchanged.
  *
- * @throws {TxError} `dirty-write` unless a person has decided.
+ * @throws {TxError} `dirty-write` unless an operator has decided.
  */
 export function undoWithChildren(
   change: RowChange,
   child: Pick<RowChange, 'table' | 'key'>,
   rules: AtRules,
 ): 'restore' | 'keep' {
-  const todo = rules.undo(change, `${change.after} with children`)
-  if (todo !== 'refuse') return todo
+  const action = rules.undo(change, `${change.after} with children`)
+  if (action !== 'refuse') return action
   const text = `somebody else's row ${child.key} of ${child.table} refers to the new row ${change.key} of ${change.table}, so the transaction cannot be undone`
   throw new TxError('dirty-write', text)
 }
 
-/** The error for a row that somebody changed without its global lock. */
+/** The error for a row that another writer changed without its global lock. */
 export function dirtyWrite({ table, key }: RowChange): TxError {
   const text = `somebody else changed the row ${key} of ${table}, so the transaction cannot be undone`
   return new TxError('dirty-write', text)
 }
 
-/**
- * Neighbours that can be undone together: they are of one table and one kind, and no row comes twice.
- */
+/** Groups adjacent changes that can be undone together: they are of one table and one kind, and no row comes twice. */
 function groupsOf(changes: readonly RowChange[]): readonly (readonly RowChange[])[] {
   const groups: RowChange[][] = []
   let keys = new Set<string>()

@@ -3,34 +3,31 @@ import { option, type OptionRules } from '@lockstep/process/async'
 import type { Decision, DecisionLog } from './decision-log.ts'
 import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
-import { aClock, anyWait, atLeast } from './options.ts'
+import { clockRule, anyDuration, atLeast } from './options.ts'
 import type { Recovered } from './recovery.ts'
 import type { Mode, Resources } from './resource.ts'
 import type { TxRules } from './rules.ts'
 import type { Tracer } from './tracing.ts'
 
-/** Says what a coordinator works with. */
+/** Options of a `Coordinator`. */
 export interface CoordinatorOptions<All extends Resources> extends WithLabRules<TxRules> {
   /**
    * The name of this coordinator. It must be the same after a restart. No two running coordinators
    * may share a name.
    */
   readonly name: string
-  /** The databases, by names that never change: the log remembers them. */
+  /** The databases, by names that never change, because the log stores them. */
   readonly resources: All
   readonly log: DecisionLog
-  /** The time between two searches for what crashes left behind. Default: 1 s. */
+  /** The interval between recovery scans. Default: 1 s. */
   readonly recoverEveryMs?: Milliseconds
-  /**
-   * The longest time that `run` waits for participants after the end of a transaction is decided.
-   * Default: 5 s.
-   */
+  /** The phase-two timeout: how long `run` waits for participants after the decision. Default: 5 s. */
   readonly patienceMs?: Milliseconds
-  /** The most committed transactions that may wait for an absent resource. Default: 10,000. */
+  /** The maximum number of committed transactions that may wait for an unavailable resource. Default: 10,000. */
   readonly unfinishedMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: TxObserver
-  /** A tracer of OpenTelemetry. Each transaction gets a span, and each of its phases gets a child. */
+  /** An OpenTelemetry tracer. Each transaction gets a span, and each of its phases gets a child. */
   readonly tracer?: Tracer
 }
 
@@ -38,17 +35,17 @@ export const coordinatorOptionRules: OptionRules<Omit<CoordinatorOptions<Resourc
   name: option.required(option.text),
   resources: option.required(option.any),
   log: option.required(option.having('begin')),
-  recoverEveryMs: anyWait,
-  patienceMs: anyWait,
+  recoverEveryMs: anyDuration,
+  patienceMs: anyDuration,
   unfinishedMax: atLeast(0),
-  clock: aClock,
+  clock: clockRule,
   observer: option.any,
   tracer: option.having('startActiveSpan'),
 }
 
 /** Options of one transaction. */
 export interface RunOptions<In extends Mode = Mode> {
-  /** How the participants take part that have several modes. Default: `xa`. */
+  /** The mode for participants that support several. Default: `xa`. */
   readonly mode?: In
   /** Everything is rolled back if there is no decision after this time. Default: 60 s. */
   readonly timeoutMs?: Milliseconds
@@ -59,21 +56,21 @@ export interface RunOptions<In extends Mode = Mode> {
 /** A transaction that committed. */
 export interface Committed<Value> {
   readonly transaction: string
-  /** What the work returned. */
+  /** The work's return value. */
   readonly value: Value
   /**
-   * False if a participant has not answered yet. The commit is certain, but this participant shows
-   * its changes later.
+   * False if a participant has not acknowledged the commit yet. The commit is certain, but this participant
+   * shows its changes later.
    */
   readonly isComplete: boolean
 }
 
-/** What a coordinator is working on. */
+/** A coordinator's active and unfinished transactions. */
 export interface CoordinatorStatus {
   readonly active: readonly string[]
   /** Committed transactions in which a participant has not committed yet, or never will. */
   readonly unfinished: readonly Decision[]
 }
 
-/** What one search of recovery did, by resource. A resource that did not answer has its error. */
+/** The result of one recovery scan, by resource. An unreachable resource has its error. */
 export type RecoveryReport = Readonly<Record<string, Recovered | { readonly error: unknown }>>

@@ -1,9 +1,9 @@
 /**
  * Two-phase commit with presumed abort.
  *
- * A program changes several databases in one transaction. First every database promises to commit
- * (`prepare`). Then the coordinator writes its decision to its log, and tells everybody. The write
- * to the log is the moment of the commit.
+ * An application changes several databases in one transaction. First every database prepares. Then the
+ * coordinator writes its decision to its log, and sends it to all participants. The write to the log is the
+ * commit point.
  *
  * | crash of the coordinator | after the restart |
  * |---|---|
@@ -12,11 +12,11 @@
  *
  * In between, the databases keep their locks: nobody else can know the decision.
  *
- * Left out: snapshots across databases. A reader can see the change of one database before the change of
- * the other.
+ * Left out: snapshots across databases. A reader can see the change of one database before the change of the
+ * other.
  *
- * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database
- * management system', 1986.
+ * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database management
+ * system', 1986.
  */
 import {
   assert,
@@ -40,32 +40,32 @@ import { asCurrent } from './current.ts'
 import { DecidedTransactions } from './decided.ts'
 import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
 import {
-  type Ballot,
+  type VoteResult,
   type GlobalTransaction,
   Participants,
   type UnpreparedBranch,
 } from './global-transaction.ts'
 import { labRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
-import { beginLife } from './opening.ts'
+import { beginIncarnation } from './begin-incarnation.ts'
 import { checkTxOptions } from './options.ts'
 import { type Recovered, recoverOnce } from './recovery.ts'
 import { resourcesByName } from './participants-by-mode.ts'
 import type { BranchEnd, Mode, Resource, Resources } from './resource.ts'
 import { soundRules, type TxRules } from './rules.ts'
 import { takenOver } from './taken-over.ts'
-import { deadlineOf, mistakeIn, timedOut } from './timeout.ts'
+import { deadlineOf, invalidTimeoutError, timedOut } from './timeout.ts'
 import { traced } from './tracing.ts'
-import { checkCoordinatorName, checkResourceName, transactionText } from './transaction-id.ts'
+import { checkCoordinatorName, checkResourceName, formatTransactionId } from './transaction-id.ts'
 import { TxError } from './tx-error.ts'
 
-/** The pause before a participant that is not sure yet is asked again. */
-const askAgainMs: Milliseconds = 50
+/** The polling interval for a participant whose outcome is still open. */
+const pollMs: Milliseconds = 50
 
 /** The participants of a transaction once they have voted. */
 type Voters = Pick<Participants<Resources, Mode>, 'id' | 'committed' | 'rollback'>
 
-/** Runs transactions over several databases, and ends them after every crash. */
+/** Runs transactions over several databases, and recovers them after every crash. */
 export class Coordinator<All extends Resources> {
   readonly #options: CoordinatorOptions<All>
   /** By the names that the log uses. */
@@ -73,20 +73,20 @@ export class Coordinator<All extends Resources> {
   readonly #clock: InterruptibleClock
   readonly #rules: TxRules
   readonly #observer: Required<TxObserver>
-  readonly #life: string
-  readonly #lives: ReadonlySet<string>
+  readonly #incarnation: string
+  readonly #incarnations: ReadonlySet<string>
   readonly #decided: DecidedTransactions
-  /** The transactions whose end recovery must leave to `run`. */
+  /** The transactions that recovery must leave to `run`. */
   readonly #active = new Map<string, Promise<unknown>>()
-  readonly #searches: ReadonlyMap<string, Semaphore>
+  readonly #scanLocks: ReadonlyMap<string, Semaphore>
   readonly #closing = new Cancellation()
-  readonly #watching: Promise<unknown>
+  readonly #recoveryLoops: Promise<unknown>
   #next = 1
   /** Why no transaction can begin any more. */
   #refusal: TxError | undefined
 
   /**
-   * Opens the log, and begins to end what an earlier life left behind. New transactions need not
+   * Opens the log, and starts recovering the transactions of earlier incarnations. New transactions need not
    * wait for that.
    *
    * @throws {TxError} `invalid-option` or `log-unreadable`.
@@ -98,7 +98,7 @@ export class Coordinator<All extends Resources> {
     checkCoordinatorName(options.name)
     const resources = resourcesByName(options.resources)
     for (const name of resources.keys()) checkResourceName(name)
-    return new Coordinator(options, resources, await beginLife(options, resources))
+    return new Coordinator(options, resources, await beginIncarnation(options, resources))
   }
 
   private constructor(
@@ -112,11 +112,13 @@ export class Coordinator<All extends Resources> {
     this.#clock = clock
     this.#rules = options[labRules] ?? soundRules
     this.#observer = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
-    this.#life = remembered.life
-    this.#lives = new Set([...remembered.lives, remembered.life])
+    this.#incarnation = remembered.life
+    this.#incarnations = new Set([...remembered.lives, remembered.life])
     this.#decided = new DecidedTransactions(log, remembered.decisions)
-    this.#searches = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
-    this.#watching = Promise.all(Array.from(resources.keys(), (name) => this.#watch(name)))
+    this.#scanLocks = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
+    this.#recoveryLoops = Promise.all(
+      Array.from(resources.keys(), (name) => this.#recoverPeriodically(name)),
+    )
   }
 
   get status(): CoordinatorStatus {
@@ -124,11 +126,11 @@ export class Coordinator<All extends Resources> {
   }
 
   /**
-   * Carries out the work in one transaction: either all its changes become durable, or no change.
+   * Runs the work in one transaction: either all its changes become durable, or no change.
    *
-   * If the work throws, everything is rolled back, and `run` rejects with the same error. After
-   * every error but `outcome-unknown`, no change stays. A part that cannot be undone at once is undone by
-   * recovery, and `observer.failed` hears why.
+   * If the work throws, everything is rolled back, and `run` rejects with the same error. After every error
+   * but `outcome-unknown`, no change stays. A branch that cannot be rolled back immediately is rolled back by
+   * recovery, and `observer.failed` gets the error.
    *
    * @throws {TxError}
    */
@@ -140,24 +142,28 @@ export class Coordinator<All extends Resources> {
       return Promise.reject(takenOver(this.#options.name, false))
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal)
     const { timeoutMs = 60_000, mode = 'xa' as In } = options
-    const mistake = mistakeIn(timeoutMs)
-    if (mistake !== undefined) return Promise.reject(mistake)
+    const invalid = invalidTimeoutError(timeoutMs)
+    if (invalid !== undefined) return Promise.reject(invalid)
     const { name: coordinator, unfinishedMax = 10_000 } = this.#options
     if (this.#decided.count >= unfinishedMax) {
       const text = `${unfinishedMax} committed transactions wait for a resource that does not answer`
       return Promise.reject(new TxError('overloaded', text))
     }
-    const transaction = transactionText({ coordinator, life: this.#life, number: this.#next++ })
+    const transaction = formatTransactionId({
+      coordinator,
+      life: this.#incarnation,
+      number: this.#next++,
+    })
     const running = traced(this.#options.tracer, 'transaction', { transaction, mode }, () =>
-      this.#carryOut(transaction, work, { ...options, mode, timeoutMs }),
+      this.#execute(transaction, work, { ...options, mode, timeoutMs }),
     )
     this.#active.set(transaction, running)
     return running
   }
 
   /**
-   * Looks at once for what crashes and lost answers left behind, and ends it. The coordinator also
-   * does this by itself, again and again.
+   * Runs a recovery scan now, which resolves the branches that crashes and lost responses left in doubt. The
+   * coordinator also does this periodically.
    */
   async recover(): Promise<RecoveryReport> {
     const reportsOf = (isLast: boolean) =>
@@ -169,13 +175,12 @@ export class Coordinator<All extends Resources> {
               [name, await this.#recover(name).catch((error: unknown) => ({ error }))] as const,
           ),
       )
-    // The end of a last resource says what the others must do.
+    // A last resource's outcome determines that of the others.
     return Object.fromEntries([...(await reportsOf(true)), ...(await reportsOf(false))])
   }
 
   /**
-   * Forgets a committed transaction that was damaged from outside, once a person has mended the
-   * data.
+   * Forgets a committed transaction with a heuristic outcome, once an operator has repaired the data.
    *
    * @throws {TxError} `no-such-transaction`.
    */
@@ -187,10 +192,10 @@ export class Coordinator<All extends Resources> {
   async close(): Promise<void> {
     this.#refusal ??= new TxError('closed', 'the coordinator is closed')
     await Promise.allSettled(this.#active.values())
-    // Those that ended just now may still clean up.
+    // Transactions that have just ended may still be cleaning up.
     await Promise.allSettled(this.#active.values())
     this.#closing.cancel()
-    await this.#watching
+    await this.#recoveryLoops
     await this.#options.log.close()
   }
 
@@ -198,7 +203,7 @@ export class Coordinator<All extends Resources> {
     return this.close()
   }
 
-  async #carryOut<Value, In extends Mode>(
+  async #execute<Value, In extends Mode>(
     transaction: string,
     work: (transaction: GlobalTransaction<All, In>) => Promise<Value>,
     {
@@ -212,40 +217,40 @@ export class Coordinator<All extends Resources> {
     const options = { mode, timeoutMs, deadline, coordinator: this }
     const participants = new Participants(transaction, resources, options)
     let value: Value
-    let ballot: Ballot
+    let votes: VoteResult
     try {
       value = await orAborted(
         asCurrent(participants, () => work(participants)),
         deadline,
       )
-      ballot = await traced(tracer, 'prepare', {}, () =>
+      votes = await traced(tracer, 'prepare', {}, () =>
         orAborted(participants.vote(this.#rules), deadline),
       )
     } catch (error) {
-      // The database may notice the timeout before the timer of the program does.
+      // The database may notice the timeout before our timer does.
       const reason = deadline.aborted || deadline.leftMs > 0 ? error : timedOut(timeoutMs, error)
-      await this.#undo(participants)
+      await this.#rollback(participants)
       throw reason
     } finally {
       deadline.clear()
     }
     try {
-      return { transaction, value, isComplete: await this.#commit(participants, ballot) }
+      return { transaction, value, isComplete: await this.#commit(participants, votes) }
     } finally {
       participants.release()
     }
   }
 
-  /** Carries out the decision to commit. Returns whether every participant has committed. */
-  async #commit(participants: Voters, ballot: Ballot): Promise<boolean> {
+  /** Executes the decision to commit. Returns whether every participant has committed. */
+  async #commit(participants: Voters, votes: VoteResult): Promise<boolean> {
     const { id: transaction } = participants
     assert(this.#active.has(transaction), 'recovery leaves a transaction alone until its decision')
-    if (ballot.is === 'single') {
-      // If nobody can tell the end, recovery may undo what still waits. There is nobody to contradict.
-      await this.#commitInOnePhase(ballot.last).finally(() => this.#active.delete(transaction))
+    if (votes.is === 'single') {
+      // If the outcome is unknown, recovery may roll back what remains: no other branch can disagree.
+      await this.#commitInOnePhase(votes.last).finally(() => this.#active.delete(transaction))
     }
-    if (ballot.is === 'prepared') {
-      const { branches, last } = ballot
+    if (votes.is === 'prepared') {
+      const { branches, last } = votes
       const decision = { transaction, branches, ...(last && { last: last.key }) }
       await this.#save(decision, participants)
       if (last !== undefined) await this.#commitLast(last, participants)
@@ -255,9 +260,9 @@ export class Coordinator<All extends Resources> {
         'no branch commits before the decision is durable',
       )
       this.#observer.decided(transaction)
-      const completing = this.#patiently(this.#complete(decision))
+      const completing = this.#awaitPhaseTwo(this.#complete(decision))
       if (branches.every(({ kind }) => kind === 'at')) {
-        // These parts have committed already. Only `close` waits until their undo records are gone.
+        // These branches have committed already. Only `close` waits until their undo records are gone.
         this.#active.set(
           transaction,
           completing.then(() => this.#active.delete(transaction)),
@@ -270,7 +275,7 @@ export class Coordinator<All extends Resources> {
     return !this.#decided.has(transaction)
   }
 
-  /** Makes the decision durable. Without a last resource, this is the moment of the commit. */
+  /** Makes the decision durable. Without a last resource, this is the commit point. */
   async #save(decision: Decision, participants: Voters): Promise<void> {
     try {
       await traced(this.#options.tracer, 'decide', {}, () => this.#options.log.save(decision))
@@ -278,25 +283,25 @@ export class Coordinator<All extends Resources> {
       if (cause instanceof TxError && cause.code === 'taken-over') {
         this.#refusal = cause
         this.#closing.cancel()
-        await this.#undo(participants)
+        await this.#rollback(participants)
         throw cause
       }
       const text = `the decision log failed: ${messageOf(cause)}`
       this.#refusal = new TxError('log-failed', `${text}. Open the coordinator again`, { cause })
       if (decision.last !== undefined) {
-        // The last part never commits now. So the decision is void, even if the log holds it.
-        await this.#undo(participants)
+        // The last branch never commits now. So the decision is void, even if the log holds it.
+        await this.#rollback(participants)
         throw this.#refusal
       }
-      // The transaction stays active, so that no recovery of this life rolls it back: the log may
-      // hold the decision. The next life reads the log and knows.
+      // The transaction stays active, so that no recovery of this incarnation rolls it back: the log may hold
+      // the decision. The next incarnation reads the log and knows.
       const unknown = `it is unknown whether ${decision.transaction} committed, because ${text}`
       throw new TxError('outcome-unknown', unknown, { cause })
     }
     this.#decided.add(decision)
   }
 
-  /** Commits the part that cannot promise. If nobody can tell its end, the others wait for recovery. */
+  /** Commits the branch that cannot prepare. If its outcome is unknown, the others wait for recovery. */
   async #commitLast(last: UnpreparedBranch, participants: Voters): Promise<void> {
     const { id: transaction } = participants
     try {
@@ -305,13 +310,13 @@ export class Coordinator<All extends Resources> {
     } catch (error) {
       if (error instanceof TxError && error.code === 'rolled-back') {
         this.#decided.lastEnded(transaction, 'rolled-back')
-        await this.#undo(participants)
+        await this.#rollback(participants)
       } else this.#active.delete(transaction)
       throw error
     }
   }
 
-  /** Tells every participant to commit. Recovery tells those again that do not answer. */
+  /** Phase two: tells every participant to commit. Recovery retries those that do not respond. */
   async #complete({ transaction, branches }: Decision): Promise<void> {
     await Promise.allSettled(
       branches.map(async (branch) => {
@@ -326,7 +331,7 @@ export class Coordinator<All extends Resources> {
     )
   }
 
-  /** Commits a part without a promise. If the answer is lost, its evidence decides. */
+  /** Commits a branch without preparing it. If the response is lost, its evidence gives the outcome. */
   async #commitInOnePhase({ branch, key }: UnpreparedBranch): Promise<void> {
     try {
       await traced(this.#options.tracer, 'commit', { resource: key.resource }, () =>
@@ -347,34 +352,34 @@ export class Coordinator<All extends Resources> {
     }
   }
 
-  /** A try stays open after a failed confirm, which may only have met a lock. So the confirm is repeated. */
+  /** A try stays open after a failed confirm, which may only have met a lock. So the confirm is retried. */
   async #endOf({ resource: name, ...key }: DecidedBranch): Promise<BranchEnd> {
     const resource = this.#resource(name)
     const isTried = resource.kind === 'tcc' || resource.kind === 'saga'
     const { patienceMs = 5_000 } = this.#options
     const until = this.#clock.elapsed() + patienceMs
     for (;;) {
-      const asking = isTried ? resource.finish(key, 'commit') : resource.endOf(key)
-      const end = await asking.catch((): BranchEnd => 'open')
+      const request = isTried ? resource.finish(key, 'commit') : resource.endOf(key)
+      const end = await request.catch((): BranchEnd => 'open')
       if (end !== 'open' || this.#clock.elapsed() >= until) return end
-      await this.#clock.sleep(askAgainMs)
+      await this.#clock.sleep(pollMs)
     }
   }
 
-  async #undo(participants: Voters): Promise<void> {
-    await this.#patiently(
+  async #rollback(participants: Voters): Promise<void> {
+    await this.#awaitPhaseTwo(
       traced(this.#options.tracer, 'rollback', {}, () => participants.rollback()),
     )
     this.#active.delete(participants.id)
   }
 
-  /** Waits for work that never rejects, but not for ever. The work goes on. */
-  #patiently(work: Promise<void>): Promise<boolean> {
+  /** Waits up to the phase-two timeout for work that never rejects. The work is not cancelled. */
+  #awaitPhaseTwo(work: Promise<void>): Promise<boolean> {
     return endsWithin(work, { clock: this.#clock, timeoutMs: this.#options.patienceMs ?? 5_000 })
   }
 
-  /** Searches one resource again and again until the coordinator closes. Never rejects. */
-  async #watch(name: string): Promise<void> {
+  /** Scans one resource periodically until the coordinator closes. Never rejects. */
+  async #recoverPeriodically(name: string): Promise<void> {
     const { recoverEveryMs = 1_000 } = this.#options
     const pause = { signal: this.#closing, background: true }
     while (!this.#closing.aborted) {
@@ -384,13 +389,13 @@ export class Coordinator<All extends Resources> {
     }
   }
 
-  /** Two searches of one resource take turns. Else both would end the same parts. */
+  /** Scans of one resource are serialized, or both would resolve the same branches. */
   async #recover(name: string): Promise<Recovered> {
-    const endTurn = await this.#searches.get(name)?.acquire()
-    return await this.#search(name).finally(endTurn)
+    const unlock = await this.#scanLocks.get(name)?.acquire()
+    return await this.#scan(name).finally(unlock)
   }
 
-  #search(name: string): Promise<Recovered> {
+  #scan(name: string): Promise<Recovered> {
     const { lease = 'held' } = this.#options.log
     if (lease !== 'held') {
       const text = `recovery is paused, because the lease of this process is ${lease}`
@@ -407,13 +412,13 @@ export class Coordinator<All extends Resources> {
     }
     const known = {
       coordinator: this.#options.name,
-      life: this.#life,
-      lives: this.#lives,
+      life: this.#incarnation,
+      lives: this.#incarnations,
       next: this.#next,
       active: new Set(this.#active.keys()),
       committed: new Set(this.#decided.ids),
     }
-    // Confirms and compensations run code of the program, which belongs to no caller of `open` or `recover`.
+    // Confirms and compensations run application code, which belongs to no caller of `open` or `recover`.
     return leavingTransactions(() => recoverOnce(recovery, known))
   }
 

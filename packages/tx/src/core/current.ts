@@ -1,8 +1,8 @@
-/** Lets code that is not handed the transaction, such as the pool of an ORM, find it after any `await`. */
+/** Lets code that is not handed the transaction, such as the ORM pool, find it after any `await`. */
 import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { TxError } from './tx-error.ts'
 
-/** What such code may do with the transaction that it finds. */
+/** The interface of the current transaction. */
 export interface CurrentTransaction extends AmbientTransaction {
   /** The coordinator that has begun it, if that is in this process. */
   readonly coordinator?: object | undefined
@@ -13,23 +13,23 @@ export interface CurrentTransaction extends AmbientTransaction {
 
 /** The reasons for which a transaction must not commit. */
 export class Vetoes {
-  readonly #standing = new Set<{ readonly reason: string }>()
+  readonly #active = new Set<{ readonly reason: string }>()
 
-  /** Returns what withdraws the veto. */
+  /** Returns a function that withdraws the veto. */
   add(reason: string): () => void {
     const veto = { reason }
-    this.#standing.add(veto)
-    return () => void this.#standing.delete(veto)
+    this.#active.add(veto)
+    return () => void this.#active.delete(veto)
   }
 
   /** @throws {TxError} `rolled-back`. */
   throwIfAny(): void {
-    for (const { reason } of this.#standing)
+    for (const { reason } of this.#active)
       throw new TxError('rolled-back', `${reason}, so everything was rolled back`)
   }
 }
 
-/** The transaction of the code that asks, in a program that follows transactions. */
+/** The current transaction, if async context tracking is on. */
 export function currentTransaction(): CurrentTransaction | undefined {
   return transactionVariables()?.global.getStore() as CurrentTransaction | undefined
 }
@@ -47,10 +47,11 @@ export function asCurrent<Value>(
 }
 
 /**
- * Runs the work of a local transaction, and keeps an ORM from sending its statements to the global transaction around
- * it. A global rollback would take them back, and leave the fence or the message that belongs to them.
+ * Runs the work of a local transaction, and keeps an ORM from sending its statements to the global
+ * transaction around it. A global rollback would undo them, and leave the fence or the message that belongs
+ * to them.
  */
-export function barringCurrent<Result>(
+export function blockingGlobalAccess<Result>(
   owner: string,
   work: () => Promise<Result>,
 ): Promise<Result> {

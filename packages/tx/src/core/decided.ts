@@ -5,7 +5,7 @@ import { TxError } from './tx-error.ts'
 
 interface Entry {
   readonly decision: Decision
-  /** How each part ended, by resource. A part without an end must still be told to commit. */
+  /** Each branch's outcome, by resource. A branch without one must still be told to commit. */
   readonly ends: Map<string, BranchEnd>
 }
 
@@ -32,7 +32,7 @@ export class DecidedTransactions {
     return this.#entries.size
   }
 
-  /** The decisions, each with what is known of its parts. */
+  /** The decisions, each with what is known of its branches. */
   get all(): readonly Decision[] {
     return Array.from(this.#entries.values(), ({ decision, ends }) => ({
       ...decision,
@@ -54,14 +54,14 @@ export class DecidedTransactions {
     this.#entries.set(decision.transaction, { decision, ends: new Map() })
   }
 
-  /** The last parts in one resource of which nobody has heard whether they committed. */
+  /** The last-resource branches in one resource whose outcome is unknown. */
   lastIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
     return Array.from(this.#entries.values()).flatMap(({ decision: { last, transaction } }) =>
       last?.resource === resource ? [{ ...last, transaction }] : [],
     )
   }
 
-  /** Notes how the last part ended. After a rollback the decision is void. */
+  /** Records the last resource's outcome. After a rollback the decision is void. */
   lastEnded(transaction: string, end: BranchEnd): void {
     const decision = this.#entries.get(transaction)?.decision
     if (decision?.last === undefined) return
@@ -69,7 +69,7 @@ export class DecidedTransactions {
     else if (end === 'rolled-back') this.#remove(transaction)
   }
 
-  /** The parts in one resource that must still commit. */
+  /** The branches in one resource that must still commit. */
   waitingIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
     const certain = [...this.#entries.values()].filter(
       ({ decision }) => decision.last === undefined,
@@ -82,10 +82,10 @@ export class DecidedTransactions {
   }
 
   /**
-   * Notes how a part ended. The log forgets the transaction once all parts have committed.
+   * Records a branch's outcome. The log forgets the transaction once all branches have committed.
    *
-   * If a part ended otherwise, somebody else ended it. Then this resolves when the log holds that
-   * fact, and it stays there until `forget`.
+   * Any other outcome is heuristic. Then this resolves when the log holds that fact, and it stays there until
+   * `forget`.
    */
   async ended(transaction: string, resource: string, end: BranchEnd): Promise<void> {
     const entry = this.#entries.get(transaction)
@@ -99,7 +99,7 @@ export class DecidedTransactions {
   }
 
   /**
-   * Removes a transaction that was damaged from outside.
+   * Removes a transaction with a heuristic outcome.
    *
    * @throws {TxError} `no-such-transaction` if there is none, or if it can still be completed.
    */

@@ -11,36 +11,36 @@ import type { DecidedBranch } from './decision-log.ts'
 import { type NamedResource, resourceIn } from './participants-by-mode.ts'
 import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resource.ts'
 import type { TxRules, Vote } from './rules.ts'
-import { branchText } from './transaction-id.ts'
+import { formatBranchId } from './transaction-id.ts'
 import { resourceDrivers } from './resource-drivers.ts'
 import { TxError } from './tx-error.ts'
 
-/** What the work of a transaction gets. */
+/** The handle that a transaction's work receives. */
 export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'> {
   /** The name of the transaction, as recovery and operators see it. */
   readonly id: string
-  /** Is aborted if the time runs out before the decision, or with the signal of `run`. */
+  /** Aborted on a timeout before the decision, or with the signal of `run`. */
   readonly signal: AbortSignal
   /**
-   * Takes a resource into the transaction, and returns its session. The same resource gives the same
-   * session again. Rejects once the transaction has ended.
+   * Enlists a resource in the transaction, and returns its session. The same resource gives the same session
+   * again. Rejects once the transaction has ended.
    */
   on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>>
 }
 
-/** A part that commits without a promise. */
+/** A branch that commits in one phase. */
 export interface UnpreparedBranch {
   readonly branch: Branch
   readonly key: DecidedBranch
 }
 
-/** How the participants stand when all of them have voted. */
-export type Ballot =
+/** The result of the prepare phase. */
+export type VoteResult =
   /** Nobody changed anything. */
   | { readonly is: 'read-only' }
   /** Only one resource was changed. So its own commit is the decision. */
   | { readonly is: 'single'; readonly last: UnpreparedBranch }
-  /** All have promised to commit, except for a last resource. */
+  /** All have prepared, except for a last resource. */
   | {
       readonly is: 'prepared'
       readonly branches: readonly DecidedBranch[]
@@ -64,11 +64,11 @@ interface ParticipantsOptions<In extends Mode> {
   readonly deadline: Deadline
   /** Set at the root. */
   readonly coordinator?: object
-  /** Set in a service, whose parts have names of their own. */
+  /** Set in a service, whose branches have names of their own. */
   readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
 
-/** The parts of one transaction, until all of them have voted. */
+/** The branches of one transaction, until all of them have voted. */
 export class Participants<All extends Resources, In extends Mode>
   implements GlobalTransaction<All, In>
 {
@@ -128,13 +128,13 @@ export class Participants<All extends Resources, In extends Mode>
     return this.#joined !== undefined
   }
 
-  /** Lets the transaction roll back, even if its work returns. Returns what withdraws this. */
+  /** Marks the transaction rollback-only. Returns a function that withdraws the veto. */
   veto(reason: string): () => void {
     return this.#vetoes.add(reason)
   }
 
   async #enlist({ name, resource }: NamedResource): Promise<Enlisted> {
-    const id = branchText(this.id, this.#joined?.nameOf(name) ?? name)
+    const id = formatBranchId(this.id, this.#joined?.nameOf(name) ?? name)
     const deadline = this.#deadline
     const branch = await resource.begin({
       id,
@@ -154,9 +154,9 @@ export class Participants<All extends Resources, In extends Mode>
   /**
    * Asks every participant for its vote. Rejects with the reason of the first one that votes no.
    *
-   * Parts that only read end at once. They need no second phase.
+   * Read-only branches commit immediately. They need no second phase.
    */
-  async vote(rules: VotingRules): Promise<Ballot> {
+  async vote(rules: VotingRules): Promise<VoteResult> {
     assert(this.#phase === 'work', 'a transaction votes once, and never after its rollback')
     this.#phase = 'votes'
     this.#vetoes.throwIfAny()
@@ -166,34 +166,34 @@ export class Participants<All extends Resources, In extends Mode>
     const needsLog = enlisted.length > 1 || enlisted.some((one) => !rules.mayCommitAlone(one))
     if (!needsLog || quick.length < enlisted.length) return await this.#voteInSteps(enlisted, rules)
     const promises = quick.map((vote) => vote())
-    return { is: 'prepared', branches: await counted(promises, rules), last: undefined }
+    return { is: 'prepared', branches: await tallyVotes(promises, rules), last: undefined }
   }
 
-  /** First asks who has changed anything, and then asks those for their promise. */
-  async #voteInSteps(enlisted: readonly Enlisted[], rules: VotingRules): Promise<Ballot> {
-    const parts = await Promise.all(
-      enlisted.map(async ({ id, ...part }) => {
-        const evidence = await answerOf(part.resource, part.branch.changes())
-        return { ...part, key: evidence === undefined ? undefined : { id, evidence } }
+  /** First finds the branches that have written, and then prepares those. */
+  async #voteInSteps(enlisted: readonly Enlisted[], rules: VotingRules): Promise<VoteResult> {
+    const inspected = await Promise.all(
+      enlisted.map(async ({ id, ...participant }) => {
+        const evidence = await responseOf(participant.resource, participant.branch.changes())
+        return { ...participant, key: evidence === undefined ? undefined : { id, evidence } }
       }),
     )
     // The time ran out meanwhile, and everything is rolled back.
     throwIfAborted(this.#deadline)
-    const written = parts.flatMap(({ resource, kind, branch, key }) =>
+    const written = inspected.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
     const isAlone =
       written.length === 1 &&
-      parts.every((one) => one.key === undefined || rules.mayCommitAlone(one))
+      inspected.every((one) => one.key === undefined || rules.mayCommitAlone(one))
     const [last, rival] = written.filter(({ key }) => key.kind === 'last' || isAlone)
     if (last !== undefined && rival !== undefined) {
       const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
       throw new TxError('invalid-option', text)
     }
-    await counted(
-      parts.map(async ({ resource, branch, key }) => {
-        if (key === undefined) await answerOf(resource, branch.commit())
-        else if (branch !== last?.branch) await answerOf(resource, branch.prepare())
+    await tallyVotes(
+      inspected.map(async ({ resource, branch, key }) => {
+        if (key === undefined) await responseOf(resource, branch.commit())
+        else if (branch !== last?.branch) await responseOf(resource, branch.prepare())
       }),
       rules,
     )
@@ -202,22 +202,22 @@ export class Participants<All extends Resources, In extends Mode>
     return last === undefined ? { is: 'read-only' } : { is: 'single', last }
   }
 
-  /** Notes that the transaction has passed its commit point. */
+  /** Records that the transaction has passed its commit point. */
   committed(): void {
     assert(this.#phase === 'votes', 'a transaction is decided once, and only after its votes')
     this.#phase = 'commit'
   }
 
-  /** Says that the transaction needs its parts no more. Recovery ends the promises that are left. */
+  /** Releases the branches' connections. Recovery resolves any that are still prepared. */
   release(): void {
     for (const { branch } of this.#voters) branch.release?.()
   }
 
-  /** Undoes every part. Resolves when all participants have been told, or cannot be reached. */
+  /** Rolls back every branch. Resolves when all participants have been told, or cannot be reached. */
   async rollback(): Promise<void> {
     assert(this.#phase !== 'commit', 'a committed transaction is never rolled back')
     this.#phase = 'rollback'
-    // No part waits for another one. A part may still wait for a connection that a second transaction
+    // No branch waits for another one. A branch may still wait for a connection that a second transaction
     // holds, while that transaction waits for one of ours.
     await Promise.allSettled(
       Array.from(this.#enlisted.values(), async (enlisted) => (await enlisted).branch.rollback()),
@@ -225,7 +225,7 @@ export class Participants<All extends Resources, In extends Mode>
   }
 }
 
-/** What gets the promise of a part in one request, if the part offers this. */
+/** The function that prepares a branch in one round trip, if the branch offers that. */
 function quickVoteOf({
   resource,
   id,
@@ -234,25 +234,25 @@ function quickVoteOf({
 }: Enlisted): (() => Promise<DecidedBranch>) | undefined {
   const vote = branch.quickVote?.()
   if (vote === undefined) return undefined
-  return async () => ({ resource, id, kind, evidence: await answerOf(resource, vote()) })
+  return async () => ({ resource, id, kind, evidence: await responseOf(resource, vote()) })
 }
 
 /** Waits for all votes. Unless they allow the commit, this rejects with the reason of the first no. */
-async function counted<Answer>(
-  votes: readonly Promise<Answer>[],
+async function tallyVotes<Result>(
+  votes: readonly Promise<Result>[],
   rules: Pick<TxRules, 'decide'>,
-): Promise<readonly Answer[]> {
-  const answers = await Promise.allSettled(votes)
-  const cast = answers.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
+): Promise<readonly Result[]> {
+  const responses = await Promise.allSettled(votes)
+  const cast = responses.map(({ status }): Vote => (status === 'fulfilled' ? 'yes' : 'no'))
   if (rules.decide(cast) === 'rollback')
-    throw answers.find((answer) => answer.status === 'rejected')?.reason
-  return answers.filter((answer) => answer.status === 'fulfilled').map(({ value }) => value)
+    throw responses.find((response) => response.status === 'rejected')?.reason
+  return responses.filter((response) => response.status === 'fulfilled').map(({ value }) => value)
 }
 
-/** Waits for a participant. Its refusal names the participant. */
-async function answerOf<Answer>(resource: string, answer: Promise<Answer>): Promise<Answer> {
+/** Awaits a participant's response, and names the participant in its error. */
+async function responseOf<Result>(resource: string, response: Promise<Result>): Promise<Result> {
   try {
-    return await answer
+    return await response
   } catch (cause) {
     const text = `'${resource}' cannot commit, so everything was rolled back: ${messageOf(cause)}`
     throw new TxError('rolled-back', text, { cause })

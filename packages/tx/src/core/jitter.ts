@@ -1,6 +1,6 @@
 import type { Clock, Random } from '@lockstep/process'
 
-/** A number from 0 up to 1. The clock of a simulated process is its port, which draws from the seed. */
+/** A random number in [0, 1). The clock of a simulated process is its port, which draws from the seed. */
 export function drawOf(clock: Clock & Partial<Random>, label: string): number {
   // oxlint-disable-next-line no-restricted-properties -- only a clock outside of a simulation gets here
   return clock.random?.(label) ?? Math.random()
@@ -11,8 +11,8 @@ export function jitterOf(clock: Clock & Partial<Random>): number {
   return drawOf(clock, 'tx backoff')
 }
 
-/** Ten letters and digits that no other draw has. They are no secret. */
-export function uniqueText(clock: Clock & Partial<Random>, label = 'tx name'): string {
+/** A random ID of ten letters and digits. It is not a secret. */
+export function randomId(clock: Clock & Partial<Random>, label = 'tx name'): string {
   return Math.floor(drawOf(clock, label) * 36 ** 10)
     .toString(36)
     .padStart(10, '0')

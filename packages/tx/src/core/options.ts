@@ -1,10 +1,10 @@
 import { checkOptions, option, type OptionRule, type OptionRules } from '@lockstep/process/async'
 import { TxError } from './tx-error.ts'
 
-/** A wait that may be skipped with 0, or may have no end. */
-export const anyWait: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
+/** A duration from 0 to `Infinity`. */
+export const anyDuration: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
 
-export const aClock: OptionRule = option.having('elapsed', 'sleep')
+export const clockRule: OptionRule = option.having('elapsed', 'sleep')
 
 /** A limit that a count is compared with. It need not be whole. */
 export function atLeast(min: number): OptionRule {

@@ -1,30 +1,36 @@
 import type { DecidedTransactions } from './decided.ts'
 import type { TxObserver } from './observer.ts'
-import { parsePart } from './part-name.ts'
+import { parseBranchName } from './branch-name.ts'
 import type { BranchEnd, BranchKey, Resource } from './resource.ts'
-import type { Knowledge, TxRules } from './rules.ts'
+import type { RecoverySnapshot, TxRules } from './rules.ts'
 import { traced, type Tracer } from './tracing.ts'
 import { parseBranch, prefixOf } from './transaction-id.ts'
 import { TxError } from './tx-error.ts'
 
-/** The number of parts that end at the same time. */
-const atOnce = 16
-/** A service answers a rollback only at its timeout if any resource behind it hangs, although its own parts have ended. */
-const atOnceInService = 256
+/** The number of branches that recovery resolves concurrently. */
+const concurrency = 16
+/**
+ * A service responds to a rollback only at its timeout if any resource behind it hangs, although its own
+ * branches have ended.
+ */
+const serviceConcurrency = 256
 
 interface FoundBranch extends BranchKey {
   readonly transaction: string
 }
 
-/** What recovery did in one resource. */
+/** The result of recovery in one resource. */
 export interface Recovered {
   readonly committed: number
   readonly rolledBack: number
-  /** Parts that the resource could not end now, and resources behind it that did not answer. Recovery tries again. */
+  /**
+   * Branches that the resource could not resolve now, and resources behind it that did not respond. Recovery
+   * retries.
+   */
   readonly failed: number
 }
 
-/** Ends what crashes and lost answers left behind in one resource. */
+/** The context for recovering one resource's in-doubt branches. */
 export interface Recovery {
   readonly name: string
   readonly resource: Resource
@@ -37,21 +43,21 @@ export interface Recovery {
 }
 
 /**
- * Looks once at a resource. Forward recovery repeats each commit that the log holds. Backward recovery
- * rolls back what is prepared and has no decision.
+ * Scans a resource once. Forward recovery repeats each commit that the log holds. Backward recovery rolls
+ * back what is prepared and has no decision.
  *
- * `known` must be from before this call. A part that is prepared later can then never be taken for
- * one that was left behind.
+ * `known` must be from before this call. A branch that is prepared later can then never be mistaken for an
+ * abandoned one.
  */
 export async function recoverOnce(
   { name, resource, names, decided, rules, observer, tracer }: Recovery,
-  known: Knowledge,
+  known: RecoverySnapshot,
 ): Promise<Recovered> {
   const unreached: unknown[] = []
   const found = await resource.prepared(prefixOf(known.coordinator), (error) =>
     unreached.push(error),
   )
-  const isLeftBehind = ({ transaction }: FoundBranch): boolean =>
+  const isAbandoned = ({ transaction }: FoundBranch): boolean =>
     known.committed.has(transaction) && !known.active.has(transaction)
   const ended = { committed: 0, 'rolled-back': 0 }
   const finish = async (
@@ -67,17 +73,17 @@ export async function recoverOnce(
     }
     return end
   }
-  const lasts = await failuresOf(decided.lastIn(name).filter(isLeftBehind), async (branch) => {
+  const lasts = await failuresOf(decided.lastIn(name).filter(isAbandoned), async (branch) => {
     decided.lastEnded(branch.transaction, await resource.endOf(branch))
   })
-  const forward = await failuresOf(decided.waitingIn(name).filter(isLeftBehind), async (branch) => {
+  const forward = await failuresOf(decided.waitingIn(name).filter(isAbandoned), async (branch) => {
     const end = await finish(branch, 'commit')
     if (end === 'rolled-back' || end === 'unknown') observer.damaged(branch.transaction, name, end)
     await decided.ended(branch.transaction, name, end)
   })
-  // Another resource or a service in the same database ends its own parts, in its own way.
+  // Another resource or a service in the same database resolves its own branches, in its own way.
   const isOfAnother = (owner: string): boolean =>
-    owner !== name && (names.has(owner) || parsePart(owner) !== undefined)
+    owner !== name && (names.has(owner) || parseBranchName(owner) !== undefined)
   const unknown: string[] = []
   const left = found.flatMap((id): readonly FoundBranch[] => {
     const parsed = parseBranch(id)
@@ -90,7 +96,7 @@ export async function recoverOnce(
   const backward = await failuresOf(
     left,
     (branch) => finish(branch, 'rollback'),
-    resource.isComposite === true ? atOnceInService : atOnce,
+    resource.isComposite === true ? serviceConcurrency : concurrency,
   )
   const failures = [...unreached, ...lasts, ...forward, ...backward, ...unknown.map(ofAnotherLog)]
   for (const error of failures) observer.failed(name, error)
@@ -102,11 +108,11 @@ function ofAnotherLog(branch: string): TxError {
   return new TxError('no-such-transaction', text)
 }
 
-/** Handles all items, some at the same time. One that fails does not stop the others. */
+/** Handles all items, `count` at a time, and returns the errors. A failure does not stop the others. */
 async function failuresOf<Item>(
   items: readonly Item[],
   handle: (item: Item) => Promise<unknown>,
-  count = atOnce,
+  count = concurrency,
 ): Promise<readonly unknown[]> {
   const failures: unknown[] = []
   for (let at = 0; at < items.length; at += count) {

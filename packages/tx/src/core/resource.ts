@@ -1,9 +1,9 @@
 import type { AbortSignal, Milliseconds, Signal } from '@lockstep/process'
 
 /**
- * How one participant of a transaction ended.
+ * The outcome of a branch.
  *
- * | end | what is known |
+ * | outcome | what is known |
  * |---|---|
  * | `committed` | the changes are durable and visible |
  * | `rolled-back` | no change is left |
@@ -12,43 +12,43 @@ import type { AbortSignal, Milliseconds, Signal } from '@lockstep/process'
  */
 export type BranchEnd = 'committed' | 'rolled-back' | 'open' | 'unknown'
 
-/** What finds a part of a transaction again in its database, after any crash. */
+/** Identifies a branch in its database, also after a crash. */
 export interface BranchKey {
-  /** The exact name under which the database keeps the prepared part. */
+  /** The exact name under which the database keeps the prepared branch. */
   readonly id: string
-  /** The database's own proof of how the part ended, such as a transaction number. May be empty. */
+  /** The database's own proof of the branch's outcome, such as a transaction number. May be empty. */
   readonly evidence: string
 }
 
-/** What travels with a transaction from one service to the next. */
-interface PassedOn {
+/** The transaction context that propagates from one service to the next. */
+interface PropagatedContext {
   readonly mode: Mode
   /** The number of services between the coordinator and this process, with this one. */
   readonly hops: number
   readonly deadline: { readonly leftMs: Milliseconds }
 }
 
-/** What a new part of a transaction is told. */
+/** Options of a new branch. */
 export interface BranchOptions {
-  /** The name to use when the part is prepared. Letters, digits and `-._/` only. */
+  /** The name to use when the branch is prepared. Letters, digits and `-._/` only. */
   readonly id: string
-  /** The transaction ends after this time. No lock may outlive it before the part is prepared. */
+  /** The transaction's timeout. No lock may outlive it before the branch is prepared. */
   readonly timeoutMs: Milliseconds
   /** The signal of the transaction. A coordinator always gives one. */
   readonly signal?: AbortSignal
   /**
-   * True for the part of a service. Its decision may come to another process, so the prepared part must not
-   * stay tied to a connection of this one.
+   * True for the branch of a service. Its decision may come to another process, so the prepared branch must
+   * not stay tied to a connection of this one.
    */
   readonly isDetached?: boolean
   /**
-   * What a call of a service tells it about the transaction.
+   * The context to propagate to a called service.
    *
    * @internal
    */
-  readonly passedOn?: PassedOn
+  readonly passedOn?: PropagatedContext
   /**
-   * Is aborted like `signal`, and is the same object for all parts of one transaction.
+   * Aborted like `signal`, and is the same object for all branches of one transaction.
    *
    * @internal
    */
@@ -56,66 +56,63 @@ export interface BranchOptions {
 }
 
 /**
- * The part of a transaction in one database.
+ * The branch of a transaction in one database.
  *
- * The coordinator calls `changes` once, and then one of `prepare` and `commit`. It calls `rollback`
- * at any time before a `commit`. A method that rejects is a vote against the transaction.
+ * The coordinator calls `changes` once, and then one of `prepare` and `commit`. It calls `rollback` at any
+ * time before a `commit`. A method that rejects is a vote against the transaction.
  */
 export interface Branch<Session = unknown> {
-  /** What the program works with. It refuses everything after `changes` or `rollback`. */
+  /** The application's session. It refuses everything after `changes` or `rollback`. */
   readonly session: Session
   /**
-   * Ends the work. Returns the evidence of the changes, or `undefined` if the part only read. A
-   * database that cannot tell returns empty evidence.
+   * Ends the work. Returns the evidence of the changes, or `undefined` if the branch only read. A database
+   * that cannot tell returns empty evidence.
    */
   changes(): Promise<string | undefined>
-  /**
-   * Promises to commit whenever the coordinator says so. When this resolves, the promise and the
-   * changes survive every crash.
-   */
+  /** Prepares the branch. When this resolves, its changes survive any crash, and it can commit on request. */
   prepare(): Promise<void>
   /**
-   * Returns what does `changes` and `prepare` in one request, and resolves with the evidence. A part
-   * offers this only if it has certainly written. The coordinator uses it if all parts offer it.
+   * Returns a function that does `changes` and `prepare` in one request, and resolves with the evidence. A
+   * branch offers this only if it has certainly written. The coordinator uses it if all branches offer it.
    */
   quickVote?(): (() => Promise<string>) | undefined
   /**
-   * The last call after a quick vote, whatever became of the decision. The part gives back a connection
-   * that it has kept for the decision. A promise stays.
+   * The last call after a quick vote, whatever became of the decision. The branch releases a connection that
+   * it has kept for the decision. It stays prepared.
    */
   release?(): void
-  /** Commits without a promise first. If it rejects, `Resource.endOf` knows how it ended. */
+  /** Commits in one phase. If it rejects, `Resource.endOf` gives the outcome. */
   commit(): Promise<void>
-  /** Undoes everything. Never rejects: recovery finds whatever is left. */
+  /** Rolls the branch back. Never rejects: recovery finds whatever is left. */
   rollback(): Promise<void>
 }
 
 /**
  * A database, or anything else that can take part in a transaction.
  *
- * Every method may be called again after a lost answer, and rejects while the database is away.
+ * Every method may be retried after a lost response, and rejects while the database is unavailable.
  */
 export interface Resource<Session = unknown> {
-  /** Default: `xa`. The log notes the kind, because only a resource of the same kind can end a part. */
+  /** Default: `xa`. The log records the kind, because only a resource of the same kind can resolve a branch. */
   readonly kind?: ResourceKind
-  /** True if one part can stand for several, as that of a service does. It never commits in one phase. */
+  /** True if one branch can stand for several, as that of a service does. It never commits in one phase. */
   readonly isComposite?: boolean
   /**
-   * Looks at the setup of the database when a coordinator opens. A `LockstepError` of the kind `invalid`
-   * stops the coordinator from opening. Other errors are ignored, because the database may be away.
+   * Validates the database's setup when a coordinator opens. A `LockstepError` of the kind `invalid` stops
+   * the coordinator from opening. Other errors are ignored, because the database may be unavailable.
    */
   check?(): Promise<void>
   begin(options: BranchOptions): Promise<Branch<Session>>
   /**
-   * The names of all prepared parts that begin with the prefix. A resource that stands for several calls `unreached`
-   * for each of them that has not answered.
+   * The names of all prepared branches that begin with the prefix. A resource that stands for several calls
+   * `unreached` for each of them that has not responded.
    */
   prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]>
-  /** How long each of these parts has waited, by its name, if the database notes that. */
+  /** How long each of these branches has waited, by its name, if the database records that. */
   ages?(prefix: string): Promise<ReadonlyMap<string, Milliseconds>>
-  /** Ends a prepared part, and says how it truly ended. */
+  /** Commits or rolls back a prepared branch, and returns its actual outcome. */
   finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd>
-  /** How a part ended. */
+  /** Returns a branch's outcome. */
   endOf(branch: BranchKey): Promise<BranchEnd>
 }
 
@@ -124,18 +121,18 @@ export interface Resource<Session = unknown> {
  *
  * | mode | until the decision, the participant |
  * |---|---|
- * | `xa` | has promised to commit, and keeps its locks |
- * | `at` | has committed, and can undo that by images of the rows |
+ * | `xa` | has prepared, and keeps its locks |
+ * | `at` | has committed, and can undo that by row images |
  * | `tcc` | has reserved what it needs |
- * | `saga` | has committed, and can undo that by code of the program |
+ * | `saga` | has committed, and can compensate in application code |
  */
 export type Mode = 'xa' | 'at' | 'tcc' | 'saga'
 
 /**
- * How a resource ends its parts.
+ * A resource's commit protocol.
  *
- * A `last` resource cannot promise. Its part commits after all others have promised, and that commit is
- * the decision. An answer of its `endOf` must be final.
+ * A `last` resource cannot prepare. Its branch commits after all others have prepared, and that commit is the
+ * decision. A result of its `endOf` must be final.
  */
 export type ResourceKind = Mode | 'last'
 
@@ -148,7 +145,7 @@ export type InModes = { readonly [One in Mode]?: Resource }
  */
 export type Resources = Readonly<Record<string, Resource | InModes>>
 
-/** What a program works with in one participant. */
+/** The session type of a participant in a mode. */
 export type SessionOf<One, In extends Mode = 'xa'> =
   One extends Resource<infer Session>
     ? Session

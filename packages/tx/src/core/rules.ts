@@ -1,15 +1,15 @@
 import type { TransactionId } from './transaction-id.ts'
 
-/** What a participant answered when it was asked to promise its commit. */
+/** A participant's response to prepare. */
 export type Vote = 'yes' | 'no'
 
-/** What a coordinator knows when it begins to look for prepared parts. */
-export interface Knowledge {
+/** A snapshot of the coordinator's state at the start of a recovery scan. */
+export interface RecoverySnapshot {
   readonly coordinator: string
   readonly life: string
-  /** Every life of this coordinator that its log knows, with the present one. */
+  /** Every incarnation of this coordinator that its log knows, including the current one. */
   readonly lives: ReadonlySet<string>
-  /** The number that the next transaction of this life gets. */
+  /** The number that the next transaction of this incarnation gets. */
   readonly next: number
   /** The transactions that `run` still works on. */
   readonly active: ReadonlySet<string>
@@ -33,21 +33,21 @@ export interface TxRules {
    *
    * 1. The service has prepared in two databases, and is told to commit.
    * 2. It commits in the first one, and crashes.
-   * 3. Recovery finds the second part, and no decision. It rolls that part back.
+   * 3. Recovery finds the second branch, and no decision. It rolls that branch back.
    */
   mayCommitAlone(writer: { readonly isComposite: boolean }): boolean
   /**
-   * Whether recovery may roll back a prepared part that it found.
+   * Whether recovery may roll back a prepared branch that it found.
    *
-   * No record means rollback: this is presumed abort (section 3). It holds only for a transaction
-   * that can no longer commit. So the part is left alone in these cases:
+   * No record means rollback: this is presumed abort (section 3). It holds only for a transaction that can no
+   * longer commit. So the branch is left alone in these cases:
    *
    * - another coordinator made it;
    * - the commit is in the log;
-   * - `run` worked on it when the search began, or began later;
-   * - the log does not know its life. Then the log is an old copy, and the decision may be lost.
+   * - `run` worked on it when the scan began, or began later;
+   * - the log does not know its incarnation. Then the log is an old copy, and the decision may be lost.
    */
-  mayRollBack(transaction: string, id: TransactionId, known: Knowledge): boolean
+  mayRollBack(transaction: string, id: TransactionId, known: RecoverySnapshot): boolean
 }
 
 /** The correct rules. */

@@ -2,10 +2,10 @@
  * Engines may share a name and not their store, and then none of them knows the open sagas of another. So the ID of
  * a saga names its store: `lockstep/ENGINE/STORE_INCARNATION/NUMBER`.
  */
-import { transactionText } from './transaction-id.ts'
+import { formatTransactionId } from './transaction-id.ts'
 import { TxError } from './tx-error.ts'
 
-/** The engine that gives out the IDs. */
+/** The engine that issues the IDs. */
 export interface SagaIssuer {
   readonly kind: 'sql' | 'log'
   readonly name: string
@@ -33,10 +33,10 @@ export function checkStoreId(id: string | undefined): void {
 
 export function sagaId({ name, store }: SagaIssuer, incarnation: string, number: number): string {
   const life = store === undefined ? incarnation : `${store}_${incarnation}`
-  return transactionText({ coordinator: name, life, number })
+  return formatTransactionId({ coordinator: name, life, number })
 }
 
-/** Finds the ID of one of this engine's sagas in a key that has more before or behind it. */
+/** Finds the ID of one of this engine's sagas inside a key. */
 export function ownSagaIn(key: string, issuer: SagaIssuer): string | undefined {
   const [id, name, life = ''] = inKey.exec(key) ?? []
   if (name !== issuer.name) return undefined

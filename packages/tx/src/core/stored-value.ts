@@ -2,14 +2,14 @@ import { messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { TxError } from './tx-error.ts'
 
-/** The most characters of one stored value, as JSON. */
+/** The maximum number of characters of one stored value, as JSON. */
 const lengthMax = 1 << 20
 
 /**
- * The value as a reader after a crash gets it. Without JSON of its own, such as `undefined`, it is
+ * Round-trips a value through JSON, as recovery would read it. One without JSON, such as `undefined`, becomes
  * `null`.
  *
- * @throws {TxError} `invalid-option` if it is too long, or if JSON would lose a part of it.
+ * @throws {TxError} `invalid-option` if it is too long, or if JSON would lose some of it.
  */
 export function asStored(value: unknown): unknown {
   const text = jsonOf(value)
@@ -35,7 +35,7 @@ function jsonOf(value: unknown): string {
   }
 }
 
-/** Sees each value after its `toJSON`. */
+/** A replacer, which sees each value after its `toJSON`. */
 function refuseLoss(key: string, value: unknown): unknown {
   const lost = lostIn(value)
   if (lost === undefined) return value
@@ -54,7 +54,7 @@ function lostIn(value: unknown): string | undefined {
 }
 
 /**
- * Reads what a log holds.
+ * Parses a stored record.
  *
  * @throws {TxError} `log-unreadable`.
  */

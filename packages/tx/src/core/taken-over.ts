@@ -1,10 +1,11 @@
 import { TxError } from './tx-error.ts'
 
 /**
- * The error of a life that cannot save a decision any more.
+ * The error of an incarnation that cannot save a decision any more.
  *
- * If the answer to an earlier attempt was lost, the next life may have read the decision and may carry it
- * out. Then the transaction must not be rolled back, so nobody may hear that it is not in the log.
+ * If the response to an earlier attempt was lost, the next incarnation may have read the decision and may
+ * execute it. Then the transaction must not be rolled back, so the error must not claim that the decision is
+ * unsaved.
  */
 export function takenOver(name: string, mayBeSaved: boolean): TxError {
   const text = `another process has taken over the name '${name}'`

@@ -2,11 +2,11 @@ import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process
 import { Deadline, option, type OptionRule } from '@lockstep/process/async'
 import { TxError } from './tx-error.ts'
 
-export const aTimeout: OptionRule = option.duration()
+export const timeoutRule: OptionRule = option.duration()
 
-/** Says why a transaction cannot have this timeout, if it cannot. */
-export function mistakeIn(timeoutMs: Milliseconds | undefined): TxError | undefined {
-  const expected = aTimeout(timeoutMs)
+/** The error for an invalid transaction timeout, if it is invalid. */
+export function invalidTimeoutError(timeoutMs: Milliseconds | undefined): TxError | undefined {
+  const expected = timeoutRule(timeoutMs)
   if (expected === undefined) return undefined
   return new TxError('invalid-option', `timeoutMs must be ${expected}, not ${timeoutMs}`)
 }
@@ -16,7 +16,7 @@ export function timedOut(timeoutMs: Milliseconds, cause?: unknown): TxError {
   return new TxError('timed-out', text, { cause })
 }
 
-/** The latest end of a transaction that has not decided yet. The caller's signal may end it early. */
+/** The deadline for a transaction's decision. The caller's signal may abort it early. */
 export function deadlineOf(
   clock: InterruptibleClock,
   timeoutMs: Milliseconds,

@@ -1,7 +1,7 @@
 import { messageOf } from '@lockstep/process/async'
 import { TxError } from './tx-error.ts'
 
-/** The functions of a `Span` of OpenTelemetry that this package uses. */
+/** The methods of a `Span` of OpenTelemetry that this package uses. */
 export interface Span {
   setAttribute(key: string, value: string): unknown
   setStatus(status: { code: 2; message: string }): unknown

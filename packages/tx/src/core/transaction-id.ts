@@ -1,12 +1,12 @@
 import { TxError } from './tx-error.ts'
 
-/** Says which transaction a prepared part belongs to. */
+/** The components of a global transaction ID. */
 export interface TransactionId {
   /** The name of the coordinator. */
   readonly coordinator: string
-  /** One run of this coordinator, from its start to its end. No two have the same name. */
+  /** The coordinator's incarnation: one run from start to stop. Its name is unique. */
   readonly life: string
-  /** Counts the transactions of one life from 1. */
+  /** Counts the transactions of one incarnation from 1. */
   readonly number: number
 }
 
@@ -15,22 +15,22 @@ const resourceMax = 64
 const scheme = 'lockstep'
 const pattern = /^lockstep\/([\w.-]+)\/(\w+)\/(\d{1,15})$/
 
-/** The start of the names of everything that a coordinator prepares. */
+/** The prefix of the names of everything that a coordinator prepares. */
 export function prefixOf(coordinator: string): string {
   return `${scheme}/${coordinator}/`
 }
 
 /** The name of a transaction: at most 64 characters, which the XA standard allows. */
-export function transactionText({ coordinator, life, number }: TransactionId): string {
+export function formatTransactionId({ coordinator, life, number }: TransactionId): string {
   return `${prefixOf(coordinator)}${life}/${number}`
 }
 
-/** The name of the part of a transaction in one resource. */
-export function branchText(transaction: string, resource: string): string {
+/** The name of the branch of a transaction in one resource. */
+export function formatBranchId(transaction: string, resource: string): string {
   return `${transaction}/${resource}`
 }
 
-/** Reads the name of a prepared part. Returns `undefined` if no coordinator of ours made it. */
+/** Parses the name of a prepared branch. Returns `undefined` if no coordinator of ours made it. */
 export function parseBranch(text: string):
   | {
       readonly transaction: string
@@ -50,7 +50,7 @@ export function parseBranch(text: string):
 }
 
 /**
- * Checks the name of a coordinator.
+ * Validates the name of a coordinator.
  *
  * @throws {TxError} `invalid-option`.
  */
@@ -61,7 +61,7 @@ export function checkCoordinatorName(name: string): void {
 }
 
 /**
- * Checks the name of a resource.
+ * Validates the name of a resource.
  *
  * @throws {TxError} `invalid-option`.
  */

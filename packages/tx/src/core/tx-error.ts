@@ -2,27 +2,27 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
 
 /** Why a transaction did not commit, or why the coordinator refused a call. */
 export type TxErrorCode =
-  /** A participant could not keep its promise, so everything was rolled back. */
+  /** A participant could not prepare or commit, so everything was rolled back. */
   | 'rolled-back'
-  /** A saga failed, and its steps are being undone. This takes longer than the caller waits. */
+  /** A saga failed, and its steps are being compensated. This takes longer than the caller waits. */
   | 'rolling-back'
-  /** The transaction took longer than it may. Everything was rolled back. */
+  /** The transaction timed out. Everything was rolled back. */
   | 'timed-out'
   /**
-   * Nobody can tell at the moment whether the transaction committed. Recovery brings all its
-   * participants to the same end.
+   * It is not yet known whether the transaction committed. Recovery brings all its participants to the same
+   * outcome.
    */
   | 'outcome-unknown'
-  /** A try came after the end of its part, and reserved nothing. */
+  /** A try arrived after its branch had ended (suspension), and reserved nothing. */
   | 'suspended'
   /** Another transaction has changed the row, and has not ended. Run the transaction again. */
   | 'row-locked'
   /**
-   * Somebody changed a row without its global lock, so the transaction cannot be undone. The row keeps
-   * its values until a person decides.
+   * Another writer changed a row without its global lock, so the transaction cannot be undone. The row keeps
+   * its values until an operator decides.
    */
   | 'dirty-write'
-  /** What the program did, or wants to do, could not be undone. */
+  /** The application's change cannot be undone. */
   | 'cannot-undo'
   /** The session belongs to a transaction that has ended. */
   | 'transaction-over'
@@ -30,7 +30,7 @@ export type TxErrorCode =
   | 'taken-over'
   /** The decision log failed. No transaction can commit before the coordinator is opened again. */
   | 'log-failed'
-  /** Too many transactions wait for a participant that does not answer. */
+  /** Too many transactions wait for a participant that does not respond. */
   | 'overloaded'
   /** The coordinator is closed. */
   | 'closed'
@@ -63,7 +63,7 @@ const kinds: Readonly<Record<TxErrorCode, ErrorKind>> = {
 /** After these errors, changes of the transaction may be in the databases. */
 const leavesChanges: readonly TxErrorCode[] = ['outcome-unknown', 'rolling-back', 'dirty-write']
 
-/** An error of a coordinator. `code` says why, and the text says how to go on. */
+/** An error of a coordinator. `code` says why, and the message says what to do. */
 export class TxError extends LockstepError<TxErrorCode> {
   override readonly name = 'TxError'
   /** The name of the saga that failed. Empty for other errors. */

@@ -5,7 +5,7 @@ import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from '../services/rules.ts'
 import { type Link, ServiceResource } from '../services/service-resource.ts'
-import type { Order } from '../services/wire.ts'
+import type { PhaseTwoRequest } from '../services/wire.ts'
 import { hasLikeCoordinators, type Layout, type TxLabConfig } from './config.ts'
 import type { Answered, Obeyed, OrderKind, Posting } from './messages.ts'
 
@@ -100,6 +100,6 @@ function ignoringSilence(error: unknown): null {
   throw error
 }
 
-function kindOf(order: Order): OrderKind {
+function kindOf(order: PhaseTwoRequest): OrderKind {
   return order.do === 'end' ? (order.branches[0]?.decision ?? 'commit') : order.do
 }

@@ -1,11 +1,11 @@
 /**
  * Lets one process coordinate, while others with the same name stand by.
  *
- * The holder raises a version in the log three times in each lease. A standby takes over once it has
- * seen the same version for a whole lease. Each side measures with its own clock, and the holder begins
- * to count earlier. So the holder stops to recover before the standby begins.
+ * The holder increments a version in the log three times in each lease. A standby takes over once it has seen
+ * the same version for a whole lease. Each side measures with its own clock, and the holder begins to count
+ * earlier. So the holder stops recovering before the standby begins.
  *
- * Atomicity does not depend on the lease: the log refuses every decision of an earlier life.
+ * Atomicity does not depend on the lease: the log refuses every decision of an earlier incarnation.
  *
  * Source: Gray and Cheriton, 'Leases', 1989.
  */
@@ -17,11 +17,11 @@ import {
 } from '@lockstep/process'
 import type { LeaseState } from '../core/decision-log.ts'
 
-/** Says when a process may take over a shared decision log. */
+/** Options for taking over a shared decision log. */
 export interface LeaseOptions {
   /**
-   * `Coordinator.open` waits until the former coordinator has been silent for this time. All processes
-   * with one name need the same value. Without it, a process takes over at once.
+   * `Coordinator.open` waits until the former coordinator has been silent for this time. All processes with
+   * one name need the same value. Without it, a process takes over immediately.
    */
   readonly leaseMs?: Milliseconds
   /** Ends the wait for the lease. `Coordinator.open` rejects with its reason. */
@@ -29,16 +29,16 @@ export interface LeaseOptions {
 }
 
 /** The record of a lease in a log. */
-interface LeaseRecord<Life> {
-  /** Changes with each new life and each renewal. It is 0 before the first life. */
+interface LeaseRecord<Incarnation> {
+  /** Changes with each new incarnation and each renewal. It is 0 before the first incarnation. */
   version(): Promise<number>
-  /** Begins a life, unless the version has changed. */
-  begin(version: number): Promise<Life | undefined>
-  /** Returns false if another life has begun. */
+  /** Begins an incarnation, unless the version has changed. */
+  begin(version: number): Promise<Incarnation | undefined>
+  /** Returns false if another incarnation has begun. */
   renew(): Promise<boolean>
 }
 
-/** The lease of one life of a coordinator. */
+/** The lease of one incarnation of a coordinator. */
 export class Lease {
   readonly #clock: InterruptibleClock
   readonly #options: LeaseOptions
@@ -57,15 +57,15 @@ export class Lease {
     return this.#clock.elapsed() < this.#until ? 'held' : 'expired'
   }
 
-  /** Waits until the lease is free, begins a life, and renews the lease until `end`. */
-  async acquire<Life>(record: LeaseRecord<Life>): Promise<Life> {
+  /** Waits until the lease is free, begins an incarnation, and renews the lease until `end`. */
+  async acquire<Incarnation>(record: LeaseRecord<Incarnation>): Promise<Incarnation> {
     const { leaseMs } = this.#options
     for (;;) {
       const version = await this.#expiredVersion(record)
-      const asked = this.#clock.elapsed()
+      const sentAt = this.#clock.elapsed()
       const life = await record.begin(version)
       if (life === undefined) continue
-      this.#until = asked + (leaseMs ?? Number.POSITIVE_INFINITY)
+      this.#until = sentAt + (leaseMs ?? Number.POSITIVE_INFINITY)
       if (leaseMs !== undefined) this.#renewing = this.#renew(record, leaseMs)
       return life
     }
@@ -83,7 +83,7 @@ export class Lease {
     let since = this.#clock.elapsed()
     while (this.#clock.elapsed() < since + leaseMs) {
       await this.#clock.sleep(leaseMs / 3, signal && { signal })
-      // While the log is away, the holder cannot renew either. So the time begins again.
+      // While the log is down, the holder cannot renew either, so the wait restarts.
       const version = await record.version().catch(() => undefined)
       if (version !== seen) since = this.#clock.elapsed()
       seen = version ?? seen
@@ -95,9 +95,9 @@ export class Lease {
     while (!this.#ending.aborted && !this.#isLost) {
       try {
         await this.#clock.sleep(leaseMs / 3, { signal: this.#ending, background: true })
-        const asked = this.#clock.elapsed()
+        const sentAt = this.#clock.elapsed()
         this.#isLost = !(await record.renew())
-        this.#until = asked + leaseMs
+        this.#until = sentAt + leaseMs
       } catch {
         // The lease expires, unless a later renewal succeeds.
       }

@@ -2,13 +2,13 @@ import * as v from 'valibot'
 import type { Decision } from '../core/decision-log.ts'
 import { readStored } from '../core/stored-value.ts'
 
-/** One record of a log that only grows. */
+/** One record of an append-only log. */
 export type LogRecord =
   | { readonly type: 'life'; readonly life: string }
   | { readonly type: 'decision'; readonly decision: Decision }
   | { readonly type: 'removed'; readonly transaction: string }
 
-/** What stands for all records before it. */
+/** A snapshot that replaces all earlier records. */
 export interface LogSnapshot {
   readonly lives: readonly string[]
   readonly decisions: readonly Decision[]
@@ -38,7 +38,7 @@ const snapshot: v.GenericSchema<LogSnapshot> = v.strictObject({
 })
 
 /**
- * Reads a record of unknown origin.
+ * Parses a stored record.
  *
  * @throws {TxError} `log-unreadable`.
  */
@@ -47,7 +47,7 @@ export function readRecord(input: unknown): LogRecord {
 }
 
 /**
- * Reads a snapshot of unknown origin. Nothing was saved before the first one.
+ * Parses a stored snapshot. Nothing was saved before the first one.
  *
  * @throws {TxError} `log-unreadable`.
  */
@@ -56,7 +56,7 @@ export function readSnapshot(input: unknown): LogSnapshot {
 }
 
 /**
- * Reads a decision of unknown origin.
+ * Parses a stored decision.
  *
  * @throws {TxError} `log-unreadable`.
  */

@@ -6,15 +6,15 @@ import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/deci
 import { checkTxOptions } from '../core/options.ts'
 import { Lease } from './lease.ts'
 import { readDecision } from './log-record.ts'
-import { answered } from '../sql/answered.ts'
+import { withQueryTimeout } from '../sql/answered.ts'
 import { asInvalidOption } from '../sql/drivers.ts'
 import { type PostgresSource, statementsOn } from '../sql/postgres/postgres-client.ts'
 import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
-/** Says where a log is kept. */
+/** Options of a `PostgresLog`. */
 export interface PostgresLogOptions extends SharedLogOptions {
   readonly pool: PostgresSource | PostgresClient
-  /** Whether a database is refused if a crash or a rollback could take back a decision. Default: true. */
+  /** Whether a database is refused if a crash or a rollback could lose a decision. Default: true. */
   readonly checksServer?: boolean
 }
 
@@ -30,7 +30,7 @@ const tables = `
     decision jsonb not null
   )`
 
-/** The row of the coordinator is locked until the new life counts. */
+/** The row of the coordinator is locked until the new incarnation commits. */
 const begin = `
   insert into lockstep_coordinator as known (name, lives)
   values ($1, array[substr(replace(gen_random_uuid()::text, '-', ''), 1, 12)])
@@ -45,7 +45,7 @@ const renew = `
   where name = $1 and lives[cardinality(lives)] = $2
   returning name`
 
-/** Writes nothing if another life has begun. A life that begins at the same time waits for this row. */
+/** Writes nothing if another incarnation has begun. An incarnation that begins at the same time waits for this row. */
 const save = `
   insert into lockstep_decision (transaction, coordinator, decision)
   select $1, name, $2::jsonb from lockstep_coordinator
@@ -55,18 +55,17 @@ const save = `
   returning transaction`
 
 /**
- * A decision log in two tables of a PostgreSQL database, for programs without a disk of their own.
+ * A decision log in two tables of a PostgreSQL database, for applications without a disk of their own.
  *
- * Another process can take over the name of a coordinator, and completes its
- * transactions. The former coordinator cannot commit any more, and its `run` rejects with
- * `taken-over`.
+ * Another process can take over the name of a coordinator, and completes its transactions. The former
+ * coordinator cannot commit any more, and its `run` rejects with `taken-over`.
  */
 export class PostgresLog implements DecisionLog {
   readonly #options: PostgresLogOptions
   readonly #database: DurableSql
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
-  #life = ''
+  #incarnation = ''
 
   constructor(options: PostgresLogOptions) {
     checkTxOptions(options, {
@@ -101,7 +100,7 @@ export class PostgresLog implements DecisionLog {
         return Number(row?.['version'] ?? 0)
       },
       begin: (version) => this.#begin(version),
-      renew: async () => (await this.#query(renew, [name, this.#life])).rows.length > 0,
+      renew: async () => (await this.#query(renew, [name, this.#incarnation])).rows.length > 0,
     })
   }
 
@@ -110,22 +109,27 @@ export class PostgresLog implements DecisionLog {
     const [row] = (await this.#query(begin, [name, String(version)])).rows
     if (row === undefined) return undefined
     const lives = JSON.parse(String(row['lives'])) as readonly string[]
-    this.#life = lives.at(-1) ?? ''
-    // The earlier life can save nothing any more, so this is everything that it decided.
+    this.#incarnation = lives.at(-1) ?? ''
+    // The earlier incarnation can save nothing any more, so this is everything that it decided.
     const found = await this.#query(
       'select decision::text from lockstep_decision where coordinator = $1',
       [name],
     )
     const decisions = found.rows.map(({ decision }) => readDecision(JSON.parse(String(decision))))
-    return { life: this.#life, lives: lives.slice(0, -1), decisions }
+    return { life: this.#incarnation, lives: lives.slice(0, -1), decisions }
   }
 
   save(decision: Decision): Promise<void> {
-    const values = [decision.transaction, JSON.stringify(decision), this.#options.name, this.#life]
+    const values = [
+      decision.transaction,
+      JSON.stringify(decision),
+      this.#options.name,
+      this.#incarnation,
+    ]
     return saveWithRetries(this.#options, () =>
       this.#query(save, values).then(
         ({ rows }) => (rows.length > 0 ? 'saved' : 'fenced'),
-        // After a broken connection, nobody knows whether the decision was saved.
+        // After a broken connection, it is unknown whether the decision was saved.
         (error: unknown) => ({ error, maybeApplied: true }),
       ),
     )
@@ -133,17 +137,17 @@ export class PostgresLog implements DecisionLog {
 
   remove(transaction: string): void {
     const sql = 'delete from lockstep_decision where transaction = $1'
-    // A lost removal costs the next life one look at participants that have ended.
+    // A lost removal only makes the next incarnation recheck finished participants.
     const removing = this.#query(sql, [transaction]).catch(() => undefined)
     this.#removing.add(removing)
     void removing.then(() => this.#removing.delete(removing))
   }
 
   #query(sql: string, values: readonly string[]): ReturnType<DurableSql['query']> {
-    return answered(this.#database.query(sql, values).catch(asInvalidOption))
+    return withQueryTimeout(this.#database.query(sql, values).catch(asInvalidOption))
   }
 
-  /** Waits for what is being removed. The pool stays open. */
+  /** Waits for pending removals. The pool stays open. */
   async close(): Promise<void> {
     await this.#lease.end()
     await Promise.all(this.#removing)

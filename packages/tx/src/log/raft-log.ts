@@ -24,7 +24,7 @@ interface Put {
   readonly value: string
 }
 
-/** The functions of `StoreClient.try` of `@lockstep/raft` that this package uses. */
+/** The methods of `StoreClient.try` of `@lockstep/raft` that this package uses. */
 export interface RaftStore {
   keyValue(key: string): Promise<Outcome<KeyValue | null>>
   range(range: {
@@ -43,15 +43,15 @@ export interface RaftStore {
   }): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>>
 }
 
-/** Says where a replicated log is kept. */
+/** Options of a `RaftLog`. */
 export interface RaftLogOptions extends SharedLogOptions {
   /** A `StoreClient`. */
   readonly store: { readonly try: RaftStore }
 }
 
-/** The log remembers so many earlier lives. */
-const livesMax = 1_000
-/** A life with a lower number was counted from 1, by an earlier release. */
+/** The number of earlier incarnations that the log keeps. */
+const incarnationsMax = 1_000
+/** An incarnation with a lower number was counted from 1, by an earlier release. */
 const drawnMin = 2 ** 32
 
 /**
@@ -65,7 +65,7 @@ export class RaftLog implements DecisionLog {
   readonly #options: RaftLogOptions
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
-  /** The revision that wrote the present life. Each later life has another one. */
+  /** The revision that wrote the present incarnation. Each later incarnation has another one. */
   #revision = 0
 
   constructor(options: RaftLogOptions) {
@@ -89,23 +89,23 @@ export class RaftLog implements DecisionLog {
 
   async #begin(version: number): Promise<Remembered | undefined> {
     const store = this.#options.store.try
-    const known = valueOf(await store.keyValue(this.#livesKey))
-    const lives = readLives(known?.value)
-    const life = lifeAfter(lives.at(-1), this.#options.clock ?? systemClock)
-    const value = JSON.stringify([...lives, life].slice(-livesMax))
-    // Each new life writes the lease. So an unchanged lease means unchanged lives.
+    const known = valueOf(await store.keyValue(this.#incarnationsKey))
+    const lives = parseIncarnations(known?.value)
+    const life = nextIncarnation(lives.at(-1), this.#options.clock ?? systemClock)
+    const value = JSON.stringify([...lives, life].slice(-incarnationsMax))
+    // Each new incarnation writes the lease. So an unchanged lease means unchanged incarnations.
     const written = valueOf(
       await store.txn({
         compare: [{ key: this.#leaseKey, is: 'equal', target: 'modRevision', than: version }],
         success: [
-          { type: 'put', key: this.#livesKey, value },
+          { type: 'put', key: this.#incarnationsKey, value },
           { type: 'put', key: this.#leaseKey, value: '' },
         ],
       }),
     )
     if (!written.succeeded) return undefined
     this.#revision = written.revision
-    // The earlier life can save nothing any more, so this is everything that it decided.
+    // The earlier incarnation can save nothing any more, so this is everything that it decided.
     const prefix = this.#decisionKey('')
     const { kvs } = valueOf(await store.range({ key: prefix, end: `${prefix.slice(0, -1)}0` }))
     return { life, lives, decisions: kvs.map((one) => readDecision(JSON.parse(one.value))) }
@@ -122,13 +122,13 @@ export class RaftLog implements DecisionLog {
   }
 
   remove(transaction: string): void {
-    // A lost removal costs the next life one look at participants that have ended.
+    // A lost removal only makes the next incarnation recheck finished participants.
     const removing = this.#options.store.try.delete(this.#decisionKey(transaction))
     this.#removing.add(removing)
     void removing.then(() => this.#removing.delete(removing))
   }
 
-  /** Waits for what is being removed. The client of the store stays open. */
+  /** Waits for pending removals. The client of the store stays open. */
   async close(): Promise<void> {
     await this.#lease.end()
     await Promise.all(this.#removing)
@@ -142,7 +142,7 @@ export class RaftLog implements DecisionLog {
     return `lockstep/tx/${this.#options.name}/lease`
   }
 
-  get #livesKey(): string {
+  get #incarnationsKey(): string {
     return `lockstep/tx/${this.#options.name}/lives`
   }
 
@@ -150,24 +150,24 @@ export class RaftLog implements DecisionLog {
     return `lockstep/tx/${this.#options.name}/decision/${transaction}`
   }
 
-  /** Writes a key unless another life has begun. */
+  /** Writes a key unless another incarnation has begun. */
   #write(
     key: string,
     value: string,
   ): Promise<Outcome<{ readonly revision: number; readonly succeeded: boolean }>> {
     const than = { is: 'equal', target: 'modRevision', than: this.#revision } as const
     return this.#options.store.try.txn({
-      compare: [{ key: this.#livesKey, ...than }],
+      compare: [{ key: this.#incarnationsKey, ...than }],
       success: [{ type: 'put', key, value }],
     })
   }
 }
 
 /**
- * Lives count upwards from a random number. Otherwise two applications with one coordinator name would give
- * their transactions the same names, and roll back each other's parts in a service that they share.
+ * Incarnations count upwards from a random number. Otherwise two applications with one coordinator name would
+ * give their transactions the same names, and roll back each other's branches in a service that they share.
  */
-function lifeAfter(last: string | undefined, clock: Clock): string {
+function nextIncarnation(last: string | undefined, clock: Clock): string {
   const number = Number(last?.slice(1) ?? 0)
   if (number >= drawnMin) return `r${number + 1}`
   return `r${drawnMin + Math.floor(drawOf(clock, 'life') * 2 ** 42)}`
@@ -178,6 +178,6 @@ function valueOf<Value>(outcome: Outcome<Value>): Value {
   throw new TxError('log-failed', `the decision log does not answer: ${outcome.text}`)
 }
 
-function readLives(text: string | undefined): readonly string[] {
+function parseIncarnations(text: string | undefined): readonly string[] {
   return text === undefined ? [] : readSnapshot({ lives: JSON.parse(text), decisions: [] }).lives
 }

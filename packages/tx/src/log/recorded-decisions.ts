@@ -1,11 +1,11 @@
 import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
 import { type LogRecord, type LogSnapshot, readRecord, readSnapshot } from './log-record.ts'
 
-/** A durable place for records that keeps their order. Only one process can have it open. */
+/** A durable, ordered record store. Only one process can have it open. */
 export interface RecordStore<One = LogRecord, All = LogSnapshot> {
-  /** What a crash left, in order. */
+  /** The recovered records, in order. */
   readonly saved: { readonly snapshot: unknown; readonly entries: readonly unknown[] }
-  /** Draws a name that no earlier life has. */
+  /** Draws a name that no earlier incarnation has. */
   newLife(): string
   /** Resolves once the record, and everything before it, is durable. */
   append(record: One): Promise<void>
@@ -14,17 +14,17 @@ export interface RecordStore<One = LogRecord, All = LogSnapshot> {
   close(): Promise<void>
 }
 
-/** The number of earlier lives whose prepared parts recovery can still judge. */
-const livesMax = 1_000
+/** The number of earlier incarnations whose prepared branches recovery can still resolve. */
+const incarnationsMax = 1_000
 /** A snapshot replaces the log after this many records. */
 const compactAfter = 10_000
 
-/** A decision log that writes one record after the other. */
+/** A decision log on an append-only record store. */
 export class RecordedDecisions implements DecisionLog {
   readonly #store: RecordStore
   readonly #decisions = new Map<string, Decision>()
   readonly #removed: string[] = []
-  #lives: readonly string[] = []
+  #incarnations: readonly string[] = []
   /** The number of records since the last snapshot. */
   #records = 0
 
@@ -34,10 +34,10 @@ export class RecordedDecisions implements DecisionLog {
 
   async begin(): Promise<Remembered> {
     const { lives, decisions } = readSnapshot(this.#store.saved.snapshot)
-    this.#lives = lives
+    this.#incarnations = lives
     for (const decision of decisions) this.#decisions.set(decision.transaction, decision)
     for (const entry of this.#store.saved.entries) this.#apply(readRecord(entry))
-    const remembered = { lives: this.#lives, decisions: [...this.#decisions.values()] }
+    const remembered = { lives: this.#incarnations, decisions: [...this.#decisions.values()] }
     const life = this.#store.newLife()
     await this.#write({ type: 'life', life })
     return { ...remembered, life }
@@ -54,7 +54,7 @@ export class RecordedDecisions implements DecisionLog {
   }
 
   flush(): void {
-    // A lost removal costs one more look at participants that have ended.
+    // A lost removal only makes recovery recheck finished participants.
     for (const transaction of this.#removed.splice(0))
       this.#write({ type: 'removed', transaction }).catch(() => undefined)
   }
@@ -73,14 +73,15 @@ export class RecordedDecisions implements DecisionLog {
     const written = this.#store.append(record)
     if (this.#records >= Math.max(compactAfter, 2 * this.#decisions.size)) {
       this.#records = 0
-      this.#store.compact({ lives: this.#lives, decisions: [...this.#decisions.values()] })
+      this.#store.compact({ lives: this.#incarnations, decisions: [...this.#decisions.values()] })
     }
     await written
   }
 
   #apply(record: LogRecord): void {
     this.#records++
-    if (record.type === 'life') this.#lives = [...this.#lives, record.life].slice(-livesMax)
+    if (record.type === 'life')
+      this.#incarnations = [...this.#incarnations, record.life].slice(-incarnationsMax)
     else if (record.type === 'removed') this.#decisions.delete(record.transaction)
     else this.#decisions.set(record.decision.transaction, record.decision)
   }

@@ -1,29 +1,29 @@
-/** What the logs have in common that several processes can open. */
+/** Common code of the decision logs that several processes can open. */
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { type BackoffOptions, backoffMs, option, type OptionRules } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { aClock, anyWait } from '../core/options.ts'
+import { clockRule, anyDuration } from '../core/options.ts'
 import { takenOver } from '../core/taken-over.ts'
 import type { LeaseOptions } from './lease.ts'
 
-/** Says whose decisions a shared log holds. */
+/** Options of a shared decision log. */
 export interface SharedLogOptions extends LeaseOptions {
   /** The name of the coordinator. Each one has records of its own. */
   readonly name: string
-  /** The longest time for which a decision is saved again while the server does not answer. Default: 10 s. */
+  /** How long saving a decision is retried while the server does not respond. Default: 10 s. */
   readonly retryMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }
 
 export const sharedLogRules: OptionRules<SharedLogOptions> = {
   name: option.required(option.text),
-  retryMs: anyWait,
-  clock: aClock,
+  retryMs: anyDuration,
+  clock: clockRule,
   leaseMs: option.duration(),
   signal: option.any,
 }
 
-/** How one write of a decision ended. `fenced`: another life has begun. */
+/** The result of one attempt to save a decision. `fenced`: another incarnation has begun. */
 export type Attempt =
   | 'saved'
   | 'fenced'
@@ -31,7 +31,7 @@ export type Attempt =
 
 const backoff: BackoffOptions = { firstMs: 50, longestMs: 500 }
 
-/** Writes a decision until the server answers. To save the same decision twice is safe. */
+/** Retries saving a decision until the server responds. Saving is idempotent. */
 export async function saveWithRetries(
   { name, retryMs = 10_000, clock = systemClock }: SharedLogOptions,
   write: () => Promise<Attempt>,

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { RecordLog } from '@lockstep/host/wal'
 import type { RecordStore } from '@lockstep/tx'
 
-/** Opens the write-ahead log in a directory as a place for records. */
+/** Opens the write-ahead log in a directory as a record store. */
 export async function openRecords<One, All>(
   directory: string,
 ): Promise<RecordStore<One, All> & AsyncDisposable> {

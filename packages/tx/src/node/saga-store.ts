@@ -7,8 +7,8 @@ import { isStoreId, storeIdLength } from '../core/saga-id.ts'
 import { openRecords } from './records.ts'
 
 /**
- * Opens a log of sagas in a directory, which is created if it does not exist. The directory must
- * survive a restart: it knows how far each saga is.
+ * Opens a log of sagas in a directory, which is created if it does not exist. The directory must survive a
+ * restart: it holds each saga's progress.
  *
  * Only one process can use it. Rejects with a `HostError` if it cannot be used.
  */

@@ -1,12 +1,12 @@
 /**
- * The drivers call a callback in the async context of whoever opened the connection. Its statements would then go to
- * that code's global transaction, and be lost with its rollback.
+ * The drivers call a callback in the async context of the code that opened the connection. Its statements
+ * would then go to that code's global transaction, and be lost with its rollback.
  */
 import { asyncLocalStorage } from '@lockstep/process/internal'
 
 type Send = (...statement: readonly unknown[]) => unknown
 
-/** Lets a callback run in the context of the code that asks. */
+/** Binds a callback to the current async context. */
 export function bound<Callback extends (...results: never[]) => unknown>(
   callback: Callback,
 ): Callback {

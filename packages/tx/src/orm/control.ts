@@ -1,4 +1,4 @@
-/** What a statement of an ORM does to its transaction. */
+/** The kinds of transaction control statements that an ORM sends. */
 export type Control =
   | 'begin'
   | 'commit'
@@ -31,7 +31,7 @@ const patterns: readonly (readonly [Control, string])[] = [
 ]
 const controls = patterns.map(([kind, text]) => [kind, new RegExp(`^(?:${text})$`, 'i')] as const)
 
-/** `undefined` for every other statement. A session refuses what else would end its transaction. */
+/** `undefined` for every other statement. A session refuses anything else that would end its transaction. */
 export function controlIn(sql: string): Control | undefined {
   if (sql.length > lengthMax || !mayBeControl.test(sql)) return undefined
   const bare = sql.replace(comments, ' ').replace(/\s+/g, ' ').trim().replace(/ ?;$/, '')

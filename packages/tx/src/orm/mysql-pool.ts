@@ -1,11 +1,17 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { standingInFor, withReserve } from '@lockstep/drivers/internal'
+import { markAsProxyOf, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn } from '../sql/query-forms.ts'
-import type { Borrower, Method } from './borrower.ts'
+import type { BranchConnection, Method } from './branch-connection.ts'
 import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
-import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
+import {
+  BranchResolver,
+  type Following,
+  proxyPool,
+  noopEmitter,
+  callbackOrPromise,
+} from './branch-resolver.ts'
 import { RoutedClient } from './routed-client.ts'
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
@@ -13,13 +19,13 @@ type Send = (...statement: readonly unknown[]) => unknown
 type Run = (method: Method, statement: readonly unknown[]) => Promise<unknown>
 type Options = Readonly<Record<string, unknown>>
 
-/** What this file uses of a pool of `mysql2`, with callbacks or with promises. */
+/** The subset of a `mysql2` callback or promise pool that this file uses. */
 interface RealPool extends Record<Method, Send> {
   readonly config?: { readonly connectionConfig?: { readonly timezone?: string } }
   getConnection(callback?: (error: unknown, connection: Record<Method, Send>) => void): unknown
 }
 
-const nothing = (): unknown => [{ affectedRows: 0, insertId: 0, warningStatus: 0 }, undefined]
+const emptyResult = (): unknown => [{ affectedRows: 0, insertId: 0, warningStatus: 0 }, undefined]
 
 /** The settings of an ORM's connections that `mysql2` also takes with each statement. */
 const perStatement = [
@@ -32,9 +38,9 @@ const perStatement = [
 ]
 
 /**
- * Takes a pool of `mysql2/promise`, and stands in for the pool with callbacks that ORMs want. In a global
- * transaction its statements run in the branch of `resource`, which is the name of the same database among the
- * resources. Outside of one, they run on `pool`.
+ * Wraps a `mysql2/promise` pool as the callback pool that ORMs expect. In a global transaction its statements
+ * run in the branch of `resource`, which is the name of the same database among the resources. Outside of
+ * one, they run on `pool`.
  *
  * Its `end` does nothing, because `pool` also serves the resource.
  *
@@ -47,31 +53,31 @@ export function mysqlOrmPool<Core extends object>(
   const driver = driverOf(pool, 'mysql')
   if (typeof pool.pool !== 'object')
     throw new TxError('invalid-option', 'an ORM needs a pool of mysql2/promise')
-  const follower = new Follower(resource, nothing, driver)
+  const resolver = new BranchResolver(resource, emptyResult, driver)
   const core = pool.pool as RealPool
-  return inPlaceOf(pool.pool, driver, {
-    ...withCallbacks(core, follower, {}),
-    promise: () => standingInFor(driver, withPromises(pool as object as RealPool, follower)),
-    inSession: follower.inSession,
+  return proxyPool(pool.pool, driver, {
+    ...withCallbacks(core, resolver, {}),
+    promise: () => markAsProxyOf(driver, withPromises(pool as object as RealPool, resolver)),
+    inSession: resolver.inSession,
     module: {
       createPool: (settings: Options) => {
         refuseOtherZone(core, settings['timezone'])
-        return withCallbacks(core, follower, optionsIn(settings))
+        return withCallbacks(core, resolver, optionsIn(settings))
       },
       createConnection: (settings: Options) =>
-        sequelizeConnection(driver, follower, optionsIn(settings)),
+        sequelizeConnection(driver, resolver, optionsIn(settings)),
     },
   })
 }
 
-function withCallbacks(core: RealPool, follower: Follower, options: Options): object {
-  const borrowed = (borrower: Borrower): Record<Method, Send> =>
-    connectionOn((...sent) => borrower.run(...sent), options)
+function withCallbacks(core: RealPool, resolver: BranchResolver, options: Options): object {
+  const callbackConnection = (branchConnection: BranchConnection): Record<Method, Send> =>
+    connectionOn((...sent) => branchConnection.run(...sent), options)
   const sender =
     (method: Method): Send =>
     (...statement) => {
-      const borrower = follower.borrow()
-      return (borrower === undefined ? core : borrowed(borrower))[method](
+      const branchConnection = resolver.currentConnection()
+      return (branchConnection === undefined ? core : callbackConnection(branchConnection))[method](
         ...withBoundCallback(statement),
       )
     }
@@ -79,8 +85,9 @@ function withCallbacks(core: RealPool, follower: Follower, options: Options): ob
     query: sender('query'),
     execute: sender('execute'),
     getConnection: (callback: Callback): void => {
-      const borrower = follower.borrow()
-      if (borrower !== undefined) void replied(Promise.resolve(borrowed(borrower)), callback)
+      const branchConnection = resolver.currentConnection()
+      if (branchConnection !== undefined)
+        void callbackOrPromise(Promise.resolve(callbackConnection(branchConnection)), callback)
       else
         core.getConnection(
           bound((error, real) =>
@@ -88,22 +95,22 @@ function withCallbacks(core: RealPool, follower: Follower, options: Options): ob
           ),
         )
     },
-    end: (callback?: Callback): unknown => replied(Promise.resolve(), callback),
+    end: (callback?: Callback): unknown => callbackOrPromise(Promise.resolve(), callback),
   }
 }
 
-function withPromises(pool: RealPool, follower: Follower): object {
+function withPromises(pool: RealPool, resolver: BranchResolver): object {
   const sender =
     (method: Method): Send =>
     (...statement) =>
-      follower.borrow()?.run(method, statement) ?? pool[method](...statement)
+      resolver.currentConnection()?.run(method, statement) ?? pool[method](...statement)
   return {
     query: sender('query'),
     execute: sender('execute'),
     getConnection: async (): Promise<unknown> => {
-      const borrower = follower.borrow()
-      if (borrower === undefined) return await pool.getConnection()
-      return connectionOn((...sent) => borrower.run(...sent), {}).promise()
+      const branchConnection = resolver.currentConnection()
+      if (branchConnection === undefined) return await pool.getConnection()
+      return connectionOn((...sent) => branchConnection.run(...sent), {}).promise()
     },
     end: () => Promise.resolve(),
   }
@@ -148,11 +155,11 @@ function withOptions(real: Record<Method, Send>, options: Options): object {
 
 /** A connection with callbacks, on top of a function that returns a promise. */
 function connectionOn(run: Run, options: Options): Record<Method, Send> & { promise(): object } {
-  const promising =
+  const promiseMethod =
     (method: Method) =>
     (sql: unknown, ...rest: readonly unknown[]): Promise<unknown> =>
       run(method, [configured(sql, options), ...rest])
-  const replying =
+  const callbackMethod =
     (method: Method): Send =>
     (sql, ...rest) => {
       const reply = rest.at(-1)
@@ -161,22 +168,22 @@ function connectionOn(run: Run, options: Options): Record<Method, Send> & { prom
           'invalid-option',
           'this connection cannot stream rows. Read them in pages',
         )
-      promising(method)(sql, ...rest.slice(0, -1)).then(
-        (answer) => (reply as Callback)(null, ...(answer as readonly unknown[])),
+      promiseMethod(method)(sql, ...rest.slice(0, -1)).then(
+        (result) => (reply as Callback)(null, ...(result as readonly unknown[])),
         reply as Callback,
       )
-      return quiet
+      return noopEmitter
     }
   const release = (): void => undefined
   const connection = {
-    ...quiet,
-    query: replying('query'),
-    execute: replying('execute'),
+    ...noopEmitter,
+    query: callbackMethod('query'),
+    execute: callbackMethod('execute'),
     release,
     destroy: release,
     promise: (): object => ({
-      query: promising('query'),
-      execute: promising('execute'),
+      query: promiseMethod('query'),
+      execute: promiseMethod('execute'),
       release,
       destroy: release,
       connection,
@@ -185,8 +192,12 @@ function connectionOn(run: Run, options: Options): Record<Method, Send> & { prom
   return connection
 }
 
-function sequelizeConnection(driver: SqlDriver, follower: Follower, options: Options): object {
-  const client = new RoutedClient(driver, follower)
+function sequelizeConnection(
+  driver: SqlDriver,
+  resolver: BranchResolver,
+  options: Options,
+): object {
+  const client = new RoutedClient(driver, resolver)
   let isNew = true
   const run: Run = (method, statement) => {
     const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(textIn(statement)) : null) ?? []
@@ -197,8 +208,8 @@ function sequelizeConnection(driver: SqlDriver, follower: Follower, options: Opt
     ...connectionOn(run, options),
     stream: { destroyed: false },
     once: (event: string, listener: Callback) =>
-      event === 'connect' && replied(Promise.resolve(), listener),
-    end: (callback: Callback) => replied(client.end(), callback),
+      event === 'connect' && callbackOrPromise(Promise.resolve(), listener),
+    end: (callback: Callback) => callbackOrPromise(client.end(), callback),
   }
 }
 
@@ -208,7 +219,7 @@ function sequelizeConnection(driver: SqlDriver, follower: Follower, options: Opt
  */
 async function checkZone(driver: SqlDriver, zone: string): Promise<unknown> {
   const sql = "select 1 from dual where convert_tz(utc_timestamp(), '+00:00', ?) = now()"
-  if ((await withReserve(driver).direct.query(sql, [zone])).rows.length > 0) return nothing()
+  if ((await withReserve(driver).direct.query(sql, [zone])).rows.length > 0) return emptyResult()
   const text = `Sequelize wants the time zone ${zone}, but the pool's connections have another one. Set time_zone on the pool's 'connection' event`
   throw new TxError('invalid-option', text)
 }

@@ -3,21 +3,27 @@ import { withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
 import { textIn, withForms } from '../sql/query-forms.ts'
-import type { Borrower } from './borrower.ts'
+import type { BranchConnection } from './branch-connection.ts'
 import { bindingCallbacks, withBoundCallback } from './bound-callbacks.ts'
-import { Follower, type Following, inPlaceOf, quiet, replied } from './following.ts'
+import {
+  BranchResolver,
+  type Following,
+  proxyPool,
+  noopEmitter,
+  callbackOrPromise,
+} from './branch-resolver.ts'
 import { RoutedClient } from './routed-client.ts'
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
 type Query = (...statement: readonly unknown[]) => unknown
 
-/** What this file uses of the class `Client` of `pg`. */
+/** The subset of the class `Client` of `pg` that this file uses. */
 type ClientClass = new () => { getTypeParser(oid: number, format?: string): unknown }
 
-const nothing = (): unknown => ({ command: '', rowCount: null, rows: [], fields: [] })
+const emptyResult = (): unknown => ({ command: '', rowCount: null, rows: [], fields: [] })
 
 /**
- * Stands in for a `Pool` of `pg`. In a global transaction its statements run in the branch of `resource`, which
+ * Wraps a `pg` `Pool` for ORMs. In a global transaction its statements run in the branch of `resource`, which
  * is the name of the same database among the resources. Outside of one, they run on `pool`.
  *
  * Its `end` does nothing, because `pool` also serves the resource.
@@ -30,40 +36,45 @@ export function postgresOrmPool<Pool extends PostgresPool>(
 ): Pool & Following {
   const driver = driverOf(pool, 'postgres')
   if (!driver.isPool) throw new TxError('invalid-option', 'an ORM needs a Pool of pg')
-  const follower = new Follower(resource, nothing, driver)
+  const resolver = new BranchResolver(resource, emptyResult, driver)
   const members = {
     query: (...statement: readonly unknown[]): unknown => {
-      const borrower = follower.borrow()
-      const target = borrower === undefined ? pool : borrowedClient(borrower)
+      const branchConnection = resolver.currentConnection()
+      const target = branchConnection === undefined ? pool : branchClient(branchConnection)
       return (target as { readonly query: Query }).query(...withBoundCallback(statement))
     },
     connect: (callback?: Callback): unknown => {
-      const borrower = follower.borrow()
+      const branchConnection = resolver.currentConnection()
       const client: Promise<{ release(isBroken?: boolean): void }> =
-        borrower === undefined
+        branchConnection === undefined
           ? pool.connect().then(bindingCallbacks)
-          : Promise.resolve(borrowedClient(borrower))
-      return replied(client, callback, (lent) => [(isBroken?: boolean) => lent.release(isBroken)])
+          : Promise.resolve(branchClient(branchConnection))
+      return callbackOrPromise(client, callback, (pooled) => [
+        (isBroken?: boolean) => pooled.release(isBroken),
+      ])
     },
-    end: (callback?: Callback): unknown => replied(Promise.resolve(), callback),
-    inSession: follower.inSession,
+    end: (callback?: Callback): unknown => callbackOrPromise(Promise.resolve(), callback),
+    inSession: resolver.inSession,
     module: {
       Pool: function () {
-        return following
+        return ormPool
       },
       Client: function (settings: { readonly types?: unknown }) {
-        return sequelizeClient(driver, follower, settings.types)
+        return sequelizeClient(driver, resolver, settings.types)
       },
       types: typesOf(pool),
     },
   }
-  const following: Pool & Following = inPlaceOf(pool, driver, members)
-  return following
+  const ormPool: Pool & Following = proxyPool(pool, driver, members)
+  return ormPool
 }
 
-function borrowedClient(borrower: Borrower): { readonly query: Query; release(): void } {
-  const query = withForms((...statement) => borrower.run('query', statement))
-  return { ...quiet, query, release: () => undefined }
+function branchClient(branchConnection: BranchConnection): {
+  readonly query: Query
+  release(): void
+} {
+  const query = withForms((...statement) => branchConnection.run('query', statement))
+  return { ...noopEmitter, query, release: () => undefined }
 }
 
 /** Sequelize builds its parsers on those of the library, which a client knows without being connected. */
@@ -79,7 +90,7 @@ function typesOf(pool: object): object {
   return { getTypeParser, arrayParser }
 }
 
-/** The number of the type `text[]`. */
+/** The OID of the type `text[]`. */
 const textArray = 1_009
 
 function mapDeep(value: unknown, read: (item: string) => unknown): unknown {
@@ -87,19 +98,19 @@ function mapDeep(value: unknown, read: (item: string) => unknown): unknown {
   return typeof value === 'string' ? read(value) : value
 }
 
-/** What Sequelize sends first on each connection. */
+/** The first statement that Sequelize sends on each connection. */
 const setup =
   /^(?:SET standard_conforming_strings=on;)(?:SET client_min_messages TO \w+;)?(?:SET (TIME ZONE [^;]+);)?$/
 
 /** Sequelize's option `searchPath` puts this before each statement. It must not stay on the real pool's connection. */
 const ownSearchPath = /^SET (search_path to [^;]+;\s*\S)/
 
-function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown): object {
-  const client = new RoutedClient(driver, follower)
+function sequelizeClient(driver: SqlDriver, resolver: BranchResolver, types: unknown): object {
+  const client = new RoutedClient(driver, resolver)
   let isNew = true
   return {
-    ...quiet,
-    connection: quiet,
+    ...noopEmitter,
+    connection: noopEmitter,
     query: withForms((...statement) => {
       const text = textIn(statement)
       const [settings, zone] = (isNew ? setup.exec(text) : null) ?? []
@@ -110,8 +121,8 @@ function sequelizeClient(driver: SqlDriver, follower: Follower, types: unknown):
         ...statement.slice(1),
       ])
     }),
-    connect: (callback: Callback) => replied(Promise.resolve(), callback),
-    end: (callback: Callback) => replied(client.end(), callback),
+    connect: (callback: Callback) => callbackOrPromise(Promise.resolve(), callback),
+    end: (callback: Callback) => callbackOrPromise(client.end(), callback),
   }
 }
 
@@ -123,14 +134,14 @@ const offsets = `concat_ws(' ', extract(timezone from date_trunc('year', now()))
  * transaction for which Sequelize connects may hold the pool's last connection.
  */
 async function checkSettings(driver: SqlDriver, zone: string | undefined): Promise<unknown> {
-  const look = `select ${offsets} as offsets, current_setting('standard_conforming_strings') as strings`
+  const probe = `select ${offsets} as offsets, current_setting('standard_conforming_strings') as strings`
   const { direct } = withReserve(driver)
-  const [own] = (await direct.query(look)).rows
+  const [own] = (await direct.query(probe)).rows
   const [wanted] =
-    zone === undefined ? [own] : (await direct.query(`set local ${zone}; ${look}`)).rows
+    zone === undefined ? [own] : (await direct.query(`set local ${zone}; ${probe}`)).rows
   if (own?.['strings'] !== 'on')
     throw new TxError('invalid-option', 'Sequelize needs standard_conforming_strings on the pool')
-  if (own['offsets'] === wanted?.['offsets']) return nothing()
+  if (own['offsets'] === wanted?.['offsets']) return emptyResult()
   const text = `Sequelize wants the ${zone}, but the pool's connections have another one. Give the pool that zone, as in options: '-c TimeZone=UTC'`
   throw new TxError('invalid-option', text)
 }

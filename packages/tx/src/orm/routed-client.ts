@@ -1,13 +1,13 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { TxError } from '../core/tx-error.ts'
 import { textIn } from '../sql/query-forms.ts'
-import type { Borrower, Method } from './borrower.ts'
+import type { BranchConnection, Method } from './branch-connection.ts'
 import { controlIn } from './control.ts'
-import type { Follower } from './following.ts'
+import type { BranchResolver } from './branch-resolver.ts'
 
 type Client = Record<Method, (...statement: readonly unknown[]) => Promise<unknown>>
 
-/** A statement that only says for all later ones which tables, rights or time zone they have. */
+/** A statement that only sets the session's schema, role or time zone. */
 const sessionSetting =
   /^\s*(?:set\s+(?:session\s+)?(?:search_path|schema|role|authorization|time[ _]?zone)\b|use\s)[^;]*;?\s*$/i
 
@@ -18,31 +18,34 @@ function refusalOfSetting(): TxError {
 }
 
 /**
- * A client for an ORM that pools its clients itself, as Sequelize does. One client serves many callers in turn,
- * so each statement looks for its transaction. From BEGIN to its end, they all go the way that the BEGIN went.
+ * A client for an ORM that pools its clients itself, as Sequelize does. One client serves many callers in
+ * turn, so each statement looks for its transaction. From BEGIN to its end, they are all routed like the
+ * BEGIN.
  */
 export class RoutedClient {
   readonly #driver: SqlDriver
-  readonly #follower: Follower
-  #borrower: Borrower | undefined
+  readonly #resolver: BranchResolver
+  #branchConnection: BranchConnection | undefined
   /** The connection of a local transaction. */
   #local: ReturnType<SqlDriver['connect']> | undefined
   /** Whether that connection has only had a `SET TRANSACTION`, which no `BEGIN` may ever follow. */
   #awaitsBegin = false
 
-  constructor(driver: SqlDriver, follower: Follower) {
+  constructor(driver: SqlDriver, resolver: BranchResolver) {
     this.#driver = driver
-    this.#follower = follower
+    this.#resolver = resolver
   }
 
   run(method: Method, statement: readonly unknown[]): Promise<unknown> {
-    if (this.#awaitsBegin && this.#follower.borrow() !== undefined) void this.end()
-    const isInOwnTransaction = this.#local !== undefined || this.#borrower?.hasBegun === true
+    if (this.#awaitsBegin && this.#resolver.currentConnection() !== undefined) void this.end()
+    const isInOwnTransaction =
+      this.#local !== undefined || this.#branchConnection?.hasBegun === true
     if (!isInOwnTransaction && sessionSetting.test(textIn(statement)))
       return Promise.reject(refusalOfSetting())
-    if (this.#borrower?.hasBegun !== true)
-      this.#borrower = this.#local === undefined ? this.#follower.borrow() : undefined
-    return this.#borrower?.run(method, statement) ?? this.#runOutside(method, statement)
+    if (this.#branchConnection?.hasBegun !== true)
+      this.#branchConnection =
+        this.#local === undefined ? this.#resolver.currentConnection() : undefined
+    return this.#branchConnection?.run(method, statement) ?? this.#runOutside(method, statement)
   }
 
   /** Closes the connection of an open local transaction, which rolls it back. */
@@ -50,7 +53,7 @@ export class RoutedClient {
     const local = this.#local
     this.#local = undefined
     this.#awaitsBegin = false
-    this.#borrower = undefined
+    this.#branchConnection = undefined
     await local?.then(
       (connection) => connection.release(true),
       () => undefined,
@@ -65,10 +68,10 @@ export class RoutedClient {
     const ends = control === 'commit' || control === 'rollback'
     // In MySQL the isolation level comes before the BEGIN, on the same connection.
     const begins = control === 'begin' || control === 'begin-with-mode' || control === 'set-mode'
-    const lent = this.#local ?? this.#driver.connect()
+    const pooled = this.#local ?? this.#driver.connect()
     const stays = !ends && (begins || (this.#local !== undefined && !hadOnlyMode))
-    this.#local = stays ? lent : undefined
-    const connection = await lent
+    this.#local = stays ? pooled : undefined
+    const connection = await pooled
     try {
       return await (connection.client as Client)[method](...statement)
     } finally {

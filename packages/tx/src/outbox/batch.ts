@@ -1,4 +1,4 @@
-/** Hands on the first messages of the outbox, and never makes a business transaction wait for the broker. */
+/** Publishes the oldest messages of the outbox, and never makes a business transaction wait for the broker. */
 import {
   type InterruptibleClock,
   type Milliseconds,
@@ -10,7 +10,7 @@ import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
 import { messageOf, type OutgoingMessage, type Publish } from './message.ts'
 
-/** Says how a batch is published. */
+/** Options for publishing a batch. */
 export interface BatchOptions {
   readonly publish: Publish
   readonly publishTimeoutMs: Milliseconds
@@ -20,7 +20,7 @@ export interface BatchOptions {
   readonly givesUp?: (message: OutgoingMessage) => boolean
 }
 
-/** How a batch went. It ends at its first failure. */
+/** The result of a batch, which stops at its first failure. */
 export interface BatchResult {
   readonly published: number
   readonly failure?: {
@@ -36,18 +36,19 @@ type InTransaction = <Value>(work: (run: Statement) => Promise<Value>) => Promis
 const batchMax = 100
 /** No further message of a batch begins after this time, so that the deletions commit. */
 const batchMs: Milliseconds = 5_000
-/** The time for statements. */
+/** The timeout for statements. */
 const statementsMs: Milliseconds = 30_000
 
-/** Publishes the first messages in their order, and deletes those that have left. */
+/** Publishes the oldest messages in order, and deletes those that were published. */
 export async function publishBatch(
   database: SqlDatabase<unknown>,
   options: BatchOptions,
 ): Promise<BatchResult> {
   const { forUpdate } = database.dialect
-  const apart: InTransaction = (work) => database.transaction(statementsMs, (_, run) => work(run))
-  // A transaction would keep the only connection from the business, so each statement has its own.
-  if (database.builtOn?.isPool === false) return await publishIn(apart, '', options)
+  const inOwnTransaction: InTransaction = (work) =>
+    database.transaction(statementsMs, (_, run) => work(run))
+  // A transaction would keep the only connection from the application, so each statement has its own.
+  if (database.builtOn?.isPool === false) return await publishIn(inOwnTransaction, '', options)
   // A second relay waits for the whole batch of the first, and may then need as long itself.
   const timeoutMs = statementsMs + 2 * (batchMs + options.publishTimeoutMs)
   return await database.transaction(timeoutMs, (_, run) =>
@@ -75,7 +76,7 @@ async function publishIn(
       await publishInTime(message, options)
     } catch (error) {
       const isDead = givesUp?.(message) ?? false
-      if (isDead) await inTransaction((run) => bury(run, row))
+      if (isDead) await inTransaction((run) => moveToDeadLetters(run, row))
       return { published, failure: { error, message, isDead } }
     }
     await inTransaction((run) => remove(run, row))
@@ -112,7 +113,7 @@ async function remove(run: Statement, row: Row): Promise<void> {
   await run(`delete from lockstep_outbox where ${sameRow}`, keyOf(row))
 }
 
-async function bury(run: Statement, row: Row): Promise<void> {
+async function moveToDeadLetters(run: Statement, row: Row): Promise<void> {
   const values = [row['id'], row['topic'], row['body']].map(String)
   await run('insert into lockstep_dead_letter (id, topic, body) values (?, ?, ?)', values)
   await remove(run, row)

@@ -3,8 +3,8 @@ import type { Fences } from '../tcc/fence.ts'
 import type { OutgoingMessage } from './message.ts'
 
 /**
- * Makes a handler that changes its database once for each message, however often the message comes.
- * The change commits together with a note of the message. If `handle` throws, neither commits.
+ * Creates a handler that changes its database once for each message, however often the message is delivered.
+ * The change commits together with a record of the message. If `handle` throws, neither commits.
  *
  * Consumers with different names can share a database, and each one handles every message.
  */

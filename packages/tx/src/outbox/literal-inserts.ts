@@ -3,7 +3,7 @@ import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase } from '../sql/sql-database.ts'
 import { type MessageRow, type OutgoingMessage, rowOf, withTopic } from './message.ts'
 
-/** Every ORM has its own placeholders, and looks for them even in strings. None can occur in hex digits. */
+/** Every ORM has its own placeholders, and looks for them even in strings. No placeholder can occur in hex digits. */
 const literals = {
   postgres: (hex: string) => `convert_from(decode('${hex}', 'hex'), 'UTF8')`,
   mysql: (hex: string) => `_ascii x'${hex}'`,

@@ -5,7 +5,7 @@ import type { SqlDialect } from '../sql/sql-database.ts'
 
 /** A message in the outbox. */
 export interface OutgoingMessage {
-  /** Says what happened, such as `order 17 paid`. With the topic, it tells a repeated message. */
+  /** Identifies the event, such as `order 17 paid`. With the topic, it is the deduplication key. */
   readonly id: string
   readonly topic: string
   /** Any JSON, with at most 1 MiB. */
@@ -16,8 +16,8 @@ export interface OutgoingMessage {
 export type Send = (message: OutgoingMessage) => Promise<void>
 
 /**
- * Hands a message to whoever delivers it. If it rejects, the message stays and comes again. The signal is
- * aborted when the relay ends, or when this call has taken too long.
+ * Sends a message to the broker. If it rejects, the message stays and is retried. The signal is aborted when
+ * the relay ends, or when this call has taken too long.
  */
 export type Publish = (message: OutgoingMessage, signal?: AbortSignal) => Promise<void>
 
@@ -28,7 +28,7 @@ export interface MessageRow {
   readonly body: string
 }
 
-/** Begins a name that is stored as a JSON array, whose first item is the name. */
+/** The prefix of a name that is stored as a JSON array, whose first item is the name. */
 const escape = 'lockstep:'
 
 /**

@@ -1,13 +1,13 @@
 /**
- * The transactional outbox: a program changes its database and sends messages, both or neither.
+ * The transactional outbox: an application changes its database and sends messages, both or neither.
  *
- * The message is a row that commits with the change. Later a relay hands it to the message broker, and
- * deletes the row. A crash in between repeats the message, so its consumer must recognise it: see
+ * The message is a row that commits with the change. Later a relay publishes it to the message broker, and
+ * deletes the row. A crash in between duplicates the message, so its consumer must recognise it: see
  * `idempotentConsumer`.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { leavingTransactions } from '@lockstep/process/internal'
-import { barringCurrent } from '../core/current.ts'
+import { blockingGlobalAccess } from '../core/current.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
@@ -17,12 +17,12 @@ import { TccResource } from '../tcc/tcc-resource.ts'
 import { publishBatch } from './batch.ts'
 import { insertsOf } from './literal-inserts.ts'
 import { messageOf, type OutgoingMessage, type Publish, rowOf, type Send } from './message.ts'
-import { relayFrom, type RelayOptions, usualPublishTimeoutMs } from './relay.ts'
+import { relayFrom, type RelayOptions, defaultPublishTimeoutMs } from './relay.ts'
 import { sendingIn, storeMessage } from './sending.ts'
 
 /** A message that a relay has given up on. */
 export interface DeadLetter extends OutgoingMessage {
-  /** Tells it from other dead letters, which may have the same id and topic. */
+  /** Distinguishes it from other dead letters, which may have the same id and topic. */
   readonly position: string
 }
 
@@ -49,23 +49,23 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     await createTable(this.#database, 'lockstep_dead_letter', columns(''))
   }
 
-  /** Runs the work in one local transaction. Its messages leave once it has committed. */
+  /** Runs the work in one local transaction. Its messages are published once it has committed. */
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: Session, send: Send) => Promise<Value>,
   ): Promise<Value> {
     return sendingIn(this.#database, timeoutMs, (session, send) =>
-      barringCurrent('an Outbox', () => work(session, send)),
+      blockingGlobalAccess('an Outbox', () => work(session, send)),
     )
   }
 
   /**
-   * Adds a message to a transaction that somebody else runs, such as that of an ORM. `execute` runs a statement
+   * Adds a message to a transaction that other code runs, such as that of an ORM. `execute` runs a statement
    * in that transaction. The statements have no parameters, and no `?`, `$` or `:`.
    *
-   * Call this after the changes of rows, so that messages leave in the order of the commits.
+   * Call this after the changes of rows, so that messages are published in commit order.
    *
-   * @throws {TxError} `invalid-option`, or `cannot-undo` in AT mode, where `resource` serves.
+   * @throws {TxError} `invalid-option`, or `cannot-undo` in AT mode, which needs `resource`.
    */
   async sendBy(
     execute: (sql: string) => PromiseLike<unknown>,
@@ -94,19 +94,19 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
   }
 
   /**
-   * Hands on messages until the signal is aborted. Rejects only with `invalid-option`.
+   * Publishes messages until the signal is aborted. Rejects only with `invalid-option`.
    *
-   * If a transaction committed before the work of another one ended, its messages leave first. That holds
-   * whenever both change the same row. A message that fails holds up all later ones until it becomes a dead
-   * letter. Several programs with a pool can run a relay: one works, and the others wait.
+   * If a transaction committed before the work of another one ended, its messages are published first. That
+   * holds whenever both change the same row. A message that fails holds up all later ones until it becomes a
+   * dead letter. Several processes with a pool can run a relay: one works, and the others wait.
    */
   relay(options: RelayOptions): Promise<void> {
     return leavingTransactions(() => relayFrom(this.#database, options))
   }
 
-  /** Hands on the first messages. Returns how many. Rejects with the error of `publish`. */
+  /** Publishes one batch of messages. Returns how many. Rejects with the error of `publish`. */
   async publishOnce(publish: Publish): Promise<number> {
-    const options = { publish, publishTimeoutMs: usualPublishTimeoutMs, clock: systemClock }
+    const options = { publish, publishTimeoutMs: defaultPublishTimeoutMs, clock: systemClock }
     const { published, failure } = await publishBatch(this.#database, options)
     if (failure !== undefined) throw failure.error
     return published

@@ -7,42 +7,43 @@ import {
 } from '@lockstep/process'
 import { backoffMs, endsWithin, guarded, option } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
 import type { SqlDatabase } from '../sql/sql-database.ts'
 import { type BatchResult, publishBatch } from './batch.ts'
 import type { OutgoingMessage, Publish } from './message.ts'
 
-/** Says how messages leave the outbox. */
+/** Options of an outbox relay. */
 export interface RelayOptions {
   readonly publish: Publish
-  /** Ends the relay. */
+  /** Stops the relay. */
   readonly signal: Signal
-  /** Hears why messages stay in the outbox. Without a message, the database has failed. */
+  /** Is called with each failure. Without a message, the database has failed. */
   readonly failed?: (error: unknown, message?: OutgoingMessage) => void
   /** How often in a row a message may fail before it becomes a dead letter. Default: `Infinity`. */
   readonly attempts?: number
-  /** Hears of each new dead letter, with its last error. */
+  /** Is called with each new dead letter and its last error. */
   readonly deadLettered?: (error: unknown, message: OutgoingMessage) => void
-  /** A call of `publish` has failed after this time. Default: 30 s. */
+  /** The timeout of one `publish` call. Default: 30 s. */
   readonly publishTimeoutMs?: Milliseconds
   /** The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. */
   readonly pauseMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }
 
-export const usualPublishTimeoutMs: Milliseconds = 30_000
+export const defaultPublishTimeoutMs: Milliseconds = 30_000
 const pauseMsMax: Milliseconds = 30_000
-/** After its signal, a relay waits so long for its last deletions. It may be waiting behind another relay. */
+/** After its signal, a relay waits this long for its last deletions. It may be waiting behind another relay. */
 const lastBatchMs: Milliseconds = 1_000
 
-/** Hands on messages until the signal is aborted. Rejects only with `invalid-option`. */
+/** Publishes messages until the signal is aborted. Rejects only with `invalid-option`. */
 export async function relayFrom(
   database: SqlDatabase<unknown>,
   options: RelayOptions,
 ): Promise<void> {
   checkRelayOptions(options)
   const { publish, signal, pauseMs = 200, clock = systemClock } = options
-  const { attempts = Number.POSITIVE_INFINITY, publishTimeoutMs = usualPublishTimeoutMs } = options
+  const { attempts = Number.POSITIVE_INFINITY, publishTimeoutMs = defaultPublishTimeoutMs } =
+    options
   const failed = guarded('failed', options.failed ?? (() => undefined))
   const deadLettered = guarded('deadLettered', options.deadLettered ?? (() => undefined))
   const backoff = { firstMs: Math.max(1, pauseMs), longestMs: Math.max(pauseMsMax, pauseMs) }
@@ -84,7 +85,7 @@ function checkRelayOptions(options: RelayOptions): void {
     attempts: atLeast(1),
     deadLettered: option.callback,
     publishTimeoutMs: option.duration({ max: 86_400_000 }),
-    pauseMs: anyWait,
-    clock: aClock,
+    pauseMs: anyDuration,
+    clock: clockRule,
   })
 }

@@ -2,7 +2,7 @@
  * Stores the messages of one local transaction.
  *
  * Rows get their position when they are inserted, so they are inserted after the work. By then the
- * transaction has all its locks, and whoever waits for one of them gets a later position.
+ * transaction has all its locks, and any transaction that waits for one of them gets a later position.
  */
 import { systemClock } from '@lockstep/process'
 import { jitterOf } from '../core/jitter.ts'
@@ -15,7 +15,7 @@ const insert = 'insert into lockstep_outbox (id, topic, body) values (?, ?, ?)'
 /** A message that waits for the end of the work. */
 interface Pending {
   readonly row: MessageRow
-  /** The id of a row that stands in for the message, and is gone if the work went back to a savepoint. */
+  /** The id of a placeholder row, which is gone if the work rolled back to a savepoint. */
   readonly placeholder: Promise<string> | undefined
 }
 
@@ -25,7 +25,7 @@ export function sendingIn<Session, Value>(
   timeoutMs: number,
   work: (session: Session, send: Send) => Promise<Value>,
 ): Promise<Value> {
-  // Nobody sees the statements of a database that the program wrote itself.
+  // The statements of a custom `SqlDatabase` cannot be observed.
   let mayHaveSavepoint = database.builtOn === undefined
   const heard = (sql: string): void => void (mayHaveSavepoint ||= /\bsavepoint\b/i.test(sql))
   const sending = async (session: Session, run: Statement): Promise<Value> => {
@@ -70,8 +70,8 @@ async function topicAfterInsert(
   const [inserted] = await run(sql, [id, topic, body])
   if (inserted !== undefined) return inserted['topic']
   // MySQL has locked the row, and shows a row from after the snapshot only to a locking read.
-  const look = `select topic from lockstep_outbox where id = ? ${canReturn ? '' : dialect.forUpdate}`
-  return (await run(look, [id]))[0]?.['topic']
+  const select = `select topic from lockstep_outbox where id = ? ${canReturn ? '' : dialect.forUpdate}`
+  return (await run(select, [id]))[0]?.['topic']
 }
 
 async function insertPlaceholder(run: Statement): Promise<string> {

@@ -1,22 +1,22 @@
 import type { Milliseconds } from '@lockstep/process'
-import { barringCurrent } from '../core/current.ts'
+import { blockingGlobalAccess } from '../core/current.ts'
 import { asStored } from '../core/stored-value.ts'
 import type { Fences } from '../tcc/fence.ts'
 import { isSagaKey } from '../tcc/saga-keys.ts'
 import { TxError } from '../core/tx-error.ts'
 
-/** The longest time of a step or of its undoing in the database. */
+/** The database timeout of a step or its compensation. */
 const timeoutMs: Milliseconds = 60_000
 
 /** Options of one step. */
 export interface BarrierOptions {
-  /** The `key` that the step was given, if the barrier's key is derived from it. A cleanup asks by this one. */
+  /** The `key` that the step was given, if the barrier's key is derived from it. A cleanup finds the saga by it. */
   readonly sagaKey?: string
 }
 
 /**
- * Lets the steps of sagas change a business database exactly once, whatever comes twice or late. A note
- * of each step changes together with the business data.
+ * Lets the steps of sagas change a business database exactly once, despite duplicate or late requests. A
+ * fence record of each step commits together with the business data.
  *
  * A barrier needs no coordinator. A service can call `run` with the idempotency key of each request.
  */
@@ -28,9 +28,9 @@ export class Barrier<Session> {
   }
 
   /**
-   * Carries out a step. If the same key comes again, this returns the first result and runs nothing.
+   * Runs a step. If the same key comes again, this returns the first result and runs nothing.
    *
-   * @throws {TxError} `suspended` if the step was undone before it came, or `invalid-option`.
+   * @throws {TxError} `suspended` if the step was compensated before it arrived, or `invalid-option`.
    */
   run<Result>(
     key: string,
@@ -46,15 +46,15 @@ export class Barrier<Session> {
         throw new TxError('suspended', `${key} was compensated before it arrived (suspension)`)
       const [done] = calls
       if (done !== undefined) return { value: done.result as Result }
-      const result = asStored(await barringCurrent('a Barrier', () => work(session)))
+      const result = asStored(await blockingGlobalAccess('a Barrier', () => work(session)))
       const call = { action: 'step', input: sagaKey ?? null, result }
       return { value: result as Result, fence: { state: 'confirmed', calls: [call] } }
     })
   }
 
   /**
-   * Undoes a step, with the result that `run` returned. If the step never came, nothing runs, and the
-   * step will be refused.
+   * Compensates a step, with the result that `run` returned. If the step never arrived, nothing runs (an
+   * empty rollback), and the step will be refused.
    */
   async undo(
     key: string,
@@ -63,7 +63,7 @@ export class Barrier<Session> {
     await this.#fences.change(key, timeoutMs, async (session, { state, calls }) => {
       if (state === 'cancelled') return { value: undefined }
       for (const { result } of calls)
-        await barringCurrent('a Barrier', () => work(session, result as never))
+        await blockingGlobalAccess('a Barrier', () => work(session, result as never))
       return { value: undefined, fence: { state: 'cancelled', calls } }
     })
   }

@@ -1,44 +1,41 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { anyWait, atLeast, checkTxOptions } from '../core/options.ts'
+import { anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
 import type { PlannedStep, StepCall, Waits } from './planned-step.ts'
 
-/** What a step gets. */
+/** The argument of a step and of its compensation. */
 export interface SagaCall<Input, Results> {
-  /**
-   * The same at every repetition of this step in this saga, and never the same in another one. The
-   * other side recognises a repetition by it.
-   */
+  /** The idempotency key: the same for every retry of this step in this saga, and unique otherwise. */
   readonly key: string
   readonly input: Input
-  /** What the steps before this one returned, by their names. */
+  /** The results of the earlier steps, by name. */
   readonly results: Results
-  /** Is aborted when the engine closes. That of `run` is also aborted when the saga gives up. */
+  /** Aborted when the engine closes. That of `run` is also aborted when the saga gives up. */
   readonly signal: AbortSignal
 }
 
-/** A change in one place, and how to undo it. Input and results are stored as JSON. */
+/** A saga step: an action and its compensation. Input and results are stored as JSON. */
 export interface SagaStep<Input, Results, Result, After extends string> {
   /** The steps that must be done before. Default: all steps that were added so far. */
   readonly after?: readonly After[]
-  /** How often `run` may fail before everything is undone. `Infinity` means never. Default: 1. */
+  /** How often `run` may fail before the saga compensates. `Infinity` means never. Default: 1. */
   readonly attempts?: number
   /** Makes the change. After a crash it is called again with the same key. */
   run(call: SagaCall<Input, Results>): Promise<Result>
   /**
-   * Undoes the change. It is called until it succeeds. Without a result, nobody knows whether `run`
-   * had an effect: then `run` may even arrive later, and must have no effect any more.
+   * Compensates the change, and is retried until it succeeds. Without a result, it is unknown whether `run`
+   * had an effect: `run` may even arrive later, and must then have none.
    */
   undo?(call: SagaCall<Input, Results>, result: Result | undefined): Promise<unknown>
 }
 
-/** Says how a saga takes part in a larger one. */
+/** Options for nesting a saga in a larger one. */
 export interface PartOptions<Input, Results, PartInput, After extends string> {
   /** The steps that must be done before. Default: all steps that were added so far. */
   readonly after?: readonly After[]
-  /** Makes the input of the part. It must always give the same answer. */
+  /** Computes the sub-saga's input. It must be deterministic. */
   input(call: { readonly input: Input; readonly results: Results }): PartInput
 }
 
@@ -55,11 +52,11 @@ export interface SignalStep<Result, After extends string> {
   readonly after?: readonly After[]
   /** The saga compensates if no signal has come after this time. Default: no limit. */
   readonly timeoutMs?: Milliseconds
-  /** Makes the step's result of the signal's value. If it throws, the saga compensates. */
+  /** Converts the signal's value to the step's result. If it throws, the saga compensates. */
   read?(value: unknown): Result
 }
 
-/** A step or a part, as later steps see it. */
+/** A step or a sub-saga, as later steps see it. */
 interface Member {
   readonly name: string
   /** The steps that must be done before the member is. */
@@ -71,11 +68,11 @@ interface Member {
 type Names<Results> = keyof Results & string
 
 /**
- * Steps that happen in several places: all of them, or each one is undone. Every method returns a new
- * saga and leaves the old one as it is.
+ * A saga definition: steps across several systems that all complete, or are compensated. Every method returns
+ * a new saga and leaves the old one as it is.
  *
- * Steps that are added one after the other run one after the other. `after` makes any other graph:
- * two steps that wait for the same ones run at the same time.
+ * By default, steps run in the order in which they are added. `after` builds any other graph: two steps that
+ * wait for the same ones run in parallel.
  */
 export class Saga<Input, Results extends object = object> {
   readonly name: string
@@ -89,10 +86,10 @@ export class Saga<Input, Results extends object = object> {
   }
 
   /**
-   * Begins the definition of a saga. The log remembers its name and the names of its steps.
+   * Begins the definition of a saga. The log stores its name and the names of its steps.
    *
-   * @throws {TxError} `invalid-option` if the name has other characters than letters, digits and `-._`, or begins
-   *   with one of these three.
+   * @throws {TxError} `invalid-option` if the name has other characters than letters, digits and `-._`, or
+   * begins with one of these three.
    */
   static named<Input>(name: string): Saga<Input> {
     checkName(name)
@@ -138,11 +135,14 @@ export class Saga<Input, Results extends object = object> {
     step: SleepStep<Input, Pick<Results, After>, After>,
   ): Saga<Input, Results & Readonly<Record<Name, null>>> {
     const { ms } = step
-    const aTime = option.required(option.number({ min: 0, max: 2 ** 48 }))
-    checkTxOptions(step, { after: option.any, ms: typeof ms === 'function' ? option.any : aTime })
+    const durationRule = option.required(option.number({ min: 0, max: 2 ** 48 }))
+    checkTxOptions(step, {
+      after: option.any,
+      ms: typeof ms === 'function' ? option.any : durationRule,
+    })
     return this.#waiting('time', name, step.after, async (waits, call) => {
       const time = { ms: typeof ms === 'function' ? ms(call) : ms }
-      checkTxOptions(time, { ms: aTime })
+      checkTxOptions(time, { ms: durationRule })
       await waits.sleep(time.ms)
       return null
     })
@@ -153,7 +153,7 @@ export class Saga<Input, Results extends object = object> {
     name: Name,
     step: SignalStep<Result, After> = {},
   ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
-    checkTxOptions(step, { after: option.any, timeoutMs: anyWait, read: option.callback })
+    checkTxOptions(step, { after: option.any, timeoutMs: anyDuration, read: option.callback })
     return this.#waiting('signal', name, step.after, async (waits) => {
       const value = await waits.signal(step.timeoutMs ?? Number.POSITIVE_INFINITY)
       return step.read === undefined ? (value as Result) : step.read(value)
@@ -174,7 +174,7 @@ export class Saga<Input, Results extends object = object> {
     return new Saga(this.name, steps, added.#members)
   }
 
-  /** Adds all steps of another saga, as one part. They are undone together with the others. */
+  /** Nests another saga as a sub-saga. Its steps are compensated together with the others. */
   part<
     Name extends string,
     PartInput,
@@ -216,12 +216,12 @@ export class Saga<Input, Results extends object = object> {
     return new Saga(this.name, [...this.steps, ...steps], [...this.#members, member])
   }
 
-  /** Puts the results of all steps together, as a caller gets them. */
+  /** Assembles the results of all steps into the caller's result. */
   resultsOf(results: StepCall['results']): Results {
     return resultsOf(this.#members, results) as Results
   }
 
-  /** Draws the steps as a flowchart of Mermaid, which GitHub and many editors show as a picture. */
+  /** Draws the steps as a Mermaid flowchart, which GitHub and many editors show as a picture. */
   toMermaid(): string {
     return diagramOf(this.steps)
   }

@@ -1,12 +1,12 @@
 import type { PlannedStep } from './planned-step.ts'
 
-type Drawn = Pick<PlannedStep, 'name' | 'after' | 'undo'>
+type DiagramStep = Pick<PlannedStep, 'name' | 'after' | 'undo'>
 
 /**
- * Draws steps as a flowchart of Mermaid. A part is a box around its steps. A step that nobody can undo
- * has a thick edge.
+ * Draws steps as a Mermaid flowchart. A sub-saga is a box around its steps. A step without a compensation has
+ * a thick border.
  */
-export function diagramOf(steps: readonly Drawn[]): string {
+export function diagramOf(steps: readonly DiagramStep[]): string {
   const ids = new Map(steps.map(({ name }, index) => [name, `s${index + 1}`]))
   const arrows = steps.flatMap(({ name, after }) =>
     nearest(after, steps).map((before) => `  ${ids.get(before)} --> ${ids.get(name)}`),
@@ -17,15 +17,15 @@ export function diagramOf(steps: readonly Drawn[]): string {
   return ['flowchart LR', ...boxes(steps, ids, ''), ...arrows, ...final].join('\n')
 }
 
-/** The steps before a step that no other step before it waits for. */
-function nearest(after: readonly string[], steps: readonly Drawn[]): readonly string[] {
+/** A step's direct predecessors, without those that another predecessor implies. */
+function nearest(after: readonly string[], steps: readonly DiagramStep[]): readonly string[] {
   const far = new Set(steps.flatMap((step) => (after.includes(step.name) ? step.after : [])))
   return after.filter((name) => !far.has(name))
 }
 
-/** The steps inside of one part, and the parts in it. */
+/** The steps of one sub-saga, and its nested sub-sagas. */
 function boxes(
-  steps: readonly Drawn[],
+  steps: readonly DiagramStep[],
   ids: ReadonlyMap<string, string>,
   prefix: string,
 ): readonly string[] {

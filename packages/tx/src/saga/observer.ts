@@ -1,9 +1,9 @@
-/** Hears what sagas do, for logs, metrics and alarms. Its errors are ignored. */
+/** Callbacks for saga events, for logs, metrics and alerts. Its errors are ignored. */
 export interface SagaObserver {
-  /** A step, or the undoing of a step, failed. It may be repeated. */
+  /** A step or its compensation failed. It may be retried. */
   failed?(saga: string, step: string, error: unknown): void
-  /** The log holds the decision to undo the saga. */
+  /** The log holds the decision to compensate the saga. */
   undoing?(saga: string, error: unknown): void
-  /** The saga has ended: all steps are done, or all are undone. */
+  /** The saga has ended: all steps are done, or all are compensated. */
   ended?(saga: string, end: 'done' | 'undone'): void
 }

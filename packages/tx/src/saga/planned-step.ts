@@ -1,13 +1,13 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 
-/** How a step waits durably. Each time counts from the step's first call, across restarts. */
+/** A step's durable waits. Each duration counts from the step's first call, across restarts. */
 export interface Waits {
   sleep(ms: Milliseconds): Promise<void>
   /** Resolves with the value of the signal that has the step's name. */
   signal(timeoutMs: Milliseconds): Promise<unknown>
 }
 
-/** What a step gets, with the results of all steps that are done. */
+/** The untyped argument of a step, with the results of all completed steps. */
 export interface StepCall {
   readonly key: string
   readonly input: unknown
@@ -17,7 +17,7 @@ export interface StepCall {
   readonly waits?: Waits
 }
 
-/** A step of a saga as it is carried out. The steps of a part have its name in front: `ship/pack`. */
+/** A step in a saga's flattened plan. A sub-saga's steps have its name as a prefix: `ship/pack`. */
 export interface PlannedStep {
   readonly name: string
   /** The steps that must be done before. They come earlier in the list of all steps. */

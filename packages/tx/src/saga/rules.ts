@@ -12,15 +12,15 @@ export interface SagaRules {
   /** The steps that may begin: all steps before them are done (section 8, parallel sagas). */
   ready(steps: readonly Ordered[], done: ReadonlySet<string>): readonly string[]
   /**
-   * The steps that must be undone. If the answer of a step is missing, it may have had an effect. So
-   * every step that may have begun is undone, and not only those that are done (section 5).
+   * The steps that must be compensated. If the response of a step is missing, it may have had an effect. So
+   * every step that may have begun is compensated, and not only those that are done (section 5).
    */
   toUndo(begun: ReadonlySet<string>, done: ReadonlySet<string>): ReadonlySet<string>
-  /** The steps that may be undone now: every step after them is undone (section 2). */
+  /** The steps that may be compensated now: every step after them is compensated (section 2). */
   undoable(steps: readonly Ordered[], left: ReadonlySet<string>): readonly string[]
   /**
-   * When the first step may be undone: once the log holds the decision. Otherwise a crash could
-   * forget the decision, and the saga would go on without the steps that were undone.
+   * When compensation may begin: once the log holds the decision. Otherwise a crash could lose the decision,
+   * and the saga would continue without the compensated steps.
    */
   whenToUndo(): 'stored' | 'now'
   /** The pauses between attempts, for a lab whose runs last only seconds. */

@@ -5,19 +5,19 @@ import { readStored } from '../core/stored-value.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
 import { TxError } from '../core/tx-error.ts'
 
-/** What a log knows of a saga that has not ended. */
+/** The logged state of an unfinished saga. */
 export interface UnfinishedSaga {
   readonly id: string
   /** The name of its definition. */
   readonly saga: string
   readonly input: unknown
-  /** What the steps returned that are done. */
+  /** The results of the completed steps. */
   readonly results: Readonly<Record<string, unknown>>
-  /** The decision to undo the saga, once there is one. */
+  /** The decision to compensate the saga, once there is one. */
   readonly undoing?: {
     /** The message of the error that was the reason. */
     readonly why: string
-    /** The steps that must still be undone. */
+    /** The steps that must still be compensated. */
     readonly left: readonly string[]
   }
 }
@@ -59,7 +59,7 @@ export type SagaRecord =
   | { readonly type: 'undone'; readonly id: string; readonly step: string }
   | { readonly type: 'ended'; readonly id: string }
 
-/** A durable place for the records of sagas. */
+/** A durable store for saga records. */
 export interface SagaStore extends RecordStore<SagaRecord, readonly UnfinishedSaga[]> {
   /**
    * Six letters and digits that stay the same for this store. With it, `hasEnded` does not answer for the sagas
@@ -106,7 +106,7 @@ const snapshot: v.GenericSchema<readonly LoggedSaga[]> = v.array(
 /** A snapshot replaces the log after this many records. */
 const compactAfter = 1_000
 
-/** The log failed. Nobody knows whether it holds the last record. */
+/** The log failed. It is unknown whether it holds the last record. */
 export class SagaLogFailure extends LockstepError<'log-failed'> {
   override readonly name = 'SagaLogFailure'
 
@@ -142,7 +142,7 @@ export class SagaLog {
     return this.#sagas.has(id)
   }
 
-  /** What the log knows of a saga. It must not have ended. */
+  /** A saga's logged state. It must not have ended. */
   saga(id: string): LoggedSaga {
     const saga = this.#sagas.get(id)
     if (saga === undefined) throw new TxError('transaction-over', `${id} has ended already`)
@@ -184,7 +184,7 @@ export class SagaLog {
     const saga = this.#sagas.get(id)
     if (saga === undefined) return
     if (one.type === 'ended') this.#sagas.delete(id)
-    else this.#sagas.set(id, changed(saga, one))
+    else this.#sagas.set(id, applyRecord(saga, one))
   }
 }
 
@@ -204,8 +204,8 @@ function assertFollows(saga: UnfinishedSaga | undefined, one: SagaRecord): void 
     )
 }
 
-/** A saga after one more record. */
-export function changed(
+/** Applies a record to a saga's state. */
+export function applyRecord(
   saga: LoggedSaga,
   one: Exclude<SagaRecord, { type: 'begun' | 'ended' }>,
 ): LoggedSaga {

@@ -5,13 +5,13 @@ import type { Fences } from '../tcc/fence.ts'
 import { TccResource } from '../tcc/tcc-resource.ts'
 
 /**
- * Something that a participant does at once, and can undo. Each function runs in a local transaction.
- * Input and result are stored as JSON.
+ * An action that commits immediately, and its compensation. Each function runs in a local transaction. Input
+ * and result are stored as JSON.
  */
 export interface SagaAction<Session, Input, Result> {
-  /** Makes the change. If it throws, nothing was changed, and everybody is rolled back. */
+  /** Makes the change. If it throws, nothing was changed, and all participants are rolled back. */
   run(session: Session, input: Input, signal?: AbortSignal): Promise<Result>
-  /** Undoes the change. If it throws, it is called again until it succeeds. */
+  /** Compensates the change. It is retried until it succeeds. */
   undo(session: Session, input: Input, result: Result): Promise<unknown>
 }
 
@@ -20,11 +20,11 @@ type AnySagaAction<Session> = SagaAction<Session, never, unknown> & {
   undo(session: Session, input: never, result: never): Promise<unknown>
 }
 
-/** The actions of a participant. Databases remember their names, so a name must never change. */
+/** The actions of a participant. Databases store their names, so a name must never change. */
 export type SagaActions<Session> = Readonly<Record<string, AnySagaAction<Session>>>
 
-/** The same actions with the words of `TccResource`. There is nothing left to confirm. */
-type Tried<Actions extends SagaActions<never>> = {
+/** The same actions in the shape for `TccResource`. There is nothing left to confirm. */
+type AsTccActions<Actions extends SagaActions<never>> = {
   readonly [Name in keyof Actions]: {
     readonly try: Actions[Name]['run']
     readonly confirm: () => Promise<unknown>
@@ -33,16 +33,16 @@ type Tried<Actions extends SagaActions<never>> = {
 }
 
 /**
- * A business database that makes its part of a transaction at once, and undoes it after a rollback.
+ * A business database that commits its branch immediately, and compensates it on a rollback.
  *
- * Use it for work that one call of `Coordinator.run` can do. `Sagas` is for steps that must also go
- * forwards after a crash.
+ * Use it for work that one call of `Coordinator.run` can do. `Sagas` is for steps that need forward recovery
+ * after a crash.
  */
 export class SagaResource<Session, Actions extends SagaActions<Session>>
-  implements Resource<TccCalls<Tried<Actions>>>
+  implements Resource<TccCalls<AsTccActions<Actions>>>
 {
   readonly kind = 'saga'
-  readonly #tried: TccResource<Session, Tried<Actions>>
+  readonly #tcc: TccResource<Session, AsTccActions<Actions>>
 
   constructor(fences: Fences<Session>, actions: Actions) {
     const tried = Object.entries(actions).map(([name, action]) => [
@@ -53,22 +53,22 @@ export class SagaResource<Session, Actions extends SagaActions<Session>>
         cancel: (...given: Parameters<typeof action.undo>) => action.undo(...given),
       },
     ])
-    this.#tried = new TccResource(fences, Object.fromEntries(tried) as Tried<Actions>)
+    this.#tcc = new TccResource(fences, Object.fromEntries(tried) as AsTccActions<Actions>)
   }
 
-  begin(options: BranchOptions): Promise<Branch<TccCalls<Tried<Actions>>>> {
-    return this.#tried.begin(options)
+  begin(options: BranchOptions): Promise<Branch<TccCalls<AsTccActions<Actions>>>> {
+    return this.#tcc.begin(options)
   }
 
   prepared(prefix: string): Promise<readonly string[]> {
-    return this.#tried.prepared(prefix)
+    return this.#tcc.prepared(prefix)
   }
 
   finish(branch: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    return this.#tried.finish(branch, decision)
+    return this.#tcc.finish(branch, decision)
   }
 
   endOf(branch: BranchKey): Promise<BranchEnd> {
-    return this.#tried.endOf(branch)
+    return this.#tcc.endOf(branch)
   }
 }

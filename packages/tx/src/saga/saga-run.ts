@@ -15,87 +15,87 @@ import type { PlannedStep, StepCall } from './planned-step.ts'
 import type { SagaRules } from './rules.ts'
 import type { SagaLog } from './saga-log.ts'
 
-/** What all sagas of an engine share. */
-export interface SagaWorld {
+/** The context that all sagas of an engine share. */
+export interface SagaContext {
   readonly log: Pick<SagaLog, 'saga' | 'write'>
   readonly clock: InterruptibleClock
   readonly rules: SagaRules
   readonly observer: Required<SagaObserver>
   readonly tracer: Tracer | undefined
-  /** Is aborted when the engine closes. A saga then stops where it is, and the next life goes on. */
+  /** Aborted when the engine closes. A saga then stops where it is, and the next incarnation resumes it. */
   readonly closing: Signal
 }
 
 /** The pauses between the attempts of a step or a compensation. */
 export const retryBackoff: BackoffOptions = { firstMs: 100, longestMs: 60_000 }
 
-/** How the steps of a saga went. */
-type Forward = { readonly isDone: true } | { readonly isDone: false; readonly error: unknown }
+/** The result of a saga's forward phase. */
+type ForwardResult = { readonly isDone: true } | { readonly isDone: false; readonly error: unknown }
 
-/** Brings one saga to its end: forwards, or backwards once a step has failed. */
+/** Drives one saga to completion: forwards, or by compensation once a step has failed. */
 export class SagaRun {
   readonly #id: string
   readonly #steps: readonly PlannedStep[]
-  readonly #world: SagaWorld
+  readonly #context: SagaContext
   /** The steps that may have had an effect. */
   readonly #begun: Set<string>
   /** The steps whose result is durable. The log shows a result before that. */
   readonly #done: Set<string>
   /** Results that the log refused. The compensation gets them, unless a crash comes first. */
   readonly #unstored = new Map<string, unknown>()
-  /** Is aborted once the saga gives up. */
-  readonly #givenUp = new Cancellation()
+  /** Aborted once the saga gives up. */
+  readonly #aborted = new Cancellation()
 
-  /** `inFlight` are the steps that an earlier life may have begun. */
+  /** `inFlight` are the steps that an earlier incarnation may have begun. */
   constructor(
     id: string,
     steps: readonly PlannedStep[],
     inFlight: readonly string[],
-    world: SagaWorld,
+    context: SagaContext,
   ) {
     this.#begun = new Set(inFlight)
-    this.#done = new Set(Object.keys(world.log.saga(id).results))
+    this.#done = new Set(Object.keys(context.log.saga(id).results))
     this.#id = id
     this.#steps = steps
-    this.#world = world
+    this.#context = context
   }
 
   /**
-   * Runs all steps, until `over` is aborted or one of them fails. The steps that are still running
-   * then are waited for, but not longer than until `over`.
+   * Runs all steps, until `deadline` is aborted or one of them fails. The steps that are still running
+   * then are waited for, but not longer than until `deadline`.
    *
    * @throws {SagaLogFailure}
    * @throws the reason of `closing`.
    */
-  async forward(over: Signal): Promise<Forward> {
-    const { log, rules, closing } = this.#world
+  async forward(deadline: Signal): Promise<ForwardResult> {
+    const { log, rules, closing } = this.#context
     const next = this.#unannounced(this.#done)
     if (next.length > 0) await log.write({ type: 'resumed', id: this.#id, next })
     throwIfAborted(closing)
     const running = new Tasks()
     const called = new Set<string>()
-    const stop = (): void => this.#givenUp.cancel(closing.reason)
+    const stop = (): void => this.#aborted.cancel(closing.reason)
     closing.addEventListener('abort', stop)
     try {
       do {
-        if (over.aborted) {
-          this.#givenUp.cancel(over.reason)
+        if (deadline.aborted) {
+          this.#aborted.cancel(deadline.reason)
           break
         }
-        const ready = this.#givenUp.aborted ? [] : rules.ready(this.#steps, this.#done)
+        const ready = this.#aborted.aborted ? [] : rules.ready(this.#steps, this.#done)
         for (const step of this.#named(ready)) {
           if (called.has(step.name)) continue
           called.add(step.name)
           this.#begun.add(step.name)
-          running.add(this.#run(step, over))
+          running.add(this.#run(step, deadline))
         }
-      } while (await running.next(over))
+      } while (await running.next(deadline))
     } finally {
       closing.removeEventListener('abort', stop)
     }
-    if (this.#givenUp.aborted) {
+    if (this.#aborted.aborted) {
       throwIfAborted(closing)
-      return { isDone: false, error: this.#givenUp.reason }
+      return { isDone: false, error: this.#aborted.reason }
     }
     const { results } = log.saga(this.#id)
     const isDone = [...this.#begun].every((step) => Object.hasOwn(results, step))
@@ -104,13 +104,13 @@ export class SagaRun {
   }
 
   /**
-   * Undoes every step that may have had an effect, the last ones first. Repeats until all are undone.
+   * Compensates every step that may have had an effect, the last ones first. Retries until all succeed.
    *
    * @throws {SagaLogFailure}
    * @throws the reason of `closing`.
    */
   async backward(error: unknown): Promise<void> {
-    const { log, rules, observer } = this.#world
+    const { log, rules, observer } = this.#context
     const { undoing, results } = log.saga(this.#id)
     if (undoing === undefined) {
       const steps = [...rules.toUndo(this.#begun, new Set(Object.keys(results)))]
@@ -125,7 +125,7 @@ export class SagaRun {
       for (const step of this.#named(rules.undoable(this.#steps, left))) {
         if (begun.has(step.name)) continue
         begun.add(step.name)
-        running.add(this.#undo(step))
+        running.add(this.#compensate(step))
       }
     } while (await running.next())
     assert(
@@ -136,7 +136,7 @@ export class SagaRun {
 
   /** The steps that may begin once these are done, and that the log does not have in flight yet. */
   #unannounced(done: ReadonlySet<string>): readonly string[] {
-    const { log, rules } = this.#world
+    const { log, rules } = this.#context
     const { inFlight = [] } = log.saga(this.#id)
     return rules.ready(this.#steps, done).filter((step) => !inFlight.includes(step))
   }
@@ -146,9 +146,9 @@ export class SagaRun {
   }
 
   /** Runs one step until it succeeds or has failed often enough. Rejects only if the log fails. */
-  async #run(step: PlannedStep, over: Signal): Promise<void> {
-    const { observer, tracer } = this.#world
-    const run = (): Promise<unknown> => step.run(this.#callOf(step, this.#givenUp))
+  async #run(step: PlannedStep, deadline: Signal): Promise<void> {
+    const { observer, tracer } = this.#context
+    const run = (): Promise<unknown> => step.run(this.#callOf(step, this.#aborted))
     let result: unknown
     for (let attempt = 1; ; attempt++) {
       try {
@@ -156,34 +156,34 @@ export class SagaRun {
         break
       } catch (error) {
         observer.failed(this.#id, step.name, error)
-        if (attempt >= step.attempts) return this.#givenUp.cancel(error)
-        await this.#pause(attempt, this.#givenUp).catch(() => undefined)
-        if (this.#givenUp.aborted || over.aborted) return
+        if (attempt >= step.attempts) return this.#aborted.cancel(error)
+        await this.#pause(attempt, this.#aborted).catch(() => undefined)
+        if (this.#aborted.aborted || deadline.aborted) return
       }
     }
-    // After `over`, the answer is too late: the step is being undone already.
-    if (!over.aborted) await this.#store(step.name, result)
+    // After `deadline`, the response is too late: the step is being compensated already.
+    if (!deadline.aborted) await this.#store(step.name, result)
   }
 
   /** A result that cannot be stored ends the saga. Another attempt would return the same. */
   async #store(step: string, returned: unknown): Promise<void> {
-    const { log, observer } = this.#world
+    const { log, observer } = this.#context
     let result: unknown
     try {
       result = asStored(returned)
     } catch (error) {
       this.#unstored.set(step, returned)
       observer.failed(this.#id, step, error)
-      return this.#givenUp.cancel(error)
+      return this.#aborted.cancel(error)
     }
     const done = new Set([...Object.keys(log.saga(this.#id).results), step])
-    const next = this.#givenUp.aborted ? [] : this.#unannounced(done)
+    const next = this.#aborted.aborted ? [] : this.#unannounced(done)
     await log.write({ type: 'done', id: this.#id, step, result, next })
     this.#done.add(step)
   }
 
-  async #undo(step: PlannedStep): Promise<void> {
-    const { log, observer, closing, tracer } = this.#world
+  async #compensate(step: PlannedStep): Promise<void> {
+    const { log, observer, closing, tracer } = this.#context
     for (let attempt = 1; ; attempt++) {
       // A compensation must not get the aborted signal of the steps, or no request of it could succeed.
       const stopped = new Cancellation()
@@ -209,18 +209,18 @@ export class SagaRun {
   }
 
   #callOf({ name }: PlannedStep, { signal }: Cancellation): StepCall {
-    const { input, results } = this.#world.log.saga(this.#id)
+    const { input, results } = this.#context.log.saga(this.#id)
     return { key: `${this.#id}/${name}`, input, results, signal }
   }
 
   #pause(attempt: number, signal: Signal): Promise<void> {
-    const { clock, rules } = this.#world
+    const { clock, rules } = this.#context
     const pauseMs = backoffMs(rules.backoff ?? retryBackoff, attempt - 1, jitterOf(clock))
     return clock.sleep(pauseMs, { signal, background: true })
   }
 }
 
-/** Work that goes on at the same time. */
+/** A set of concurrent tasks. */
 class Tasks {
   readonly #running = new Set<Promise<void>>()
   #failure: { readonly error: unknown } | undefined

@@ -1,11 +1,11 @@
 /**
- * Steps in several places that happen all, or are undone.
+ * The saga engine: steps across several systems that all complete, or are compensated.
  *
- * No row stays locked between two steps, so a saga may take days, and its places may be anything with
- * an address. The price: everybody can see a saga that is half done.
+ * No row stays locked between two steps, so a saga may take days, and a step may call any remote system. The
+ * price is isolation: others can see a half-finished saga.
  *
- * The log knows how far each saga is. After a crash the next life goes on where the log ends. So every
- * step and every undoing can be called again with the same key.
+ * The log holds each saga's progress. After a crash, the next incarnation resumes from the log. So every step
+ * and every compensation can be called again with the same key.
  *
  * Source: Garcia-Molina and Salem, 'Sagas', 1987.
  */
@@ -19,10 +19,10 @@ import {
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { leavingTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
-import { aClock, anyWait, atLeast, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
-import { deadlineOf, mistakeIn } from '../core/timeout.ts'
+import { deadlineOf, invalidTimeoutError } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkCoordinatorName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -37,34 +37,34 @@ import {
   type SagaStore,
   type UnfinishedSaga,
 } from './saga-log.ts'
-import { SagaRun, type SagaWorld } from './saga-run.ts'
+import { SagaRun, type SagaContext } from './saga-run.ts'
 
-/** Says what an engine works with. */
+/** Options of a `Sagas` engine. */
 export interface SagasOptions extends WithLabRules<SagaRules> {
   /** The name of this engine. No two running engines may share a name. */
   readonly name: string
-  /** Every saga that may run, and every one that an earlier life has not finished. */
+  /** Every saga that may run, and every one that an earlier incarnation has not finished. */
   readonly sagas: readonly Pick<Saga<never>, 'name' | 'steps'>[]
   /** Must survive a restart. Only one engine can use it. */
   readonly store: SagaStore
-  /** The longest time that `run` waits until everything is undone. Default: 5 s. */
+  /** How long `run` waits for compensation to finish. Default: 5 s. */
   readonly patienceMs?: Milliseconds
-  /** The most sagas at the same time. Default: 10,000. */
+  /** The maximum number of concurrent sagas. Default: 10,000. */
   readonly runningMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: SagaObserver
-  /** A tracer of OpenTelemetry. Each saga gets a span, and each call of a step gets a child. */
+  /** An OpenTelemetry tracer. Each saga gets a span, and each call of a step gets a child. */
   readonly tracer?: Tracer
 }
 
 /** Options of one saga. */
 export interface SagaOptions {
   /**
-   * Everything is undone if the steps are not done after this time. The same time counts anew after a
-   * restart. Default: 60 s.
+   * The saga compensates if the steps are not done after this time. The timeout starts over after a restart.
+   * Default: 60 s.
    */
   readonly timeoutMs?: Milliseconds
-  /** Undoes everything when it is aborted before the last step is done. */
+  /** Compensates the saga if it is aborted before the last step is done. */
   readonly signal?: Signal
 }
 
@@ -74,20 +74,20 @@ export interface Finished<Results> {
   readonly results: Results
 }
 
-/** What a saga begins with in this life. */
+/** A saga's initial state in this incarnation. */
 interface Start {
-  /** The steps that an earlier life may have begun. */
+  /** The steps that an earlier incarnation may have begun. */
   readonly inFlight: readonly string[]
   readonly signal?: Signal | undefined
 }
 
-/** Runs sagas, and brings them to their end after every crash. */
+/** Runs sagas, and resumes them after every crash. */
 export class Sagas {
   readonly #options: SagasOptions
   readonly #clock: InterruptibleClock
-  readonly #world: SagaWorld & { readonly log: SagaLog }
+  readonly #context: SagaContext & { readonly log: SagaLog }
   readonly #issuer: SagaIssuer
-  readonly #life: string
+  readonly #incarnation: string
   readonly #closing = new Cancellation()
   /** Everything that `close` waits for. */
   readonly #tasks = new Set<Promise<unknown>>()
@@ -96,7 +96,7 @@ export class Sagas {
   #refusal: TxError | undefined
 
   /**
-   * Reads the log, and goes on with what an earlier life left behind. New sagas need not wait for that.
+   * Reads the log, and resumes the unfinished sagas. New sagas need not wait for that.
    *
    * @throws {TxError} `invalid-option` or `log-unreadable`.
    */
@@ -105,9 +105,9 @@ export class Sagas {
       name: option.required(option.text),
       sagas: option.required(option.having('find')),
       store: option.required(option.having('newLife', 'append')),
-      patienceMs: anyWait,
+      patienceMs: anyDuration,
       runningMax: atLeast(0),
-      clock: aClock,
+      clock: clockRule,
       observer: option.any,
       tracer: option.having('startActiveSpan'),
     })
@@ -122,21 +122,21 @@ export class Sagas {
     this.#options = options
     this.#clock = clock
     this.#issuer = { kind: 'log', name: options.name, store: store.id }
-    this.#life = store.newLife()
+    this.#incarnation = store.newLife()
     const log = new SagaLog(store)
     const closing = this.#closing
-    this.#world = { log, clock, rules, observer, closing, tracer }
+    this.#context = { log, clock, rules, observer, closing, tracer }
     const left = log.sagas.map((saga) => ({ saga, steps: this.#stepsOf(saga) }))
     for (const { saga, steps } of left) {
-      // Nobody waits for the end. The observer hears of it.
+      // No caller awaits the result. The observer is notified.
       const resumed = { inFlight: saga.inFlight ?? [] }
-      this.#task(this.#carryOut(saga.id, steps, resumed)).catch(() => undefined)
+      this.#task(this.#execute(saga.id, steps, resumed)).catch(() => undefined)
     }
   }
 
-  /** The sagas that have not ended, with what is done of them. */
+  /** The unfinished sagas, with their progress. */
   get unfinished(): readonly UnfinishedSaga[] {
-    return this.#world.log.sagas.map(({ id, saga, input, results, undoing }) => ({
+    return this.#context.log.sagas.map(({ id, saga, input, results, undoing }) => ({
       id,
       saga,
       input,
@@ -146,13 +146,13 @@ export class Sagas {
   }
 
   /**
-   * Whether the key of a step belongs to a saga of this engine that has ended, so that no compensation of
-   * it can come any more. `SqlFences.removeOlderThan` asks this.
+   * Whether the key of a step belongs to a saga of this engine that has ended, so that no compensation of it
+   * can come any more. `SqlFences.removeOlderThan` calls this.
    */
   hasEnded(key: string): boolean {
     const id = ownSagaIn(key, this.#issuer)
     // After a close or a failure, this engine does not know what its successor has begun.
-    return this.#refusal === undefined && id !== undefined && !this.#world.log.has(id)
+    return this.#refusal === undefined && id !== undefined && !this.#context.log.has(id)
   }
 
   /**
@@ -160,9 +160,9 @@ export class Sagas {
    *
    * | error | what is left |
    * |---|---|
-   * | `rolled-back` | nothing: all steps were undone |
-   * | `rolling-back` | some steps are not undone yet, because their undoing fails. It is repeated |
-   * | `outcome-unknown` | the log failed, or the engine was closed. The next life brings the saga to its end |
+   * | `rolled-back` | nothing: all steps were compensated |
+   * | `rolling-back` | some steps are not compensated yet, because their compensation fails. It is retried |
+   * | `outcome-unknown` | the log failed, or the engine was closed. The next incarnation finishes the saga |
    *
    * @throws {TxError}
    */
@@ -173,15 +173,15 @@ export class Sagas {
   ): Promise<Finished<Results>> {
     if (this.#refusal !== undefined) throw this.#refusal
     const { timeoutMs, signal } = options
-    const mistake = mistakeIn(timeoutMs)
-    if (mistake !== undefined) throw mistake
+    const invalid = invalidTimeoutError(timeoutMs)
+    if (invalid !== undefined) throw invalid
     const { runningMax = 10_000, sagas } = this.#options
-    const { log, rules } = this.#world
+    const { log, rules } = this.#context
     if (log.count >= runningMax)
       throw new TxError('overloaded', `${runningMax} sagas have not ended yet`)
     if (!sagas.some(({ steps }) => steps === saga.steps))
       throw new TxError('invalid-option', `'${saga.name}' is not among the sagas of this engine`)
-    const id = sagaId(this.#issuer, this.#life, this.#next++)
+    const id = sagaId(this.#issuer, this.#incarnation, this.#next++)
     const begun = log.write({
       type: 'begun',
       id,
@@ -190,11 +190,11 @@ export class Sagas {
       next: rules.ready(saga.steps, new Set()),
       ...(timeoutMs !== undefined && { timeoutMs }),
     })
-    const ended = begun.then(() => this.#carryOut(id, saga.steps, { inFlight: [], signal }))
+    const ended = begun.then(() => this.#execute(id, saga.steps, { inFlight: [], signal }))
     try {
       return { id, results: saga.resultsOf(await this.#task(ended)) }
     } catch (error) {
-      throw this.#told(id, error)
+      throw this.#callerError(id, error)
     }
   }
 
@@ -203,22 +203,22 @@ export class Sagas {
     this.#refusal ??= new TxError('closed', 'the engine of the sagas is closed')
     this.#closing.cancel(this.#refusal)
     while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
-    await this.#world.log.close()
+    await this.#context.log.close()
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close()
   }
 
-  /** Brings a saga to its end, and returns the results of its steps. */
-  #carryOut(
+  /** Runs a saga to completion, and returns the results of its steps. */
+  #execute(
     id: string,
     steps: readonly PlannedStep[],
     start: Start,
   ): Promise<UnfinishedSaga['results']> {
-    const { log, tracer } = this.#world
+    const { log, tracer } = this.#context
     const about = { transaction: id, saga: log.saga(id).saga }
-    // A saga outlives the transactions of whoever has started it.
+    // A saga outlives the transactions of its caller.
     return leavingTransactions(() =>
       traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, start)),
     )
@@ -229,8 +229,8 @@ export class Sagas {
     steps: readonly PlannedStep[],
     { inFlight, signal }: Start,
   ): Promise<UnfinishedSaga['results']> {
-    const { log } = this.#world
-    const run = new SagaRun(id, steps, inFlight, this.#world)
+    const { log } = this.#context
+    const run = new SagaRun(id, steps, inFlight, this.#context)
     const { undoing, timeoutMs = 60_000 } = log.saga(id)
     if (undoing === undefined) {
       const deadline = deadlineOf(this.#clock, timeoutMs, signal)
@@ -240,13 +240,13 @@ export class Sagas {
         this.#end(id, 'done')
         return results
       }
-      return await this.#undo(id, run, forward.error)
+      return await this.#compensate(id, run, forward.error)
     }
-    return await this.#undo(id, run, new Error(undoing.why))
+    return await this.#compensate(id, run, new Error(undoing.why))
   }
 
-  /** Undoes a saga. Rejects once everything is undone, or when that takes too long. */
-  async #undo(id: string, run: SagaRun, cause: unknown): Promise<never> {
+  /** Compensates a saga. Rejects once that is complete, or takes too long. */
+  async #compensate(id: string, run: SagaRun, cause: unknown): Promise<never> {
     const undone = this.#task(run.backward(cause).then(() => this.#end(id, 'undone')))
     const { patienceMs = 5_000 } = this.#options
     const why = messageOf(cause)
@@ -256,10 +256,10 @@ export class Sagas {
     throw new TxError('rolling-back', `some steps are not undone yet: ${why}`, about)
   }
 
-  /** A lost record costs the next life one look at a saga that has nothing left to do. */
+  /** A lost record only makes the next incarnation recheck a saga that has nothing left to do. */
   #end(id: string, end: 'done' | 'undone'): void {
-    this.#world.log.write({ type: 'ended', id }).catch(() => undefined)
-    this.#world.observer.ended(id, end)
+    this.#context.log.write({ type: 'ended', id }).catch(() => undefined)
+    this.#context.observer.ended(id, end)
   }
 
   #task<Value>(task: Promise<Value>): Promise<Value> {
@@ -269,8 +269,8 @@ export class Sagas {
     return task
   }
 
-  /** What the caller hears of an error. */
-  #told(id: string, error: unknown): unknown {
+  /** Maps an error to the one that the caller gets. */
+  #callerError(id: string, error: unknown): unknown {
     if (error instanceof SagaLogFailure) {
       const text = `${error.message}. Open the engine again`
       this.#refusal ??= new TxError('log-failed', text, { cause: error })
@@ -279,7 +279,7 @@ export class Sagas {
     return new TxError('outcome-unknown', text, { cause: error, transaction: id })
   }
 
-  /** The steps of a saga of an earlier life. */
+  /** The steps of a saga of an earlier incarnation. */
   #stepsOf({ id, saga, results, undoing, inFlight = [] }: LoggedSaga): readonly PlannedStep[] {
     const steps = this.#options.sagas.find(({ name }) => name === saga)?.steps
     if (steps === undefined)

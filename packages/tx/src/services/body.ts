@@ -1,7 +1,7 @@
 import { ServiceError } from './service-error.ts'
 import { bodyLengthMax } from './wire.ts'
 
-/** The body of an order, and of its answer. */
+/** The body of a coordinator's phase-two or recovery request (an 'order'), and of its response. */
 export interface OrderBody {
   readonly token: string
 }

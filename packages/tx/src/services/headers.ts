@@ -1,26 +1,29 @@
-/** What a service needs of a request. Those of `node:http`, Express, Fastify, `fetch` and our framework fit. */
+/**
+ * The request interface that a service needs. Those of `node:http`, Express, Fastify, `fetch` and our
+ * framework fit.
+ */
 export interface IncomingRequest {
   readonly headers:
     | Readonly<Record<string, string | readonly string[] | undefined>>
     | (Iterable<[string, string]> & { get(name: string): string | null })
 }
 
-/** What a service needs of a response, whose head must not have been sent yet. */
+/** The response interface that a service needs. Its headers must not have been sent yet. */
 export interface OutgoingResponse {
   setHeader(name: string, value: string): unknown
 }
 
-type Fetched = Extract<IncomingRequest['headers'], Iterable<unknown>>
+type FetchHeaders = Extract<IncomingRequest['headers'], Iterable<unknown>>
 
-function isFetched(headers: IncomingRequest['headers']): headers is Fetched {
+function isFetchHeaders(headers: IncomingRequest['headers']): headers is FetchHeaders {
   return typeof headers['get'] === 'function'
 }
 
-/** `name` has small letters. */
+/** `name` must be lowercase. */
 export function headerOf({ headers }: IncomingRequest, name: string): string | undefined {
-  return (isFetched(headers) ? headers.get(name) : headers[name]?.toString()) ?? undefined
+  return (isFetchHeaders(headers) ? headers.get(name) : headers[name]?.toString()) ?? undefined
 }
 
 export function allHeadersOf({ headers }: IncomingRequest): object {
-  return isFetched(headers) ? Object.fromEntries(headers) : headers
+  return isFetchHeaders(headers) ? Object.fromEntries(headers) : headers
 }

@@ -1,18 +1,18 @@
 /** Reaches a service over HTTP. Every request goes to the configured origin, and no redirect is followed. */
 import type { AbortSignal } from '@lockstep/process'
 import { Deadline, messageOf, option } from '@lockstep/process/async'
-import { aClock, checkTxOptions } from '../core/options.ts'
-import { aTimeout } from '../core/timeout.ts'
+import { clockRule, checkTxOptions } from '../core/options.ts'
+import { timeoutRule } from '../core/timeout.ts'
 import { TxError } from '../core/tx-error.ts'
 import { asText, tokenIn } from './body.ts'
-import { failure } from './orders.ts'
-import { aSecret, aServiceName } from './secrets.ts'
+import { failure } from './phase-two.ts'
+import { secretRule, serviceNameRule } from './secrets.ts'
 import type { Call } from './service-branch.ts'
 import { type Link, ServiceResource, type ServiceResourceOptions } from './service-resource.ts'
-import { aTraceContext, type TraceContext, traceHeaders } from './trace-context.ts'
-import { type Order, transactionHeader, voteHeader } from './wire.ts'
+import { traceContextRule, type TraceContext, traceHeaders } from './trace-context.ts'
+import { type PhaseTwoRequest, transactionHeader, voteHeader } from './wire.ts'
 
-/** What this file uses of a `Response`. */
+/** The subset of a `Response` that this file uses. */
 interface Reply {
   readonly ok: boolean
   readonly status: number
@@ -20,7 +20,7 @@ interface Reply {
   readonly body: AsyncIterable<Uint8Array> | null
 }
 
-/** What this file uses of a `RequestInit`. */
+/** The subset of a `RequestInit` that this file uses. */
 interface Init {
   readonly headers?: unknown
   readonly signal?: AbortSignal | null | undefined
@@ -42,11 +42,11 @@ interface Platform {
 
 const platform = globalThis as unknown as Platform
 
-/** The platform's `fetch`, for a text as its first argument. */
+/** The platform's `fetch`, for a string as its first argument. */
 export type Fetch = typeof globalThis extends {
-  readonly fetch: (url: string, init?: infer Given) => infer Answer
+  readonly fetch: (url: string, init?: infer Given) => infer Result
 }
-  ? (url: string, init?: Given) => Answer
+  ? (url: string, init?: Given) => Result
   : (url: string, init?: object) => Promise<unknown>
 
 /** Calls one service in one transaction. */
@@ -54,17 +54,18 @@ export interface ServiceSession {
   /**
    * Like the global `fetch`, with a path such as `/sell` that is appended to the service's `url`.
    *
-   * The work of a response with a status of 2xx ends as the transaction does. That of any other response is
-   * rolled back. If no vote comes, this rejects, and the transaction rolls back even if the error is caught.
+   * The work of a response with a status of 2xx commits or rolls back with the transaction. That of any other
+   * response is rolled back. If no vote comes, this rejects, and the transaction rolls back even if the error
+   * is caught.
    */
   readonly fetch: Fetch
 }
 
-/** Says where a service is. */
+/** The address and connection options of a remote service. */
 export interface RemoteServiceOptions extends ServiceResourceOptions {
-  /** The service, or the load balancer before its replicas. Use `https:` unless the network is private. */
+  /** The service, or the load balancer in front of its replicas. Use `https:` unless the network is private. */
   readonly url: string
-  /** The path at which the service calls `answer`. Default: `/lockstep`. */
+  /** The path for phase-two requests, at which the service calls `answer`. Default: `/lockstep`. */
   readonly orderPath?: string
   /** Sends all requests, for example with a client certificate. Default: the global `fetch`. */
   readonly fetch?: Fetch
@@ -82,14 +83,14 @@ export type RemoteService = ServiceResource<ServiceSession>
  */
 export function remoteService(options: RemoteServiceOptions): RemoteService {
   checkTxOptions(options, {
-    name: aServiceName,
+    name: serviceNameRule,
     url: (url) => (isBase(url) ? undefined : 'an http: or https: URL without a login or a query'),
-    secret: aSecret,
+    secret: secretRule,
     orderPath: option.text,
-    orderTimeoutMs: aTimeout,
+    orderTimeoutMs: timeoutRule,
     fetch: option.callback,
-    traceContext: aTraceContext,
-    clock: aClock,
+    traceContext: traceContextRule,
+    clock: clockRule,
   })
   return new ServiceResource(new HttpLink(options), options)
 }
@@ -101,14 +102,14 @@ class HttpLink implements Link<ServiceSession> {
   readonly #options: RemoteServiceOptions
   /** Ends with a slash. */
   readonly #base: string
-  readonly #orderUrl: string
+  readonly #phaseTwoUrl: string
   readonly #send: Send
 
   constructor(options: RemoteServiceOptions) {
     const { url, orderPath = '/lockstep', fetch } = options
     this.#options = options
     this.#base = new platform.URL(url).href.replace(/\/?$/, '/')
-    this.#orderUrl = this.#urlOf(orderPath)
+    this.#phaseTwoUrl = this.#urlOf(orderPath)
     this.#send = (to, init) =>
       ((fetch as Send | undefined) ?? platform.fetch)(to, { ...init, ...noRedirects })
   }
@@ -125,30 +126,30 @@ class HttpLink implements Link<ServiceSession> {
         const signal = own && ending ? platform.AbortSignal.any([own, ending]) : (own ?? ending)
         const reply = await this.#send(url, { ...init, headers, signal }).catch(withReason)
         const vote = reply.headers.get(voteHeader) ?? undefined
-        return { isOk: reply.ok, vote, value: reply, describe: () => described(reply) }
+        return { isOk: reply.ok, vote, value: reply, describe: () => describeResponse(reply) }
       })
     }
     const session: unknown = { fetch }
     return session as ServiceSession
   }
 
-  async deliver(token: string, { ms: timeoutMs }: Order): Promise<string> {
+  async deliver(token: string, { ms: timeoutMs }: PhaseTwoRequest): Promise<string> {
     const { name, clock } = this.#options
     const late = (): Error => new Error(`no answer within ${timeoutMs} ms`)
     const deadline = new Deadline({ timeoutMs, clock, late, background: true })
     try {
-      const reply = await this.#send(this.#orderUrl, {
+      const reply = await this.#send(this.#phaseTwoUrl, {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: `{"token":"${token}"}`,
         signal: deadline.signal,
       }).catch(withReason)
-      if (!reply.ok) throw new Error(await described(reply))
+      if (!reply.ok) throw new Error(await describeResponse(reply))
       return await tokenIn(reply.body)
     } catch (cause) {
-      // Frees the connection of an answer that was not read to its end.
+      // Frees the connection of a response that was not read to its end.
       deadline.cancel(cause)
-      const text = `'${name}' did not take an order at ${this.#orderUrl}: ${messageOf(cause)}`
+      const text = `'${name}' did not take an order at ${this.#phaseTwoUrl}: ${messageOf(cause)}`
       throw new TxError('outcome-unknown', text, { cause })
     } finally {
       deadline.clear()
@@ -179,7 +180,7 @@ function withReason(error: unknown): never {
 }
 
 /** The status of a response, and the beginning of its body. The rest is dropped. */
-async function described({ status, body }: Reply): Promise<string> {
+async function describeResponse({ status, body }: Reply): Promise<string> {
   try {
     for await (const chunk of body ?? [])
       return failure(`status ${status}, ${asText(chunk.subarray(0, 1_000))}`).failed

@@ -1,26 +1,27 @@
-/** What a caller knows of one call when it has ended. */
+/** The outcome of one call, as its caller sees it. */
 interface CallEnd {
-  /** Whether the service answered with success. */
+  /** Whether the service responded with success. */
   readonly isOk: boolean
-  /** `missing` unless the answer has a vote that was signed for this call. */
+  /** `missing` unless the response has a vote that was signed for this call. */
   readonly vote: 'yes' | 'failed' | 'missing'
 }
 
 /** The decisions on which a transaction across services rests. A flaw of the lab replaces one of them. */
 export interface ServiceRules {
   /**
-   * What becomes of the parts of a call.
+   * What becomes of the branches of a call.
    *
-   * - `count`: they end as the transaction does.
-   * - `discard`: they are rolled back, and the transaction may go on, because the program sees the failure.
-   * - `doom`: the whole transaction rolls back. Without a vote nobody knows what the service has done, and
-   *   parts that no vote has named never commit. A success whose work has failed would look like a whole
-   *   commit to the program.
+   * - `count`: they share the transaction's outcome.
+   * - `discard`: they are rolled back, and the transaction may continue, because the application sees the
+   *   failure.
+   * - `doom`: the transaction becomes rollback-only. Without a vote nobody knows what the service has done,
+   *   and branches that no vote has named never commit. A success whose work has failed would look like a
+   *   whole commit to the application.
    */
   afterCall(end: CallEnd): 'count' | 'discard' | 'doom'
   /**
-   * Whether a service passes a scan of recovery on to a service that it calls. The coordinator knows only its
-   * own resources, so nobody else would find the parts there. `via` are the services that have it already.
+   * Whether a service forwards a recovery scan to a service that it calls. The coordinator knows only its own
+   * resources, so nobody else would find the branches there. `via` are the services that have it already.
    */
   passesOn(next: string, via: readonly string[]): boolean
 }

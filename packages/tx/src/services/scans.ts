@@ -1,14 +1,15 @@
 /**
- * A scan of recovery floods the services. Each one works on a scan once, however many ways lead to it, so a scan
+ * A recovery scan floods the services. Each one handles a scan once, however many paths lead to it, so a scan
  * takes one request for each pair of a service and a service that it calls.
  *
- * The id of a scan travels as the first item of `via`. An earlier release takes it for a name, and passes it on.
+ * The id of a scan travels as the first item of `via`. An earlier release takes it for a name, and passes it
+ * on.
  */
 import type { Clock, Milliseconds } from '@lockstep/process'
-import { uniqueText } from '../core/jitter.ts'
+import { randomId } from '../core/jitter.ts'
 import { hopsMax } from './wire.ts'
 
-/** How a scan has come to a service. */
+/** A recovery scan's route so far, and its timeout. */
 export interface Scan {
   readonly via: readonly string[]
   readonly ms: Milliseconds
@@ -20,14 +21,14 @@ const shortestMs: Milliseconds = 5
 const rememberedMax = 10_000
 
 export function newScan(clock: Clock, ms: Milliseconds): Scan {
-  return { via: [uniqueText(clock, 'tx scan').padStart(idLength, '-')], ms }
+  return { via: [randomId(clock, 'tx scan').padStart(idLength, '-')], ms }
 }
 
 function idOf({ via: [first] }: Scan): string | undefined {
   return first?.length === idLength ? first : undefined
 }
 
-/** A scan as a service passes it on. One with an id may take any number of hops, and keeps the last ones. */
+/** The scan to forward downstream. One with an id may take any number of hops, and keeps the last ones. */
 export function passedOn(scan: Scan, service: string): Scan {
   const via = [...scan.via, service]
   const isFull = idOf(scan) !== undefined && via.length > hopsMax
@@ -39,46 +40,47 @@ export function hasHopsLeft(scan: Scan): boolean {
   return idOf(scan) === undefined ? scan.via.length < hopsMax : scan.ms > shortestMs
 }
 
-interface Seen {
+interface SeenScan {
   readonly sender: string | undefined
   readonly answer: Promise<unknown>
   readonly untilMs: Milliseconds
 }
 
-/** The scans that have reached one service lately. */
+/** Deduplicates the scans that have recently reached one service. */
 export class Scans {
   readonly #clock: Clock
-  readonly #seen = new Map<string, Seen>()
+  readonly #seen = new Map<string, SeenScan>()
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   /**
-   * Works on a scan unless another service has brought it before: that one gets the findings, and this one
-   * `nothing`. A repeated request of the same sender gets the same answer.
+   * Handles a scan unless another service has sent it before: that one gets the findings, and this one
+   * `nothing`. A repeated request of the same sender gets the same response.
    */
-  once<Answer>(
+  once<Result>(
     subject: string,
     scan: Scan,
-    nothing: Answer,
-    work: () => Promise<Answer>,
-  ): Promise<Answer> {
+    nothing: Result,
+    work: () => Promise<Result>,
+  ): Promise<Result> {
     const id = idOf(scan)
     if (id === undefined) return work()
     const now = this.#clock.elapsed()
     for (const [other, { untilMs }] of this.#seen) {
-      // The later ones are mostly younger. A flood makes room, because a refusal would stop every caller's recovery.
+      // Later entries are mostly younger. Overflow evicts, because a refusal would stop every caller's
+      // recovery.
       if (untilMs >= now && this.#seen.size < rememberedMax) break
       this.#seen.delete(other)
     }
     const sender = scan.via.at(-1)
     const seen = this.#seen.get(id + subject)
     if (seen !== undefined) {
-      return seen.sender === sender ? (seen.answer as Promise<Answer>) : Promise.resolve(nothing)
+      return seen.sender === sender ? (seen.answer as Promise<Result>) : Promise.resolve(nothing)
     }
-    const answer = work()
-    this.#seen.set(id + subject, { sender, answer, untilMs: now + scan.ms })
-    return answer
+    const response = work()
+    this.#seen.set(id + subject, { sender, answer: response, untilMs: now + scan.ms })
+    return response
   }
 }

@@ -1,10 +1,10 @@
 import type { OptionRule } from '@lockstep/process/async'
 import { ServiceError } from './service-error.ts'
-import { Key, type Use } from './token.ts'
+import { Key, type TokenUse } from './token.ts'
 
 /**
- * The secrets of a service's callers, by the name of the coordinator whose transactions they may bring. A name
- * may end in `*`. A list admits several callers, or an old and a new secret.
+ * The secrets of a service's callers, by the name of the coordinator whose transactions they may propagate. A
+ * name may end in `*`. A list admits several callers, or an old and a new secret.
  */
 export type Secrets = Readonly<Record<string, string | readonly string[]>>
 
@@ -12,15 +12,15 @@ const secretMin = 16
 const isSecret = (value: unknown): boolean =>
   typeof value === 'string' && value.trim().length >= secretMin
 
-export const aSecret: OptionRule = (value) =>
+export const secretRule: OptionRule = (value) =>
   isSecret(value) ? undefined : `a random text of at least ${secretMin} characters`
 
-export const aServiceName: OptionRule = (value) =>
+export const serviceNameRule: OptionRule = (value) =>
   typeof value === 'string' && /^[\w-]{1,24}$/.test(value)
     ? undefined
     : "1 to 24 letters, digits, '_' and '-'"
 
-export const someSecrets: OptionRule = (value) => {
+export const secretsRule: OptionRule = (value) => {
   const entries = Array.isArray(value) ? [] : Object.entries(Object(value) as object)
   const isValid = ([name, secrets]: readonly [string, unknown]): boolean =>
     /^(?:[\w.-]+\*?|\*)$/.test(name) && [secrets].flat().every(isSecret)
@@ -29,14 +29,14 @@ export const someSecrets: OptionRule = (value) => {
     : `an object with the names of coordinators, each with random texts of at least ${secretMin} characters`
 }
 
-/** Whoever holds one secret. */
+/** A caller, identified by its secret. */
 export interface Caller {
   readonly key: Key
   /** @throws {ServiceError} `forbidden`. */
-  mustSpeakFor(coordinator: string): void
+  authorize(coordinator: string): void
 }
 
-/** Everybody whom a service admits. */
+/** The callers that a service admits. */
 export class Callers {
   readonly #service: string
   readonly #callers: readonly Caller[]
@@ -49,7 +49,7 @@ export class Callers {
     this.#service = service
     this.#callers = Array.from(names, ([secret, patterns]) => ({
       key: new Key(service, secret),
-      mustSpeakFor: (coordinator) => {
+      authorize: (coordinator) => {
         if (patterns.some((pattern) => fits(coordinator, pattern))) return
         const text = `'${service}' does not accept this secret for the coordinator '${coordinator}'`
         throw new ServiceError('forbidden', text)
@@ -58,11 +58,11 @@ export class Callers {
   }
 
   /**
-   * Finds who has signed a token.
+   * Finds the caller that signed a token.
    *
    * @throws {ServiceError} `too-large` or `unauthenticated`.
    */
-  signerOf(use: Use, token: string, lengthMax: number): Caller {
+  signerOf(use: TokenUse, token: string, lengthMax: number): Caller {
     if (token.length > lengthMax)
       throw new ServiceError('too-large', `a token may have ${lengthMax} characters`)
     const caller = this.#callers.find(({ key }) => key.hasSigned(use, token))

@@ -1,70 +1,70 @@
 import type { AbortSignal, Clock } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
-import { uniqueText } from '../core/jitter.ts'
+import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { type Key, messageIn } from './token.ts'
 import {
-  type Ending,
+  type BranchDecision,
   headerLengthMax,
   hopsMax,
   type Join,
-  type Part,
-  partsLengthMax,
+  type PreparedBranch,
+  branchesLengthMax,
   type Vote,
   voteSchema,
 } from './wire.ts'
 
-/** The answer of a service to a request of the program. */
-export interface Answered<Value> {
+/** A service's response to an application request. */
+export interface CallResponse<Value> {
   readonly isOk: boolean
   readonly vote: string | undefined
   readonly value: Value
-  /** Says what came instead of a vote. */
+  /** Describes a response that has no vote. */
   readonly describe: () => Promise<string>
 }
 
 /** Makes one request in the transaction. `send` delivers the token, and brings back the vote. */
 export type Call = <Value>(
-  send: (token: string, signal: AbortSignal | undefined) => Promise<Answered<Value>>,
+  send: (token: string, signal: AbortSignal | undefined) => Promise<CallResponse<Value>>,
 ) => Promise<Value>
 
-/** What a branch needs of its resource. */
-export interface BranchHome<Session> {
+/** The resource's services for a branch. */
+export interface BranchContext<Session> {
   readonly name: string
   readonly key: Key
   readonly clock: Clock
   readonly rules: ServiceRules
   sessionOf(call: Call): Session
-  end(ending: Ending): Promise<BranchEnd>
+  end(ending: BranchDecision): Promise<BranchEnd>
 }
 
-/** The calls of one transaction to one service. Each has prepared its parts before it was answered. */
+/** The calls of one transaction to one service. Each has prepared its branches before its response. */
 export class ServiceBranch<Session> implements Branch<Session> {
   readonly session: Session
   readonly #options: BranchOptions
-  readonly #home: BranchHome<Session>
+  readonly #context: BranchContext<Session>
   readonly #tx: string
-  /** What the votes have named, in their order. Only these parts can commit. */
-  readonly #parts: Part[] = []
+  /** The branches that the votes have named, in order. Only these can commit. */
+  readonly #branches: PreparedBranch[] = []
   #inFlight = 0
   #isOpen = true
-  #doom: Error | undefined
+  #rollbackOnly: Error | undefined
 
-  constructor(options: BranchOptions, home: BranchHome<Session>) {
+  constructor(options: BranchOptions, context: BranchContext<Session>) {
     this.#options = options
-    this.#home = home
+    this.#context = context
     this.#tx = options.id.slice(0, options.id.lastIndexOf('/'))
-    this.session = home.sessionOf((send) => this.#call(send))
+    this.session = context.sessionOf((send) => this.#call(send))
   }
 
   async changes(): Promise<string | undefined> {
     this.#isOpen = false
-    if (this.#doom !== undefined) throw this.#doom
+    if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     if (this.#inFlight > 0)
       throw new TxError('rolled-back', 'the work ended before one of its calls')
-    return this.#parts.length === 0 ? undefined : JSON.stringify(this.#parts)
+    return this.#branches.length === 0 ? undefined : JSON.stringify(this.#branches)
   }
 
   prepare(): Promise<void> {
@@ -72,31 +72,34 @@ export class ServiceBranch<Session> implements Branch<Session> {
   }
 
   quickVote(): (() => Promise<string>) | undefined {
-    return this.#parts.length === 0 ? undefined : async () => (await this.changes()) ?? ''
+    return this.#branches.length === 0 ? undefined : async () => (await this.changes()) ?? ''
   }
 
   async commit(): Promise<void> {
-    if (this.#parts.length === 0) return
-    const end = await this.#home.end({ tx: this.#tx, decision: 'commit', parts: this.#parts })
+    if (this.#branches.length === 0) return
+    const end = await this.#context.end({ tx: this.#tx, decision: 'commit', parts: this.#branches })
     if (end !== 'committed') throw new TxError('outcome-unknown', `the parts are ${end}`)
   }
 
-  /** Ends only the named parts. Another call of the same transaction may have parts there that must stay. */
+  /**
+   * Rolls back only the named branches. Another call of the same transaction may have branches there that
+   * must stay.
+   */
   async rollback(): Promise<void> {
     this.#isOpen = false
-    await this.#discard(this.#parts.splice(0))
+    await this.#discard(this.#branches.splice(0))
   }
 
   async #call<Value>(
-    send: (token: string, signal: AbortSignal | undefined) => Promise<Answered<Value>>,
+    send: (token: string, signal: AbortSignal | undefined) => Promise<CallResponse<Value>>,
   ): Promise<Value> {
-    if (!this.#isOpen) throw this.#over()
-    if (this.#doom !== undefined) throw this.#doom
-    const token = this.#home.key.sign('join', this.#join())
-    let answered: Answered<Value>
+    if (!this.#isOpen) throw this.#endedError()
+    if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
+    const token = this.#context.key.sign('join', this.#join())
+    let response: CallResponse<Value>
     this.#inFlight++
     try {
-      answered = await send(token, this.#options.signal)
+      response = await send(token, this.#options.signal)
     } catch (error) {
       const { signal } = this.#options
       const failure = this.#withoutVote(false, `did not answer: ${messageOf(error)}`, error)
@@ -104,14 +107,14 @@ export class ServiceBranch<Session> implements Branch<Session> {
     } finally {
       this.#inFlight--
     }
-    const vote = this.#voteIn(answered.vote, token)
-    if (vote !== undefined) await this.#take(vote, answered.isOk)
+    const vote = this.#voteIn(response.vote, token)
+    if (vote !== undefined) await this.#acceptVote(vote, response.isOk)
     else {
-      // The transaction is doomed before anything else is awaited.
-      const failure = this.#withoutVote(answered.isOk, 'answered without a valid vote')
-      throw new TxError('rolled-back', `${failure.message}: ${await answered.describe()}`)
+      // Mark the transaction rollback-only before anything else is awaited.
+      const failure = this.#withoutVote(response.isOk, 'answered without a valid vote')
+      throw new TxError('rolled-back', `${failure.message}: ${await response.describe()}`)
     }
-    return answered.value
+    return response.value
   }
 
   #join(): Join {
@@ -123,12 +126,12 @@ export class ServiceBranch<Session> implements Branch<Session> {
         `a transaction can pass through ${hopsMax} services in a row`,
       )
     const ms = Math.ceil(deadline?.leftMs ?? timeoutMs)
-    return { tx: this.#tx, mode, ms, hops: hops + 1, call: uniqueText(this.#home.clock) }
+    return { tx: this.#tx, mode, ms, hops: hops + 1, call: randomId(this.#context.clock) }
   }
 
   #voteIn(vote: string | undefined, token: string): Vote | undefined {
     if (vote === undefined || vote.length > headerLengthMax) return undefined
-    if (!this.#home.key.hasSigned({ answers: token }, vote)) return undefined
+    if (!this.#context.key.hasSigned({ answers: token }, vote)) return undefined
     try {
       return messageIn(vote, voteSchema)
     } catch {
@@ -136,39 +139,45 @@ export class ServiceBranch<Session> implements Branch<Session> {
     }
   }
 
-  async #take({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
-    const { name, rules } = this.#home
-    const fate = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
-    let refusal = this.#isOpen ? undefined : this.#over()
-    if (fate === 'doom')
+  async #acceptVote({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
+    const { name, rules } = this.#context
+    const action = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
+    let refusal = this.#isOpen ? undefined : this.#endedError()
+    if (action === 'doom')
       refusal ??= new TxError(
         'rolled-back',
         `'${name}' answered with success, but its work has failed`,
       )
-    if (fate === 'count' && JSON.stringify([...this.#parts, ...parts]).length > partsLengthMax) {
+    if (
+      action === 'count' &&
+      JSON.stringify([...this.#branches, ...parts]).length > branchesLengthMax
+    ) {
       const text = `the transaction has too many parts in '${name}'. Do more work in each call`
       refusal ??= new TxError('invalid-option', text)
     }
-    this.#doom ??= refusal
-    if (fate === 'count' && refusal === undefined) this.#parts.push(...parts)
+    this.#rollbackOnly ??= refusal
+    if (action === 'count' && refusal === undefined) this.#branches.push(...parts)
     else await this.#discard(parts)
     if (refusal !== undefined) throw refusal
   }
 
   #withoutVote(isOk: boolean, what: string, cause?: unknown): TxError {
     const warning = isOk ? '. If its handler did not join, its changes have committed alone' : ''
-    const failure = new TxError('rolled-back', `'${this.#home.name}' ${what}${warning}`, { cause })
-    if (this.#home.rules.afterCall({ isOk, vote: 'missing' }) === 'doom') this.#doom ??= failure
+    const failure = new TxError('rolled-back', `'${this.#context.name}' ${what}${warning}`, {
+      cause,
+    })
+    if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'doom')
+      this.#rollbackOnly ??= failure
     return failure
   }
 
-  /** Recovery finds what this leaves. */
-  async #discard(parts: readonly Part[]): Promise<void> {
+  /** Rolls branches back. Recovery handles any that this misses. */
+  async #discard(parts: readonly PreparedBranch[]): Promise<void> {
     if (parts.length > 0)
-      await this.#home.end({ tx: this.#tx, decision: 'rollback', parts }).catch(() => undefined)
+      await this.#context.end({ tx: this.#tx, decision: 'rollback', parts }).catch(() => undefined)
   }
 
-  #over(): TxError {
+  #endedError(): TxError {
     return new TxError('transaction-over', `${this.#tx} has ended already`)
   }
 }

@@ -8,7 +8,7 @@ export type ServiceErrorCode =
   | 'forbidden'
   /** The message is not one that this version knows. */
   | 'malformed'
-  /** The message is longer than any true one. */
+  /** The message is longer than any valid one. */
   | 'too-large'
 
 const statuses: Readonly<Record<ServiceErrorCode, number>> = {
@@ -22,7 +22,7 @@ interface Platform {
   readonly Response: new (body: string, init: { readonly status: number }) => unknown
 }
 
-/** A refused message. Express, Fastify and Hono answer with its `status` by themselves. */
+/** A refused message. Express, Fastify and Hono respond with its `status` by themselves. */
 export class ServiceError extends LockstepError<ServiceErrorCode> {
   override readonly name = 'ServiceError'
   /** The HTTP status of the refusal. */

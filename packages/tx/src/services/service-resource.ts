@@ -1,52 +1,52 @@
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import type * as v from 'valibot'
-import { Batches } from '../core/batches.ts'
+import { Batcher } from '../core/batcher.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { newScan, type Scan } from './scans.ts'
-import { type BranchHome, type Call, ServiceBranch } from './service-branch.ts'
+import { type BranchContext, type Call, ServiceBranch } from './service-branch.ts'
 import { Key, messageIn } from './token.ts'
 import {
-  type End,
-  endedSchema,
-  type Ending,
+  type EndResult,
+  endResponseSchema,
+  type BranchDecision,
   itemsMax,
-  type Listed,
-  listedSchema,
-  type Order,
+  type ListResponse,
+  listResponseSchema,
+  type PhaseTwoRequest,
   pageMax,
-  partsLengthMax,
-  partsSchema,
+  branchesLengthMax,
+  branchesSchema,
 } from './wire.ts'
 
 /** Carries messages to one service. */
 export interface Link<Session> {
-  /** Makes what the program works with. */
+  /** Creates the application's session. */
   sessionOf(call: Call): Session
-  /** Delivers the token of an order, and returns that of the answer. Rejects after the order's time. */
-  deliver(token: string, order: Order): Promise<string>
+  /** Sends a phase-two request's token, and returns the response's. Rejects after the request's timeout. */
+  deliver(token: string, request: PhaseTwoRequest): Promise<string>
 }
 
-/** Says which service is meant. */
+/** Identifies a remote service. */
 export interface ServiceResourceOptions extends WithLabRules<ServiceRules> {
   /** The `name` of the service. */
   readonly name: string
   /** One of the service's `secrets`. */
   readonly secret: string
-  /** The longest wait for the answer to a commit, a rollback or a scan. Default: 10 s. */
+  /** The timeout of a commit, rollback or scan request. Default: 10 s. */
   readonly orderTimeoutMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }
 
-/** In MariaDB only one replica can end a part. Each attempt may reach another one. */
+/** In MariaDB only one replica can end a branch. Each attempt may reach another one. */
 const attemptsMax = 8
-/** One scan reads so many pages of parts. */
+/** The maximum number of pages that one scan reads. */
 const pagesMax = 500
-/** A slow order holds up the next one for this time. */
-const gatherMs: Milliseconds = 20
+/** The longest time that a slow request delays the next batch. */
+const batchWaitMs: Milliseconds = 20
 
 /** A service as a participant of its caller. It stands for everything that its requests have prepared. */
 export class ServiceResource<Session> implements Resource<Session> {
@@ -54,16 +54,16 @@ export class ServiceResource<Session> implements Resource<Session> {
   /** The `name` of the service. */
   readonly name: string
   readonly #link: Link<Session>
-  readonly #home: BranchHome<Session>
+  readonly #context: BranchContext<Session>
   readonly #ms: Milliseconds
-  readonly #endings: Batches<Ending, End>
+  readonly #decisions: Batcher<BranchDecision, EndResult>
 
   constructor(link: Link<Session>, options: ServiceResourceOptions) {
     const { name, secret, clock = systemClock, orderTimeoutMs = 10_000 } = options
     this.name = name
     this.#link = link
     this.#ms = orderTimeoutMs
-    this.#home = {
+    this.#context = {
       name,
       clock,
       key: new Key(name, secret),
@@ -71,38 +71,38 @@ export class ServiceResource<Session> implements Resource<Session> {
       sessionOf: (call) => link.sessionOf(call),
       end: (ending) => this.#end(ending),
     }
-    this.#endings = new Batches({
-      send: (branches) => this.#order({ do: 'end', branches, ms: this.#ms }, endedSchema),
-      sizeOf: (ending) => Math.max(JSON.stringify(ending).length, partsLengthMax / itemsMax),
-      sizeMax: partsLengthMax,
-      waitMs: gatherMs,
+    this.#decisions = new Batcher({
+      send: (branches) => this.#send({ do: 'end', branches, ms: this.#ms }, endResponseSchema),
+      sizeOf: (ending) => Math.max(JSON.stringify(ending).length, branchesLengthMax / itemsMax),
+      sizeMax: branchesLengthMax,
+      waitMs: batchWaitMs,
       clock,
     })
   }
 
   begin(options: BranchOptions): Promise<Branch<Session>> {
-    return Promise.resolve(new ServiceBranch(options, this.#home))
+    return Promise.resolve(new ServiceBranch(options, this.#context))
   }
 
-  /** One name for each transaction of a coordinator that has parts in this service, or behind it. */
+  /** One name for each transaction of a coordinator that has branches in this service, or behind it. */
   async prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]> {
     const { parts, silent } = await this.inDoubt(prefix.split('/')[1] ?? '')
     for (const reason of silent) {
       unreached?.(new TxError('outcome-unknown', `branches may be prepared in ${reason}`))
     }
-    const names = parts.map((part) => `${part.slice(0, part.lastIndexOf('/'))}/*`)
+    const names = parts.map((branch) => `${branch.slice(0, branch.lastIndexOf('/'))}/*`)
     return [...new Set(names)].filter((name) => name.startsWith(prefix))
   }
 
-  /** The prepared parts of a coordinator in this service and behind it, and the resources that did not answer. */
-  async inDoubt(coordinator: string): Promise<Listed> {
+  /** The prepared branches of a coordinator in this service and behind it, and the resources that did not respond. */
+  async inDoubt(coordinator: string): Promise<ListResponse> {
     const parts: string[] = []
     const silent = new Set<string>()
     for (let pages = 0; pages < pagesMax; pages++) {
       const page = await this.list(
         coordinator,
         parts.at(-1) ?? '',
-        newScan(this.#home.clock, this.#ms),
+        newScan(this.#context.clock, this.#ms),
       )
       parts.push(...page.parts)
       for (const one of page.silent) silent.add(one)
@@ -111,51 +111,51 @@ export class ServiceResource<Session> implements Resource<Session> {
     return { parts, silent: [...silent] }
   }
 
-  /** Without evidence, this is recovery's rollback of a transaction that has ended. It ends all its parts. */
+  /** Without evidence, this is recovery's rollback of a transaction that has ended. It ends all its branches. */
   async finish({ id, evidence }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     const tx = id.slice(0, id.lastIndexOf('/'))
     if (evidence === '' && decision === 'rollback')
-      return await this.sweep(tx, newScan(this.#home.clock, this.#ms))
-    const parts = readStored('the decision log', partsSchema, JSON.parse(evidence))
+      return await this.sweep(tx, newScan(this.#context.clock, this.#ms))
+    const parts = readStored('the decision log', branchesSchema, JSON.parse(evidence))
     return await this.#end({ tx, decision, parts })
   }
 
-  /** Only the log knows how a service's part ends, because it never commits in one phase. */
+  /** Only the log knows how a service's branch ends, because it never commits in one phase. */
   endOf(): Promise<BranchEnd> {
     return Promise.resolve('unknown')
   }
 
   /** @internal */
-  list(coordinator: string, after: string, scan: Scan): Promise<Listed> {
-    return this.#order({ do: 'list', coordinator, after, ...scan }, listedSchema)
+  list(coordinator: string, after: string, scan: Scan): Promise<ListResponse> {
+    return this.#send({ do: 'list', coordinator, after, ...scan }, listResponseSchema)
   }
 
   /** @internal */
   async sweep(tx: string, scan: Scan): Promise<BranchEnd> {
-    const [end] = await this.#order({ do: 'sweep', tx, ...scan }, endedSchema)
+    const [end] = await this.#send({ do: 'sweep', tx, ...scan }, endResponseSchema)
     return this.#known(end)
   }
 
-  /** Rejects instead of answering `open`, so that the callers of this service do not multiply the attempts. */
-  async #end(ending: Ending): Promise<BranchEnd> {
+  /** Rejects instead of returning `open`, so that the callers of this service do not multiply the attempts. */
+  async #end(ending: BranchDecision): Promise<BranchEnd> {
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      const end = this.#known(await this.#endings.add(ending))
+      const end = this.#known(await this.#decisions.add(ending))
       if (end !== 'open') return end
     }
     const text = `a part of ${ending.tx} in '${this.name}' is still tied to another replica`
     throw new TxError('outcome-unknown', text)
   }
 
-  #known(end: End | undefined): BranchEnd {
+  #known(end: EndResult | undefined): BranchEnd {
     if (typeof end === 'string') return end
     throw new TxError('outcome-unknown', `'${this.name}' could not end a part: ${end?.failed}`)
   }
 
-  async #order<Answer>(order: Order, schema: v.GenericSchema<Answer>): Promise<Answer> {
-    const { key } = this.#home
-    const token = key.sign('order', order)
-    const answer = await this.#link.deliver(token, order)
-    if (key.hasSigned({ answers: token }, answer)) return messageIn(answer, schema)
+  async #send<Result>(request: PhaseTwoRequest, schema: v.GenericSchema<Result>): Promise<Result> {
+    const { key } = this.#context
+    const token = key.sign('order', request)
+    const response = await this.#link.deliver(token, request)
+    if (key.hasSigned({ answers: token }, response)) return messageIn(response, schema)
     throw new TxError('outcome-unknown', `the answer to an order was not signed by '${this.name}'`)
   }
 }

@@ -1,16 +1,16 @@
 /**
  * A service that takes part in the transactions of its callers: two-phase commit in a tree.
  *
- * 1. A request brings the name of a transaction. The service does its work, and prepares it.
- * 2. The answer names the prepared parts. That is the vote.
- * 3. The coordinator logs its decision with these names, and sends an order to commit them.
+ * 1. A request carries the name of a transaction. The service does its work, and prepares it.
+ * 2. The response names the prepared branches. That is the vote.
+ * 3. The coordinator logs its decision with these names, and sends a phase-two request to commit them.
  *
- * Only the coordinator has a log, and a service remembers nothing between two requests. A prepared part
- * waits in its database, and never asks or decides. What no vote has named is found by the coordinator's
- * recovery, which each service passes on, and is rolled back.
+ * Only the coordinator has a log, and a service keeps no state between two requests. A prepared branch waits
+ * in its database, and never asks or decides. What no vote has named is found by the coordinator's recovery,
+ * which each service forwards, and is rolled back.
  *
- * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database
- * management system', 1986, section 2.2 (hierarchical two-phase commit).
+ * Source: Mohan, Lindsay and Obermarck, 'Transaction management in the R* distributed database management
+ * system', 1986, section 2.2 (hierarchical two-phase commit).
  */
 import {
   type InterruptibleClock,
@@ -25,68 +25,68 @@ import type { DecidedBranch } from '../core/decision-log.ts'
 import { type GlobalTransaction, Participants } from '../core/global-transaction.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { TxObserver } from '../core/observer.ts'
-import { aClock, checkTxOptions } from '../core/options.ts'
-import { drawPartName, namesMax } from '../core/part-name.ts'
+import { clockRule, checkTxOptions } from '../core/options.ts'
+import { drawBranchName, namesMax } from '../core/branch-name.ts'
 import { resourcesByName } from '../core/participants-by-mode.ts'
 import type { Mode, Resource, Resources } from '../core/resource.ts'
 import { soundRules } from '../core/rules.ts'
-import { aTimeout, deadlineOf } from '../core/timeout.ts'
+import { timeoutRule, deadlineOf } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type OrderBody, tokenIn } from './body.ts'
 import { headerOf, type IncomingRequest, type OutgoingResponse } from './headers.ts'
-import { failure, Orders } from './orders.ts'
+import { failure, PhaseTwoHandler } from './phase-two.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
-import { aServiceName, type Caller, Callers, type Secrets, someSecrets } from './secrets.ts'
+import { serviceNameRule, type Caller, Callers, type Secrets, secretsRule } from './secrets.ts'
 import { ServiceError } from './service-error.ts'
 import { ServiceResource } from './service-resource.ts'
 import { messageIn } from './token.ts'
-import { aTraceContext, inTraceOf, type TraceContext } from './trace-context.ts'
+import { traceContextRule, inTraceOf, type TraceContext } from './trace-context.ts'
 import { emitIn } from './request-events.ts'
-import { ballotOf, type RequestBallot } from './request-ballot.ts'
+import { voteOf, type RequestVote } from './request-vote.ts'
 import {
   bodyLengthMax,
-  type Ended,
+  type EndResponse,
   headerLengthMax,
   type Join,
   joinSchema,
-  type Listed,
-  type Order,
-  orderSchema,
-  type Part,
+  type ListResponse,
+  type PhaseTwoRequest,
+  phaseTwoSchema,
+  type PreparedBranch,
   transactionHeader,
 } from './wire.ts'
 
-/** Says what a service works with. */
+/** Options of a `Service`. */
 export interface ServiceOptions<All extends Resources> extends WithLabRules<ServiceRules> {
   /** The same in all replicas, and different from that of every other service. It must never change. */
   readonly name: string
   /** Its databases, and the services that it calls, by names that never change. */
   readonly resources: All
-  /** Whom it admits. */
+  /** The secrets of the callers that it admits. */
   readonly secrets: Secrets
   /** The longest time for the work of one request, whatever its caller allows. Default: 60 s. */
   readonly timeoutMs?: Milliseconds
   readonly clock?: InterruptibleClock
-  /** `failed` hears of a resource that did not carry out an order. The coordinator repeats the order. */
+  /** `failed` is called when a resource fails a phase-two request. The coordinator retries it. */
   readonly observer?: Pick<TxObserver, 'failed'>
-  /** A tracer of OpenTelemetry. Each `join` gets a span. */
+  /** An OpenTelemetry tracer. Each `join` gets a span. */
   readonly tracer?: Tracer
   /** Makes that span a child of the caller's. */
   readonly traceContext?: TraceContext
 }
 
-/** What the work of a request gets. The caller has chosen the `mode`, which says what its sessions are. */
+/** The transaction handle of a request's work. The caller has chosen the `mode`, which determines the session types. */
 export type JoinedTransaction<All extends Resources, In extends Mode = Mode> = In extends Mode
   ? GlobalTransaction<All, In> & { readonly mode: In }
   : never
 
 /** A service cannot commit anything by itself. */
 const votingRules = { ...soundRules, mayCommitAlone: () => false }
-/** The share of an order's time that is left for the resources. The rest is for the way back. */
+/** The fraction of a request's timeout that the resources get. The rest is for the response. */
 const share = 0.8
-/** A failed request waits so long for its rollback. */
+/** A failed request waits this long for its rollback. */
 const rollbackMs: Milliseconds = 5_000
 
 /** Does the work of requests in the transactions of their callers. */
@@ -95,19 +95,19 @@ export class Service<All extends Resources> {
   readonly #resources: ReadonlyMap<string, Resource>
   readonly #clock: InterruptibleClock
   readonly #callers: Callers
-  readonly #orders: Orders
+  readonly #phaseTwo: PhaseTwoHandler
 
   /** @throws {TxError} `invalid-option`. */
   constructor(options: ServiceOptions<All>) {
     checkTxOptions<ServiceOptions<Resources>>(options, {
-      name: aServiceName,
+      name: serviceNameRule,
       resources: option.required(option.any),
-      secrets: someSecrets,
-      timeoutMs: aTimeout,
-      clock: aClock,
+      secrets: secretsRule,
+      timeoutMs: timeoutRule,
+      clock: clockRule,
       observer: option.any,
       tracer: option.having('startActiveSpan'),
-      traceContext: aTraceContext,
+      traceContext: traceContextRule,
     })
     const { name, clock = systemClock } = options
     const resources = resourcesByName(options.resources)
@@ -118,7 +118,7 @@ export class Service<All extends Resources> {
     this.#resources = resources
     this.#clock = clock
     this.#callers = new Callers(name, options.secrets)
-    this.#orders = new Orders({ name, resources, clock, rules, failed })
+    this.#phaseTwo = new PhaseTwoHandler({ name, resources, clock, rules, failed })
   }
 
   /** Whether a request claims to belong to a transaction. Only `join` checks that claim. */
@@ -149,50 +149,54 @@ export class Service<All extends Resources> {
       )
     const caller = this.#callers.signerOf('join', token, headerLengthMax)
     const join = messageIn(token, joinSchema)
-    caller.mustSpeakFor(coordinatorOf(join.tx))
-    const ballot = ballotOf(request, response, (vote) => caller.key.sign({ answers: token }, vote))
+    caller.authorize(coordinatorOf(join.tx))
+    const requestVote = voteOf(request, response, (vote) =>
+      caller.key.sign({ answers: token }, vote),
+    )
     const about = { transaction: join.tx, mode: join.mode, service: name }
     return await inTraceOf(traceContext, request, () =>
-      traced(tracer, 'join', about, () => this.#prepare(join, request, ballot, work)),
+      traced(tracer, 'join', about, () => this.#prepare(join, request, requestVote, work)),
     )
   }
 
   /**
-   * Carries out an order of a coordinator. Takes the body of its POST, as parsed JSON, text or a stream, and
-   * returns the body of the answer.
+   * Handles a coordinator's phase-two or recovery request. Takes the body of its POST, as parsed JSON, text
+   * or a stream, and returns the body of the response.
    *
-   * @throws {ServiceError} if the order is not valid. It then had no effect.
+   * @throws {ServiceError} if the request is not valid. It then had no effect.
    */
   async answer(body: unknown): Promise<OrderBody> {
     const token = await tokenIn(body)
     const caller = this.#callers.signerOf('order', token, bodyLengthMax)
-    const answer = await this.#obey(messageIn(token, orderSchema), caller)
-    return { token: caller.key.sign({ answers: token }, answer) }
+    const response = await this.#handle(messageIn(token, phaseTwoSchema), caller)
+    return { token: caller.key.sign({ answers: token }, response) }
   }
 
   async #prepare<Value>(
     { tx, mode, ms, hops }: Join,
     request: IncomingRequest,
-    ballot: RequestBallot,
+    requestVote: RequestVote,
     work: (transaction: JoinedTransaction<All>) => Promise<Value>,
   ): Promise<Value> {
     const { name, resources, timeoutMs: longestMs = 60_000 } = this.#options
     const clock = this.#clock
     const timeoutMs = Math.max(1, Math.min(ms, longestMs))
-    ballot.open()
+    requestVote.open()
     const deadline = deadlineOf(clock, timeoutMs)
-    const joined = { hops, nameOf: (resource: string) => drawPartName(name, resource, clock) }
+    const joined = { hops, nameOf: (resource: string) => drawBranchName(name, resource, clock) }
     const participants = new Participants(tx, resources, { mode, timeoutMs, deadline, joined })
     emitIn(participants, request)
     try {
       const working = asCurrent(participants, () => work(participants as JoinedTransaction<All>))
       const value = await orAborted(working, deadline)
       const voted = await orAborted(participants.vote(votingRules), deadline)
-      ballot.cast(voted.is === 'prepared' ? voted.branches.map((one) => this.#partOf(one)) : [])
+      requestVote.cast(
+        voted.is === 'prepared' ? voted.branches.map((one) => this.#branchOf(one)) : [],
+      )
       return value
     } catch (error) {
       await endsWithin(participants.rollback(), { clock, timeoutMs: rollbackMs })
-      ballot.abstain()
+      requestVote.abstain()
       throw error
     } finally {
       deadline.clear()
@@ -200,29 +204,30 @@ export class Service<All extends Resources> {
     }
   }
 
-  #partOf({ resource, id, evidence }: DecidedBranch): Part {
+  #branchOf({ resource, id, evidence }: DecidedBranch): PreparedBranch {
     const isService = this.#resources.get(resource) instanceof ServiceResource
     const name = id.slice(id.lastIndexOf('/') + 1)
-    return [name, isService ? (JSON.parse(evidence) as readonly Part[]) : evidence]
+    return [name, isService ? (JSON.parse(evidence) as readonly PreparedBranch[]) : evidence]
   }
 
-  async #obey(order: Order, caller: Caller): Promise<Ended | Listed> {
-    const ms = Math.ceil(Math.min(order.ms, this.#options.timeoutMs ?? 60_000) * share)
-    if (order.do === 'end') {
-      // One order can carry the branches of several coordinators. A refused one must not hold up the others.
-      const ends = order.branches.map(async (branch) => {
-        caller.mustSpeakFor(coordinatorOf(branch.tx))
-        return await this.#orders.end(branch, ms)
+  async #handle(request: PhaseTwoRequest, caller: Caller): Promise<EndResponse | ListResponse> {
+    const ms = Math.ceil(Math.min(request.ms, this.#options.timeoutMs ?? 60_000) * share)
+    if (request.do === 'end') {
+      // One request can carry the branches of several coordinators. A refused one must not hold up the
+      // others.
+      const ends = request.branches.map(async (branch) => {
+        caller.authorize(coordinatorOf(branch.tx))
+        return await this.#phaseTwo.end(branch, ms)
       })
       return await Promise.all(
         ends.map((end) => end.catch((error: unknown) => failure(messageOf(error)))),
       )
     }
-    const scan = { via: order.via, ms }
-    caller.mustSpeakFor(order.do === 'list' ? order.coordinator : coordinatorOf(order.tx))
-    return order.do === 'list'
-      ? await this.#orders.list(order.coordinator, order.after, scan)
-      : [await this.#orders.sweep(order.tx, scan)]
+    const scan = { via: request.via, ms }
+    caller.authorize(request.do === 'list' ? request.coordinator : coordinatorOf(request.tx))
+    return request.do === 'list'
+      ? await this.#phaseTwo.list(request.coordinator, request.after, scan)
+      : [await this.#phaseTwo.sweep(request.tx, scan)]
   }
 }
 

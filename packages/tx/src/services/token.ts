@@ -2,7 +2,7 @@
  * A token is `base64url(JSON).base64url(HMAC-SHA256)`.
  *
  * The MAC also covers the name of the service and the use of the token, so no token can serve as another one.
- * That of an answer covers the MAC of its question.
+ * That of a response covers the MAC of its request.
  */
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
@@ -11,8 +11,8 @@ import * as v from 'valibot'
 import { asciiJson } from '../core/stored-value.ts'
 import { ServiceError } from './service-error.ts'
 
-/** What a token is good for. */
-export type Use = 'join' | 'order' | { readonly answers: string }
+/** A token's purpose: a join, a phase-two request, or the response to another token. */
+export type TokenUse = 'join' | 'order' | { readonly answers: string }
 
 interface Platform {
   btoa(bytes: string): string
@@ -32,13 +32,13 @@ export class Key {
     this.#keyed = hmac.create(sha256, utf8ToBytes(secret.trim()))
   }
 
-  sign(use: Use, message: unknown): string {
+  sign(use: TokenUse, message: unknown): string {
     const payload = base64url(asciiJson(message))
     return `${payload}.${this.#macOf(use, payload)}`
   }
 
-  /** Takes the same time wherever the MAC is wrong. */
-  hasSigned(use: Use, token: string): boolean {
+  /** Verifies the MAC in constant time. */
+  hasSigned(use: TokenUse, token: string): boolean {
     if (!tokenPattern.test(token)) return false
     const [payload = '', given = ''] = token.split('.')
     const right = this.#macOf(use, payload)
@@ -48,7 +48,7 @@ export class Key {
     return difference === 0
   }
 
-  #macOf(use: Use, payload: string): string {
+  #macOf(use: TokenUse, payload: string): string {
     const purpose = typeof use === 'string' ? use : `answer ${use.answers.slice(-43)}`
     const text = `lockstep 1\n${this.#service}\n${purpose}\n${payload}`
     return base64url(String.fromCharCode(...this.#keyed.clone().update(utf8ToBytes(text)).digest()))
@@ -56,7 +56,7 @@ export class Key {
 }
 
 /**
- * Reads a token whose MAC was checked.
+ * Parses a token whose MAC was checked.
  *
  * @throws {ServiceError} `malformed`.
  */

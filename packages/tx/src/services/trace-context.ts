@@ -1,7 +1,7 @@
 import { option, type OptionRule } from '@lockstep/process/async'
 import { allHeadersOf, type IncomingRequest } from './headers.ts'
 
-/** What this package uses of `@opentelemetry/api`. Pass the module, or `{ context, propagation }`. */
+/** The subset of `@opentelemetry/api` that this package uses. Pass the module, or `{ context, propagation }`. */
 export interface TraceContext {
   readonly context: {
     active(): unknown
@@ -13,11 +13,11 @@ export interface TraceContext {
   }
 }
 
-export const aTraceContext: OptionRule = (value) => {
+export const traceContextRule: OptionRule = (value) => {
   if (value === undefined) return undefined
   const { context = null, propagation = null } = Object(value) as Partial<TraceContext>
-  const mistake = option.having('active')(context) ?? option.having('inject')(propagation)
-  return mistake && 'the context and the propagation of @opentelemetry/api'
+  const problem = option.having('active')(context) ?? option.having('inject')(propagation)
+  return problem && 'the context and the propagation of @opentelemetry/api'
 }
 
 /** The headers that continue the active trace, such as `traceparent`. */

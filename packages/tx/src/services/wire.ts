@@ -1,10 +1,10 @@
 /**
  * The messages between a caller and a service. None of them has an address.
  *
- * | message | travels in | answer |
+ * | message | travels in | response |
  * |---|---|---|
  * | `Join` | the header `Lockstep-Transaction` of the caller's own request | `Vote`, in the header `Lockstep-Vote` |
- * | `Order` | the body of a POST to the service's order path | `Ended` or `Listed`, in the body |
+ * | `PhaseTwoRequest` | the body of a POST to the service's `orderPath` | `EndResponse` or `ListResponse`, in the body |
  */
 import type { Milliseconds } from '@lockstep/process'
 import * as v from 'valibot'
@@ -14,23 +14,26 @@ import { parseBranch } from '../core/transaction-id.ts'
 export const transactionHeader = 'lockstep-transaction'
 export const voteHeader = 'lockstep-vote'
 
-/** The most services in one chain of calls. */
+/** The maximum number of services in one chain of calls. */
 export const hopsMax = 8
-/** The most characters of a token in a header. Node accepts 16 KiB for all headers together. */
+/** The maximum number of characters of a token in a header. Node accepts 16 KiB for all headers together. */
 export const headerLengthMax = 8_000
-/** The most characters of an order, or of its answer. */
+/** The maximum length of a phase-two request or its response. */
 export const bodyLengthMax = 65_536
-/** The most characters of all parts that one transaction has in one service, as JSON. One order holds them. */
-export const partsLengthMax = 32_768
-/** The most parts in one answer to `list`. */
+/**
+ * The maximum number of characters of all branches that one transaction has in one service, as JSON. One
+ * request holds them.
+ */
+export const branchesLengthMax = 32_768
+/** The maximum number of branches in one response to `list`. */
 export const pageMax = 200
-/** The most branches in one order, and the most silent resources in one answer. */
+/** The maximum number of branches in one request, and of unreachable resources in one response. */
 export const itemsMax = 64
-/** The most characters of a reason. */
+/** The maximum number of characters of a reason. */
 export const reasonMax = 200
 
-/** Something that a request has prepared. The evidence of a further service is that service's own parts. */
-export type Part = readonly [name: string, evidence: string | readonly Part[]]
+/** A branch that a request has prepared. A downstream service's evidence is its own branches. */
+export type PreparedBranch = readonly [name: string, evidence: string | readonly PreparedBranch[]]
 
 /** Asks a service to do the work of a request in a transaction. */
 export interface Join {
@@ -40,50 +43,50 @@ export interface Join {
   readonly ms: Milliseconds
   /** 1 for a call of the coordinator's own process. */
   readonly hops: number
-  /** Differs from call to call, so that a vote fits only one of them. */
+  /** A nonce, so that a vote matches only one call. */
   readonly call: string
 }
 
-/** The answer to a `Join`. */
+/** The response to a `Join`. */
 export interface Vote {
-  /** What the request has prepared. Work that only read, or failed, has no parts. */
-  readonly parts: readonly Part[]
+  /** The branches that the request has prepared. Work that only read, or failed, has no branches. */
+  readonly parts: readonly PreparedBranch[]
   /** Whether any work of the request failed, and was rolled back. */
   readonly hasFailed: boolean
 }
 
-/** The decision on the parts that some votes have named. */
-export interface Ending {
+/** The decision on the branches that some votes have named. */
+export interface BranchDecision {
   readonly tx: string
   readonly decision: 'commit' | 'rollback'
-  readonly parts: readonly Part[]
+  readonly parts: readonly PreparedBranch[]
 }
 
-/** What only a coordinator may ask for, directly or through other services. `ms` is the time for the answer. */
-export type Order = { readonly ms: Milliseconds } & (
-  | { readonly do: 'end'; readonly branches: readonly Ending[] }
-  /** Lists the prepared parts whose names come after `after`. `via` are the services that have passed this on. */
+/** A coordinator's phase-two or recovery request, sent directly or through other services. `ms` is its timeout. */
+export type PhaseTwoRequest = { readonly ms: Milliseconds } & (
+  | { readonly do: 'end'; readonly branches: readonly BranchDecision[] }
+  /** Lists the prepared branches whose names come after `after`. `via` are the services that have passed this on. */
   | {
       readonly do: 'list'
       readonly coordinator: string
       readonly after: string
       readonly via: readonly string[]
     }
-  /** Rolls back every part of a transaction, named or not. */
+  /** Rolls back every branch of a transaction, named or not. */
   | { readonly do: 'sweep'; readonly tx: string; readonly via: readonly string[] }
 )
 
-/** How a branch ended, or why the service cannot say. */
-export type End = BranchEnd | { readonly failed: string }
+/** A branch's outcome, or why the service cannot report it. */
+export type EndResult = BranchEnd | { readonly failed: string }
 
-/** The answer to `end` and `sweep`. */
-export type Ended = readonly End[]
+/** The response to `end` and `sweep`. */
+export type EndResponse = readonly EndResult[]
 
-/** The answer to `list`. */
-export interface Listed {
-  /** The full names of prepared parts, in the order of their characters. */
+/** The response to `list`. */
+export interface ListResponse {
+  /** The full names of prepared branches, sorted. */
   readonly parts: readonly string[]
-  /** The resources that did not answer, each with the reason. They may hold more parts. */
+  /** The resources that did not respond, each with the reason. They may hold more branches. */
   readonly silent: readonly string[]
 }
 
@@ -98,15 +101,15 @@ const tx = v.pipe(
 const ms = v.pipe(v.number(), v.minValue(0), v.finite())
 const via = upTo(name(64), hopsMax)
 
-function partsOf(depth: number): v.GenericSchema<readonly Part[]> {
-  const evidence = depth === 1 ? v.string() : v.union([v.string(), partsOf(depth - 1)])
+function branchesOf(depth: number): v.GenericSchema<readonly PreparedBranch[]> {
+  const evidence = depth === 1 ? v.string() : v.union([v.string(), branchesOf(depth - 1)])
   return v.array(v.strictTuple([name(64), evidence]))
 }
 
-export const partsSchema: v.GenericSchema<readonly Part[]> = partsOf(hopsMax)
+export const branchesSchema: v.GenericSchema<readonly PreparedBranch[]> = branchesOf(hopsMax)
 
 export const voteSchema: v.GenericSchema<Vote> = v.strictObject({
-  parts: partsSchema,
+  parts: branchesSchema,
   hasFailed: v.boolean(),
 })
 
@@ -118,26 +121,26 @@ export const joinSchema: v.GenericSchema<Join> = v.strictObject({
   call: name(64),
 })
 
-const ending: v.GenericSchema<Ending> = v.strictObject({
+const ending: v.GenericSchema<BranchDecision> = v.strictObject({
   tx,
   decision: v.picklist(['commit', 'rollback']),
-  parts: partsSchema,
+  parts: branchesSchema,
 })
 
-export const orderSchema: v.GenericSchema<Order> = v.variant('do', [
+export const phaseTwoSchema: v.GenericSchema<PhaseTwoRequest> = v.variant('do', [
   v.strictObject({ do: v.literal('end'), ms, branches: upTo(ending, itemsMax) }),
   v.strictObject({ do: v.literal('list'), ms, coordinator: name(24), after: text(129), via }),
   v.strictObject({ do: v.literal('sweep'), ms, tx, via }),
 ])
 
-export const endedSchema: v.GenericSchema<Ended> = v.array(
+export const endResponseSchema: v.GenericSchema<EndResponse> = v.array(
   v.union([
     v.picklist(['committed', 'rolled-back', 'open', 'unknown']),
     v.strictObject({ failed: text(reasonMax) }),
   ]),
 )
 
-export const listedSchema: v.GenericSchema<Listed> = v.strictObject({
+export const listResponseSchema: v.GenericSchema<ListResponse> = v.strictObject({
   parts: upTo(text(129), pageMax),
   silent: upTo(text(reasonMax), itemsMax),
 })

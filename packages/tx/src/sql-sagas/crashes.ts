@@ -1,8 +1,11 @@
-/** A step that ends its process, as by running out of memory, would end every process that takes its saga over. */
+/**
+ * Crash-loop protection: a step that kills its process, as by running out of memory, would kill every process
+ * that takes its saga over.
+ */
 import type { Milliseconds } from '@lockstep/process'
 import type { SagaFailure } from './row.ts'
 
-/** A saga is parked when so many of its owners in a row have vanished before it made progress. */
+/** A saga is parked when this many of its owners in a row have vanished before it made progress. */
 export const crashesMax = 5
 
 /** The `due` of such a saga. Any request to it, such as `retryNow`, makes it due again. */

@@ -12,13 +12,13 @@ interface Platform {
 }
 
 /** The database of an engine. `close` closes only a file that was opened here. */
-export interface Opened {
+export interface OpenedDatabase {
   readonly driver: SqlDriver
   readonly close: () => void
 }
 
 /** @throws {TxError} `invalid-option`. */
-export async function openDatabase(database: SqlClient | string): Promise<Opened> {
+export async function openDatabase(database: SqlClient | string): Promise<OpenedDatabase> {
   if (typeof database !== 'string') return { driver: ownDriverOf(database), close: () => undefined }
   if (database.includes('://'))
     throw new TxError('invalid-option', 'a text names a SQLite file. For a server, give a pool')

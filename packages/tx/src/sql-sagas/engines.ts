@@ -16,24 +16,28 @@ export class Engines {
     this.#app = app
   }
 
-  async renew(life: string, plans: readonly string[], leaseMs: Milliseconds): Promise<void> {
+  async renew(incarnation: string, plans: readonly string[], leaseMs: Milliseconds): Promise<void> {
     const sql = this.#sql
     const expires = `${sql.nowMs} + ${Math.ceil(leaseMs)}`
     const renew = `update lockstep_saga_engine set expires = ${expires} where life = ?`
-    if ((await sql.run(renew, [life])).changed > 0) return
+    if ((await sql.run(renew, [incarnation])).changed > 0) return
     const insert = `insert into lockstep_saga_engine (life, app, plans, expires) values (?, ?, ?, ${expires})`
-    await sql.run(`${insert} ${sql.dialect.unlessExists('life')}`, [life, this.#app, plans.join()])
+    await sql.run(`${insert} ${sql.dialect.unlessExists('life')}`, [
+      incarnation,
+      this.#app,
+      plans.join(),
+    ])
   }
 
-  async leave(life: string): Promise<void> {
-    await this.#sql.run('delete from lockstep_saga_engine where life = ?', [life])
+  async leave(incarnation: string): Promise<void> {
+    await this.#sql.run('delete from lockstep_saga_engine where life = ?', [incarnation])
   }
 
   async removeExpired(): Promise<void> {
     await this.#sql.run(`delete from lockstep_saga_engine where expires < ${this.#sql.nowMs}`)
   }
 
-  /** The plans that any living process can run. */
+  /** The plans that any live process can run. */
   async plans(): Promise<readonly string[]> {
     const sql = `select plans from lockstep_saga_engine where app = ? and expires > ${this.#sql.nowMs}`
     const { rows } = await this.#sql.run(sql, [this.#app])

@@ -11,37 +11,37 @@ import { TxError } from '../core/tx-error.ts'
 import type { SagaObserver } from '../saga/observer.ts'
 import type { PlannedStep, StepCall } from '../saga/planned-step.ts'
 import { soundSagaRules } from '../saga/rules.ts'
-import { changed, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
-import { retryBackoff, SagaRun, type SagaWorld } from '../saga/saga-run.ts'
+import { applyRecord, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
+import { retryBackoff, SagaRun, type SagaContext } from '../saga/saga-run.ts'
 import { Bell } from './bell.ts'
 import { afterCrash, crashesMax, isCrash, parkedDue } from './crashes.ts'
-import { OwnedRow, type RowHome } from './owned-row.ts'
+import { OwnedRow, type RowContext } from './owned-row.ts'
 import type { Plan } from './plan.ts'
-import type { Progress, SagaFailure, SagaRow, Standing } from './row.ts'
+import type { Progress, SagaFailure, SagaRow, RowUpdate } from './row.ts'
 
-/** What a running saga needs of its engine. */
-export interface ExecutionHome extends RowHome {
+/** The engine context of a running saga. */
+export interface ExecutionContext extends RowContext {
   readonly observer: Required<SagaObserver>
   readonly tracer: Tracer | undefined
-  /** A saga that waits for longer leaves the memory. */
+  /** A saga that waits for longer is evicted from memory. */
   readonly pollMs: Milliseconds
 }
 
 /** The time of a wait without a limit. */
 const never: Milliseconds = Number.MAX_SAFE_INTEGER
-/** The most characters that are stored of an error's message. */
+/** The maximum number of characters that are stored of an error's message. */
 const messageMax = 1_000
 
-/** One saga in this process, until it ends, falls asleep or is taken over. `SagaRun` orders its steps. */
+/** One saga in this process, until it ends, is suspended or is taken over. `SagaRun` orders its steps. */
 export class Execution {
   readonly owned: OwnedRow
   readonly #plan: Plan
-  readonly #home: ExecutionHome
-  /** Is aborted by a cancellation, and by the timeout. */
-  readonly #over = new Cancellation()
-  /** Rings for the steps that wait. */
+  readonly #engine: ExecutionContext
+  /** Aborted by a cancellation, and by the timeout. */
+  readonly #abort = new Cancellation()
+  /** Wakes the steps that wait for a signal or a time. */
   readonly #signals: Bell
-  /** Rings for the steps that pause after a failure. */
+  /** Wakes the steps that back off after a failure. */
   readonly #retries: Bell
   readonly #wakes: Map<string, Milliseconds>
   readonly #waiting = new Set<string>()
@@ -53,12 +53,12 @@ export class Execution {
   #saga: LoggedSaga
   #failure: SagaFailure | undefined
 
-  constructor(row: SagaRow, plan: Plan, home: ExecutionHome, isEngineFull: () => boolean) {
+  constructor(row: SagaRow, plan: Plan, engine: ExecutionContext, isEngineFull: () => boolean) {
     const { wakes, failure, startedAt: _, ...saga } = row.progress
-    const { clock } = home
-    this.owned = new OwnedRow(row, home, (before) => this.#poked(before))
+    const { clock } = engine
+    this.owned = new OwnedRow(row, engine, (before) => this.#onInboxChange(before))
     this.#plan = plan
-    this.#home = home
+    this.#engine = engine
     this.#isEngineFull = isEngineFull
     this.#signals = new Bell(clock)
     this.#retries = new Bell(clock)
@@ -66,18 +66,18 @@ export class Execution {
     this.#saga = { ...saga, id: row.run, saga: row.origin.saga, input: row.origin.input }
     this.#failure = failure
     this.checkDeadline()
-    this.#poked(row)
+    this.#onInboxChange(row)
   }
 
-  /** Resolves when this process is finished with the saga. The row says how it stands then. */
+  /** Resolves when this process is finished with the saga. The row then has its state. */
   async run(isTakeover: boolean): Promise<void> {
     const { id, run: transaction, origin } = this.owned.row
-    const { tracer, observer, stalled } = this.#home
+    const { tracer, observer, stalled } = this.#engine
     try {
       if (isTakeover) await this.#countCrash()
       else if (this.#forgetCrashes()) await this.#save()
       const about = { transaction, saga: origin.saga }
-      observer.ended(id, await traced(tracer, 'saga', about, () => this.#carryOut()))
+      observer.ended(id, await traced(tracer, 'saga', about, () => this.#execute()))
     } catch (error) {
       if (!this.owned.stopping.aborted) stalled(error)
       // A process that shuts down gracefully has not crashed.
@@ -103,9 +103,9 @@ export class Execution {
 
   /** The engine calls this regularly. No timer lasts as long as a saga may. */
   checkDeadline(): void {
-    if (this.#home.clock.wall() < this.#deadline) return
+    if (this.#engine.clock.wall() < this.#deadline) return
     const text = `the saga took longer than ${this.owned.row.origin.timeoutMs} ms`
-    this.#over.cancel(new TxError('timed-out', text))
+    this.#abort.cancel(new TxError('timed-out', text))
   }
 
   get #deadline(): Milliseconds {
@@ -113,36 +113,36 @@ export class Execution {
     return origin.timeoutMs === undefined ? never : progress.startedAt + origin.timeoutMs
   }
 
-  async #carryOut(): Promise<'done' | 'undone'> {
+  async #execute(): Promise<'done' | 'undone'> {
     const { definition } = this.#plan
     const steps = definition.steps.map((step) => this.#withWaits(this.#counted(step)))
-    const run = new SagaRun(this.#saga.id, steps, this.#saga.inFlight ?? [], this.#world())
+    const run = new SagaRun(this.#saga.id, steps, this.#saga.inFlight ?? [], this.#context())
     let cause: unknown
     if (this.#saga.undoing === undefined) {
-      const forward = await run.forward(this.#over)
-      const done = (): Standing | undefined => {
+      const forward = await run.forward(this.#abort)
+      const done = (): RowUpdate | undefined => {
         if (this.owned.row.inbox.isCancelled) return undefined
         const results = definition.resultsOf(this.#saga.results) as Progress['results']
         return {
           state: 'done',
-          due: this.#home.clock.wall(),
+          due: this.#engine.clock.wall(),
           progress: { ...this.#progress(), results },
         }
       }
       if (forward.isDone && (await this.owned.save(done))) return 'done'
-      cause = forward.isDone ? this.#over.reason : forward.error
+      cause = forward.isDone ? this.#abort.reason : forward.error
     }
     await run.backward(cause)
     await this.owned.save(() => ({
       state: 'undone',
-      due: this.#home.clock.wall(),
+      due: this.#engine.clock.wall(),
       progress: this.#progress(),
     }))
     return 'undone'
   }
 
-  #world(): SagaWorld {
-    const { clock, observer, tracer } = this.#home
+  #context(): SagaContext {
+    const { clock, observer, tracer } = this.#engine
     const { id } = this.owned.row
     const pausing: InterruptibleClock = {
       wall: () => clock.wall(),
@@ -167,7 +167,7 @@ export class Execution {
     if (record.type === 'begun' || record.type === 'ended') return
     const short =
       record.type === 'undoing' ? { ...record, why: record.why.slice(0, messageMax) } : record
-    this.#saga = changed(this.#saga, short)
+    this.#saga = applyRecord(this.#saga, short)
     if (record.type === 'done' || record.type === 'undone') this.#forgetCrashes()
     // The last result is stored together with the end.
     const isLast =
@@ -205,13 +205,13 @@ export class Execution {
     this.#forgetCrashes()
     const attempts = this.#failure?.step === step ? this.#failure.attempts + 1 : 1
     this.#failure = { step, error: messageOf(error).slice(0, messageMax), attempts }
-    this.#home.observer.failed(this.owned.row.id, step, error)
+    this.#engine.observer.failed(this.owned.row.id, step, error)
     this.#save().catch(() => undefined)
   }
 
-  #poked(before: SagaRow): void {
+  #onInboxChange(before: SagaRow): void {
     const { inbox } = this.owned.row
-    if (inbox.isCancelled) this.#over.cancel(new TxError('rolled-back', 'the saga was cancelled'))
+    if (inbox.isCancelled) this.#abort.cancel(new TxError('rolled-back', 'the saga was cancelled'))
     if (inbox.retries !== before.inbox.retries) this.#retries.ring()
     this.#signals.ring()
   }
@@ -233,14 +233,14 @@ export class Execution {
     }
   }
 
-  /** The pause between two attempts. In a full engine, a saga that may retry for ever pauses in the database. */
+  /** The pause between two attempts. In a full engine, a saga that may retry forever pauses in the database. */
   async #pause(ms: Milliseconds, signal: Signal | undefined): Promise<void> {
-    const { clock, pollMs } = this.#home
+    const { clock, pollMs } = this.#engine
     const { retries } = this.owned.row.inbox
-    const isHurried = (): boolean => this.owned.row.inbox.retries !== retries
+    const isRetryRequested = (): boolean => this.owned.row.inbox.retries !== retries
     const endsAt = clock.elapsed() + ms
-    const asleep = (): Standing | undefined => {
-      if (!this.#mayPauseElsewhere() || isHurried()) return undefined
+    const suspended = (): RowUpdate | undefined => {
+      if (!this.#maySuspend() || isRetryRequested()) return undefined
       // The next owner counts attempts from 1, so the stored count keeps the pauses growing.
       const pauseMs = backoffMs(retryBackoff, (this.#failure?.attempts ?? 1) - 1, jitterOf(clock))
       const wakes =
@@ -254,21 +254,21 @@ export class Execution {
       }
     }
     do {
-      if (this.#isEngineFull()) await this.owned.save(asleep)
-      if (!isHurried())
+      if (this.#isEngineFull()) await this.owned.save(suspended)
+      if (!isRetryRequested())
         await this.#retries.sleep(Math.min(pollMs, Math.max(0, endsAt - clock.elapsed())), signal)
-    } while (!isHurried() && clock.elapsed() < endsAt)
+    } while (!isRetryRequested() && clock.elapsed() < endsAt)
   }
 
-  /** A limited number of attempts would begin anew with each owner, and ends by itself. */
-  #mayPauseElsewhere(): boolean {
+  /** A limited number of attempts would start over with each owner, and ends by itself. */
+  #maySuspend(): boolean {
     const { inFlight = [], undoing } = this.#saga
     if (this.#calls > 0 || this.owned.stopping.aborted) return false
     if (undoing !== undefined) return true
     const isIdle = ({ name, attempts }: PlannedStep): boolean =>
       !inFlight.includes(name) ||
       (this.#waiting.has(name) ? this.#signalFor(name) === undefined : attempts === Infinity)
-    return !this.#over.aborted && this.#plan.definition.steps.every(isIdle)
+    return !this.#abort.aborted && this.#plan.definition.steps.every(isIdle)
   }
 
   #withWaits(step: PlannedStep): PlannedStep {
@@ -297,7 +297,7 @@ export class Execution {
     ms: Milliseconds,
     { signal }: StepCall,
   ): Promise<readonly [string, unknown] | undefined> {
-    const { clock, pollMs } = this.#home
+    const { clock, pollMs } = this.#engine
     if (!this.#wakes.has(step) && this.#signalFor(step) === undefined) {
       this.#wakes.set(step, Math.min(clock.wall() + ms, never))
       await this.#save()
@@ -319,18 +319,18 @@ export class Execution {
     }
   }
 
-  /** Gives the saga up to the database, if all its steps in flight wait for a long time. */
+  /** Suspends the saga to the database, if all its steps in flight wait for a long time. */
   async #suspendIfIdle(): Promise<void> {
     if (this.#waiting.size === 0) return
-    const { clock, pollMs } = this.#home
-    const asleep = (): Standing | undefined => {
+    const { clock, pollMs } = this.#engine
+    const suspended = (): RowUpdate | undefined => {
       const { inFlight = [], undoing } = this.#saga
       const isIdle = inFlight.every((step) => this.#waiting.has(step) && !this.#signalFor(step))
       const due = Math.min(this.#deadline, ...inFlight.map((step) => this.#wakes.get(step) ?? 0))
-      const isOver = undoing !== undefined || this.#over.aborted || this.owned.stopping.aborted
+      const isOver = undoing !== undefined || this.#abort.aborted || this.owned.stopping.aborted
       if (!isIdle || isOver || due <= clock.wall() + pollMs) return undefined
       return { state: 'waiting', due, progress: this.#progress() }
     }
-    await this.owned.save(asleep)
+    await this.owned.save(suspended)
   }
 }

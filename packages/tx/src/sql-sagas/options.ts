@@ -1,20 +1,20 @@
 import type { SqlClient } from '@lockstep/drivers'
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
-import { aClock, anyWait, atLeast } from '../core/options.ts'
+import { clockRule, anyDuration, atLeast } from '../core/options.ts'
 import type { Tracer } from '../core/tracing.ts'
 import type { SagaObserver } from '../saga/observer.ts'
 import type { Definition } from './plan.ts'
 
-/** Hears what the sagas of one process do. It knows each saga by its id. Its errors are ignored. */
+/** Callbacks for one process's saga events, which name each saga by its id. Its errors are ignored. */
 export interface SqlSagaObserver extends SagaObserver {
-  /** No running process has the definition with which this saga began, or its processes keep ending. */
+  /** No running process has the definition with which this saga began, or its processes keep crashing. */
   parked?(saga: string): void
-  /** The database failed, or holds a saga that cannot be read. The engine tries again. */
+  /** The database failed, or holds a saga that cannot be read. The engine retries. */
   stalled?(error: unknown): void
 }
 
-/** Says what an engine works with. */
+/** Options of a `SqlSagas` engine. */
 export interface SqlSagasOptions {
   /** The name of the application. All processes with this name share their sagas. */
   readonly name: string
@@ -22,19 +22,19 @@ export interface SqlSagasOptions {
   readonly sagas: readonly Definition[]
   /** A client of PostgreSQL, MariaDB, MySQL or SQLite, or the path of a SQLite file. Default: `NAME.sagas.db`. */
   readonly database?: SqlClient | string
-  /** Whether a database is refused if a crash or a rollback could take back a saga's progress. Default: true. */
+  /** Whether a database is refused if a crash or a rollback could lose a saga's progress. Default: true. */
   readonly checksServer?: boolean
   /** Others take over the sagas of a process that has been silent for this time. Default: 10 s. */
   readonly leaseMs?: Milliseconds
-  /** The time between two looks for work, for signals and for results of other processes. Default: 500 ms. */
+  /** The polling interval for work, for signals and for results of other processes. Default: 500 ms. */
   readonly pollMs?: Milliseconds
   /** How long an ended saga keeps its id and its result. Default: 7 days. */
   readonly keepMs?: Milliseconds
-  /** The most sagas that run in this process. Further ones wait in the database. Default: 1,000. */
+  /** The maximum number of sagas that run in this process. Further ones wait in the database. Default: 1,000. */
   readonly runningMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: SqlSagaObserver
-  /** A tracer of OpenTelemetry. Each stretch of a saga in this process gets a span, and each call a child. */
+  /** An OpenTelemetry tracer. Each execution of a saga in this process gets a span, and each call a child. */
   readonly tracer?: Tracer
 }
 
@@ -45,9 +45,9 @@ export const sqlSagasRules: OptionRules<SqlSagasOptions> = {
   checksServer: option.flag,
   leaseMs: option.duration(),
   pollMs: option.duration(),
-  keepMs: anyWait,
+  keepMs: anyDuration,
   runningMax: atLeast(0),
-  clock: aClock,
+  clock: clockRule,
   observer: option.any,
   tracer: option.having('startActiveSpan'),
 }
@@ -62,6 +62,6 @@ export interface StartOptions {
 
 /** Options of a wait for a result. */
 export interface WaitOptions {
-  /** Ends the wait. The saga goes on; `cancel` would stop it. */
+  /** Aborts the wait. The saga continues; `cancel` would stop it. */
   readonly signal?: Signal
 }

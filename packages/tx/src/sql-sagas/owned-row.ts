@@ -2,11 +2,11 @@ import { Cancellation, type InterruptibleClock } from '@lockstep/process'
 import { backoffMs, type BackoffOptions, Semaphore } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
 import { TxError } from '../core/tx-error.ts'
-import { hasEnded, type SagaRow, type Standing } from './row.ts'
+import { hasEnded, type SagaRow, type RowUpdate } from './row.ts'
 import type { SagaTable } from './saga-table.ts'
 
-/** What the row of a running saga needs of its engine. */
-export interface RowHome {
+/** The engine context of an owned row. */
+export interface RowContext {
   readonly table: SagaTable
   readonly clock: InterruptibleClock
   readonly stalled: (error: unknown) => void
@@ -14,40 +14,41 @@ export interface RowHome {
 
 const backoff: BackoffOptions = { firstMs: 50, longestMs: 5_000 }
 
-/** The row of a saga that this process owns. Its writes take turns, and outlast an outage of the database. */
+/** The row of a saga that this process owns. Its writes are serialized, and retried through a database outage. */
 export class OwnedRow {
-  /** Is aborted when this process must leave the saga where it is. */
+  /** Aborted when this process must stop running the saga. */
   readonly stopping: Cancellation = new Cancellation()
-  readonly #home: RowHome
-  readonly #poked: (before: SagaRow) => void
-  readonly #turns = new Semaphore()
+  readonly #engine: RowContext
+  readonly #onInboxChange: (before: SagaRow) => void
+  readonly #mutex = new Semaphore()
   #row: SagaRow
   /** Whether this process may write no more: the saga has ended, sleeps, or has another owner. */
   #isOver = false
 
-  /** `poked` hears that the inbox has changed. */
-  constructor(row: SagaRow, home: RowHome, poked: (before: SagaRow) => void) {
+  /** `onInboxChange` is called when the inbox has changed. */
+  constructor(row: SagaRow, engine: RowContext, onInboxChange: (before: SagaRow) => void) {
     this.#row = row
-    this.#home = home
-    this.#poked = poked
+    this.#engine = engine
+    this.#onInboxChange = onInboxChange
   }
 
-  /** What the database is known to hold. */
+  /** The last state that the database is known to hold. */
   get row(): SagaRow {
     return this.#row
   }
 
   /**
-   * Writes what `standing` returns, if anything. It is asked again whenever the inbox has changed, so no saga ends
-   * or falls asleep without having seen a signal or a cancellation. Returns whether something was written.
+   * Writes what `update` returns, if anything. It is called again whenever the inbox has changed, so no
+   * saga ends or is suspended without having seen a signal or a cancellation. Returns whether something was
+   * written.
    *
    * @throws the reason of `stopping`.
    */
-  save(standing: () => Standing | undefined): Promise<boolean> {
-    return this.#turns.run(async () => {
+  save(update: () => RowUpdate | undefined): Promise<boolean> {
+    return this.#mutex.run(async () => {
       for (;;) {
         if (this.#isOver) throw this.stopping.reason
-        const wanted = standing()
+        const wanted = update()
         if (wanted === undefined) return false
         const owner = wanted.state === 'waiting' ? '' : this.#row.owner
         if (await this.#write({ ...this.#row, ...wanted, owner, version: this.#row.version + 1 }))
@@ -56,30 +57,30 @@ export class OwnedRow {
     })
   }
 
-  /** Looks for a new inbox, or a new owner. */
+  /** Checks for a changed inbox or owner. */
   refresh(): Promise<void> {
-    return this.#turns.run(async () => this.#take(await this.#home.table.read(this.#row.id)))
+    return this.#mutex.run(async () => this.#reconcile(await this.#engine.table.read(this.#row.id)))
   }
 
   async #write(next: SagaRow): Promise<boolean> {
-    const { table, clock, stalled } = this.#home
+    const { table, clock, stalled } = this.#engine
     for (let failures = 0; ; failures++) {
       try {
         const found = (await table.save(next)) ? next : await table.read(next.id)
-        // An earlier attempt, whose answer was lost, may have written it.
+        // An earlier attempt, whose response was lost, may have written it.
         const isWritten =
           found?.run === next.run && found.version === next.version && found.owner === next.owner
         if (isWritten) this.#row = next
         if (isWritten && (hasEnded(next) || next.state === 'waiting'))
           this.#leave(`the saga '${next.id}' is ${next.state}`)
-        else this.#take(found)
+        else this.#reconcile(found)
         return isWritten
       } catch (error) {
         stalled(error)
         await clock
           .sleep(backoffMs(backoff, failures, jitterOf(clock)), { signal: this.stopping })
           .catch(() => {
-            // Nobody knows whether this version was written, so no other one may follow.
+            // It is unknown whether this version was written, so no other one may follow.
             this.#isOver = true
             throw this.stopping.reason
           })
@@ -92,20 +93,20 @@ export class OwnedRow {
     this.stopping.cancel(reason)
   }
 
-  #take(found: SagaRow | undefined): void {
+  #reconcile(found: SagaRow | undefined): void {
     const before = this.#row
     if (
       found?.run !== before.run ||
       found.owner !== before.owner ||
       found.version !== before.version
     ) {
-      // A failover to a replica that lagged can also take back a version. The saga is then taken up anew.
+      // A failover to a replica that lagged can also lose a version. The saga is then claimed again.
       this.#leave(
         new TxError('taken-over', `another process has taken over the saga '${before.id}'`),
       )
     } else if (found.pokes !== before.pokes) {
       this.#row = found
-      this.#poked(before)
+      this.#onInboxChange(before)
     }
   }
 }

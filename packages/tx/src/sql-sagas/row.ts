@@ -5,11 +5,11 @@ import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 
-/** A `waiting` saga has no owner, and is taken up when it is due. */
+/** A `waiting` saga has no owner, and is claimed when it is due. */
 export const storedStates = ['running', 'waiting', 'compensating', 'done', 'undone'] as const
 export type StoredState = (typeof storedStates)[number]
 
-/** What never changes. */
+/** A saga's immutable fields. */
 export interface Origin {
   readonly saga: string
   readonly steps: readonly string[]
@@ -27,7 +27,7 @@ export interface SagaFailure {
   readonly attempts: number
 }
 
-/** What only the owner writes. Times are those of the wall clock. */
+/** The fields that only the owner writes. Times are those of the wall clock. */
 export interface Progress {
   readonly startedAt: Milliseconds
   /** By step. Once the saga is done, as its caller gets them. */
@@ -39,52 +39,52 @@ export interface Progress {
   readonly failure?: SagaFailure
 }
 
-/** What everybody else writes. */
+/** The fields that other processes write: requests to the owner. */
 export interface Inbox {
   readonly signals: readonly (readonly [step: string, value: unknown])[]
   readonly isCancelled: boolean
-  /** Counts the requests to try a failing step at once. */
+  /** Counts the requests to retry a failing step immediately. */
   readonly retries: number
 }
 
 export const emptyInbox: Inbox = { signals: [], isCancelled: false, retries: 0 }
 
-/** What a write of the owner changes. */
-export interface Standing {
+/** The fields that an owner's write changes. */
+export interface RowUpdate {
   readonly state: StoredState
   /** When a waiting saga wakes, or when an ended one ended. */
   readonly due: Milliseconds
   readonly progress: Progress
 }
 
-export interface SagaRow extends Standing {
+export interface SagaRow extends RowUpdate {
   readonly id: string
-  /** The beginning of the keys of its steps. No other saga has it, even under the same id. */
+  /** The prefix of its steps' keys. No other saga has it, even under the same id. */
   readonly run: string
   readonly plan: string
   readonly origin: Origin
-  /** The life of the process that runs it, or empty. */
+  /** The incarnation of the process that runs it, or empty. */
   readonly owner: string
   /** Grows with each change of the owner or the progress. */
   readonly version: number
   readonly inbox: Inbox
-  /** Grows with each change of the inbox. */
+  /** The inbox's version, which grows with each change. */
   readonly pokes: number
 }
 
-export function hasEnded({ state }: Pick<Standing, 'state'>): boolean {
+export function hasEnded({ state }: Pick<RowUpdate, 'state'>): boolean {
   return state === 'done' || state === 'undone'
 }
 
 /** A time that is past by every clock, and keeps waiting sagas in the order of their arrival. */
-export function dueAtOnce(arrivedAt: Milliseconds): Milliseconds {
+export function dueImmediately(arrivedAt: Milliseconds): Milliseconds {
   return Math.max(0, arrivedAt - 2 ** 40)
 }
 
 const idMax = 191
 
 /**
- * An id in characters that every database compares exactly.
+ * Encodes an id in characters that every database compares exactly.
  *
  * @throws {TxError} `invalid-option`.
  */

@@ -1,16 +1,16 @@
 /**
- * The table `lockstep_saga`. Every change is one statement that compares and sets, so nothing needs a lock, a
+ * The table `lockstep_saga`. Every change is one compare-and-set statement, so nothing needs a lock, a
  * transaction or a session. That also holds behind a pooler.
  */
 import type { TextRow } from '@lockstep/drivers'
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
-import { Batches } from '../core/batches.ts'
+import { Batcher } from '../core/batcher.ts'
 import { asciiJson } from '../core/stored-value.ts'
 import { parkedDue } from './crashes.ts'
 import { idOf, type Inbox, readRow, type SagaRow, type StoredState, storedId } from './row.ts'
 import { listOf, type Statements } from './statements.ts'
 
-/** Says which sagas to list. */
+/** A filter for listing sagas. */
 export interface Filter {
   readonly states: readonly StoredState[]
   /** Only the parked sagas, or only the others. `plans` are those that any running process has. */
@@ -25,7 +25,7 @@ type Values = Readonly<Record<string, string | number>> & { readonly run: string
 const columns = 'id, run, plan, origin, state, due, progress, owner, version, inbox, pokes'
 const isOwned = "state in ('running', 'compensating')"
 
-/** The conflict names no index: a rival insert of the same id may collide in any unique one first. */
+/** The conflict names no index: a concurrent insert of the same id may collide in any unique one first. */
 const insertAll = `insert into lockstep_saga (app, ${columns})
   select ?, ${columns} from json_populate_recordset(null::lockstep_saga, ?::json)
   on conflict do nothing returning run`
@@ -39,19 +39,19 @@ const saveAll = `update lockstep_saga old
 const saveOne = `update lockstep_saga set state = ?, due = ?, progress = ?, owner = ?, version = ?
   where app = ? and id = ? and run = ? and owner = ? and version < ? and pokes = ?`
 
-/** The sagas of one application, as one life of a process sees them. */
+/** The sagas of one application, as one incarnation of a process sees them. */
 export class SagaTable {
   readonly #sql: Statements
   readonly #app: string
-  readonly #life: string
+  readonly #incarnation: string
   /** In PostgreSQL, sagas that write at the same time share a statement and a commit. */
-  readonly #shared: Readonly<Record<'insert' | 'save', Batches<Values, boolean>>> | undefined
+  readonly #shared: Readonly<Record<'insert' | 'save', Batcher<Values, boolean>>> | undefined
 
-  constructor(sql: Statements, app: string, life: string, clock: InterruptibleClock) {
+  constructor(sql: Statements, app: string, incarnation: string, clock: InterruptibleClock) {
     const batches = (
       run: (all: string, runs: string) => ReturnType<Statements['run']>,
-    ): Batches<Values, boolean> =>
-      new Batches({
+    ): Batcher<Values, boolean> =>
+      new Batcher({
         send: async (items) => {
           const written = new Set(
             (await run(JSON.stringify(items), items.map((item) => item.run).join(' '))).rows.map(
@@ -67,11 +67,11 @@ export class SagaTable {
       })
     this.#sql = sql
     this.#app = app
-    this.#life = life
+    this.#incarnation = incarnation
     this.#shared = sql.isPostgres
       ? {
           insert: batches((all) => sql.run(insertAll, [app, all])),
-          save: batches((all, runs) => sql.run(saveAll, [all, runs, life])),
+          save: batches((all, runs) => sql.run(saveAll, [all, runs, incarnation])),
         }
       : undefined
   }
@@ -95,36 +95,36 @@ export class SagaTable {
     return await this.read(row.id)
   }
 
-  /** Writes the next version. Returns false unless this life owns the saga, and has seen its whole inbox. */
+  /** Writes the next version. Returns false unless this incarnation owns the saga, and has seen its whole inbox. */
   async save(row: SagaRow): Promise<boolean> {
     const values = valuesOf(row)
     if (this.#shared !== undefined) return await this.#shared.save.add(values)
     const { id, run, state, due, progress, owner, version, pokes } = values
-    const where = [this.#app, id, run, this.#life, version, pokes]
+    const where = [this.#app, id, run, this.#incarnation, version, pokes]
     return await this.#changes(saveOne, [state, due, progress, owner, version, ...where])
   }
 
-  /** Makes this life the owner, unless anybody has written the saga since it was read. */
+  /** Makes this incarnation the owner, unless anybody has written the saga since it was read. */
   async claim(row: SagaRow): Promise<SagaRow | undefined> {
     const state = row.progress.undoing === undefined ? 'running' : 'compensating'
     const sql = `update lockstep_saga set owner = ?, state = ?, due = 0, version = version + 1
       where app = ? and id = ? and run = ? and version = ? and pokes = ?`
-    const values = [this.#life, state, ...this.#keyOf(row), row.version, row.pokes]
+    const values = [this.#incarnation, state, ...this.#keyOf(row), row.version, row.pokes]
     if (!(await this.#changes(sql, values))) return undefined
-    return { ...row, owner: this.#life, state, due: 0, version: row.version + 1 }
+    return { ...row, owner: this.#incarnation, state, due: 0, version: row.version + 1 }
   }
 
   /**
    * Replaces the inbox, and makes a waiting saga due. Returns false if the inbox has changed, or if the saga has
    * ended or begun to compensate since it was read.
    */
-  poke(row: SagaRow, inbox: Inbox): Promise<boolean> {
+  updateInbox(row: SagaRow, inbox: Inbox): Promise<boolean> {
     const sql = `update lockstep_saga set inbox = ?, pokes = pokes + 1, due = 0
       where app = ? and id = ? and run = ? and pokes = ? and state not in ('done', 'undone'${row.progress.undoing === undefined ? ", 'compensating'" : ''})`
     return this.#changes(sql, [asciiJson(inbox), ...this.#keyOf(row), row.pokes])
   }
 
-  /** Puts a saga in the place of one that was compensated. Returns false if that one has changed. */
+  /** Replaces a saga that was compensated. Returns false if that one has changed. */
   replace(old: SagaRow, { run, state, progress, inbox }: SagaRow): Promise<boolean> {
     const sql = `update lockstep_saga
       set run = ?, state = ?, progress = ?, inbox = ?, due = 0, owner = '', version = version + 1
@@ -182,26 +182,26 @@ export class SagaTable {
     return rows.map(readRow)
   }
 
-  /** The `pokes` of each saga that this life owns. */
+  /** The inbox version (`pokes`) of each saga that this incarnation owns. */
   async owned(): Promise<ReadonlyMap<string, number>> {
     const sql = `select id, pokes from lockstep_saga where app = ? and ${isOwned} and owner = ?`
-    const { rows } = await this.#sql.run(sql, [this.#app, this.#life])
+    const { rows } = await this.#sql.run(sql, [this.#app, this.#incarnation])
     return new Map(rows.map(({ id, pokes }) => [idOf(String(id)), Number(pokes)]))
   }
 
-  /** Sagas of these plans whose owner is gone, and then waiting ones that are due. The rows are unread. */
+  /** Sagas of these plans whose owner is gone, and then waiting ones that are due. The rows are unparsed. */
   async free(
     plans: readonly string[],
     now: Milliseconds,
     limit: number,
   ): Promise<readonly TextRow[]> {
-    const living = `select life from lockstep_saga_engine where expires > ${this.#sql.nowMs}`
+    const live = `select life from lockstep_saga_engine where expires > ${this.#sql.nowMs}`
     const some = (condition: string, count: number): Promise<readonly TextRow[]> =>
       this.#select(
         `${condition} and plan in ${listOf(plans)} and owner <> ? order by due limit ${count}`,
-        [...plans, this.#life],
+        [...plans, this.#incarnation],
       )
-    const left = await some(`${isOwned} and owner not in (${living})`, limit)
+    const left = await some(`${isOwned} and owner not in (${live})`, limit)
     return [
       ...left,
       ...(await some(`state = 'waiting' and due <= ${Math.floor(now)}`, limit - left.length)),

@@ -3,7 +3,7 @@
  * Sagas that live in a SQL database, so that they outlive any one process.
  *
  * Each saga is one row, with one owner. The owner writes the progress after each step, and the row refuses
- * the writes of a former owner. Everybody else only reads the row, or writes its inbox. A saga that sleeps or
+ * the writes of a former owner. Other processes only read the row, or write its inbox. A saga that sleeps or
  * waits has no owner, and costs no memory.
  *
  * After a takeover, the steps in flight are called again with the same keys. The former owner may still be in
@@ -14,7 +14,7 @@
 import { withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { guardedObserver, messageOf, option } from '@lockstep/process/async'
-import { uniqueText } from '../core/jitter.ts'
+import { randomId } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
@@ -24,7 +24,7 @@ import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import type { Finished } from '../saga/sagas.ts'
 import { Bell } from './bell.ts'
-import { type Opened, openDatabase } from './embedded.ts'
+import { type OpenedDatabase, openDatabase } from './embedded.ts'
 import { Engines } from './engines.ts'
 import {
   type SqlSagasOptions,
@@ -34,7 +34,7 @@ import {
 } from './options.ts'
 import { type Plan, plansOf } from './plan.ts'
 import {
-  dueAtOnce,
+  dueImmediately,
   emptyInbox,
   hasEnded,
   type Inbox,
@@ -50,36 +50,36 @@ import { type ListOptions, type SagaStatus, statusOf } from './status.ts'
 import { storeIdOf } from './store-id.ts'
 import { Worker } from './worker.ts'
 
-/** Those who wait for the end of one saga. */
+/** The callers that wait for one saga to end. */
 interface Watch {
-  readonly bell: Bell
+  readonly wakeup: Bell
   waiters: number
   /** Set when the saga has ended in this process. */
   ended?: SagaRow
 }
 
-/** A change that keeps meeting other changes is given up after so many attempts. */
+/** The maximum number of compare-and-set attempts for one change. */
 const attemptsMax = 100
 const dayMs: Milliseconds = 86_400_000
 
-/** Runs sagas from a database that several processes share. It keeps the program running until `close`. */
+/** Runs sagas from a database that several processes share. It keeps the process alive until `close`. */
 export class SqlSagas {
   readonly #issuer: SagaIssuer
-  readonly #life: string
+  readonly #incarnation: string
   readonly #clock: InterruptibleClock
   readonly #pollMs: Milliseconds
   readonly #plans: ReadonlyMap<string, Plan>
   readonly #table: SagaTable
   readonly #engines: Engines
   readonly #worker: Worker
-  readonly #database: Opened
+  readonly #database: OpenedDatabase
   readonly #stalled: (error: unknown) => void
   readonly #watches = new Map<string, Watch>()
   #next = 1
   #closed: Promise<void> | undefined
 
   /**
-   * Creates the tables if they are missing, and begins to take up sagas that have no owner.
+   * Creates the tables if they are missing, and begins to claim sagas that have no owner.
    *
    * @throws {TxError} `invalid-option`, and the errors of the database.
    */
@@ -104,7 +104,7 @@ export class SqlSagas {
   private constructor(
     options: SqlSagasOptions,
     plans: ReadonlyMap<string, Plan>,
-    database: Opened,
+    database: OpenedDatabase,
     sql: Statements,
     store: string,
   ) {
@@ -117,15 +117,15 @@ export class SqlSagas {
       'parked',
       'stalled',
     ])
-    const life = uniqueText(clock)
+    const incarnation = randomId(clock)
     this.#issuer = { kind: 'sql', name, store }
-    this.#life = life
+    this.#incarnation = incarnation
     this.#clock = clock
     this.#pollMs = pollMs
     this.#plans = plans
     this.#database = database
     this.#stalled = (error) => observer.stalled(error)
-    this.#table = new SagaTable(sql, name, life, clock)
+    this.#table = new SagaTable(sql, name, incarnation, clock)
     // The steps may use the same pool, and the lease must not wait behind them.
     this.#engines = new Engines(
       new Statements(withReserve(database.driver), options.checksServer),
@@ -136,8 +136,8 @@ export class SqlSagas {
       engines: this.#engines,
       stalled: this.#stalled,
       parked: (id) => observer.parked(id),
-      left: (row) => this.#left(row),
-      life,
+      left: (row) => this.#onLeft(row),
+      incarnation,
       plans,
       clock,
       observer,
@@ -194,7 +194,7 @@ export class SqlSagas {
     return this.#watching(id, (watch) => this.#result<Results>(id, watch, options))
   }
 
-  /** How a saga stands. `undefined` if there is none, or if it ended more than `keepMs` ago. */
+  /** A saga's status. `undefined` if there is none, or if it ended more than `keepMs` ago. */
   async status(id: string): Promise<SagaStatus | undefined> {
     this.#throwIfClosed()
     const row = await this.#table.read(id)
@@ -222,14 +222,15 @@ export class SqlSagas {
   }
 
   /**
-   * Gives a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga has
-   * ended, is cancelled, has timed out or compensates, or has this signal already: the first value counts.
+   * Sends a value to the step `waitFor(name)` of a saga, now or when it is reached. Returns false if the saga
+   * has ended, is cancelled, has timed out or compensates, or has this signal already: the first value
+   * counts.
    *
    * @throws {TxError} `no-such-transaction`, or `invalid-option` if the saga has no such step.
    */
   async signal(id: string, name: string, value?: unknown): Promise<boolean> {
     const stored = asStored(value)
-    return await this.#poke(id, ({ inbox, origin, progress }) => {
+    return await this.#updateInbox(id, ({ inbox, origin, progress }) => {
       if (!origin.signals.includes(name)) {
         const text = `'${origin.saga}' waits for no signal '${name}'; it has: ${origin.signals.join(', ') || 'none'}`
         throw new TxError('invalid-option', text)
@@ -244,22 +245,23 @@ export class SqlSagas {
   }
 
   /**
-   * Lets a saga compensate. If this returns true, the saga will never be done. It returns false after its end.
+   * Cancels a saga, which then compensates. If this returns true, the saga will never be done. It returns
+   * false after its end.
    *
    * @throws {TxError} `no-such-transaction`.
    */
   cancel(id: string): Promise<boolean> {
-    return this.#poke(id, ({ inbox }) => ({ ...inbox, isCancelled: true }))
+    return this.#updateInbox(id, ({ inbox }) => ({ ...inbox, isCancelled: true }))
   }
 
   /**
-   * Tries a failing step or compensation at once, and resumes a saga that was parked after crashes. Returns false if
-   * the saga has ended.
+   * Retries a failing step or compensation immediately, and resumes a saga that was parked after crashes.
+   * Returns false if the saga has ended.
    *
    * @throws {TxError} `no-such-transaction`.
    */
   retryNow(id: string): Promise<boolean> {
-    return this.#poke(id, ({ inbox }) => ({ ...inbox, retries: inbox.retries + 1 }))
+    return this.#updateInbox(id, ({ inbox }) => ({ ...inbox, retries: inbox.retries + 1 }))
   }
 
   /**
@@ -293,14 +295,14 @@ export class SqlSagas {
     })
   }
 
-  /** Whether the key of a step belongs to a saga of this application that has ended. `SqlFences` asks this. */
+  /** Whether the key of a step belongs to a saga of this application that has ended. `SqlFences` calls this. */
   async hasEnded(key: string): Promise<boolean> {
     this.#throwIfClosed()
     const run = ownSagaIn(key, this.#issuer)
     return run !== undefined && !(await this.#table.isOpen(run))
   }
 
-  /** Waits for the steps that are running. Other processes then take over at once. */
+  /** Waits for the steps that are running. Other processes then take over immediately. */
   close(): Promise<void> {
     const reason = new TxError('closed', 'the engine of the sagas is closed')
     return (this.#closed ??= this.#worker.close(reason).finally(this.#database.close))
@@ -330,16 +332,16 @@ export class SqlSagas {
   }
 
   #unowned(id: string | undefined, plan: string, origin: Origin): SagaRow {
-    const run = sagaId(this.#issuer, this.#life, this.#next++)
+    const run = sagaId(this.#issuer, this.#incarnation, this.#next++)
     const startedAt = this.#clock.wall()
     const progress = { startedAt, results: {}, inFlight: [], wakes: [] }
-    const standing = { state: 'waiting', due: dueAtOnce(startedAt), progress } as const
+    const update = { state: 'waiting', due: dueImmediately(startedAt), progress } as const
     return {
       id: id ?? run,
       run,
       plan,
       origin,
-      ...standing,
+      ...update,
       owner: '',
       version: 1,
       inbox: emptyInbox,
@@ -360,7 +362,7 @@ export class SqlSagas {
         found.origin.saga === origin.saga &&
         (found === wanted || isSameJson(found.origin.input, origin.input))
       )
-        return found.run === wanted.run && found.owner === this.#life ? found : undefined
+        return found.run === wanted.run && found.owner === this.#incarnation ? found : undefined
       const text = `the id '${id}' belongs to a saga '${found.origin.saga}' with another input or name`
       throw new TxError('invalid-option', text, { transaction: id })
     }
@@ -373,7 +375,7 @@ export class SqlSagas {
       ...row,
       state: 'running',
       due: 0,
-      owner: this.#life,
+      owner: this.#incarnation,
       progress: { ...progress, inFlight },
     } as const
     await this.#worker.admit(id, () => insert(owned))
@@ -385,19 +387,19 @@ export class SqlSagas {
     { signal }: WaitOptions,
   ): Promise<Finished<Results>> {
     for (;;) {
-      const row = watch.ended ?? (await this.#look(id))
+      const row = watch.ended ?? (await this.#poll(id))
       if (row?.state === 'done') return { id, results: row.progress.results as Results }
       if (row?.state === 'undone')
         throw new TxError('rolled-back', `every step was undone: ${row.progress.undoing?.why}`, {
           transaction: id,
         })
       if (watch.ended === undefined)
-        await watch.bell.sleep(this.#pollMs, signal, this.#worker.closing)
+        await watch.wakeup.sleep(this.#pollMs, signal, this.#worker.closing)
     }
   }
 
   /** Reads a saga that does not run here. A wait for its end outlasts an outage of the database. */
-  async #look(id: string): Promise<SagaRow | undefined> {
+  async #poll(id: string): Promise<SagaRow | undefined> {
     this.#throwIfClosed()
     if (this.#worker.runs(id)) return undefined
     return await this.#existing(id).catch((error: unknown) => {
@@ -408,7 +410,7 @@ export class SqlSagas {
   }
 
   async #watching<Value>(id: string, wait: (watch: Watch) => Promise<Value>): Promise<Value> {
-    const watch = this.#watches.get(id) ?? { bell: new Bell(this.#clock), waiters: 0 }
+    const watch = this.#watches.get(id) ?? { wakeup: new Bell(this.#clock), waiters: 0 }
     this.#watches.set(id, watch)
     watch.waiters++
     try {
@@ -418,23 +420,23 @@ export class SqlSagas {
     }
   }
 
-  #left(row: SagaRow): void {
+  #onLeft(row: SagaRow): void {
     const watch = this.#watches.get(row.id)
     if (watch === undefined || !hasEnded(row)) return
     this.#watches.delete(row.id)
     watch.ended = row
-    watch.bell.ring()
+    watch.wakeup.ring()
   }
 
-  #poke(id: string, change: (row: SagaRow) => Inbox | undefined): Promise<boolean> {
+  #updateInbox(id: string, change: (row: SagaRow) => Inbox | undefined): Promise<boolean> {
     return this.#change(id, async (row) => {
       const inbox = change(row)
       if (inbox === undefined || hasEnded(row)) return false
-      return (await this.#table.poke(row, inbox)) || undefined
+      return (await this.#table.updateInbox(row, inbox)) || undefined
     })
   }
 
-  /** Reads a saga and changes it. `attempt` returns `undefined` if somebody else came in between. */
+  /** An optimistic read-modify-write of a saga. `attempt` returns `undefined` on a conflict. */
   async #change(
     id: string,
     attempt: (row: SagaRow) => Promise<boolean | undefined>,
@@ -442,7 +444,7 @@ export class SqlSagas {
     for (let attempts = 0; attempts < attemptsMax; attempts++) {
       this.#throwIfClosed()
       const isChanged = await attempt(await this.#existing(id))
-      if (isChanged === true) this.#worker.ask()
+      if (isChanged === true) this.#worker.pollNow()
       if (isChanged !== undefined) return isChanged
     }
     throw new TxError('overloaded', `others keep changing the saga '${id}'. Try again`)

@@ -1,6 +1,6 @@
 import { type SqlDriver, sqlFailureOf, type SqlResult, type TextRow } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
-import { answered } from '../sql/answered.ts'
+import { withQueryTimeout } from '../sql/answered.ts'
 import { transactionsOf } from '../sql/database.ts'
 import { asInvalidOption } from '../sql/drivers.ts'
 import { createTable, type SqlDialect } from '../sql/sql-database.ts'
@@ -32,10 +32,10 @@ export class Statements {
   run(sql: string, values: readonly (string | number)[] = []): Promise<SqlResult<TextRow>> {
     let position = 0
     const own = sql.replaceAll('?', () => this.#driver.placeholder(++position))
-    return answered(this.#durable.query(own, values.map(String)).catch(asInvalidOption))
+    return withQueryTimeout(this.#durable.query(own, values.map(String)).catch(asInvalidOption))
   }
 
-  /** Creates the tables unless they exist, so that a role without that right can use them. */
+  /** Creates the tables unless they exist, so that a role without that privilege can use them. */
   async create(): Promise<void> {
     try {
       return void (await this.run('select life from lockstep_saga_engine where 1 = 0'))
@@ -66,7 +66,7 @@ export class Statements {
   }
 }
 
-/** The placeholders of a list. No column holds the empty text that stands for an empty list. */
+/** The placeholders of a list. No column holds the empty string that stands for an empty list. */
 export function listOf(values: readonly string[]): string {
   return values.length === 0 ? "('')" : `(${values.map(() => '?').join(', ')})`
 }

@@ -5,20 +5,20 @@ import { hasEnded, type SagaFailure, type SagaRow, type StoredState } from './ro
 export type { SagaFailure } from './row.ts'
 
 /**
- * How a saga stands.
+ * The state of a saga.
  *
  * | state | meaning |
  * |---|---|
  * | `running` | a process runs its steps |
- * | `waiting` | it sleeps, waits for a signal, or waits for a process with room |
- * | `compensating` | a process undoes its steps |
- * | `parked` | no running process has the definition with which it began, or five of its processes in a row have ended |
+ * | `waiting` | it sleeps, waits for a signal, or waits for a process with capacity |
+ * | `compensating` | a process compensates its steps |
+ * | `parked` | no running process has the definition with which it began, or five of its processes in a row have crashed |
  * | `done` | all steps are done |
  * | `undone` | all steps that may have begun are compensated |
  */
 export type SagaState = StoredState | 'parked'
 
-/** What the database knows of a saga. */
+/** A saga's stored status. */
 export interface SagaStatus {
   readonly id: string
   /** The name of its definition. */
@@ -27,7 +27,7 @@ export interface SagaStatus {
   readonly steps: readonly string[]
   readonly state: SagaState
   readonly input: unknown
-  /** What the steps returned that are done. */
+  /** The results of the completed steps. */
   readonly results: Readonly<Record<string, unknown>>
   /** Milliseconds since 1970. */
   readonly startedAt: Milliseconds
@@ -36,7 +36,7 @@ export interface SagaStatus {
   readonly failure?: SagaFailure
 }
 
-/** Says which sagas to list. */
+/** The filter and page of `SqlSagas.list`. */
 export interface ListOptions {
   /** Default: all. */
   readonly state?: SagaState

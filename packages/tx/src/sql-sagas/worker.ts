@@ -2,24 +2,22 @@ import { Cancellation, type Milliseconds } from '@lockstep/process'
 import { asyncLocalStorage, leavingTransactions } from '@lockstep/process/internal'
 import { Bell } from './bell.ts'
 import type { Engines } from './engines.ts'
-import { Execution, type ExecutionHome } from './execution.ts'
+import { Execution, type ExecutionContext } from './execution.ts'
 import type { Plan } from './plan.ts'
 import { idOf, readRow, type SagaRow } from './row.ts'
-
-/** What the sagas of one process work with. */
-export interface WorkerOptions extends ExecutionHome {
+export interface WorkerOptions extends ExecutionContext {
   readonly engines: Engines
-  readonly life: string
+  readonly incarnation: string
   readonly plans: ReadonlyMap<string, Plan>
   readonly leaseMs: Milliseconds
   readonly keepMs: Milliseconds
   readonly runningMax: number
   readonly parked: (id: string) => void
-  /** Hears that a saga has left this process. */
+  /** Is called when a saga has left this process. */
   readonly left: (row: SagaRow) => void
 }
 
-/** The most sagas that one statement looks for. */
+/** The maximum number of sagas that one statement looks for. */
 const pageMax = 100
 
 /** A saga sees no async context of its starter, just as after a takeover. */
@@ -29,73 +27,73 @@ function detached(work: () => Promise<void>): Promise<void> {
   return inFirstContext(() => leavingTransactions(work))
 }
 
-/** Runs sagas in this process, and takes up those that are due or have lost their owner. */
+/** Runs sagas in this process, and claims those that are due or have lost their owner. */
 export class Worker {
   readonly closing: Cancellation = new Cancellation()
   readonly #options: WorkerOptions
   readonly #hashes: readonly string[]
-  /** A saga is here from before this life can own its row. So no saga is taken up twice. */
+  /** A saga is added before this incarnation can own its row, so none is claimed twice. */
   readonly #present = new Map<string, Execution | 'arriving'>()
   readonly #tasks = new Set<Promise<unknown>>()
-  readonly #bell: Bell
+  readonly #wakeup: Bell
   /** Ends the renewals of the lease, once no step runs any more. */
   readonly #leaving = new Cancellation()
   #renewing: Promise<void> | undefined
-  #isAsked = false
-  /** Whether sagas may be waiting in the database for a place. New ones must not overtake them. */
+  #isPollRequested = false
+  /** Whether sagas may be waiting in the database for a slot. New ones must not overtake them. */
   #hasBacklog = false
   #parked: ReadonlySet<string> = new Set()
 
   constructor(options: WorkerOptions) {
     this.#options = options
     this.#hashes = options.runningMax < 1 ? [] : [...options.plans.keys()]
-    this.#bell = new Bell(options.clock)
+    this.#wakeup = new Bell(options.clock)
   }
 
-  /** Takes the lease, and begins to look for work. */
+  /** Takes the lease, and starts polling. */
   async start(): Promise<void> {
-    const { engines, life, leaseMs, pollMs, clock } = this.#options
-    const renew = (): Promise<void> => engines.renew(life, this.#hashes, leaseMs)
+    const { engines, incarnation, leaseMs, pollMs, clock } = this.#options
+    const renew = (): Promise<void> => engines.renew(incarnation, this.#hashes, leaseMs)
     await renew()
     const pause = (ms: Milliseconds, signal: Cancellation) => () => clock.sleep(ms, { signal })
     this.#renewing = this.#repeat(renew, pause(leaseMs / 3, this.#leaving), this.#leaving)
-    void this.#task(this.#repeat(() => this.#tidy(), pause(leaseMs, this.closing)))
+    void this.#task(this.#repeat(() => this.#cleanUp(), pause(leaseMs, this.closing)))
     if (this.#hashes.length === 0) return
-    this.#isAsked = true
-    const untilAsked = async (): Promise<void> => {
-      if (!this.#isAsked) await this.#bell.sleep(pollMs, this.closing)
-      this.#isAsked = false
+    this.#isPollRequested = true
+    const untilNextPoll = async (): Promise<void> => {
+      if (!this.#isPollRequested) await this.#wakeup.sleep(pollMs, this.closing)
+      this.#isPollRequested = false
     }
-    void this.#task(this.#repeat(() => this.#poll(), untilAsked))
+    void this.#task(this.#repeat(() => this.#poll(), untilNextPoll))
   }
 
-  /** Looks for work at once. */
-  ask(): void {
-    this.#isAsked = true
-    this.#bell.ring()
+  /** Triggers a poll immediately. */
+  pollNow(): void {
+    this.#isPollRequested = true
+    this.#wakeup.ring()
   }
 
   runs(id: string): boolean {
     return this.#present.get(id) instanceof Execution
   }
 
-  /** Whether a new saga may run here at once. Otherwise it must be stored as waiting, and `queued` be called. */
+  /** Whether a new saga may run here immediately. Otherwise it must be stored as waiting, and `queued` be called. */
   takesNew(id: string): boolean {
-    return !this.#hasBacklog && this.#hasRoomFor(id)
+    return !this.#hasBacklog && this.#hasCapacityFor(id)
   }
 
-  /** Notes that a new saga waits in the database. */
+  /** Records that a new saga waits in the database. */
   queued(): void {
     this.#hasBacklog = true
-    if (this.#present.size < this.#options.runningMax) this.ask()
+    if (this.#present.size < this.#options.runningMax) this.pollNow()
   }
 
-  #hasRoomFor(id: string): boolean {
-    const hasRoom = this.#present.size + 1 <= this.#options.runningMax
-    return hasRoom && !this.#present.has(id) && !this.closing.aborted
+  #hasCapacityFor(id: string): boolean {
+    const hasCapacity = this.#present.size + 1 <= this.#options.runningMax
+    return hasCapacity && !this.#present.has(id) && !this.closing.aborted
   }
 
-  /** Runs the saga that `own` makes this life's, if it returns one. Resolves as soon as that is known. */
+  /** Runs the saga that `own` acquires for this incarnation, if it returns one. Resolves as soon as that is known. */
   async admit(
     id: string,
     own: () => Promise<SagaRow | undefined>,
@@ -119,28 +117,28 @@ export class Worker {
     }
   }
 
-  /** Waits for the steps that are running, and gives up the lease so that others take over at once. */
+  /** Waits for the steps that are running, and gives up the lease so that others take over immediately. */
   async close(reason: unknown): Promise<void> {
-    const { engines, life, stalled } = this.#options
+    const { engines, incarnation, stalled } = this.#options
     this.closing.cancel(reason)
     for (const one of this.#present.values())
       if (one !== 'arriving') one.owned.stopping.cancel(reason)
     while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
     this.#leaving.cancel(reason)
     await this.#renewing
-    await engines.leave(life).catch(stalled)
+    await engines.leave(incarnation).catch(stalled)
   }
 
   async #run(id: string, execution: Execution, isTakeover: boolean): Promise<void> {
     this.#present.set(id, execution)
     await detached(() => execution.run(isTakeover))
     this.#present.delete(id)
-    if (this.#hasBacklog) this.ask()
+    if (this.#hasBacklog) this.pollNow()
     this.#options.left(execution.owned.row)
   }
 
   async #poll(): Promise<void> {
-    const { table, clock, runningMax, stalled, life } = this.#options
+    const { table, clock, runningMax, stalled, incarnation } = this.#options
     const before = new Map(this.#present)
     for (const one of before.values()) if (one !== 'arriving') one.checkDeadline()
     const owned = await table.owned()
@@ -151,19 +149,19 @@ export class Worker {
         owned.get(id) !== one.owned.row.pokes
       )
         this.#task(one.owned.refresh()).catch(stalled)
-    // The answer to an insert or a claim of this life was lost.
+    // The response to an insert or a claim of this incarnation was lost.
     const forgotten = [...owned.keys()].filter((id) => !before.has(id))
     for (const id of forgotten)
       await this.#claim(id, async () => {
         const row = await table.read(id)
-        return row?.owner === life && ['running', 'compensating'].includes(row.state)
+        return row?.owner === incarnation && ['running', 'compensating'].includes(row.state)
           ? row
           : undefined
       })
-    const room = Math.min(pageMax, Math.floor(runningMax - this.#present.size))
-    if (room <= 0) return
+    const capacity = Math.min(pageMax, Math.floor(runningMax - this.#present.size))
+    if (capacity <= 0) return
     let claimed = 0
-    for (const found of await table.free(this.#hashes, clock.wall(), room))
+    for (const found of await table.free(this.#hashes, clock.wall(), capacity))
       if (
         await this.#claim(
           idOf(String(found['id'])),
@@ -172,8 +170,8 @@ export class Worker {
         )
       )
         claimed++
-    this.#hasBacklog = claimed === room || this.#present.size >= runningMax
-    if (claimed === room) this.ask()
+    this.#hasBacklog = claimed === capacity || this.#present.size >= runningMax
+    if (claimed === capacity) this.pollNow()
   }
 
   /** One saga that cannot be read or claimed must not hold up the others. */
@@ -182,7 +180,7 @@ export class Worker {
     read: () => Promise<SagaRow | undefined>,
     isTakeover = false,
   ): Promise<boolean> {
-    if (!this.#hasRoomFor(id)) return false
+    if (!this.#hasCapacityFor(id)) return false
     let claimed: SagaRow | undefined
     await this.admit(
       id,
@@ -195,7 +193,7 @@ export class Worker {
     return claimed !== undefined
   }
 
-  async #tidy(): Promise<void> {
+  async #cleanUp(): Promise<void> {
     const { table, engines, clock, keepMs, parked } = this.#options
     await engines.removeExpired()
     const parking = { isParked: true, plans: await engines.plans() }

@@ -1,4 +1,4 @@
-/** Blanks out what a pattern must not read in a statement of MariaDB or SQLite. */
+/** Masks the strings and comments in MariaDB or SQLite statements, so that patterns cannot match inside them. */
 
 /** Finds strings, quoted names and comments. The first group has the comments. */
 export const quotes: Readonly<Record<'mysql' | 'sqlite', RegExp>> = {

@@ -1,14 +1,14 @@
 /**
- * Shares the connections of a pool among the parts of transactions, so that they cannot deadlock on them.
+ * Shares the connections of a pool among the branches of transactions, so that they cannot deadlock on them.
  *
- * One connection is spare. It serves the log, recovery, and the end of parts:
+ * One connection is spare. It serves the log, recovery, and phase two:
  *
- * 1. A part has promised to commit, and keeps the lock of a row.
- * 2. Other parts take all connections, and wait for this row.
+ * 1. A branch is prepared, and keeps the lock of a row.
+ * 2. Other branches take all connections, and wait for this row.
  * 3. Without the spare one, the decision finds no connection.
  *
  * Transactions that enlist two pools in opposite orders can still fill both, and wait for each other. Then
- * the oldest one borrows a spare connection. If there is none, the youngest one fails at once.
+ * the oldest one borrows a spare connection. If there is none, the youngest one fails immediately.
  */
 import type { SqlDriver } from '@lockstep/drivers'
 import { type Signal, throwIfAborted } from '@lockstep/process'
@@ -18,7 +18,7 @@ import { TxError } from '../core/tx-error.ts'
 export interface Permit {
   /** Whether the pool has another connection for the log while this one waits for the decision. */
   readonly leavesSpare: boolean
-  /** Gives the permit back. Further calls do nothing. */
+  /** Releases the permit. It is idempotent. */
   release(): void
 }
 
@@ -42,7 +42,7 @@ const claimants = new WeakMap<object, Claimant>()
 let tickets = 0
 
 /**
- * Waits for a permit of a database. All parts of one `transaction` give the same object.
+ * Waits for a permit of a database. All branches of one `transaction` give the same object.
  *
  * @throws {TxError} `overloaded` to break a deadlock.
  * @throws the reason of the signal.
@@ -72,7 +72,7 @@ class BranchPermits {
   readonly #holders = new Map<Permit, Claimant>()
   /** In the order of their tickets. */
   readonly #newcomers = new Set<Waiter>()
-  /** Those that have a connection already, so there are few of them. */
+  /** Waiters that already have a connection, so there are few of them. */
   readonly #returning = new Set<Waiter>()
 
   constructor(size: number) {
@@ -129,9 +129,9 @@ class BranchPermits {
 
   #breakDeadlock(): void {
     const stuck = byAge(this.#stuckWaiters())
-    const borrower = stuck.find(({ permits }) => permits.#holders.size < permits.#size)
-    if (borrower !== undefined) {
-      borrower.permits.#grant(borrower)
+    const branchConnection = stuck.find(({ permits }) => permits.#holders.size < permits.#size)
+    if (branchConnection !== undefined) {
+      branchConnection.permits.#grant(branchConnection)
       // It may be waiting for a third pool too.
       return this.#breakDeadlock()
     }
@@ -140,7 +140,7 @@ class BranchPermits {
     stuck.at(-1)?.refuse(new TxError('overloaded', text))
   }
 
-  /** The waits of all that this pool waits for, if each of them waits too. Otherwise none. */
+  /** The waiters that this pool transitively waits for, if all holders are blocked. Otherwise none. */
   #stuckWaiters(): readonly Waiter[] {
     const pools = new Set<BranchPermits>([this])
     const stuck = new Set<Waiter>()

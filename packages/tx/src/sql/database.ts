@@ -29,8 +29,8 @@ export type Database =
   | SqlDatabase<unknown>
 
 /**
- * What business code works with in the local transactions of a client. As the bound of a type parameter,
- * it is also what TypeScript infers for that parameter. A `SqlDatabase` names its session itself.
+ * The session type of a client's local transactions. As the bound of a type parameter, it is also what
+ * TypeScript infers for that parameter. A `SqlDatabase` names its session itself.
  */
 export type SessionIn<Client> = [Client] extends [never] ? unknown : SessionBy<Client>
 
@@ -67,7 +67,7 @@ const transactionsBy: Readonly<
 export function transactionsOf<Session>(
   database: SqlDatabase<Session> | Database,
 ): SqlDatabase<Session> {
-  // The dialect of a driver is a name.
+  // A driver's `dialect` is a string, and a `SqlDatabase`'s is an object.
   if (typeof Reflect.get(Object(database), 'dialect') === 'object')
     return database as SqlDatabase<Session>
   const driver = ownDriverOf(database as SqlClient)
@@ -75,8 +75,9 @@ export function transactionsOf<Session>(
 }
 
 /**
- * The same database, for the scans of recovery and the release of global locks. The waiters of a lock may hold the whole
- * pool. A service lists a prepared branch only when all its resources have answered, and `close` waits for each scan too.
+ * The same database, for the recovery scans and the release of global locks. The waiters of a lock may hold
+ * the whole pool. A service lists a prepared branch only when all its resources have responded, and `close`
+ * waits for each scan too.
  */
 export function withReserveConnection(database: SqlDatabase<unknown>): SqlDatabase<unknown> {
   const { builtOn } = database

@@ -16,7 +16,7 @@ import { permitFor } from './branch-permits.ts'
 /**
  * The driver of a client whose connections belong to this package.
  *
- * @throws {TxError} `invalid-option` for the pool of an ORM, which would lend a branch its own connection.
+ * @throws {TxError} `invalid-option` for the ORM pool, which would lend a branch its own connection.
  */
 export function ownDriverOf(client: SqlClient): SqlDriver {
   if (!('inSession' in Object(client))) return sqlDriver(client)
@@ -38,15 +38,15 @@ export function driverOf<Client>(client: SqlClient, dialect: SqlDialect): SqlDri
   return driver
 }
 
-/** Throws an error again, and a driver's refusal of the setup as `invalid-option`. */
+/** Rethrows an error, and converts a driver's setup error to `invalid-option`. */
 export function asInvalidOption(cause: unknown): never {
   const isSetup = cause instanceof DriverError && cause.code.startsWith('unsupported-')
   throw isSetup ? new TxError('invalid-option', cause.message, { cause }) : cause
 }
 
 /**
- * Refuses a MySQL or MariaDB whose crash can take back a prepared or committed branch, while the other
- * branches stay committed.
+ * Refuses a MySQL or MariaDB whose crash can lose a prepared or committed branch, while the other branches
+ * stay committed.
  *
  * @throws {TxError} `invalid-option`.
  */
@@ -54,18 +54,18 @@ export function checkMysqlServer(driver: SqlDriver): Promise<void> {
   return checkSqlServer(driver, 'crash').catch(asInvalidOption)
 }
 
-/** What says how long the part of a global transaction may wait, and which transaction that is. */
+/** A branch's timeout, and the identity of its global transaction. */
 export type BranchWait = Pick<BranchOptions, 'timeoutMs' | 'lifetime'> &
   Partial<Pick<BranchOptions, 'id'>>
 
 /** The connection of one transaction. */
 export interface TransactionConnection<Client> extends SqlConnection<Client> {
-  /** Whether the log still finds a connection while this one waits for the decision. */
+  /** Whether the pool has a connection left for the log while this one waits for the decision. */
   readonly leavesSpare: boolean
 }
 
 /**
- * Takes a connection for a local transaction. As the part of a global one, it waits for a permit first.
+ * Takes a connection for a local transaction. As the branch of a global one, it waits for a permit first.
  *
  * @throws {TxError} `overloaded` to break a deadlock.
  * @throws the reason of the deadline.
@@ -79,7 +79,7 @@ export async function connectionTo<Client>(
   return { ...(await driver.connect(deadline)), leavesSpare: false }
 }
 
-/** Does the work with a signal that is aborted after the time, or with the global transaction. */
+/** Runs work with a signal that is aborted on timeout, or with the global transaction. */
 export async function within<Value>(
   { timeoutMs, lifetime }: BranchWait,
   work: (deadline: Signal) => Promise<Value>,

@@ -20,7 +20,7 @@ const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
   sqlite: new RegExp(String.raw`^[\s;]*(${ends}|end)\b`, 'i'),
 }
 
-/** @throws {TxError} `invalid-option` if the text has a statement that ends its transaction. */
+/** @throws {TxError} `invalid-option` if the SQL has a statement that ends its transaction. */
 export function refuseEnding(sql: string, dialect: keyof typeof quotes): void {
   const [, word] = endings[dialect].exec(bareOf(sql, quotes[dialect])) ?? []
   if (word === undefined) return

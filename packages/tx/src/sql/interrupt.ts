@@ -3,7 +3,7 @@ import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 
-/** The caller waits so long for the server to take the request. */
+/** The timeout for the server to accept the kill request. */
 const interruptMs: Milliseconds = 1_000
 
 /** The number that the other end gave a connection of `pg` or `mysql2` in its handshake. */
@@ -38,7 +38,7 @@ export async function interrupt(driver: SqlDriver, connection: SqlConnection): P
 async function stopStatement(driver: SqlDriver, id: number): Promise<void> {
   const other = await withReserve(driver).connect()
   try {
-    // Behind a proxy, this number may belong to somebody else on the server.
+    // Behind a proxy, this ID may belong to another session on the server.
     if (await isProxied(other)) return
     // To cancel only the statement would miss one that the server has not begun yet.
     await other.query(

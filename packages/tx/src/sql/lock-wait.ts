@@ -1,10 +1,10 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
 import { backoffMs, type BackoffOptions, messageOf } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { aClock, anyWait, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 
-/** Options of a database whose changes can be undone. */
+/** Options of an AT resource. */
 export interface AtOptions {
   /** How long a statement waits for a row that another transaction has changed. Default: 1 s. */
   readonly lockWaitMs?: Milliseconds
@@ -13,15 +13,15 @@ export interface AtOptions {
 
 /** @throws {TxError} `invalid-option`. */
 export function checkAtOptions(options: AtOptions): void {
-  checkTxOptions(options, { lockWaitMs: anyWait, clock: aClock })
+  checkTxOptions(options, { lockWaitMs: anyDuration, clock: clockRule })
 }
 
-/** A statement that can be tried again. */
+/** A retryable statement. */
 export interface Attempt<Value> {
   run(): Promise<Value>
   /** Whether the statement failed because another transaction has changed a row and has not ended. */
   isLocked(error: unknown): boolean
-  /** Takes back what the statement did, with its database locks: the other one may need them. */
+  /** Rolls the statement back and frees its database locks, which the other transaction may need. */
   undo?(): Promise<void>
 }
 
@@ -34,10 +34,9 @@ export function isRowLocked(error: unknown): boolean {
 const backoff: BackoffOptions = { firstMs: 1, longestMs: 100 }
 
 /**
- * Runs a statement, and again while its rows are locked.
+ * Runs a statement, and retries while its rows are locked.
  *
- * @throws {TxError} `row-locked` when the time is over. Two transactions that wait for each other end
- *   like this too.
+ * @throws {TxError} `row-locked` on timeout. A deadlock ends like this too.
  */
 export async function whenUnlocked<Value>(
   attempt: Attempt<Value>,

@@ -6,19 +6,19 @@ import { TxError } from '../core/tx-error.ts'
 import { withReserveConnection } from './database.ts'
 import { createTable, type SqlDatabase, type Statement } from './sql-database.ts'
 
-/** `open`: the part has committed in this database, and its transaction has not ended. */
+/** `open`: the branch has committed in this database, and its transaction has not ended. */
 type Marker = Exclude<BranchEnd, 'unknown'>
 
 const markerSchema = v.picklist(['open', 'committed', 'rolled-back'])
-const usualMs: Milliseconds = 60_000
-/** The marker of a part that has ended answers late questions for a week. */
+const defaultTimeoutMs: Milliseconds = 60_000
+/** The marker of an ended branch is kept for a week, for late requests. */
 const keptSeconds = 7 * 86_400
 /** One of this many searches also removes old markers. */
 const sweepEvery = 100
 
 /**
  * The marker rows of a database, in a table for each kind of resource. A marker commits together with the
- * changes of its part, so it tells whether a commit without an answer has happened.
+ * changes of its branch, so it tells whether a commit without a response has happened.
  */
 export class Markers {
   readonly #database: SqlDatabase<unknown>
@@ -42,17 +42,19 @@ export class Markers {
   /** Runs statements of this package in one local transaction. */
   transaction<Value>(
     work: (run: Statement) => Promise<Value>,
-    timeoutMs: Milliseconds = usualMs,
+    timeoutMs: Milliseconds = defaultTimeoutMs,
   ): Promise<Value> {
     return this.#database.transaction(timeoutMs, (_, run) => work(run))
   }
 
   /** Like `transaction`, for short work that must not queue behind an exhausted pool. */
   urgentTransaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
-    return withReserveConnection(this.#database).transaction(usualMs, (_, run) => work(run))
+    return withReserveConnection(this.#database).transaction(defaultTimeoutMs, (_, run) =>
+      work(run),
+    )
   }
 
-  /** The names of the open parts that begin with the prefix. */
+  /** The names of the open branches that begin with the prefix. */
   async search(prefix: string): Promise<readonly string[]> {
     if (this.#searches++ % sweepEvery === 0) await this.urgentTransaction((run) => this.#sweep(run))
     const sql = `select branch from ${this.#table} where state = 'open' and substr(branch, 1, ?) = ?`
@@ -60,7 +62,7 @@ export class Markers {
     return rows.map(({ branch }) => String(branch))
   }
 
-  /** How long each of these parts has been open, to the second. */
+  /** How long each of these branches has been open, to the second. */
   async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
     const sql = `select branch, ${this.#database.dialect.now} - changed as age from ${this.#table}
       where state = 'open' and substr(branch, 1, ?) = ?`
@@ -69,21 +71,21 @@ export class Markers {
   }
 
   /**
-   * Adds the marker to the local transaction of a part.
+   * Adds the marker to the local transaction of a branch.
    *
-   * @throws {TxError} `suspended` if the part has ended already.
+   * @throws {TxError} `suspended` if the branch has ended already.
    */
   async open(run: Statement, branch: string): Promise<void> {
     if ((await this.#lockOrInsert(run, branch, 'open')) === 'open') return
     throw new TxError('suspended', 'the transaction was rolled back before this part could commit')
   }
 
-  /** Locks the marker. A part without a marker is rolled back from now on, and can never commit. */
+  /** Locks the marker. A branch without a marker is rolled back from now on, and can never commit. */
   fence(run: Statement, branch: string): Promise<BranchEnd> {
     return this.#lockOrInsert(run, branch, 'rolled-back')
   }
 
-  /** Locks the marker, if the part has one. */
+  /** Locks the marker, if the branch has one. */
   async lock(run: Statement, branch: string): Promise<BranchEnd> {
     const sql = `select state from ${this.#table} where branch = ? ${this.#database.dialect.forUpdate}`
     const [row] = await run(sql, [branch])

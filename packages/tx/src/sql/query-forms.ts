@@ -2,7 +2,7 @@
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
 
-/** The text of a statement, which may be a configuration. */
+/** The SQL of a statement, which may be a query config. */
 export function textIn(statement: readonly unknown[]): string {
   const [first] = statement
   if (typeof first === 'string') return first
@@ -23,24 +23,24 @@ function callbackIn(statement: readonly unknown[]): Callback | undefined {
 
 /**
  * Returns what the client would for this form: the cursor, nothing for a callback, or the promise. If the
- * promise rejects, the cursor or the callback hears it. Nobody would hold the promise in these forms.
+ * promise rejects, the cursor or the callback gets the error. Nobody would hold the promise in these forms.
  */
-export function inFormOf(statement: readonly unknown[], answer: Promise<unknown>): unknown {
+export function inFormOf(statement: readonly unknown[], result: Promise<unknown>): unknown {
   const [first] = statement
   if (isCursor(first)) {
-    answer.catch((error: unknown) => first.handleError(error))
+    result.catch((error: unknown) => first.handleError(error))
     return first
   }
   const reply = callbackIn(statement)
-  if (reply === undefined) return answer
-  answer.catch(reply)
+  if (reply === undefined) return result
+  result.catch(reply)
   return undefined
 }
 
 /** Offers all forms on top of a function that returns a promise. `results` makes the arguments of a callback. */
-export function withForms<Answer>(
-  run: (...statement: readonly unknown[]) => Promise<Answer>,
-  results: (answer: Answer) => readonly unknown[] = (answer) => [answer],
+export function withForms<Result>(
+  run: (...statement: readonly unknown[]) => Promise<Result>,
+  results: (result: Result) => readonly unknown[] = (result) => [result],
 ): (...statement: readonly unknown[]) => unknown {
   return (...statement) => {
     const [first, ...rest] = statement
@@ -48,7 +48,7 @@ export function withForms<Answer>(
     if (reply === undefined) return inFormOf(statement, run(...statement))
     const config = typeof first === 'object' ? { ...first, callback: undefined } : first
     void run(config, ...rest.filter((one) => one !== reply)).then(
-      (answer) => reply(null, ...results(answer)),
+      (result) => reply(null, ...results(result)),
       reply,
     )
     return undefined

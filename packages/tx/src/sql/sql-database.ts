@@ -8,31 +8,31 @@ export type Statement = (
   values?: readonly (string | number)[],
 ) => Promise<readonly Readonly<Record<string, unknown>>[]>
 
-/** What differs between the servers in the statements of this package. */
+/** The SQL fragments that differ between servers in this package's statements. */
 export interface SqlDialect {
   /** The seconds since 1970, by the clock of the server. */
   readonly now: string
-  /** The type of a name of at most 191 characters that can be a key. Small and large letters differ. */
+  /** The type of a name of at most 191 characters that can be a key. It is case-sensitive. */
   readonly name: string
-  /** The type of a key that counts upwards by itself. */
+  /** The type of an auto-increment key. */
   readonly counter: string
   /** The type of a long text. */
   readonly text: string
   /** The end of a `select` that locks its rows. */
   readonly forUpdate: string
-  /** The end of an `insert` that does nothing if the key exists. It waits for whoever writes that row. */
+  /** The end of an `insert` that does nothing if the key exists. It waits for a concurrent writer of that row. */
   unlessExists(key: string): string
   /** The end of a `create table`. Default: nothing. */
   readonly tableOptions?: string
-  /** Whether a column of the type `name` can hold a text. Default: it can. */
+  /** Whether a column of the type `name` can hold a string. Default: it can. */
   isName?(text: string): boolean
 }
 
-/** What only this package asks of its own local transactions. */
+/** Options that only this package passes to its own local transactions. */
 export interface LocalUse {
   /** Set if the transaction is part of a global one. */
   readonly branch?: BranchWait
-  /** Hears the text of each statement of the session. */
+  /** Is called with the SQL of each statement of the session. */
   readonly heard?: (sql: string) => void
   /** Set for a statement of an AT branch, which checks the global locks itself. */
   readonly isAt?: boolean
@@ -48,17 +48,18 @@ export interface SqlDatabase<Session> {
    */
   readonly builtOn?: SqlDriver
   /**
-   * Runs the work in one local transaction, and commits it. The session refuses everything
-   * afterwards. The wait for a connection and the work may take `timeoutMs` together.
+   * Runs the work in one local transaction, and commits it. The session refuses everything afterwards. The
+   * wait for a connection and the work may take `timeoutMs` together.
    *
-   * If this rejects, everything was rolled back. Only after a lost answer to the commit, nobody knows.
+   * If this rejects, everything was rolled back. Only if the commit's response is lost is the outcome
+   * unknown.
    */
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: Session, run: Statement) => Promise<Value>,
     use?: LocalUse,
   ): Promise<Value>
-  /** Runs a `create … if not exists`, which other programs may run at the same time. Default: in a transaction. */
+  /** Runs a `create … if not exists`, which other processes may run at the same time. Default: in a transaction. */
   create?(sql: string): Promise<void>
 }
 

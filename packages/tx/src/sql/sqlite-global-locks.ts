@@ -1,13 +1,13 @@
 /**
- * Lets a transaction of another mode respect the global locks of AT in SQLite. It cannot wait for one, because it keeps
- * the whole database locked. So a trigger refuses the change at once.
+ * Lets a transaction of another mode respect the global locks of AT in SQLite. It cannot wait for one,
+ * because it keeps the whole database locked. So a trigger refuses the change immediately.
  */
 import type { SqlConnection } from '@lockstep/drivers'
 import { messageOf } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
 import { bareOf, quotes } from './bare-text.ts'
 
-/** Its row never commits. So the triggers can tell such a transaction from other programs. */
+/** Its row never commits. So the triggers can tell such a transaction from other clients. */
 export const guardedTable = 'lockstep_guarded'
 const lockedMark = 'another transaction has the global lock of a row of '
 
@@ -47,9 +47,9 @@ const replacingSchema = `select sql from sqlite_schema
   where type in ('table', 'trigger') and name not glob 'lockstep_*' and sql like '%replace%'`
 
 /**
- * Runs a statement of a guarded transaction. `REPLACE` runs the triggers of the rows that it deletes only under
- * `recursive_triggers`. That setting is on no longer than needed, because with it a trigger of the program that updates its
- * own table never ends.
+ * Runs a statement of a guarded transaction. `REPLACE` runs the triggers of the rows that it deletes only
+ * under `recursive_triggers`. That setting is on no longer than needed, because with it a trigger of the
+ * application that updates its own table never ends.
  */
 export async function withGuards<Result>(
   connection: SqlConnection,
@@ -71,7 +71,7 @@ export async function withGuards<Result>(
   }
 }
 
-/** Throws an error again, and the refusal of a trigger as `row-locked`. */
+/** Rethrows an error, and converts a trigger's refusal to `row-locked`. */
 export function asRowLocked(cause: unknown): never {
   const text = messageOf(cause)
   throw text.startsWith(lockedMark) ? new TxError('row-locked', text, { cause }) : cause

@@ -25,7 +25,7 @@ const dialect: SqlDialect = {
   unlessExists: (key) => `on conflict (${key}) do nothing`,
 }
 
-/** Local transactions in SQLite. A client is one connection, so the transactions take turns. */
+/** Local transactions in SQLite. A client is one connection, so the transactions are serialized. */
 export class SqliteTransactions implements SqlDatabase<SqliteSession> {
   readonly dialect: SqlDialect = dialect
   /** @internal */

@@ -2,14 +2,14 @@ import { Semaphore } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
 
 /**
- * Stands before the statements of one transaction, and refuses all of them after the first failure.
+ * Serializes the statements of one transaction, and refuses all of them after the first failure.
  *
- * After some errors MariaDB and SQLite keep the earlier changes, and would commit them. After other
- * errors they end the transaction, and would commit each further statement alone.
+ * After some errors MariaDB and SQLite keep the earlier changes, and would commit them. After other errors
+ * they end the transaction, and would commit each further statement alone.
  */
 export class StatementGuard {
   readonly #name: string
-  readonly #turns = new Semaphore()
+  readonly #mutex = new Semaphore()
   #isOpen = true
   #running = 0
   #failure: { readonly error: unknown } | undefined
@@ -19,7 +19,7 @@ export class StatementGuard {
     this.#name = name
   }
 
-  /** Whether a statement has no answer yet. */
+  /** Whether a statement is in flight. */
   get isBusy(): boolean {
     return this.#running > 0
   }
@@ -48,7 +48,7 @@ export class StatementGuard {
   /** Runs a statement after those before it have succeeded. */
   async run<Value>(statement: () => Promise<Value>): Promise<Value> {
     this.#running++
-    const endTurn = await this.#turns.acquire()
+    const unlock = await this.#mutex.acquire()
     try {
       this.throwIfOver()
       return await statement()
@@ -57,7 +57,7 @@ export class StatementGuard {
       throw error
     } finally {
       this.#running--
-      endTurn()
+      unlock()
     }
   }
 }

@@ -4,14 +4,14 @@
  * PostgreSQL hands out an xid before any record of it is on disk, so it can hand out the same xid twice:
  *
  * 1. A branch gets xid 730 and sends COMMIT. The server crashes before it has flushed anything.
- * 2. After recovery, another program gets xid 730 and commits.
- * 3. The coordinator asks for the status of 730, and hears 'committed'.
+ * 2. After recovery, another client gets xid 730 and commits.
+ * 3. The coordinator asks for the status of 730, and gets 'committed'.
  *
  * A promoted replica does the same with every xid that it had not received, prepared or not.
  */
 import type { BranchEnd } from '../core/resource.ts'
 
-/** The server that gave out an xid, or that answers for one. An empty field matches nothing. */
+/** The server that assigned an xid, or that reports its status. An empty field matches nothing. */
 export interface XidSource {
   /** Changes with every restart, crash recovery and failover. */
   readonly incarnation: string
@@ -38,9 +38,9 @@ export const soundXidRules: XidRules = {
 }
 
 /**
- * How a branch ended, given how the transaction with its xid did.
+ * A branch's outcome, given the status of its xid.
  *
- * A rollback holds whoever owns the xid: if the xid was reused, the branch was lost before.
+ * A rollback is conclusive either way: if the xid was reused, the branch was lost before.
  */
 export function provenEnd(status: BranchEnd, isOwn: boolean): BranchEnd {
   return status === 'committed' && !isOwn ? 'unknown' : status

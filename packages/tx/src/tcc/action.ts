@@ -1,21 +1,21 @@
 import type { AbortSignal } from '@lockstep/process'
 
 /**
- * Something that a participant can reserve, and then use or give back. Each function runs in a local
+ * A TCC action: it reserves a resource, and then uses or releases it. Each function runs in a local
  * transaction, and reads and writes business data by the session.
  *
- * Input and result are stored as JSON, and come back as JSON: a `Date` becomes text. `try` gets its
- * input in the same form.
+ * Input and result are stored as JSON, and come back as JSON: a `Date` becomes a string. `try` gets its input
+ * in the same form.
  */
 export interface TccAction<Session, Input, Result> {
   /**
-   * Checks and reserves. If it throws, it has reserved nothing, and everybody is rolled back. Under a
+   * Checks and reserves. If it throws, it has reserved nothing, and all participants are rolled back. Under a
    * coordinator, `signal` is that of the transaction.
    */
   try(session: Session, input: Input, signal?: AbortSignal): Promise<Result>
   /** Uses what was reserved. If it throws, it is called again until it succeeds. */
   confirm(session: Session, input: Input, result: Result): Promise<unknown>
-  /** Gives back what was reserved. If it throws, it is called again until it succeeds. */
+  /** Releases what was reserved. If it throws, it is called again until it succeeds. */
   cancel(session: Session, input: Input, result: Result): Promise<unknown>
 }
 
@@ -26,7 +26,7 @@ export interface AnyAction<Session> {
   cancel(session: Session, input: never, result: never): Promise<unknown>
 }
 
-/** The actions of a participant. Databases remember their names, so a name must never change. */
+/** The actions of a participant. Databases store their names, so a name must never change. */
 export type TccActions<Session> = Readonly<Record<string, AnyAction<Session>>>
 
 /** The actions as the work of a transaction sees them. Each call is a try. */

@@ -4,12 +4,12 @@ import type { Milliseconds } from '@lockstep/process'
 export interface TriedCall {
   readonly action: string
   readonly input: unknown
-  /** What the try returned. */
+  /** The try's result. */
   readonly result: unknown
 }
 
 /**
- * What a business database remembers of its part in one transaction.
+ * The TCC fence record: a branch's state in its business database.
  *
  * | state | what may still come |
  * |---|---|
@@ -17,7 +17,7 @@ export interface TriedCall {
  * | `confirmed` | the same confirm again |
  * | `cancelled` | the same cancel again, and tries that were late |
  *
- * A part that nobody has heard of is `trying`, without calls.
+ * An unknown branch is `trying`, without calls.
  */
 export interface Fence {
   readonly state: 'trying' | 'confirmed' | 'cancelled'
@@ -25,14 +25,14 @@ export interface Fence {
   readonly calls: readonly TriedCall[]
 }
 
-/** What a local transaction does with a fence. */
+/** The result of a local transaction on a fence. */
 export interface FenceChange<Value> {
   readonly value: Value
-  /** What the fence is from now on. Without it, nothing changes. */
+  /** The new fence. Without it, nothing changes. */
   readonly fence?: Fence
 }
 
-/** A business database that keeps a fence for each of its parts in transactions. */
+/** A business database that keeps a fence for each of its branches in transactions. */
 export interface Fences<Session> {
   /**
    * Runs the work in one local transaction. The work changes business data by the session, and
@@ -48,6 +48,6 @@ export interface Fences<Session> {
   ): Promise<Value>
   /** The fence, or `undefined` if the database has none of this name. */
   read(branch: string): Promise<Fence | undefined>
-  /** The names of all parts that begin with the prefix, and wait for a confirm or a cancel. */
+  /** The names of all branches that begin with the prefix, and wait for a confirm or a cancel. */
   trying(prefix: string): Promise<readonly string[]>
 }

@@ -1,10 +1,10 @@
 /**
  * Try, confirm and cancel, for business data that cannot stay locked until the end of a transaction.
  *
- * A try reserves, such as ten euros of a balance, and commits at once. Later a confirm uses what was
- * reserved, or a cancel gives it back. The fence of each part stands in the business database, and
- * changes in the same local transaction as the business data. So every request may come any number
- * of times, and in any order.
+ * A try reserves, such as ten euros of a balance, and commits immediately. Later a confirm uses what was
+ * reserved, or a cancel releases it. The fence of each branch is stored in the business database, and changes
+ * in the same local transaction as the business data. So every request may come any number of times, and in
+ * any order.
  *
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
@@ -17,7 +17,7 @@ import type { AnyAction, TccActions } from './action.ts'
 import type { Fence, FenceChange, Fences, TriedCall } from './fence.ts'
 import { soundTccRules, type TccRules } from './rules.ts'
 
-/** A request to reserve. */
+/** A try request. */
 export interface Try {
   /** Counts the tries of this part from 1. A repeated request has the same number. */
   readonly number: number
@@ -25,12 +25,12 @@ export interface Try {
   readonly input: unknown
 }
 
-/** The longest time of a confirm or a cancel in the database. After it, recovery calls again. */
+/** The database timeout of a confirm or cancel. After it, recovery retries. */
 const endMs: Milliseconds = 60_000
-/** The most characters of all calls of one part, as JSON. */
+/** The maximum number of characters of all calls of one branch, as JSON. */
 const callsLengthMax = 1 << 20
 
-/** Carries out tries, confirms and cancels in one business database. */
+/** Runs tries, confirms and cancels in one business database. */
 export class TccParticipant<Session> {
   readonly #fences: Fences<Session>
   readonly #actions: TccActions<Session>
@@ -47,11 +47,10 @@ export class TccParticipant<Session> {
   }
 
   /**
-   * Reserves. Resolves with what the action returned, also when the request comes again. The action
-   * gets the signal.
+   * Runs a try. Resolves with what the action returned, also for a duplicate request. The action gets the
+   * signal.
    *
-   * @throws {TxError} `suspended` if the part has ended already, for example by a cancel that was
-   *   faster.
+   * @throws {TxError} `suspended` if the branch has ended already, for example by a cancel that overtook it.
    */
   async try(
     branch: string,
@@ -75,7 +74,7 @@ export class TccParticipant<Session> {
     })
   }
 
-  /** Uses what was reserved. Returns how the part truly ended. */
+  /** Confirms all tries. Returns the branch's actual state. */
   confirm(branch: string): Promise<Fence['state']> {
     return this.#end(branch, async (session, fence) => {
       if (this.#rules.onConfirm(fence) !== 'run') return { value: fence.state }
@@ -85,7 +84,7 @@ export class TccParticipant<Session> {
     })
   }
 
-  /** Gives back what was reserved, the last try first. Returns how the part truly ended. */
+  /** Cancels all tries, the last one first. Returns the branch's actual state. */
   cancel(branch: string): Promise<Fence['state']> {
     return this.#end(branch, async (session, fence) => {
       if (this.#rules.onCancel(fence) !== 'run') return { value: fence.state }
@@ -95,7 +94,7 @@ export class TccParticipant<Session> {
     })
   }
 
-  /** The caller may be in another transaction, whose rollback must not take back a confirm or a cancel. */
+  /** The caller may be in another transaction, whose rollback must not undo a confirm or a cancel. */
   #end(
     branch: string,
     work: (session: Session, fence: Fence) => Promise<FenceChange<Fence['state']>>,

@@ -4,16 +4,16 @@ import type { Fence } from './fence.ts'
  * What a participant does with a request:
  *
  * - `run`: run the business code;
- * - `repeat`: give the same answer as before, and run nothing;
+ * - `repeat`: give the same response as before, and run nothing;
  * - `refuse`: run nothing, and say so.
  */
 type Handling = 'run' | 'repeat' | 'refuse'
 
 /**
- * The decisions on which try, confirm and cancel rest. Messages can come twice, late, and in the
- * wrong order. A flaw of the lab replaces one of these functions.
+ * The decisions on which try, confirm and cancel rest. Messages can be duplicated, delayed and reordered. A
+ * flaw of the lab replaces one of these functions.
  *
- * A cancel can overtake its own try. Nobody will come back for what such a late try reserves, so the
+ * A cancel can overtake its own try. Nothing would release what such a late try reserves (suspension), so the
  * cancel leaves a fence that refuses the try.
  */
 export interface TccRules {
@@ -21,7 +21,7 @@ export interface TccRules {
   onTry(fence: Fence, number: number): Handling
   /** A confirm never follows a cancel, and never comes without a try. */
   onConfirm(fence: Fence): Handling
-  /** A cancel without a try runs too: it has no calls to undo, and leaves the fence. */
+  /** A cancel without a try (an empty rollback) runs too: it has no calls to undo, and leaves the fence. */
   onCancel(fence: Fence): Handling
 }
 

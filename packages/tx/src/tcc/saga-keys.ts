@@ -1,12 +1,15 @@
-/** Tells the fences of saga steps from those of other requests. A compensation needs them, however late it comes. */
+/**
+ * Distinguishes the fences of saga steps from those of other requests. A compensation needs them, however
+ * late it comes.
+ */
 
-/** So many characters of a fence's calls hold the input of a `Barrier`. */
+/** This many leading characters of a fence's calls hold the input of a `Barrier`. */
 export const headLength = 500
 
 /** A step of a `Barrier`, with the key of its saga if it was given one. */
 const stepHead = /^\[\{"action":"step","input":(?:null|"(lockstep\/[^"]+)"),/
 
-/** How `idempotentConsumer` begins its keys. It never undoes a message. */
+/** The key prefix of `idempotentConsumer`. It never undoes a message. */
 const consumerKey = /^\["/
 
 export function isSagaKey(key: string): boolean {

@@ -16,15 +16,15 @@ import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 import { headLength, sagaKeyOf } from './saga-keys.ts'
 
-/** The longest time of a statement that changes no business data. */
-const quickMs: Milliseconds = 10_000
+/** The timeout of a statement that changes no business data. */
+const shortTimeoutMs: Milliseconds = 10_000
 
 /** No fence is older than this, and the difference to the server's time stays positive. */
 const ageMsMax: Milliseconds = 2 ** 40
-/** The most fences that one transaction of a cleanup looks at. */
+/** The maximum number of fences that one transaction of a cleanup looks at. */
 const pageRows = 500
 
-/** Says which fences a cleanup may remove. */
+/** Options of a fence cleanup. */
 export interface CleanupOptions {
   /**
    * Whether the saga of a step's key has ended, such as `(key) => sagas.hasEnded(key)`. The compensation of
@@ -33,7 +33,7 @@ export interface CleanupOptions {
   readonly hasEnded?: (key: string) => boolean | Promise<boolean>
 }
 
-const nothingYet: Fence = { state: 'trying', calls: [] }
+const emptyFence: Fence = { state: 'trying', calls: [] }
 const fenceSchema: v.GenericSchema<Fence> = v.strictObject({
   state: v.picklist(['trying', 'confirmed', 'cancelled']),
   calls: v.array(v.strictObject({ action: v.string(), input: v.unknown(), result: v.unknown() })),
@@ -65,8 +65,8 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
   }
 
   /**
-   * Removes the fences of parts that ended before this time. Nothing of them may still be on its way,
-   * and no coordinator may still want to confirm them: a day is plenty.
+   * Removes the fences of branches that ended before this time. None of their requests may still be in
+   * flight, and no coordinator may still want to confirm them: a day is plenty.
    *
    * @throws {TxError} `invalid-option`.
    */
@@ -84,7 +84,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
       const sql = `select branch, ${head} from lockstep_fence
         where branch ${last === undefined ? '>=' : '>'} ? and ${isOld} order by branch limit ${pageRows}`
       const values = [last ?? '']
-      const page = await this.#quickly((run) => run(sql, values))
+      const page = await this.#shortTransaction((run) => run(sql, values))
       const ended: string[] = []
       for (const row of page) {
         const branch = String(row['branch'])
@@ -93,7 +93,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
           ended.push(branch)
       }
       const remove = `delete from lockstep_fence where branch in (${ended.map(() => '?').join()}) and ${isOld}`
-      if (ended.length > 0) await this.#quickly((run) => run(remove, ended))
+      if (ended.length > 0) await this.#shortTransaction((run) => run(remove, ended))
       last = page.length < pageRows ? undefined : String(page.at(-1)?.['branch'])
     } while (last !== undefined)
   }
@@ -107,7 +107,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
     return this.#database.transaction(timeoutMs, async (session, run) => {
       const { value, fence } = await work(session, await this.#lock(branch, run))
       if (fence === undefined) {
-        // The lock may have made a row for a part that nobody has tried.
+        // The lock may have made a row for a branch that nobody has tried.
         await run(
           "delete from lockstep_fence where branch = ? and calls = '[]' and state = 'trying'",
           [branch],
@@ -124,14 +124,14 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
   async read(key: string): Promise<Fence | undefined> {
     const branch = this.#nameOf(key)
     const sql = 'select branch, state, calls from lockstep_fence where branch = ?'
-    const [row] = await this.#quickly((run) => run(sql, [branch]))
+    const [row] = await this.#shortTransaction((run) => run(sql, [branch]))
     return row === undefined ? undefined : fenceOf(branch, row)
   }
 
   async trying(prefix: string): Promise<readonly string[]> {
     const sql =
       "select branch from lockstep_fence where state = 'trying' and substr(branch, 1, ?) = ?"
-    const rows = await withReserveConnection(this.#database).transaction(quickMs, (_, run) =>
+    const rows = await withReserveConnection(this.#database).transaction(shortTimeoutMs, (_, run) =>
       run(sql, [prefix.length, prefix]),
     )
     return rows.map(({ branch }) => String(branch))
@@ -145,25 +145,25 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
    */
   async #lock(branch: string, run: Statement): Promise<Fence> {
     const { dialect } = this.#database
-    const row = `values (?, '${nothingYet.state}', '[]', ${dialect.now})`
+    const row = `values (?, '${emptyFence.state}', '[]', ${dialect.now})`
     const unlessExists = dialect.unlessExists('branch')
     await run(`insert into lockstep_fence (branch, state, calls, changed) ${row} ${unlessExists}`, [
       branch,
     ])
     const sql = `select branch, state, calls from lockstep_fence where branch = ? ${dialect.forUpdate}`
     const [found] = await run(sql, [branch])
-    return found === undefined ? nothingYet : fenceOf(branch, found)
+    return found === undefined ? emptyFence : fenceOf(branch, found)
   }
 
-  /** A key that the column would refuse, cut or garble is stored as its beginning and its hash. */
+  /** A key that the column would refuse, cut or garble is stored as its prefix and its hash. */
   #nameOf(key: string): string {
     if (this.#database.dialect.isName?.(key) ?? true) return key
     const beginning = key.slice(0, 120).replace(/[^ -~]/g, '?')
     return `${beginning}#${bytesToHex(sha256(utf8ToBytes(key)))}`
   }
 
-  #quickly<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
-    return this.#database.transaction(quickMs, (_, run) => work(run))
+  #shortTransaction<Value>(work: (run: Statement) => Promise<Value>): Promise<Value> {
+    return this.#database.transaction(shortTimeoutMs, (_, run) => work(run))
   }
 }
 

@@ -11,11 +11,11 @@ const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
 }
 
 /**
- * A business database whose part of a transaction is reserved, and later confirmed or cancelled. No
- * row stays locked while the other participants work.
+ * A business database whose branch of a transaction is reserved, and later confirmed or cancelled. No row
+ * stays locked while the other participants work.
  *
- * For the coordinator a try that has committed is a promise. So its log, its recovery and its errors
- * are those of every other resource, and one transaction can have both kinds.
+ * For the coordinator a committed try is a prepare. So its log, its recovery and its errors are those of
+ * every other resource, and one transaction can have both kinds.
  */
 export class TccResource<Session, Actions extends TccActions<Session>>
   implements Resource<TccCalls<Actions>>
@@ -58,7 +58,7 @@ export class TccResource<Session, Actions extends TccActions<Session>>
       decision === 'commit'
         ? await this.#participant.confirm(id)
         : await this.#participant.cancel(id)
-    // A confirm that leaves the part open has found no try.
+    // A confirm that leaves the branch open has found no try.
     return state === 'trying' ? 'unknown' : ends[state]
   }
 
@@ -74,7 +74,7 @@ export class TccResource<Session, Actions extends TccActions<Session>>
   }
 }
 
-/** The tries of one part, one after the other. */
+/** The tries of one branch, one after the other. */
 class Tries {
   readonly #branch: BranchOptions
   readonly #participant: Pick<TccParticipant<never>, 'try'>
@@ -87,28 +87,28 @@ class Tries {
     this.#participant = participant
   }
 
-  /** The number of tries that were asked for. */
+  /** The number of tries that were requested. */
   get count(): number {
     return this.#count
   }
 
-  /** Reserves after the tries before it. Once one has failed, the part can only be cancelled. */
+  /** Reserves after the tries before it. Once one has failed, the branch can only be cancelled. */
   call(action: string, input: unknown): Promise<unknown> {
-    if (!this.#isOpen) return Promise.reject(this.#over())
+    if (!this.#isOpen) return Promise.reject(this.#endedError())
     const number = ++this.#count
     const { id, timeoutMs, signal } = this.#branch
     const run = (): Promise<unknown> =>
       this.#participant.try(id, { number, action, input }, timeoutMs, signal)
     const called = this.#last.then(run)
     this.#last = called
-    // The program hears of a failure by its own call, and the coordinator by `end`.
+    // The application gets a failure from its own call, and the coordinator from `end`.
     called.catch(() => undefined)
     return called
   }
 
   /** Returns the evidence of the changes. Rejects with the first failure. */
   async end(): Promise<string | undefined> {
-    if (!this.#isOpen) throw this.#over()
+    if (!this.#isOpen) throw this.#endedError()
     this.#isOpen = false
     await this.#last
     return this.#count === 0 ? undefined : ''
@@ -120,7 +120,7 @@ class Tries {
     return this.#count
   }
 
-  #over(): TxError {
+  #endedError(): TxError {
     return new TxError('transaction-over', `${this.#branch.id} has ended already`)
   }
 }

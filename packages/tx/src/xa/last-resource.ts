@@ -5,13 +5,13 @@ import { Markers } from '../sql/markers.ts'
 import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
 
 /**
- * A database that cannot promise a commit, such as SQLite. A transaction can have one such resource.
+ * A database that cannot prepare, such as SQLite. A transaction can have one such resource.
  *
- * 1. All other participants promise, and the log notes them.
+ * 1. All other participants prepare, and the log records them.
  * 2. This database commits its changes together with a marker row. This commit is the decision.
  * 3. The other participants commit.
  *
- * After a crash, recovery looks for the marker. While this database is away, the others keep their locks.
+ * After a crash, recovery looks for the marker. While this database is down, the others keep their locks.
  *
  * Source: the 'last agent' of Samaras, Britton, Citron and Mohan, 'Two-phase commit optimizations and
  * tradeoffs in the commercial environment', 1993.
@@ -36,7 +36,7 @@ export class LastResource<Session extends SessionIn<Client>, Client extends Data
   begin(options: BranchOptions): Promise<Branch<Session>> {
     const { id, timeoutMs } = options
     return new Promise((begun, failed) => {
-      // The local transaction stays open until the coordinator has chosen its end.
+      // The local transaction stays open until the coordinator has decided.
       const untilChosen = async (session: Session, run: Statement): Promise<void> => {
         const mayCommit = await new Promise<boolean>((choose) => {
           const end = (choice: boolean): Promise<void> => {
@@ -55,12 +55,12 @@ export class LastResource<Session extends SessionIn<Client>, Client extends Data
     })
   }
 
-  /** The parts whose marker may still be needed. Recovery finishes them once the log has forgotten them. */
+  /** The branches whose marker may still be needed. Recovery finishes them once the log has forgotten them. */
   prepared(prefix: string): Promise<readonly string[]> {
     return this.#markers.search(prefix)
   }
 
-  /** Lets the marker expire. The end of the part cannot change any more. */
+  /** Lets the marker expire. The branch's outcome cannot change any more. */
   finish({ id }: BranchKey): Promise<BranchEnd> {
     return this.#markers.transaction(async (run) => {
       const marker = await this.#markers.fence(run, id)
@@ -70,7 +70,7 @@ export class LastResource<Session extends SessionIn<Client>, Client extends Data
     })
   }
 
-  /** A part that has not committed by now can never commit. */
+  /** A branch that has not committed by now can never commit. */
   async endOf({ id }: BranchKey): Promise<BranchEnd> {
     const marker = await this.#markers.transaction((run) => this.#markers.fence(run, id))
     return marker === 'open' ? 'committed' : marker

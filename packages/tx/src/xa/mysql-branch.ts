@@ -1,6 +1,6 @@
 import type { SqlConnection } from '@lockstep/drivers'
 import type { Branch } from '../core/resource.ts'
-import { answered } from '../sql/answered.ts'
+import { withQueryTimeout } from '../sql/answered.ts'
 import { StatementGuard } from '../sql/statement-guard.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { GlobalLockCheck } from '../sql/mysql/global-locks.ts'
@@ -11,18 +11,18 @@ import {
 } from '../sql/mysql/mysql-session.ts'
 import { ownerLock } from './mysql-orphans.ts'
 
-/** What a part needs of its resource. */
-interface Home {
+/** The resource's services for a branch. */
+interface BranchContext {
   readonly locks: GlobalLockCheck
-  /** The connection belongs to the prepared part from now on. */
+  /** The connection belongs to the prepared branch from now on. */
   prepared(): void
-  /** Rolls back a part that may be prepared. */
+  /** Rolls back a branch that may be prepared. */
   rollback(): Promise<unknown>
   /** Closes the connection, and stops its statement. */
   interrupt(): Promise<void>
 }
 
-/** The name of a part in an `XA` statement: the transaction, and then the resource. */
+/** The name of a branch in an `XA` statement: the transaction, and then the resource. */
 export function xidOf(id: string): string {
   const at = id.lastIndexOf('/')
   return [id.slice(0, at), id.slice(at + 1)]
@@ -30,31 +30,31 @@ export function xidOf(id: string): string {
     .join(',')
 }
 
-/** The part of a transaction in one MariaDB or MySQL database. */
+/** The branch of a transaction in one MariaDB or MySQL database. */
 export class MysqlBranch<Connection extends MysqlConnection>
   implements Branch<MysqlSession<Connection>>
 {
   readonly session: MysqlSession<Connection>
   readonly #connection: SqlConnection<Connection>
   readonly #id: string
-  readonly #home: Home
+  readonly #context: BranchContext
   readonly #guard: StatementGuard
   #isEnded = false
   #preparing: Promise<unknown> | undefined
 
-  constructor(connection: SqlConnection<Connection>, id: string, home: Home) {
+  constructor(connection: SqlConnection<Connection>, id: string, context: BranchContext) {
     this.#connection = connection
     this.#id = id
-    this.#home = home
+    this.#context = context
     this.#guard = new StatementGuard(id)
-    this.session = guardedSession(connection.client, this.#guard, home.locks)
+    this.session = guardedSession(connection.client, this.#guard, context.locks)
   }
 
-  /** Even a `select` can write, by a function. So the part never votes 'read only'. */
+  /** Even a `select` can write, by a function. So the branch never votes 'read only'. */
   async changes(): Promise<string> {
     this.#guard.closeForCommit()
-    await this.#home.locks.beforeCommit()
-    // A rollback during that wait has given the connection back.
+    await this.#context.locks.beforeCommit()
+    // A rollback during that wait has released the connection.
     if (this.#isEnded) throw new TxError('transaction-over', `${this.#id} has ended already`)
     await this.#connection.query(`xa end ${xidOf(this.#id)}`)
     return ''
@@ -67,7 +67,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
       .then(() => this.#connection.query(`xa prepare ${xidOf(this.#id)}`))
     try {
       await this.#preparing
-      this.#home.prepared()
+      this.#context.prepared()
     } catch (error) {
       this.#connection.release(true)
       throw error
@@ -77,7 +77,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
   async commit(): Promise<void> {
     this.#end()
     try {
-      await answered(this.#connection.query(`xa commit ${xidOf(this.#id)} one phase`))
+      await withQueryTimeout(this.#connection.query(`xa commit ${xidOf(this.#id)} one phase`))
       this.#connection.release()
     } catch (error) {
       this.#connection.release(true)
@@ -89,13 +89,13 @@ export class MysqlBranch<Connection extends MysqlConnection>
     this.#guard.close()
     if (this.#preparing !== undefined) {
       await this.#preparing.catch(() => undefined)
-      await this.#home.rollback().catch(() => undefined)
+      await this.#context.rollback().catch(() => undefined)
       return
     }
     if (this.#isEnded) return
     this.#isEnded = true
     // A statement may wait for a lock. The server rolls back what a closed connection left.
-    if (this.#guard.isBusy) return await this.#home.interrupt()
+    if (this.#guard.isBusy) return await this.#context.interrupt()
     const xid = xidOf(this.#id)
     // The work may have ended already, by `changes` or by an error such as a deadlock.
     await this.#connection.query(`xa end ${xid}`).catch(() => undefined)

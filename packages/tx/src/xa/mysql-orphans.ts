@@ -1,14 +1,14 @@
 /**
- * Knows when a prepared part may be ended by another connection than its owner.
+ * Tracks when a prepared branch may be ended by another connection than its owner.
  *
  * MariaDB can lose a commit that comes while the owner disconnects:
  *
- * 1. The server frees the name of the part. InnoDB still counts the part as the owner's.
- * 2. Another connection sends `XA COMMIT`. The server forgets the name, and answers with success.
- * 3. InnoDB has committed nothing. The part keeps its locks, and is invisible until the server restarts.
+ * 1. The server frees the name of the branch. InnoDB still counts the branch as the owner's.
+ * 2. Another connection sends `XA COMMIT`. The server forgets the name, and reports success.
+ * 3. InnoDB has committed nothing. The branch keeps its locks, and is invisible until the server restarts.
  *
- * So the owner holds a named lock. Others wait until this lock has been free for a while, because no
- * ordinary user can see the end of step 1.
+ * So the owner holds a named lock. Others wait until this lock has been free for a while, because no ordinary
+ * user can see the end of step 1.
  */
 import type { SqlRunner, TextRow } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
@@ -16,13 +16,14 @@ import { TxError } from '../core/tx-error.ts'
 
 const graceMs: Milliseconds = 1_000
 
-/** The name of the owner's lock, with a `?` for the part. MySQL allows 64 characters. */
+/** The name of the owner's lock, with a `?` for the branch. MySQL allows 64 characters. */
 export const ownerLock = 'sha2(?, 256)'
 
 /**
- * What `XA RECOVER` lists.
+ * The rows of `XA RECOVER`.
  *
- * @throws {TxError} `invalid-option` if the user lacks the right, for which MySQL has only a general error.
+ * @throws {TxError} `invalid-option` if the user lacks the privilege, for which MySQL has only a general
+ * error.
  */
 export async function preparedIn(connection: SqlRunner): Promise<readonly TextRow[]> {
   try {
@@ -35,12 +36,12 @@ export async function preparedIn(connection: SqlRunner): Promise<readonly TextRo
   }
 }
 
-/** The prepared parts of one server whose owners have left. */
+/** The prepared branches of one server whose owners have disconnected. */
 export class Orphans {
-  /** When each part was first seen without its owner. */
+  /** When each branch was first seen without its owner. */
   readonly #since = new Map<string, Milliseconds>()
 
-  /** Returns all prepared parts that begin with the prefix, and notes the orphans among them. */
+  /** Returns all prepared branches that begin with the prefix, and records the orphans among them. */
   async search(connection: SqlRunner, prefix: string): Promise<readonly string[]> {
     const rows = await preparedIn(connection)
     const all = new Set(
@@ -60,7 +61,7 @@ export class Orphans {
     return found
   }
 
-  /** Waits until the part may be ended. Returns false at once if no search has found it as an orphan. */
+  /** Waits until the branch may be ended. Returns false immediately if no search has found it as an orphan. */
   async adopt(id: string): Promise<boolean> {
     const since = this.#since.get(id)
     if (since === undefined) return false

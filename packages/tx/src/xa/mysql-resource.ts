@@ -3,7 +3,7 @@ import { withReserve } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
-import { answered, answerMs } from '../sql/answered.ts'
+import { withQueryTimeout, queryTimeoutMs } from '../sql/answered.ts'
 import { checkMysqlServer, connectionTo, driverOf, within } from '../sql/drivers.ts'
 import { interrupt } from '../sql/interrupt.ts'
 import { GlobalLockCheck } from '../sql/mysql/global-locks.ts'
@@ -11,22 +11,22 @@ import { MysqlBranch, xidOf } from './mysql-branch.ts'
 import type { MysqlConnection, MysqlSession, MysqlSource } from '../sql/mysql/mysql-session.ts'
 import { Orphans, ownerLock, preparedIn } from './mysql-orphans.ts'
 
-/** The prepared part of a service keeps its connection for this time. */
+/** The prepared branch of a service keeps its connection for this time. */
 const ownedMs: Milliseconds = 2_000
 
 /**
- * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions forget a
- * promise when the program disconnects.
+ * A MariaDB or MySQL database, by its `XA` statements. MariaDB needs version 10.5 or later: earlier versions
+ * forget a prepared branch when the application disconnects.
  *
- * These servers cannot prove how a part ended. If a decided part is gone, the coordinator takes it
- * for committed. So it cannot see that somebody rolled the part back by hand.
+ * These servers cannot prove how a branch ended. If a decided branch is gone, the coordinator assumes that it
+ * committed. So it cannot see that somebody rolled the branch back by hand.
  */
 export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   implements Resource<MysqlSession<Connection>>
 {
   readonly #driver: SqlDriver<Connection>
   /**
-   * The connections of the parts that this process has prepared. Only the owner can end such a part
+   * The connections of the branches that this process has prepared. Only the owner can end such a branch
    * while it is connected.
    */
   readonly #owners = new Map<string, SqlConnection>()
@@ -38,7 +38,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     resourceDrivers.set(this, this.#driver)
   }
 
-  /** @throws {TxError} `invalid-option` if the user may not recover prepared parts, or a crash could lose them. */
+  /** @throws {TxError} `invalid-option` if the user may not recover prepared branches, or a crash could lose them. */
   async check(): Promise<void> {
     await checkMysqlServer(this.#driver)
     await preparedIn(this.#driver)
@@ -52,7 +52,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
       return connectionTo(this.#driver, deadline, options)
     })
     try {
-      // The database may have been away when the coordinator opened.
+      // The database may have been down when the coordinator opened.
       if (!this.#mayRecover) await preparedIn(connection)
       this.#mayRecover = true
       await connection.query(`xa start ${xidOf(id)}`)
@@ -74,7 +74,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   async prepared(prefix: string): Promise<readonly string[]> {
     const connection = await this.#connect()
     try {
-      return await answered(this.#orphans.search(connection, prefix))
+      return await withQueryTimeout(this.#orphans.search(connection, prefix))
     } catch (error) {
       connection.release(true)
       throw error
@@ -96,12 +96,12 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     const connection = owner ?? (await this.#connect())
     try {
       if (isChanged) await connection.query('set autocommit = 1')
-      await answered(connection.query(`xa ${decision} ${xidOf(branch.id)}`))
+      await withQueryTimeout(connection.query(`xa ${decision} ${xidOf(branch.id)}`))
       await owner?.query(`do release_lock(${ownerLock})`, [branch.id])
       connection.release(isChanged)
       return done
     } catch (error) {
-      // If the owner disconnects, everybody else can end the part.
+      // If the owner disconnects, any other connection can end the branch.
       const failure = sqlFailureOf(error)
       connection.release(owner !== undefined || isChanged || failure === undefined)
       if (failure === 'empty-transaction') return done
@@ -114,7 +114,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     return (await this.prepared(id)).includes(id) ? 'open' : 'unknown'
   }
 
-  /** A load balancer may send every decision to another replica, which cannot end the part before this. */
+  /** A load balancer may send every decision to another replica, which cannot end the branch before this. */
   async #disownLater(id: string): Promise<void> {
     await systemClock.sleep(ownedMs, { background: true })
     this.#owners.get(id)?.release(true)
@@ -123,7 +123,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
 
   /** The waiters of a prepared branch may have taken all connections of the pool. */
   #connect(): Promise<SqlConnection> {
-    return within({ timeoutMs: answerMs }, (deadline) =>
+    return within({ timeoutMs: queryTimeoutMs }, (deadline) =>
       withReserve(this.#driver).connect(deadline),
     )
   }

@@ -3,7 +3,7 @@ import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
-import { answered } from '../sql/answered.ts'
+import { withQueryTimeout } from '../sql/answered.ts'
 import { driverOf, within } from '../sql/drivers.ts'
 import {
   endByEvidence,
@@ -20,28 +20,28 @@ import type {
 } from '../sql/postgres/postgres-client.ts'
 import { hasNotifyingFunction, notifies, sendersIn } from '../sql/postgres/notifications.ts'
 import { textIn } from '../sql/query-forms.ts'
-import { WriteWatch } from '../sql/postgres/write-watch.ts'
+import { WriteDetector } from '../sql/postgres/write-watch.ts'
 
 /**
  * A prepared transaction belongs to the current role, and the pool's role could not end one of another. So the
  * role of the work ends before the prepare. Its deferred triggers still run under it.
  */
-function restoreRole([shown]: readonly unknown[]): string {
-  const { role = 'none' } = Object(shown) as { readonly role?: unknown }
+function restoreRole([row]: readonly unknown[]): string {
+  const { role = 'none' } = Object(row) as { readonly role?: unknown }
   return `set constraints all immediate; set role ${postgresLiteral(String(role))}`
 }
 
 /** A `select` would take the snapshot, after which the work could not choose its isolation level. */
 const showRole = 'show role'
 
-/** The connections that wait for the decision on their promise, by the name of the part. */
+/** The connections of prepared branches that wait for their decision, by branch ID. */
 type KeptConnections = Map<string, Pick<LocalTransaction, 'releaseAfter'>>
 
-/** What a part needs of its resource. */
-interface Home {
+/** The resource's state that a branch uses. */
+interface BranchContext {
   readonly resource: Pick<Resource, 'finish'>
   readonly kept: KeptConnections
-  /** Whether a pooler such as PgBouncer stands before the database. */
+  /** Whether a pooler such as PgBouncer is in front of the database. */
   readonly isPooled: boolean
   readonly isDetached: boolean
 }
@@ -80,14 +80,14 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
         branch: options,
         settings: [showRole],
       })
-      const home = { resource: this, kept: this.#kept, isPooled, isDetached }
-      return new PostgresBranch(local, id, home)
+      const context = { resource: this, kept: this.#kept, isPooled, isDetached }
+      return new PostgresBranch(local, id, context)
     })
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
     // The view shows the prepared transactions of all databases of the server.
-    const { rows } = await answered(
+    const { rows } = await withQueryTimeout(
       this.#urgent.query(
         'select gid from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)',
         [prefix],
@@ -99,7 +99,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
     const sql = `select gid, round(extract(epoch from now() - prepared) * 1000)::text as age
       from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)`
-    const { rows } = await answered(this.#urgent.query(sql, [prefix]))
+    const { rows } = await withQueryTimeout(this.#urgent.query(sql, [prefix]))
     return new Map(rows.map(({ gid, age }) => [String(gid), Number(age)]))
   }
 
@@ -109,7 +109,9 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
     this.#kept.delete(branch.id)
     try {
       // `query` may open a transaction, in which this statement cannot run.
-      await (kept === undefined ? answered(this.#urgent.execute(sql)) : kept.releaseAfter(sql))
+      await (kept === undefined
+        ? withQueryTimeout(this.#urgent.execute(sql))
+        : kept.releaseAfter(sql))
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
       if (sqlFailureOf(error) !== 'missing-transaction') throw error
@@ -127,22 +129,22 @@ class PostgresBranch<Connection extends PostgresConnection>
 {
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
-  readonly #writes = new WriteWatch()
+  readonly #writes = new WriteDetector()
   readonly #id: string
-  readonly #home: Home
+  readonly #context: BranchContext
   /** The request to prepare, once it was sent. */
   #preparing: Promise<string> | undefined
   #hasNotified = false
 
-  constructor(local: LocalTransaction<Connection>, id: string, home: Home) {
+  constructor(local: LocalTransaction<Connection>, id: string, context: BranchContext) {
     this.#local = local
     this.#id = id
-    this.#home = home
+    this.#context = context
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
       this.#hasNotified ||= notifies(textIn(statement), local.findStatement)
       // With a cursor or a callback, `pg` returns no promise.
-      const answer = local.run(...statement)
-      return answer instanceof Promise ? answer.then(this.#writes.observe) : answer
+      const result = local.run(...statement)
+      return result instanceof Promise ? result.then(this.#writes.observe) : result
     }
     this.session = { query: query as Connection['query'] }
   }
@@ -152,8 +154,8 @@ class PostgresBranch<Connection extends PostgresConnection>
     // A read-only branch commits at its vote, which would deliver a notification before the decision.
     const isWriter =
       this.#writes.hasWritten || this.#hasNotified || (await sendersIn(this.#local)).length > 0
-    // After its end, the connection may serve somebody else.
-    if (this.#local.isEnded) throw this.#local.over()
+    // After its end, the connection may serve another caller.
+    if (this.#local.isEnded) throw this.#local.endedError()
     const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
     const { rows } = await this.#local.own.query(selectEvidence(xid))
     return rows[0]?.['xid'] ?? undefined
@@ -169,25 +171,25 @@ class PostgresBranch<Connection extends PostgresConnection>
     return () => (this.#preparing = this.#prepareAndKeep())
   }
 
-  /** The decision comes soon, and is quicker on the same connection. */
+  /** The decision comes soon, and is faster on the same connection. */
   async #prepareAndKeep(): Promise<string> {
     this.#local.close()
     return await this.#prepareAfter(`${selectWriterEvidence('pg_current_xact_id()')}; `, 'keep')
   }
 
-  async #prepareAfter(sql: string, wish: 'keep' | 'release'): Promise<string> {
-    const { isPooled, isDetached, kept } = this.#home
-    const wanted = isPooled ? 'pin' : wish
+  async #prepareAfter(sql: string, preferred: 'keep' | 'release'): Promise<string> {
+    const { isPooled, isDetached, kept } = this.#context
+    const wanted = isPooled ? 'pin' : preferred
     // Without a spare connection, the log might find all of them kept.
     const then = this.#local.leavesSpare && !isDetached ? wanted : 'release'
-    const prepare = `${sql}${restoreRole(this.#local.shown())}; prepare transaction ${postgresLiteral(this.#id)}`
-    const xid = await this.#local.end(prepare, 'PREPARE', then).catch(explained)
+    const prepare = `${sql}${restoreRole(this.#local.openingRows())}; prepare transaction ${postgresLiteral(this.#id)}`
+    const xid = await this.#local.end(prepare, 'PREPARE', then).catch(explainPrepareError)
     if (then !== 'release') kept.set(this.#id, this.#local)
     return xid
   }
 
   release(): void {
-    if (this.#home.kept.delete(this.#id)) this.#local.release()
+    if (this.#context.kept.delete(this.#id)) this.#local.release()
   }
 
   async commit(): Promise<void> {
@@ -196,16 +198,16 @@ class PostgresBranch<Connection extends PostgresConnection>
 
   async rollback(): Promise<void> {
     if (!this.#local.isEnded) return await this.#local.rollback()
-    // After a lost answer the database may hold the promise.
+    // If the response was lost, the branch may be prepared.
     await this.#preparing?.catch(() => undefined)
-    await this.#home.resource
+    await this.#context.resource
       .finish({ id: this.#id, evidence: '' }, 'rollback')
       .catch(() => undefined)
   }
 }
 
 /** Explains why `PREPARE TRANSACTION` failed. Callers read the code of the server's error, so that error stays. */
-function explained(cause: unknown): never {
+function explainPrepareError(cause: unknown): never {
   // The statements before it are refused, so the server never answers with `ROLLBACK`.
   if (sqlFailureOf(cause) === 'failed-transaction') throw failedBefore(cause)
   if (cause instanceof Error && /PREPARE.*temporary/.test(cause.message))

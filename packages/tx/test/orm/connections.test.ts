@@ -3,7 +3,7 @@ import { sqlDriver } from '@lockstep/drivers'
 import { Client } from 'pg'
 import { describe, expect, test } from 'vitest'
 import { controlIn } from '../../src/orm/control.ts'
-import { Follower } from '../../src/orm/following.ts'
+import { BranchResolver } from '../../src/orm/branch-resolver.ts'
 import { mysqlOrmPool, outsideTransaction, postgresOrmPool } from '../../src/orm/index.ts'
 import { RoutedClient } from '../../src/orm/routed-client.ts'
 import { called, fakeMysql, fakePostgres } from './fake-pools.ts'
@@ -297,7 +297,7 @@ test.each([
 ])("Sequelize's client sends %j as %s", async (statements, expected) => {
   const { shop, log, connect } = await fakeMysql()
   const driver = sqlDriver({ getConnection: connect })
-  const client = new RoutedClient(driver, new Follower('db', () => undefined, driver))
+  const client = new RoutedClient(driver, new BranchResolver('db', () => undefined, driver))
   const send = (sql) =>
     sql === 'end()' ? client.end() : client.run('query', [sql]).catch(({ code }) => log.push(code))
   await shop

@@ -2,7 +2,7 @@ import { sqlDriver } from '@lockstep/drivers'
 import { createPool } from 'mysql2/promise'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Coordinator } from '../../src/index.ts'
-import { Follower } from '../../src/orm/following.ts'
+import { BranchResolver } from '../../src/orm/branch-resolver.ts'
 import { mysqlOrmPool } from '../../src/orm/index.ts'
 import { RoutedClient } from '../../src/orm/routed-client.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
@@ -59,7 +59,7 @@ test('a statement that fails outside of a transaction gives its connection back'
   const driver = sqlDriver({
     getConnection: async () => ({ query, execute: query, release, destroy: release }),
   })
-  const client = new RoutedClient(driver, new Follower('db', () => undefined, driver))
+  const client = new RoutedClient(driver, new BranchResolver('db', () => undefined, driver))
   await expect(client.run('query', ['select 1 from gone'])).rejects.toThrow('no such table')
   expect(release).toHaveBeenCalledOnce()
 })

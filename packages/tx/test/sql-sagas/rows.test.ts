@@ -111,8 +111,8 @@ describe('the table', () => {
     const undoing = { ...progress, undoing: { why: 'no', left: [] } }
     const row = await table.insert(rowOf('1', { state: 'compensating', progress: undoing }))
     expect([
-      await table.poke({ ...row, progress }, emptyInbox),
-      await table.poke(row, emptyInbox),
+      await table.updateInbox({ ...row, progress }, emptyInbox),
+      await table.updateInbox(row, emptyInbox),
     ]).toEqual([false, true])
   })
 

@@ -1,10 +1,10 @@
 /**
- * An application context: one call starts a whole program, and another call ends it.
+ * An application context: one call starts the whole application, and another shuts it down.
  *
- * When not to use it: if you need only beans. `DefaultBeanFactory` has no events, texts and settings.
+ * When not to use it: if you need only beans. `DefaultBeanFactory` has no events, messages or properties.
  *
- * Lockstep has a facade here, in front of beans, events, texts and settings. `refresh` is a template
- * method, and the listeners are observers.
+ * Lockstep uses a facade here, over beans, events, messages and properties. `refresh` is a template method,
+ * and the listeners are observers.
  */
 import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import { attemptAll } from '../attempts.ts'
@@ -21,17 +21,17 @@ import { ApplicationEventPublisher, ApplicationListener, EventMulticaster } from
 import { Lifecycle, LifecycleProcessor } from './lifecycle.ts'
 import { type Messages, MessageSource } from './messages.ts'
 
-/** Changes definitions before any other bean is made. */
+/** Changes definitions before any other bean is created. */
 export interface BeanFactoryPostProcessor {
   postProcessBeanFactory(factory: DefaultBeanFactory): void | Promise<void>
 }
 
-/** By this type a context finds the beans that change its definitions. */
+/** The token by which a context finds the beans that change its definitions. */
 export const BeanFactoryPostProcessor: Token<BeanFactoryPostProcessor> = new Token(
   'BeanFactoryPostProcessor',
 )
 
-/** All beans are made and running. */
+/** Published when all beans are created and started. */
 export class ContextRefreshedEvent {
   readonly context: ApplicationContext
 
@@ -40,7 +40,7 @@ export class ContextRefreshedEvent {
   }
 }
 
-/** The context is about to stop. All beans still work. */
+/** Published before the context stops, while all beans still work. */
 export class ContextClosedEvent {
   readonly context: ApplicationContext
 
@@ -49,9 +49,9 @@ export class ContextClosedEvent {
   }
 }
 
-/** A program as a container sees it. */
+/** Options of an `ApplicationContext`. */
 export interface ContextOptions extends Configuration {
-  /** A context above this one. Its beans, properties and texts are visible here, and it hears the events. */
+  /** The parent context. Its beans, properties and messages are visible here, and it receives this one's events. */
   readonly parent?: ApplicationContext
   readonly profiles?: readonly string[]
   /** The first source that has a property wins. */
@@ -75,9 +75,9 @@ const contextRules: OptionRules<ContextOptions> = {
 }
 
 /**
- * A whole program behind one object: its beans, events, texts and settings.
+ * An application's container: its beans, events, messages and properties.
  *
- * `refresh` starts it, and `close` ends it.
+ * `refresh` starts it, and `close` shuts it down.
  */
 export class ApplicationContext implements BeanFactory, ApplicationEventPublisher {
   readonly environment: Environment
@@ -102,24 +102,25 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   }
 
   /**
-   * Starts the program: makes its beans and runs them.
+   * Starts the application: creates and starts its beans.
    *
    * | step | what happens |
    * |---|---|
    * | `prepareRefresh` | a closed context refuses to start |
-   * | `obtainFreshBeanFactory` | definitions become known, and conditions are asked |
+   * | `obtainFreshBeanFactory` | definitions are registered, and conditions evaluated |
    * | `prepareBeanFactory` | the context and its environment become beans |
-   * | `postProcessBeanFactory` | scopes become known |
+   * | `postProcessBeanFactory` | scopes are registered |
    * | `invokeBeanFactoryPostProcessors` | beans may change definitions, or add some |
-   * | `registerBeanPostProcessors` | beans that see all later beans are made |
+   * | `registerBeanPostProcessors` | bean post-processors are created |
    * | `initMessageSource` | the `MessageSource` becomes a bean |
    * | `initApplicationEventMulticaster` | the `ApplicationEventPublisher` becomes a bean |
-   * | `onRefresh` | the program may do something before all other beans |
+   * | `onRefresh` | a hook runs before all other beans are created |
    * | `registerListeners` | events reach their listeners from now on |
-   * | `finishBeanFactoryInitialization` | all singletons are made |
+   * | `finishBeanFactoryInitialization` | all singletons are created |
    * | `finishRefresh` | beans with a `Lifecycle` start, and `ContextRefreshedEvent` is published |
    *
-   * A subclass may extend each step. If a step fails, everything ends that has begun, and the error is thrown.
+   * A subclass may extend each step. If a step fails, everything already started is shut down, and the error
+   * is thrown.
    */
   refresh(): Promise<void> {
     this.#refreshing ??= this.#refresh()
@@ -149,7 +150,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   }
 
   /**
-   * Ends the program: publishes `ContextClosedEvent`, stops what runs, and destroys all beans.
+   * Shuts down: publishes `ContextClosedEvent`, stops lifecycle beans, and destroys all beans.
    *
    * @throws {BeanError} `destruction-failed` after everything has ended.
    */
@@ -167,40 +168,43 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
 
   getBean<T>(type: BeanType<T>, name?: string): T
   getBean(name: string): unknown
-  getBean(...asked: [asked: never, name?: string]): unknown {
-    return this.beanFactory.getBean(...asked)
+  getBean(...lookup: [lookup: never, name?: string]): unknown {
+    return this.beanFactory.getBean(...lookup)
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
   getBeanAsync(name: string): Promise<unknown>
-  getBeanAsync(...asked: [asked: never, name?: string]): Promise<unknown> {
-    return this.beanFactory.getBeanAsync(...asked)
+  getBeanAsync(...lookup: [lookup: never, name?: string]): Promise<unknown> {
+    return this.beanFactory.getBeanAsync(...lookup)
   }
 
-  containsBean(asked: string | BeanType<unknown>): boolean {
-    return this.beanFactory.containsBean(asked)
+  containsBean(lookup: string | BeanType<unknown>): boolean {
+    return this.beanFactory.containsBean(lookup)
   }
 
   getBeanNamesForType(type: BeanType<unknown>): readonly string[] {
     return this.beanFactory.getBeanNamesForType(type)
   }
 
-  /** Returns a text in the language of the reader. @throws {BeanError} `no-such-message` */
+  /** Returns a localized message. @throws {BeanError} `no-such-message` */
   getMessage(code: string, locale: string, values: object = {}): string {
     return this.#messages.getMessage(code, locale, values)
   }
 
   /**
-   * Listens to the events of a class and of all classes below it. Returns what ends this.
+   * Listens to events of a class and its subclasses. Returns a function that unsubscribes.
    *
-   * Listeners with a smaller `order` hear first.
+   * Listeners with a lower `order` are called first.
    */
   addApplicationListener<E extends object>(
     type: BeanClass<E>,
-    hear: (event: E) => unknown,
+    listener: (event: E) => unknown,
     order = 0,
   ): () => void {
-    return this.#events.listen((event) => (event instanceof type ? hear(event) : undefined), order)
+    return this.#events.listen(
+      (event) => (event instanceof type ? listener(event) : undefined),
+      order,
+    )
   }
 
   async publishEvent(event: object): Promise<void> {
@@ -265,7 +269,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
 
   protected async registerListeners(): Promise<void> {
     for (const { name, order } of this.beanFactory.definitionsFor(ApplicationListener)) {
-      // Only the bean knows its events, so the first event asks for it.
+      // Only the bean knows its event type, so the first event resolves the bean.
       let eventType: ApplicationListener['eventType'] = Object
       this.#events.listen(async (event) => {
         if (!(event instanceof eventType)) return
@@ -291,7 +295,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     await this.publishEvent(new ContextRefreshedEvent(this))
   }
 
-  /** The names of the beans of this context, without those above it. */
+  /** The names of this context's beans, without those of its ancestors. */
   #namesFor(type: BeanType<unknown>): readonly string[] {
     return this.beanFactory.definitionsFor(type).map(({ name }) => name)
   }

@@ -3,21 +3,21 @@ import type { BeanType } from '../bean-type.ts'
 import type { BeanDefinition } from '../definition.ts'
 import type { Environment } from './environment.ts'
 
-/** What a condition can ask about. */
+/** The input of a `Condition`. */
 export interface ConditionContext {
   readonly environment: Environment
   readonly beans: Pick<BeanFactory, 'containsBean'>
 }
 
-/** Decides whether a configuration counts. */
+/** Decides whether a configuration applies. */
 export type Condition = (context: ConditionContext) => boolean
 
 /** A set of definitions, such as all beans of one feature. */
 export interface Configuration {
   readonly beans?: readonly BeanDefinition[]
-  /** Other configurations that this one needs. Each configuration counts once. */
+  /** Other configurations that this one needs. Each configuration is loaded once. */
   readonly imports?: readonly Configuration[]
-  /** Conditions are asked in order, after all beans without a condition are known. */
+  /** Conditions are evaluated in order, after all unconditional beans are registered. */
   readonly condition?: Condition
 }
 
@@ -30,7 +30,7 @@ export function onProfile(name: string): Condition {
 export function onProperty(name: string, value?: unknown): Condition {
   return ({ environment }) => {
     const found = environment.getProperty(name)
-    // The environment of a process has only texts.
+    // Environment variables are always strings.
     const isPlain = typeof value === 'boolean' || typeof value === 'number'
     if (value !== undefined) return found === value || (isPlain && found === String(value))
     return found !== undefined && found !== false && found !== 'false'
@@ -38,16 +38,16 @@ export function onProperty(name: string, value?: unknown): Condition {
 }
 
 /** Holds if a bean with this name or type is defined. */
-export function onBean(asked: string | BeanType<unknown>): Condition {
-  return ({ beans }) => beans.containsBean(asked)
+export function onBean(lookup: string | BeanType<unknown>): Condition {
+  return ({ beans }) => beans.containsBean(lookup)
 }
 
 /** Holds if no bean with this name or type is defined. So a library can offer a default. */
-export function onMissingBean(asked: string | BeanType<unknown>): Condition {
-  return ({ beans }) => !beans.containsBean(asked)
+export function onMissingBean(lookup: string | BeanType<unknown>): Condition {
+  return ({ beans }) => !beans.containsBean(lookup)
 }
 
-/** Hands all definitions that count to `register`, imports first. */
+/** Passes all applicable definitions to `register`, imports first. */
 export function load(
   root: Configuration,
   context: ConditionContext,
@@ -55,8 +55,8 @@ export function load(
 ): void {
   const loaded = new Set<Configuration>()
   const conditional = new Set<Configuration>()
-  const visit = (configuration: Configuration, isAsked: boolean): void => {
-    if (configuration.condition !== undefined && !isAsked) {
+  const visit = (configuration: Configuration, isEvaluated: boolean): void => {
+    if (configuration.condition !== undefined && !isEvaluated) {
       conditional.add(configuration)
       return
     }

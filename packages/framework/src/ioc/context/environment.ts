@@ -1,17 +1,17 @@
 import { BeanError } from '../bean-error.ts'
 import { Dependency } from '../dependency.ts'
-import { expectedBy, isMissing, readStrictly } from '../read-text.ts'
+import { expectedBy, isMissing, readStrictly } from '../converters.ts'
 
-/** Properties by their names. A name with dots also leads into nested objects. */
+/** Properties by name. A dotted name is also looked up in nested objects. */
 export type PropertySource = Readonly<Record<string, unknown>>
 
-/** What differs between a test, a laptop and production: active profiles and properties. */
+/** The deployment-specific configuration: active profiles and properties. */
 export class Environment {
   readonly #profiles: ReadonlySet<string>
   readonly #sources: readonly PropertySource[]
   readonly #parent: Environment | undefined
 
-  /** The first source that has a property wins. `parent` answers for what is missing. */
+  /** The first source that has a property wins. `parent` is the fallback. */
   constructor(
     profiles: readonly string[] = [],
     sources: readonly PropertySource[] = [],
@@ -22,7 +22,7 @@ export class Environment {
     this.#parent = parent
   }
 
-  /** Whether a profile is active here or above. */
+  /** Whether a profile is active here or in a parent. */
   hasProfile(name: string): boolean {
     return this.#profiles.has(name) || (this.#parent?.hasProfile(name) ?? false)
   }
@@ -49,11 +49,11 @@ function valueIn(source: PropertySource, name: string): unknown {
 }
 
 /**
- * Fills a parameter with a property of the environment.
+ * Injects a property of the environment.
  *
- * `read` turns the value into the wanted type, and throws if it cannot: `Number`, `Boolean`, `String`, or a
- * parser of a schema. `Number` and `Boolean` are strict, and take an empty text for a missing property.
- * Without a `fallback`, the property must be there.
+ * `read` converts the value, and throws if it cannot: `Number`, `Boolean`, `String`, or a schema's parser.
+ * `Number` and `Boolean` are strict, and treat an empty string as a missing property. Without a `fallback`,
+ * the property must be there.
  */
 export function property<T>(
   name: string,

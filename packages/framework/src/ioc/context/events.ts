@@ -1,37 +1,37 @@
 import { EventBus, type Unsubscribe } from '@lockstep/patterns/behavioral/observer'
 import { type BeanClass, Token } from '../bean-type.ts'
 
-/** Hears the events of one class, and of all classes below it. */
+/** Receives the events of one class and its subclasses. */
 export interface ApplicationListener {
   readonly eventType: BeanClass<object>
   onApplicationEvent(event: object): void | Promise<void>
 }
 
-/** By this type a context finds the beans that hear its events. */
+/** The token by which a context finds its listeners. */
 export const ApplicationListener: Token<ApplicationListener> = new Token('ApplicationListener')
 
-/** Sends events to everybody who listens to their class. */
+/** Publishes events to the listeners of their class. */
 export interface ApplicationEventPublisher {
-  /** Resolves when all listeners are done. @throws {ListenersFailed} after all have heard the event. */
+  /** Resolves when all listeners are done. @throws {ListenersFailed} after all were called. */
   publishEvent(event: object): Promise<void>
 }
 
-/** By this type a bean gets the publisher of its context. */
+/** The token for injecting the context's publisher. */
 export const ApplicationEventPublisher: Token<ApplicationEventPublisher> = new Token(
   'ApplicationEventPublisher',
 )
 
-/** Keeps the listeners of a context. Events that come too early wait for the listeners. */
+/** Holds a context's listeners. Early events are buffered until the listeners are registered. */
 export class EventMulticaster implements ApplicationEventPublisher {
   readonly #bus = new EventBus<{ event: object }>()
   #early: object[] | undefined = []
 
-  /** Adds a listener. Those with a smaller `order` hear first. */
-  listen(hear: (event: object) => unknown, order = 0): Unsubscribe {
-    return this.#bus.on('event', hear, { priority: -order })
+  /** Adds a listener. Those with a smaller `order` are called first. */
+  listen(listener: (event: object) => unknown, order = 0): Unsubscribe {
+    return this.#bus.on('event', listener, { priority: -order })
   }
 
-  /** Sends what was published before. From now on, events are sent at once. */
+  /** Flushes the buffered events. Later ones are delivered immediately. */
   async open(): Promise<void> {
     const early = this.#early ?? []
     this.#early = undefined

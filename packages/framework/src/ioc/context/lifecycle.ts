@@ -9,7 +9,7 @@ export interface Lifecycle {
   stop(): void | Promise<void>
 }
 
-/** By this type a context finds the beans to start and stop. */
+/** The token by which a context finds the beans to start and stop. */
 export const Lifecycle: Token<Lifecycle> = new Token('Lifecycle')
 
 /** Starts beans by their phases, and stops those that it has started. */
@@ -23,7 +23,7 @@ export class LifecycleProcessor {
     for (const bean of byPhase) {
       if (this.#isStopped) return
       await bean.start()
-      // Somebody may have stopped all others in the meantime.
+      // `stopAll` may have run in the meantime.
       if (this.#isStopped) await bean.stop()
       else this.#running.push(bean)
     }

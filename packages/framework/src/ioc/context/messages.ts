@@ -1,13 +1,13 @@
 import { Template } from '@lockstep/patterns/behavioral/interpreter/expression'
 import { BeanError } from '../bean-error.ts'
 
-/** Texts by language and code. The language `default` answers for all others. */
+/** Messages by locale and code. The locale `default` is the fallback. */
 export type Messages = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 /** A locale often comes from a request, and each of its subtags costs a search. */
 const subtagsMax = 16
 
-/** Gives the texts of a program in the language of the reader. */
+/** Resolves localized messages. */
 export class MessageSource {
   readonly #messages: Messages
   readonly #parent: MessageSource | undefined
@@ -18,9 +18,9 @@ export class MessageSource {
   }
 
   /**
-   * Returns a text with its values filled in: `#{name}` becomes the value `name`.
+   * Returns a message with its values filled in: `#{name}` becomes the value `name`.
    *
-   * For `zh-TW` it looks into `zh-TW`, `zh` and `default`, and then does the same above.
+   * For `zh-TW` it tries `zh-TW`, `zh` and `default`, and then does the same in the parent.
    *
    * @throws {BeanError} `no-such-message`
    */

@@ -1,6 +1,6 @@
 import type { TracedExperiment } from '@lockstep/patterns/lab'
 import { Aspect, type AutoProxyOptions, autoProxyCreator, execution } from '../../aop/index.ts'
-import type { Chains } from '../../aop/stand-ins.ts'
+import type { Chains } from '../../aop/proxies.ts'
 import {
   BeanPostProcessor,
   beanMethod,

@@ -288,7 +288,7 @@ const life: TracedExperiment = {
   minutes: 4,
   after: ['framework-register'],
   group: 'framework',
-  module: 'ioc/bean-life',
+  module: 'ioc/bean-creator',
   steps: [
     { id: 'problem' },
     { id: 'made', when: 'creator -> creator.populateBean' },

@@ -202,7 +202,7 @@ const postConstruct: TracedExperiment = {
   minutes: 3,
   after: ['framework-bean-life'],
   group: 'framework',
-  module: 'ioc/bean-life',
+  module: 'ioc/bean-creator',
   steps: [
     { id: 'problem' },
     { id: 'constructed', when: 'factory -> pool.constructor' },

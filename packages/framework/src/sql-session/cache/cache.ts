@@ -1,10 +1,10 @@
 import type { Row } from '../data-source.ts'
 
 /**
- * Keeps values by their keys, and may forget any of them at any time.
+ * A key-value cache that may evict any entry at any time.
  *
- * `put`, `remove` and `clear` must take effect in the order of their calls. Otherwise an old value
- * could survive a later `clear`.
+ * `put`, `remove` and `clear` must take effect in the order of their calls. Otherwise an old value could
+ * survive a later `clear`.
  */
 export interface Cache<V> {
   get(key: string): Promise<V | undefined>
@@ -15,13 +15,13 @@ export interface Cache<V> {
 
 /** The second-level cache of a namespace. Every `Cache` of rows is one. */
 export interface SharedCache extends Pick<Cache<readonly Row[]>, 'put' | 'clear'> {
-  /** `reader` stands for the session that asks. With `mayWait: false`, it must not wait for another session. */
+  /** `reader` identifies the calling session. With `mayWait: false`, it must not wait for another session. */
   get(
     key: string,
     reader: object,
     options?: { readonly mayWait: boolean },
   ): Promise<readonly Row[] | undefined>
-  /** Hears that the transaction has ended in which `reader` missed the key. */
+  /** Is called at the end of the transaction in which `reader` missed the key. */
   release?(key: string, reader: object): void
 }
 

@@ -7,7 +7,7 @@ import { KeyLocks, type WaitOptions, waitRules } from '../key-locks.ts'
 import { SqlSessionError } from '../sql-session-error.ts'
 import type { Cache, SharedCache } from './cache.ts'
 
-/** Forgets everything when the last clearing is older than the interval. Each access checks; no timer runs. */
+/** Flushes the cache when the last flush is older than the interval. Each access checks; no timer runs. */
 export function scheduledCache<V>(
   delegate: Cache<V>,
   flushIntervalMs: number,
@@ -33,7 +33,7 @@ export function scheduledCache<V>(
 }
 
 /**
- * Keeps values as text, so each reader gets a copy of its own.
+ * Stores values serialized, so each reader gets a copy of its own.
  *
  * `put` rejects with `not-serializable` for functions and for objects of unknown classes.
  */
@@ -58,25 +58,25 @@ function textOf(value: unknown): string {
   }
 }
 
-/** How often a cache was asked, and how often it had the answer. */
+/** A cache's request and hit counts. */
 export interface CacheStatistics {
   readonly requests: number
   readonly hits: number
 }
 
-/** Counts requests and hits, and gives the sums to `log` after each request. */
+/** Counts requests and hits, and passes the totals to `log` after each request. */
 export function loggingCache<V>(
   delegate: Cache<V>,
   log: (statistics: CacheStatistics) => void,
 ): Cache<V> {
-  const tell = guarded('log', log)
+  const report = guarded('log', log)
   let [requests, hits] = [0, 0]
   return {
     async get(key) {
       const value = await delegate.get(key)
       requests += 1
       if (value !== undefined) hits += 1
-      tell({ requests, hits })
+      report({ requests, hits })
       return value
     },
     put: (key, value) => delegate.put(key, value),
@@ -86,10 +86,11 @@ export function loggingCache<V>(
 }
 
 /**
- * Lets only one session ask the database for a missing key. It is the outermost decorator.
+ * Lets only one session query the database for a missing key. It is the outermost decorator.
  *
- * Other readers of the key wait until the transaction of that session ends, or reject with `timed-out`.
- * A reader that holds a connection or another key asks the database instead, because its wait could deadlock.
+ * Other readers of the key wait until the transaction of that session ends, or reject with `timed-out`. A
+ * reader that holds a connection or another key queries the database instead, because its wait could
+ * deadlock.
  */
 export function blockingCache(
   delegate: Cache<readonly Row[]>,

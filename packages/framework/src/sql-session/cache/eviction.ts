@@ -1,13 +1,13 @@
-/** Decorators that keep a cache from growing without end. */
+/** Eviction decorators, which bound a cache's size. */
 import { InvalidOptionError } from '@lockstep/process/async'
 import type { Cache } from './cache.ts'
 
-/** Keeps the `sizeMax` keys that were used last. @throws {InvalidOptionError} if `sizeMax` is below 1. */
+/** Keeps the `sizeMax` most recently used keys. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function lruCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
   return evicting(delegate, new KeyQueue(sizeMax), true)
 }
 
-/** Keeps the `sizeMax` keys that came last. @throws {InvalidOptionError} if `sizeMax` is below 1. */
+/** Keeps the `sizeMax` most recently added keys. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function fifoCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
   return evicting(delegate, new KeyQueue(sizeMax), false)
 }
@@ -34,7 +34,7 @@ function evicting<V>(delegate: Cache<V>, keys: KeyQueue, isRenewedByUse: boolean
   }
 }
 
-/** Keys in the order of their arrival. */
+/** Keys in insertion order. */
 class KeyQueue {
   readonly #keys = new Set<string>()
   readonly #sizeMax: number
@@ -44,7 +44,7 @@ class KeyQueue {
     this.#sizeMax = sizeMax
   }
 
-  /** Returns the eldest key if it had to leave. A known key keeps its place. */
+  /** Returns the eldest key if it was evicted. An existing key keeps its position. */
   add(key: string): readonly string[] {
     if (this.#keys.add(key).size <= this.#sizeMax) return []
     const [eldest = key] = this.#keys
@@ -70,7 +70,7 @@ export function weakCache<V>(
   delegate: Cache<WeakRef<readonly [V]>>,
   hardLinksMax: number,
 ): Cache<V> {
-  // A weak reference needs an object, so each value lies in a box.
+  // A weak reference needs an object, so each value is boxed.
   const hardLinks = new Set<readonly [V]>()
   const collected: string[] = []
   const registry = new FinalizationRegistry<string>((key) => collected.push(key))

@@ -15,20 +15,20 @@ import { fifoCache, lruCache, weakCache } from './eviction.ts'
 export interface MemoryCacheOptions extends WaitOptions {
   /** `lru` by default. */
   readonly eviction?: 'lru' | 'fifo' | 'weak'
-  /** The number of results that stay. 1,024 by default, and 256 for `weak`. */
+  /** The maximum number of results. 1,024 by default, and 256 for `weak`. */
   readonly sizeMax?: number
-  /** The cache forgets everything after this time. Never by default. */
+  /** The cache is flushed after this time. Never by default. */
   readonly flushIntervalMs?: number
   /** Whether all sessions share the same rows. By default each reader gets a copy. */
   readonly isReadOnly?: boolean
   /** Whether sessions wait for the first session that misses a key. False by default. */
   readonly isBlocking?: boolean
-  /** Hears the sums after each request. */
+  /** Is called with the statistics after each request. */
   readonly log?: (statistics: CacheStatistics) => void
 }
 
 /**
- * Makes a second-level cache in memory. The decorators have the order of MyBatis's `CacheBuilder`.
+ * Creates a second-level cache in memory. The decorators have the order of MyBatis's `CacheBuilder`.
  *
  * ```text
  * blocking ▶ logging ▶ serialized ▶ scheduled ▶ LRU, FIFO or weak ▶ perpetual

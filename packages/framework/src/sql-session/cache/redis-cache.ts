@@ -4,13 +4,13 @@ import type { Row } from '../data-source.ts'
 import type { Cache } from './cache.ts'
 import { serializedCache } from './decorators.ts'
 
-/** Says where a cache lives in Redis, and how large and old it may become. */
+/** Options of `redisCache`: its key, TTL and size. */
 export interface RedisCacheOptions {
-  /** The key of the hash that holds all results. Programs with the same key share the cache. */
+  /** The key of the hash that holds all results. Applications with the same key share the cache. */
   readonly key: string
-  /** The hash ends this long after its first result. 60,000 by default. */
+  /** The hash expires this long after its first result. 60,000 by default. */
   readonly flushIntervalMs?: number
-  /** A full hash gives up a random result for a new one. 1,024 by default. */
+  /** A full hash evicts a random result for a new one. 1,024 by default. */
   readonly sizeMax?: number
 }
 
@@ -32,12 +32,12 @@ local reply = redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))
 if type(reply) == 'string' then return {reply} end
 return {}`
 
-/** A driver may reorder scripts that overlap, and a cache must not. So they take turns. */
+/** A driver may reorder concurrent scripts, and a cache must not, so they are serialized. */
 function sendBy(client: RedisClient): Send {
   const redis = redisDriver(client)
-  const turns = new Semaphore()
+  const mutex = new Semaphore()
   return ([name = '', first = '', ...rest]) =>
-    turns.run(async () => {
+    mutex.run(async () => {
       const [reply] = await (name === 'EVAL'
         ? redis.eval(first, rest.slice(1, 2), rest.slice(2))
         : redis.eval(commandScript, [first], [name, ...rest]))
@@ -46,7 +46,7 @@ function sendBy(client: RedisClient): Send {
 }
 
 /**
- * Makes a second-level cache in Redis 6.2 or later, which several programs can share.
+ * Creates a second-level cache in Redis 6.2 or later, which several applications can share.
  *
  * `redis` is a client of `ioredis` or node-redis. Instead, a function may send all commands over one
  * connection, which pipelines them: `(command) => client.sendCommand(command)`.

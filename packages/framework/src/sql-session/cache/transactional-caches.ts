@@ -4,14 +4,14 @@ import type { Row } from '../data-source.ts'
 import { SqlSessionError } from '../sql-session-error.ts'
 import type { SharedCache } from './cache.ts'
 
-/** What a transaction has yet to tell one cache. */
+/** A transaction's buffered changes to one cache. */
 interface Pending {
   readonly results: Map<string, readonly Row[]>
   readonly misses: Set<string>
   clearsOnCommit: boolean
 }
 
-/** A logical clock for all sessions of the program. It counts the clearings of caches. */
+/** A process-wide logical clock that counts cache clears. */
 let clearings = 0
 const clearedAt = new WeakMap<SharedCache, number>()
 
@@ -33,7 +33,7 @@ export class TransactionalCaches {
   readonly #copies = new WeakMap<readonly Row[], readonly Row[]>()
   #hasMissed = false
 
-  /** Reads a cache, unless this transaction has made its rows old. */
+  /** Reads a cache, unless this transaction has invalidated it. */
   async get(
     cache: SharedCache,
     key: string,
@@ -60,7 +60,7 @@ export class TransactionalCaches {
     pending.results.clear()
   }
 
-  /** Drops the results, because they may show changes that were undone. The clearings stay. */
+  /** Drops the results, because they may show rolled-back changes. Pending clears remain. */
   dropResults(): void {
     for (const { results } of this.#pending.values()) results.clear()
   }
@@ -79,13 +79,13 @@ export class TransactionalCaches {
     return errors
   }
 
-  /** Lets the sessions go on that wait for a missed key. */
+  /** Unblocks the sessions that wait for a missed key. */
   release(): void {
     for (const [cache, { misses }] of this.#pending)
       for (const key of misses) cache.release?.(key, this)
   }
 
-  /** Makes all calls in one turn, so no clearing of another session comes between check and `put`. */
+  /** Issues all calls synchronously, so no other session can clear the cache between the check and `put`. */
   async #publish(cache: SharedCache, { results, clearsOnCommit }: Pending): Promise<void> {
     const isCurrent = (clearedAt.get(cache) ?? 0) <= this.#begunAt
     if (clearsOnCommit) clearedAt.set(cache, ++clearings)

@@ -2,17 +2,17 @@ import { mayPass } from '@lockstep/lock'
 import { assert } from '@lockstep/process'
 
 /**
- * Lets the holders of one lock into a resource, in the order of their tokens.
+ * Admits the holders of one lock to a resource, in token order.
  *
- * A holder comes in only after all holders with lower tokens have left. So no old holder can write
- * after a new one has read.
+ * A holder enters only after all holders with lower tokens have left. So no stale holder can write after a
+ * new one has read.
  */
 export class Gate {
   #highest: number
-  /** Resolves when the holder with the highest token may come in. */
+  /** Resolves when the holder with the highest token may enter. */
   #open: Promise<void> = Promise.resolve()
   #inside = 0
-  /** The token of those who are inside. */
+  /** The token of the admitted requests. */
   #insideToken = 0
   readonly #emptied: (() => void)[] = []
 
@@ -21,8 +21,8 @@ export class Gate {
   }
 
   /**
-   * Resolves with whether the holder may come in. Each holder that came in calls `leave` at the end.
-   * `remember` resolves when a new highest token is durable.
+   * Resolves with whether the holder was admitted, in which case it must call `leave` at the end. `remember`
+   * resolves when a new highest token is durable.
    */
   async enter(token: number, remember: () => Promise<void>): Promise<boolean> {
     if (!mayPass(this.#highest, token)) return false
@@ -31,7 +31,7 @@ export class Gate {
       this.#open = Promise.all([remember(), this.#open, this.#empty()]).then(() => undefined)
     }
     await this.#open
-    // Another one may have come with a higher token during the wait.
+    // A higher token may have arrived during the wait.
     if (!mayPass(this.#highest, token)) return false
     assert(this.#inside === 0 || this.#insideToken === token, 'all who are inside have one token')
     this.#insideToken = token

@@ -11,11 +11,11 @@ const header = 'fencing-token'
 /** Handles a request. The resource is in use until the returned promise is settled. */
 export type FencedHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
-/** Says where the fence remembers tokens, and how many. */
+/** Options of an `HttpFence`: its storage and limits. */
 export interface HttpFenceOptions {
   /** A directory that survives restarts. Only one process can use it. */
   readonly directory: string
-  /** The most resources. Requests for further ones are refused. 100,000 by default. */
+  /** The maximum number of resources. Requests for further ones are refused. 100,000 by default. */
   readonly resourcesMax?: number
   /** How long a request waits for those of earlier holders. 10 s by default. */
   readonly waitMs?: Milliseconds
@@ -28,7 +28,7 @@ const texts = {
   resources: 'this server remembers no further resource: allow more of them',
 }
 
-/** The headers with which a holder of a lock asks a fenced resource. */
+/** The headers that carry a lock's token to a fenced resource. */
 export function fencingHeaders({ token }: Pick<Lock, 'token'>): Readonly<Record<string, string>> {
   return { [header]: String(token) }
 }
@@ -76,7 +76,7 @@ export class HttpFence {
     return new HttpFence(await TokenLog.open(options.directory), options)
   }
 
-  /** Makes a listener for `createServer`. `resourceOf` names the resource that a request changes. */
+  /** Creates a listener for `createServer`. `resourceOf` names the resource that a request changes. */
   guard(
     resourceOf: (request: IncomingMessage) => string,
     handler: FencedHandler,
@@ -85,7 +85,7 @@ export class HttpFence {
       this.#pass(checkedResource(resourceOf(request)), request, response, handler)
     return (request, response) => {
       pass(request, response).catch((error: unknown) => {
-        // The client hears that the connection has ended, and the server goes on.
+        // Drop the connection, so that the client sees a failure and the server keeps running.
         response.destroy(error instanceof Error ? error : undefined)
       })
     }
@@ -111,7 +111,7 @@ export class HttpFence {
     }
     if (!(await entering)) return refuse(response, 412, 'lost', texts.lost)
     try {
-      // A client that has left during the wait may have been told that its lock is lost.
+      // A client that disconnected during the wait may have been told that its lock is lost.
       if (!response.destroyed) await handler(request, response)
     } finally {
       gate.leave()
@@ -129,7 +129,7 @@ export class HttpFence {
     return gate
   }
 
-  /** Lets go of the directory. Requests that come later are refused. */
+  /** Releases the directory. Later requests are rejected. */
   close(): Promise<void> {
     return this.#log.close()
   }

@@ -5,10 +5,10 @@ import { assert } from '@lockstep/process'
 /** The highest token of a resource. */
 type TokenRecord = readonly [resource: string, token: number]
 
-/** After this many records, the log is written anew with one record for each resource. */
+/** After this many records, the log is compacted to one record for each resource. */
 const recordsMax = 10_000
 
-/** Remembers the highest token of each resource on the disk. */
+/** Persists the highest token of each resource. */
 export class TokenLog {
   readonly #log: RecordLog
   readonly #tokens: Map<string, number>

@@ -5,34 +5,34 @@ import {
   type NamedHolder,
   ScriptRunner,
   type ScriptRunnerOptions,
-  type ServerNeeds,
+  type MasterRequirements,
 } from '../script-runner.ts'
 
-/** What one master says to somebody who asks for a lock. */
+/** One master's response to a lock request. */
 export type Vote =
   | { readonly is: 'granted'; readonly token: number }
   | {
       readonly is: 'taken'
       readonly againMs: Milliseconds
-      readonly place: number
+      readonly position: number
       readonly quarantineMs: Milliseconds
     }
-  /** The holder has asked again meanwhile. */
+  /** The holder has sent a newer request. */
   | { readonly is: 'outdated' }
 
-/** How somebody asks a master: once, as one who waits, or as the holder whom other masters know. */
-export type Asking = 'once' | 'waiting' | 'holding'
+/** The mode of a request: a single try, as a waiter, or as the holder that other masters have granted. */
+export type RequestMode = 'once' | 'waiting' | 'holding'
 
-const codeOf: Readonly<Record<Asking, number>> = { once: 0, waiting: 1, holding: 2 }
+const codeOf: Readonly<Record<RequestMode, number>> = { once: 0, waiting: 1, holding: 2 }
 
 /**
- * A master that hangs must not fill the memory. It gets no more questions if it has left this many open, and
- * has answered none for this long. A master that only has much to do answers some.
+ * A hung master must not exhaust memory. It gets no more requests once this many are in flight and none has
+ * completed for this long. A master that is merely busy completes some.
  */
-const openMax = 1_000
+const inFlightMax = 1_000
 const hangsAfterMs: Milliseconds = 2_000
 
-const needs: ServerNeeds = {
+const requirements: MasterRequirements = {
   keys: ['since', 'run'],
   withoutInfo() {
     const text =
@@ -45,36 +45,36 @@ const needs: ServerNeeds = {
 export class Master {
   readonly #scripts: ScriptRunner
   readonly #ttlMsMax: Milliseconds
-  /** The last vote of each holder, while it is on its way. */
+  /** Each holder's latest request, while it is in flight. */
   readonly #voting = new Map<string, Promise<Vote>>()
   readonly #clock: Clock
-  #open = 0
-  /** The time of the last answer, or of the first question after it. */
-  #heardAtMs: Milliseconds = 0
-  /** Whether this master did not answer in time. Others wait for it no more until it answers. */
+  #inFlight = 0
+  /** The time of the last response, or of the first request after it. */
+  #lastProgressAtMs: Milliseconds = 0
+  /** Whether this master timed out. Later rounds do not wait for it until it responds again. */
   isSilent = false
 
   constructor(options: ScriptRunnerOptions, ttlMsMax: Milliseconds, clock: Clock = systemClock) {
     this.#clock = clock
-    this.#scripts = new ScriptRunner(options, needs)
+    this.#scripts = new ScriptRunner(options, requirements)
     this.#ttlMsMax = ttlMsMax
   }
 
-  /** Asks for the lock, with a token that is not lower than `tokenMin`, and near the `proposal`. */
-  ask(claim: LockClaim, asking: Asking, tokenMin = 0, proposal = 0): Promise<Vote> {
-    const values = [codeOf[asking], this.#ttlMsMax, tokenMin, proposal]
-    /** Forgets the question. Returns whether it was the holder's last one. */
+  /** Requests the lock, with a token that is not lower than `tokenMin`, and near the `proposal`. */
+  ask(claim: LockClaim, mode: RequestMode, tokenMin = 0, proposal = 0): Promise<Vote> {
+    const values = [codeOf[mode], this.#ttlMsMax, tokenMin, proposal]
+    /** Forgets the request. Returns whether it was the holder's last one. */
     const settled = (): boolean =>
       this.#voting.get(claim.holder) === voting && this.#voting.delete(claim.holder)
     const voting: Promise<Vote> = this.#run('ask', claim, values).then(
-      ([said, number, place, , quarantineMs]): Vote => {
+      ([status, number, position, , quarantineMs]): Vote => {
         if (!settled()) return { is: 'outdated' }
-        return said === 'granted'
+        return status === 'granted'
           ? { is: 'granted', token: Number(number) }
           : {
               is: 'taken',
               againMs: Math.max(1, Number(number)),
-              place: Number(place),
+              position: Number(position),
               quarantineMs: Number(quarantineMs),
             }
       },
@@ -88,11 +88,11 @@ export class Master {
   }
 
   /**
-   * Gives back the lock if it still has this token, and waits at this place if it is not 0. Resolves
-   * with whether the holder would get the lock now.
+   * Releases the lock if it still has this token, and queues at this position unless it is 0. Resolves with
+   * whether the holder would get the lock now.
    */
-  async stepBack(claim: LockClaim, token: number, place: number): Promise<boolean> {
-    const values = [place, this.#ttlMsMax, token]
+  async stepBack(claim: LockClaim, token: number, position: number): Promise<boolean> {
+    const values = [position, this.#ttlMsMax, token]
     const [isNext] = await this.#run('stepBack', claim, values)
     return isNext === '1'
   }
@@ -106,18 +106,18 @@ export class Master {
     const voting = this.#voting.get(claim.holder)
     const [wasOurs] = await this.#run('leave', claim)
     if (wasOurs === '1' || voting === undefined) return wasOurs === '1'
-    // The holder has not waited for this vote, and its release may have overtaken the question.
+    // The holder has not waited for this vote, and its release may have overtaken the request.
     await voting.catch(() => undefined)
     return await this.leave(claim)
   }
 
-  listen(client: string, woken: (holder: string) => void): Promise<void> {
-    return this.#scripts.listen(client, woken)
+  listen(client: string, onWake: (holder: string) => void): Promise<void> {
+    return this.#scripts.listen(client, onWake)
   }
 
   /** Resolves with the holder for whom this master votes, or with none. */
   async holders(resource: string): Promise<readonly NamedHolder[]> {
-    const holder = await this.#counted(() => this.#scripts.holderOf(resource))
+    const holder = await this.#track(() => this.#scripts.holderOf(resource))
     return holder === undefined ? [] : [holder]
   }
 
@@ -125,23 +125,26 @@ export class Master {
     return this.#scripts.close()
   }
 
-  #run(...question: Parameters<ScriptRunner['run']>): Promise<readonly string[]> {
-    return this.#counted(() => this.#scripts.run(...question))
+  #run(...request: Parameters<ScriptRunner['run']>): Promise<readonly string[]> {
+    return this.#track(() => this.#scripts.run(...request))
   }
 
-  async #counted<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
-    if (this.#open === 0) this.#heardAtMs = this.#clock.elapsed()
-    if (this.#open >= openMax && this.#clock.elapsed() - this.#heardAtMs > hangsAfterMs) {
-      throw new Error(`the master leaves ${this.#open} requests unanswered`)
+  async #track<Result>(ask: () => Promise<Result>): Promise<Result> {
+    if (this.#inFlight === 0) this.#lastProgressAtMs = this.#clock.elapsed()
+    if (
+      this.#inFlight >= inFlightMax &&
+      this.#clock.elapsed() - this.#lastProgressAtMs > hangsAfterMs
+    ) {
+      throw new Error(`the master leaves ${this.#inFlight} requests unanswered`)
     }
-    this.#open++
+    this.#inFlight++
     try {
-      const answer = await ask()
+      const response = await ask()
       this.isSilent = false
-      this.#heardAtMs = this.#clock.elapsed()
-      return answer
+      this.#lastProgressAtMs = this.#clock.elapsed()
+      return response
     } finally {
-      this.#open--
+      this.#inFlight--
     }
   }
 }

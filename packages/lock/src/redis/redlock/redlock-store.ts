@@ -1,15 +1,15 @@
 /**
- * Redlock: a lock belongs to whom a majority of independent Redis servers gives it.
+ * Redlock: a lock belongs to the client to which a majority of independent Redis servers grants it.
  *
- * The algorithm is the one of Antirez, https://redis.io/docs/latest/develop/clients/patterns/distributed-locks.
- * Three things are stricter:
+ * The algorithm is Antirez's, https://redis.io/docs/latest/develop/clients/patterns/distributed-locks. Three
+ * things are stricter:
  *
- * - Those who wait have a place in a queue, and all masters agree on the order. So nobody needs luck
- *   when the votes are split.
+ * - Waiters are queued, and all masters agree on the order. So split votes need no random retries.
  * - A lock has a fencing token that rises from holder to holder, see `agreedToken`.
- * - A master that is new or has restarted gives no lock until all old ones are over. The script sees to it.
+ * - A master that is new or has restarted grants no lock until all old ones have expired. The script enforces
+ *   this.
  *
- * `StoredLocks` takes the time that an acquisition took off the time of the lock.
+ * `StoredLocks` subtracts the acquisition time from the lock's validity.
  */
 import type { RedisClient } from '@lockstep/drivers'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
@@ -26,22 +26,22 @@ import {
 import type { Holder } from '../../locks.ts'
 import { anyDuration, checkLockOptions } from '../../options.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
-import { type Asking, Master, type Vote } from './master.ts'
-import { type Asked, askAll, type Patience } from './round.ts'
+import { type RequestMode, Master, type Vote } from './master.ts'
+import { type MasterRequest, broadcast, type RoundTimeout } from './round.ts'
 import { agreedToken, majorityOf, proposedToken } from './rules.ts'
 
 /** The options of locks by Redlock. */
 export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> {
   /** Independent Redis servers, each of which takes writes. Usually 3 or 5. */
   readonly masters: readonly RedisClient[]
-  /** How long a caller waits for a master that does not answer. 50 ms by default. */
+  /** The timeout for one master's response. 50 ms by default. */
   readonly masterAnswerMs?: Milliseconds
   /**
-   * The longest time to live of any lock. A master that is new or has restarted gives no lock for
-   * this time. All programs must say the same. 10 s by default.
+   * The longest time to live of any lock. A master that is new or has restarted grants no lock for this time.
+   * All clients must use the same value. 10 s by default.
    */
   readonly ttlMsMax?: Milliseconds
-  /** Default: the clock of this machine. */
+  /** Default: the system clock. */
   readonly clock?: InterruptibleClock
 }
 
@@ -49,7 +49,7 @@ export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> 
 export class RedlockStore implements LockStore {
   readonly #masters: readonly Master[]
   readonly #majority: number
-  readonly #patience: Patience
+  readonly #timeout: RoundTimeout
   readonly #ttlMsMax: Milliseconds
 
   constructor(options: RedlockStoreOptions) {
@@ -64,15 +64,15 @@ export class RedlockStore implements LockStore {
     const { masters, ttlMsMax = 10_000, clock = systemClock } = options
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax, clock))
     this.#majority = majorityOf(masters.length)
-    this.#patience = { clock, answerMs: options.masterAnswerMs ?? 50 }
+    this.#timeout = { clock, timeoutMs: options.masterAnswerMs ?? 50 }
     this.#ttlMsMax = ttlMsMax
   }
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     this.#check(claim)
-    const asked = await this.#vote(claim, waits ? 'waiting' : 'once')
-    const tokens = tokensOf(asked)
-    if (tokens.length < this.#majority) return this.#stepBack(claim, waits, asked)
+    const round = await this.#vote(claim, waits ? 'waiting' : 'once')
+    const tokens = tokensOf(round)
+    if (tokens.length < this.#majority) return this.#stepBack(claim, waits, round)
     const { token, isKnown } = agreedToken(tokens, this.#masters.length)
     if (isKnown) return { is: 'granted', token }
     // Too few masters know this token, so a later holder could get a lower one.
@@ -82,21 +82,21 @@ export class RedlockStore implements LockStore {
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
-    const asked = await this.#ask((master) => master.extend(claim))
-    const isOurs = this.#agreed(asked)
-    for (const { master, answer } of asked) {
-      // A master that was started again votes for the holder from now on. So all may be, one by one.
-      if (isOurs && answer === false) void master.ask(claim, 'holding').catch(() => undefined)
+    const round = await this.#broadcast((master) => master.extend(claim))
+    const isOurs = this.#agreed(round)
+    for (const { master, response } of round) {
+      // Restore the lock on a restarted master, so that it survives a rolling restart.
+      if (isOurs && response === false) void master.ask(claim, 'holding').catch(() => undefined)
     }
     return isOurs
   }
 
   async leave(claim: LockClaim): Promise<boolean> {
-    return this.#agreed(await this.#ask((master) => master.leave(claim), this.#hasMajority))
+    return this.#agreed(await this.#broadcast((master) => master.leave(claim), this.#hasMajority))
   }
 
   /** A majority is enough: it shares a master with the majority that had the lock before. */
-  listen(client: string, woken: (holder: string) => void): Promise<void> {
+  listen(client: string, onWake: (holder: string) => void): Promise<void> {
     return new Promise((resolve, reject) => {
       let open = this.#masters.length
       let listening = 0
@@ -106,21 +106,21 @@ export class RedlockStore implements LockStore {
         if (listening >= this.#majority) resolve()
         else if (listening + open < this.#majority) reject(error)
       }
-      for (const master of this.#masters) master.listen(client, woken).then(() => ended(), ended)
+      for (const master of this.#masters) master.listen(client, onWake).then(() => ended(), ended)
     })
   }
 
   /** No master knows the token that the holder chose. So the token here can differ from it. */
   async holderOf(resource: string): Promise<Holder | undefined> {
-    const asked = await this.#ask((master) => master.holders(resource))
-    const votes = asked.flatMap(({ answer = [] }) => answer)
+    const round = await this.#broadcast((master) => master.holders(resource))
+    const votes = round.flatMap(({ response = [] }) => response)
     for (const { holder } of votes) {
       const tokens = votes.filter((vote) => vote.holder === holder).map(({ token }) => token)
       if (tokens.length >= this.#majority)
-        return { client: clientOf(holder), token: agreedToken(tokens, asked.length).token }
+        return { client: clientOf(holder), token: agreedToken(tokens, round.length).token }
     }
-    const answers = asked.filter(({ answer }) => answer !== undefined).length
-    if (answers < this.#majority) throw this.#unavailable(asked)
+    const responses = round.filter(({ response }) => response !== undefined).length
+    if (responses < this.#majority) throw this.#unavailable(round)
     return undefined
   }
 
@@ -138,58 +138,62 @@ export class RedlockStore implements LockStore {
     throw new LockError('invalid-option', text)
   }
 
-  #vote(claim: LockClaim, asking: Asking, tokenMin = 0): Promise<readonly Asked<Vote>[]> {
-    const proposal = proposedToken(this.#patience.clock.wall())
-    return this.#ask((master) => master.ask(claim, asking, tokenMin, proposal), this.#isGranted)
+  #vote(
+    claim: LockClaim,
+    mode: RequestMode,
+    tokenMin = 0,
+  ): Promise<readonly MasterRequest<Vote>[]> {
+    const proposal = proposedToken(this.#timeout.clock.wall())
+    return this.#broadcast((master) => master.ask(claim, mode, tokenMin, proposal), this.#isGranted)
   }
 
-  readonly #isGranted = (asked: readonly Asked<Vote>[]): boolean => {
-    const tokens = tokensOf(asked)
-    return tokens.length >= this.#majority && agreedToken(tokens, asked.length).isKnown
+  readonly #isGranted = (round: readonly MasterRequest<Vote>[]): boolean => {
+    const tokens = tokensOf(round)
+    return tokens.length >= this.#majority && agreedToken(tokens, round.length).isKnown
   }
 
-  readonly #hasMajority = (asked: readonly Asked<boolean>[]): boolean =>
-    yesIn(asked) >= this.#majority
+  readonly #hasMajority = (round: readonly MasterRequest<boolean>[]): boolean =>
+    yesIn(round) >= this.#majority
 
   /**
-   * Gives back the votes of a holder that has too few, because they would keep others out. All masters
-   * then have the holder at the same place of their queues.
+   * Releases the votes of a holder without a majority, because they would block others. All masters then
+   * queue the holder at the same position.
    */
   async #stepBack(
     claim: LockClaim,
     waits: boolean,
-    asked: readonly Asked<Vote>[],
+    round: readonly MasterRequest<Vote>[],
   ): Promise<LockAnswer> {
-    const votes = asked.flatMap(({ answer = [] }) => answer)
+    const votes = round.flatMap(({ response = [] }) => response)
     const isDecided = votes.length >= this.#majority
     const taken = votes.filter((vote) => vote.is === 'taken')
     const againMs = Math.min(claim.ttlMs, ...taken.map((vote) => vote.againMs))
-    const places = new Set(taken.map((vote) => vote.place))
-    const place = waits && isDecided ? Math.max(1, ...places) : 0
-    const answeringOf = new Map(asked.map(({ master, answering }) => [master, answering]))
+    const positions = new Set(taken.map((vote) => vote.position))
+    const position = waits && isDecided ? Math.max(1, ...positions) : 0
+    const pendingOf = new Map(round.map(({ master, pending }) => [master, pending]))
     const stepBack = async (master: Master): Promise<boolean> => {
       // A vote can also come too late to count.
-      const vote = await answeringOf.get(master)
-      // The later question may have come first, and its vote may count for a lock by now.
+      const vote = await pendingOf.get(master)
+      // The later request may have come first, and its vote may count for a lock by now.
       if (vote?.is === 'outdated') return false
-      return master.stepBack(claim, vote?.is === 'granted' ? vote.token : 0, place)
+      return master.stepBack(claim, vote?.is === 'granted' ? vote.token : 0, position)
     }
     if (!isDecided) {
-      // The caller may go on asking, and must not block the masters that it reaches.
-      for (const { master } of asked) void stepBack(master).catch(() => false)
-      throw this.#unavailable(asked)
+      // The caller may keep retrying, and must not block the masters that it reaches.
+      for (const { master } of round) void stepBack(master).catch(() => false)
+      throw this.#unavailable(round)
     }
     const quarantine = this.#quarantineIn(taken)
-    if (taken.length === votes.length && places.size === 1) {
-      const late = asked.filter(({ answer }) => answer === undefined)
+    if (taken.length === votes.length && positions.size === 1) {
+      const late = round.filter(({ response }) => response === undefined)
       for (const { master } of late) void stepBack(master).catch(() => false)
       return { is: 'taken', againMs, ...quarantine }
     }
-    const next = (await this.#ask(stepBack)).filter(({ answer }) => answer === true)
+    const next = (await this.#broadcast(stepBack)).filter(({ response }) => response === true)
     return { is: 'taken', againMs: next.length >= this.#majority ? 1 : againMs, ...quarantine }
   }
 
-  /** Says for how long too few masters vote, if that is so. */
+  /** The remaining quarantine, if too few masters can vote. */
   #quarantineIn(votes: readonly { readonly quarantineMs: Milliseconds }[]): {
     readonly quarantine?: Quarantine
   } {
@@ -200,43 +204,43 @@ export class RedlockStore implements LockStore {
     return { quarantine: { leftMs, text } }
   }
 
-  /** Whether a majority said yes. Throws if the masters that did not answer could decide it. */
-  #agreed(asked: readonly Asked<boolean>[]): boolean {
-    const yes = yesIn(asked)
+  /** Whether a majority said yes. Throws if the masters that did not respond could decide it. */
+  #agreed(round: readonly MasterRequest<boolean>[]): boolean {
+    const yes = yesIn(round)
     if (yes >= this.#majority) return true
-    const silent = asked.filter(({ answer }) => answer === undefined).length
+    const silent = round.filter(({ response }) => response === undefined).length
     if (yes + silent < this.#majority) return false
-    throw this.#unavailable(asked)
+    throw this.#unavailable(round)
   }
 
-  /** If the masters that refuse for good leave no majority, their error is the one that helps. */
-  #unavailable(asked: readonly Asked<unknown>[]): LockError {
-    const answers = asked.filter(({ answer }) => answer !== undefined).length
-    const failures = asked.flatMap(({ failure }) =>
+  /** If permanent failures rule out a majority, their error is the most useful one. */
+  #unavailable(round: readonly MasterRequest<unknown>[]): LockError {
+    const responses = round.filter(({ response }) => response !== undefined).length
+    const failures = round.flatMap(({ failure }) =>
       failure === undefined ? [] : [storeFailure('a master failed', failure)],
     )
     const refusals = failures.filter((failure) => !isOutage(failure))
-    const text = `only ${answers} of ${asked.length} masters answered, and ${this.#majority} must`
+    const text = `only ${responses} of ${round.length} masters answered, and ${this.#majority} must`
     return (
-      refusals[asked.length - this.#majority] ??
+      refusals[round.length - this.#majority] ??
       new LockError('unavailable', text, { cause: failures[0] })
     )
   }
 
-  #ask<Answer>(
-    question: (master: Master) => Promise<Answer>,
-    isEnough?: (asked: readonly Asked<Answer>[]) => boolean,
-  ): Promise<readonly Asked<Answer>[]> {
-    return askAll(this.#masters, question, this.#patience, isEnough)
+  #broadcast<Result>(
+    request: (master: Master) => Promise<Result>,
+    isEnough?: (round: readonly MasterRequest<Result>[]) => boolean,
+  ): Promise<readonly MasterRequest<Result>[]> {
+    return broadcast(this.#masters, request, this.#timeout, isEnough)
   }
 }
 
-function yesIn(asked: readonly Asked<boolean>[]): number {
-  return asked.reduce((yes, { answer }) => (answer === true ? yes + 1 : yes), 0)
+function yesIn(round: readonly MasterRequest<boolean>[]): number {
+  return round.reduce((yes, { response }) => (response === true ? yes + 1 : yes), 0)
 }
 
-function tokensOf(asked: readonly Asked<Vote>[]): readonly number[] {
+function tokensOf(round: readonly MasterRequest<Vote>[]): readonly number[] {
   const tokens: number[] = []
-  for (const { answer } of asked) if (answer?.is === 'granted') tokens.push(answer.token)
+  for (const { response } of round) if (response?.is === 'granted') tokens.push(response.token)
   return tokens
 }

@@ -2,86 +2,86 @@ import { assert, type InterruptibleClock, type Milliseconds, setAlarm } from '@l
 import type { Master } from './master.ts'
 import { majorityOf } from './rules.ts'
 
-/** A question to one master. */
-export interface Asked<Answer> {
+/** A request to one master. */
+export interface MasterRequest<Result> {
   readonly master: Master
-  readonly answering: Promise<Answer>
-  /** `undefined` if the master failed, or has not answered in time. */
-  readonly answer: Answer | undefined
+  readonly pending: Promise<Result>
+  /** `undefined` if the master failed, or timed out. */
+  readonly response: Result | undefined
   /** Why the master failed. */
   readonly failure?: unknown
 }
 
 /** How long a round waits for a master. */
-export interface Patience {
+export interface RoundTimeout {
   readonly clock: InterruptibleClock
-  readonly answerMs: Milliseconds
+  readonly timeoutMs: Milliseconds
 }
 
-interface Question<Answer> extends Asked<Answer> {
-  answer: Answer | undefined
+interface PendingRequest<Result> extends MasterRequest<Result> {
+  response: Result | undefined
   failure?: unknown
   isOpen: boolean
-  /** The round does not wait for a master that was silent before, if the others are a majority. */
+  /** The round does not wait for a master that timed out before, if the others are a majority. */
   readonly isAwaited: boolean
 }
 
 /**
- * Asks all masters at once. Waits for none of them for longer than `answerMs`, unless the answer would
- * make a majority: connections can be new, and then all masters are late.
+ * Sends a request to all masters in parallel. Waits at most `timeoutMs` for each, unless its response is
+ * needed for a majority: on new connections all masters are slow.
  *
- * The round ends at once when `isEnough` says that further answers could change nothing.
+ * The round ends early when `isEnough` says that further responses could change nothing.
  */
-export function askAll<Answer>(
+export function broadcast<Result>(
   masters: readonly Master[],
-  ask: (master: Master) => Promise<Answer>,
-  { clock, answerMs }: Patience,
-  isEnough: (asked: readonly Asked<Answer>[]) => boolean = () => false,
-): Promise<readonly Asked<Answer>[]> {
+  ask: (master: Master) => Promise<Result>,
+  { clock, timeoutMs }: RoundTimeout,
+  isEnough: (round: readonly MasterRequest<Result>[]) => boolean = () => false,
+): Promise<readonly MasterRequest<Result>[]> {
   const majority = majorityOf(masters.length)
   const needsAll = masters.filter(({ isSilent }) => !isSilent).length < majority
-  const questions = masters.map(
-    (master): Question<Answer> => ({
+  const requests = masters.map(
+    (master): PendingRequest<Result> => ({
       master,
-      answering: ask(master),
-      answer: undefined,
+      pending: ask(master),
+      response: undefined,
       isOpen: true,
       isAwaited: needsAll || !master.isSilent,
     }),
   )
   return new Promise((resolve) => {
     let state: 'early' | 'late' | 'over' = 'early'
-    const look = (): void => {
+    const check = (): void => {
       assert(state !== 'over', 'the votes of a round are final once it is over')
-      const isComplete = !questions.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
-      const isOverdue = state === 'late' && isDecided(questions, majority)
-      if (!isComplete && !isOverdue && !isEnough(questions)) return
+      const isComplete = !requests.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
+      const isOverdue = state === 'late' && isDecided(requests, majority)
+      if (!isComplete && !isOverdue && !isEnough(requests)) return
       state = 'over'
       clearAlarm()
-      resolve(questions)
+      resolve(requests)
     }
-    const clearAlarm = setAlarm(clock, answerMs, () => {
+    const clearAlarm = setAlarm(clock, timeoutMs, () => {
       state = 'late'
-      for (const { master, isOpen } of questions) if (isOpen) master.isSilent = true
-      look()
+      for (const { master, isOpen } of requests) if (isOpen) master.isSilent = true
+      check()
     })
-    for (const question of questions) {
-      const settle = (answer?: Answer, failure?: unknown): void => {
-        // The caller counts the answers more than once, so they must not change any more.
+    for (const request of requests) {
+      const settle = (response?: Result, failure?: unknown): void => {
+        // The caller counts the responses more than once, so they must not change any more.
         if (state === 'over') return
-        question.answer = answer
-        question.failure = failure
-        question.isOpen = false
-        look()
+        request.response = response
+        request.failure = failure
+        request.isOpen = false
+        check()
       }
-      question.answering.then(settle, (failure: unknown) => settle(undefined, failure))
+      request.pending.then(settle, (failure: unknown) => settle(undefined, failure))
     }
   })
 }
 
-/** Whether a majority has answered, or never will. */
-function isDecided(questions: readonly Question<unknown>[], majority: number): boolean {
-  const answers = questions.filter(({ answer }) => answer !== undefined).length
-  const open = questions.filter(({ isOpen }) => isOpen).length
-  return answers >= majority || answers + open < majority
+/** Whether a majority has responded, or never will. */
+function isDecided(requests: readonly PendingRequest<unknown>[], majority: number): boolean {
+  const responses = requests.filter(({ response }) => response !== undefined).length
+  const open = requests.filter(({ isOpen }) => isOpen).length
+  return responses >= majority || responses + open < majority
 }

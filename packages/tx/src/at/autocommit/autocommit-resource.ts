@@ -2,11 +2,11 @@
  * AT for databases in which a waiting transaction would block the transaction that it waits for.
  *
  * 1. T1 commits a change of a row, and keeps the global lock of the row.
- * 2. T2 changes the row, finds the global lock, and goes back to a savepoint.
+ * 2. T2 changes the row, finds the global lock, and rolls back to a savepoint.
  * 3. MariaDB still keeps the row locked for T2, and SQLite the whole database. So T1 cannot be undone.
  *
- * Therefore each statement is a local transaction of its own, and waits without any lock of the database.
- * Triggers write the undo records, and an undo record is the global lock of its row.
+ * Therefore each statement is a local transaction of its own, and waits without any database lock. Triggers
+ * write the undo records, and an undo record is the global lock of its row.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { warn } from '@lockstep/process/internal'
@@ -22,12 +22,12 @@ import type { Engine, Execute } from './engine.ts'
 import { LiteralUndo } from './literal-undo.ts'
 import { type Catalog, catalogOf, setTriggers } from './triggers.ts'
 
-/** The catalog is slow. So a new branch trusts an earlier look at the tables for this time. */
+/** Reading the catalog is slow, so new branches reuse it for this time. */
 const catalogMs: Milliseconds = 1_000
-/** A rollback or a change of the triggers has several statements for each row or table. */
+/** The timeout of a rollback or a trigger change, which runs several statements for each row or table. */
 const longWorkMs: Milliseconds = 600_000
 
-/** A database that commits each statement at once, and can undo it later. */
+/** An AT resource that commits each statement immediately, and can undo it later. */
 export class AutocommitResource<Session> implements Resource<Session> {
   readonly kind = 'at'
   readonly #database: SqlDatabase<Session>
@@ -38,7 +38,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   #catalog: { readonly found: Catalog; readonly until: Milliseconds } | undefined
   #hasWarned = false
 
-  /** `sessionOf` makes the session of a branch, which hands each statement to `execute`. */
+  /** `sessionOf` creates the session of a branch, which passes each statement to `execute`. */
   constructor(
     database: SqlDatabase<Session>,
     engine: Engine,
@@ -54,7 +54,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   /**
-   * Gives every table of the database its triggers. Run this after each migration.
+   * Installs the triggers on every table. Run this after each migration.
    *
    * Returns why some changes will be refused, such as `note has no primary key`.
    */
@@ -94,10 +94,10 @@ export class AutocommitResource<Session> implements Resource<Session> {
         statements.guard.closeForCommit()
         return statements.mayHaveChanges ? '' : undefined
       },
-      // The statements have committed with their undo records. That is the promise.
+      // The statements have committed with their undo records, so the branch is already prepared.
       prepare: () => Promise.resolve(),
       commit: async () => {
-        if (!statements.mayHaveChanges || (await this.#keep(id)) === 'committed') return
+        if (!statements.mayHaveChanges || (await this.#commit(id)) === 'committed') return
         throw new TxError('rolled-back', 'somebody else has rolled back the changes')
       },
       rollback: async () => {
@@ -117,7 +117,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   finish({ id }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    return decision === 'commit' ? this.#keep(id) : this.#undo(id, soundAtRules)
+    return decision === 'commit' ? this.#commit(id) : this.#undo(id, soundAtRules)
   }
 
   endOf({ id }: BranchKey): Promise<BranchEnd> {
@@ -125,14 +125,14 @@ export class AutocommitResource<Session> implements Resource<Session> {
   }
 
   /**
-   * Ends a rollback that found a dirty write. `keep` leaves the dirty rows as they are now, and
+   * Completes a rollback that found a dirty write. `keep` leaves the dirty rows as they are now, and
    * `restore` overwrites them. All other rows of the branch are restored.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
     await this.#undo(branch, resolvingRules(dirtyRows))
   }
 
-  #keep(branch: string): Promise<BranchEnd> {
+  #commit(branch: string): Promise<BranchEnd> {
     return this.#markers.urgentTransaction(async (run) => {
       const marker = await this.#markers.lock(run, branch)
       return marker === 'open' ? await this.#end(run, branch, 'committed') : marker

@@ -17,7 +17,7 @@ interface StatementsOptions<Session> extends BranchOptions, AtOptions {
   readonly engine: Engine
   readonly markers: Markers
   readonly catalog: Catalog
-  /** Reads the catalog anew. */
+  /** Reloads the catalog. */
   readonly freshCatalog: () => Promise<Catalog>
 }
 
@@ -28,7 +28,7 @@ select count(*) as count, max(position) as position, ${imageBytesMax} as room,
     or length(image_after) not between 1 and ${imageBytesMax}) as misfits
 from lockstep_change where branch = ? and position > ?`
 
-/** The database keeps our rows locked. So every other note of these rows is committed, and visible. */
+/** The database keeps our rows locked. So every other undo record of these rows is committed, and visible. */
 const conflicts = `
 select other.branch, other.relation, other.row_key from lockstep_change own
 join lockstep_change other on other.relation = own.relation and other.row_key = own.row_key
@@ -39,7 +39,7 @@ export class AutocommitStatements<Session> {
   readonly guard: StatementGuard
   readonly #options: StatementsOptions<Session>
   /** The undo records that may have committed, and the position of the last one. */
-  #noted = { rows: 0, bytes: 0, position: 0 }
+  #recorded = { rows: 0, bytes: 0, position: 0 }
   #catalog: Catalog
 
   constructor(options: StatementsOptions<Session>) {
@@ -48,9 +48,9 @@ export class AutocommitStatements<Session> {
     this.guard = new StatementGuard(options.id)
   }
 
-  /** Is true before the first change commits, because the answer to that commit can be lost. */
+  /** Becomes true before the first change commits, because the response to that commit can be lost. */
   get mayHaveChanges(): boolean {
-    return this.#noted.rows > 0
+    return this.#recorded.rows > 0
   }
 
   readonly execute: Execute<Session> = (sql, values, send) =>
@@ -70,7 +70,7 @@ export class AutocommitStatements<Session> {
       })
     })
 
-  /** Refuses a statement whose changes no trigger would note in this database. */
+  /** Refuses a statement whose changes no trigger would record in this database. */
   async #checkReach(sql: string): Promise<void> {
     const { engine, markers, freshCatalog } = this.#options
     const target = targetOf(sql, engine.quotes)
@@ -86,7 +86,7 @@ export class AutocommitStatements<Session> {
         throw new TxError('cannot-undo', text)
       }
     }
-    // The table may be younger than the last look at the catalog.
+    // The table may be newer than the cached catalog.
     if (target !== undefined && this.#tableNamed(target.table) === undefined)
       this.#catalog = await freshCatalog()
     checkWatched(sql, this.#catalog)
@@ -113,7 +113,7 @@ export class AutocommitStatements<Session> {
           timeoutMs,
           async (session, run) => {
             this.guard.throwIfOver()
-            const result = await engine.noting(run, id, () => work(session))
+            const result = await engine.recording(run, id, () => work(session))
             await this.#admit(run)
             return result
           },
@@ -131,11 +131,11 @@ export class AutocommitStatements<Session> {
   /** Throws unless the changes of the latest statement may commit. */
   async #admit(run: Statement): Promise<void> {
     const { id, markers, engine } = this.#options
-    const latest = [id, this.#noted.position]
+    const latest = [id, this.#recorded.position]
     const [added = {}] = await run(newChanges(engine), latest)
     if (Number(added['count']) === 0) return
-    const rows = this.#noted.rows + Number(added['count'])
-    const bytes = this.#noted.bytes + Number(added['bytes'])
+    const rows = this.#recorded.rows + Number(added['count'])
+    const bytes = this.#recorded.bytes + Number(added['bytes'])
     if (Number(added['misfits']) > 0) {
       const text = `the image of a row takes twice its size, and may have ${String(added['room'])} bytes. Move large values to a table of their own, or raise MariaDB's max_allowed_packet`
       throw new TxError('cannot-undo', text)
@@ -153,6 +153,6 @@ export class AutocommitStatements<Session> {
     await markers.open(run, id)
     // A rollback in the meantime may have found nothing to undo.
     this.guard.throwIfOver()
-    this.#noted = { rows, bytes, position: Number(added['position']) }
+    this.#recorded = { rows, bytes, position: Number(added['position']) }
   }
 }

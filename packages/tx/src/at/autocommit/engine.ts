@@ -1,6 +1,6 @@
 import type { Statement } from '../../sql/sql-database.ts'
 
-/** What a statement can do to a row. */
+/** The row events that triggers observe. */
 export const events = ['insert', 'update', 'delete'] as const
 export type RowEvent = (typeof events)[number]
 
@@ -8,11 +8,11 @@ export type RowEvent = (typeof events)[number]
 export interface Column {
   readonly name: string
   readonly isKey: boolean
-  /** What the engine must know to write a value of the column as a literal. */
+  /** The type information that the engine needs to write a value as a literal. */
   readonly type: string
 }
 
-/** What the catalog says of a table. */
+/** A table's catalog metadata. */
 export interface Table {
   readonly name: string
   readonly columns: readonly Column[]
@@ -42,33 +42,33 @@ export interface Routine {
 }
 
 /** The ways in which a statement may change another database without naming one of its tables. */
-export interface Escapes {
+export interface CrossDatabasePaths {
   /** The pool's own database. */
   readonly database: string
   /** The views that must not be the target of a change. */
   readonly views: readonly string[]
-  /** What must not be used at all. */
+  /** The routines that must not be used at all. */
   readonly routines: readonly Routine[]
 }
 
-/** Carries out a statement of the program. `send` passes a text to the driver as the program would. */
+/** Executes an application's statement. `send` passes SQL to the driver as the application would. */
 export type Execute<Session> = <Result>(
   sql: unknown,
   values: unknown,
   send: (session: Session, sql: string, values: unknown) => Promise<Result>,
 ) => Promise<Result>
 
-/** What differs between MariaDB and SQLite when triggers take the images of rows. */
+/** The differences between MariaDB and SQLite in how triggers capture row images. */
 export interface Engine {
   /** Statements that create `lockstep_change` and everything else that the triggers need. */
   readonly schema: readonly string[]
   /** Finds strings, quoted names and comments. The first group has the comments. */
   readonly quotes: RegExp
-  /** An expression for the branch that runs the statement. It is null for all other programs. */
+  /** An expression for the branch that runs the statement. It is null for all other clients. */
   readonly branch: string
   /** An expression for the name of the database. */
   readonly database: string
-  /** An expression for the most bytes of one image. The statement that restores a row holds a whole one. */
+  /** An expression for the maximum size in bytes of one image. The statement that restores a row holds a whole one. */
   readonly imageBytesMax: string
   /** Rejects if the server is of another product. */
   check(): Promise<void>
@@ -78,33 +78,33 @@ export interface Engine {
   /** The names through which a statement can change a table that it does not name, such as views. */
   indirectNames(run: Statement): Promise<readonly string[]>
   /** Only for a server with several databases. */
-  escapes?(run: Statement): Promise<Escapes>
-  /** Drops what `tables` remembers, because the schema may have changed. */
+  escapes?(run: Statement): Promise<CrossDatabasePaths>
+  /** Drops the cache of `tables`, because the schema may have changed. */
   forget?(): void
   /** An expression that writes values as exact literals, with commas between them and none within. */
   literals(values: readonly { readonly value: string; readonly type: string }[]): string
-  /** A text in a statement. */
+  /** Quotes a string literal. */
   text(text: string): string
   /** The end of a `create trigger`. The statements run only for a branch. */
   triggerBody(statements: readonly string[]): string
   /**
-   * The end of a `create trigger` that holds the other modes to the global locks of some rows. `keys` and `cascades` are
-   * expressions.
+   * The end of a `create trigger` that makes the other modes respect the global locks of some rows. `keys`
+   * and `cascades` are expressions.
    */
   guardBody(table: string, keys: readonly string[], cascades: string): string
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string
-  /** Lets the triggers note for the branch what the work changes. */
-  noting<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
+  /** Runs work while the triggers record its changes for the branch. */
+  recording<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
   /** A statement that the settings of the session do not affect. A trigger keeps those of its creation. */
   exact(sql: string): string
   /** Like `exact`, without foreign keys. Only for a server that cannot delete a row that refers to itself. */
   unchecked?(sql: string): string
-  /** Readies a local transaction for a rollback. Returns what runs the statements of the rollback. */
+  /** Sets up a local transaction for a rollback. Returns the runner for its statements. */
   undoing(run: Statement): Promise<Statement>
 }
 
-/** A name in a statement. Both databases understand backticks. */
+/** Quotes an identifier. Both databases understand backticks. */
 export function quoted(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``
 }

@@ -1,10 +1,10 @@
-/** Finds what an UPDATE or a DELETE of several tables changes. A table that it only reads may be anywhere. */
+/** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
 import type { Table } from './engine.ts'
 import { bareOf } from '../../sql/bare-text.ts'
 import { withoutBrackets } from './locking-read.ts'
 import { name, type Target, unquoted } from './statement-reach.ts'
 
-/** A name with its qualifiers, and what a table of this name would be called in the statement. */
+/** A qualified name, and its alias if it is a table. */
 interface Path {
   readonly names: readonly string[]
   readonly alias: string | undefined

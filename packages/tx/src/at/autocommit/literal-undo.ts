@@ -13,10 +13,10 @@ import {
   type Table,
 } from './engine.ts'
 
-/** What the rollback of one branch works with. */
+/** The context of one branch's rollback. */
 interface UndoOptions {
   readonly engine: Engine
-  /** What `Engine.undoing` has made of `plainRun`. */
+  /** `plainRun`, as wrapped by `Engine.undoing`. */
   readonly run: Statement
   readonly plainRun: Statement
   readonly tables: readonly Table[]
@@ -33,7 +33,7 @@ const literal =
 export class LiteralUndo implements UndoTransaction {
   readonly #options: UndoOptions
   readonly #foreignKeys = new Map<string, readonly ForeignKeyColumn[]>()
-  /** The oldest change of each row whose turn is not over yet. */
+  /** The oldest change of each row that is not fully undone yet. */
   readonly #waiting = new Map<string, RowChange>()
   #group: readonly RowChange[] = []
 
@@ -73,15 +73,15 @@ export class LiteralUndo implements UndoTransaction {
     }
   }
 
-  /** Whether deleting this new row would take a row of somebody else with it, and a person has said no. */
+  /** Whether deleting this new row would cascade to another writer's row, and an operator has chosen `keep`. */
   async #mustStay(change: RowChange): Promise<boolean> {
     const cascading = (await this.#keysTo(change.table)).filter(({ cascades }) => cascades === '1')
-    const stranger = (await this.#childrenOf(change, cascading)).find(
+    const foreignChild = (await this.#childrenOf(change, cascading)).find(
       (one) => !this.#waiting.has(rowOf(one)),
     )
     if (
-      stranger === undefined ||
-      undoWithChildren(change, stranger, this.#options.rules) === 'restore'
+      foreignChild === undefined ||
+      undoWithChildren(change, foreignChild, this.#options.rules) === 'restore'
     )
       return false
     // It keeps its own parents too.
@@ -91,7 +91,7 @@ export class LiteralUndo implements UndoTransaction {
 
   async #write(change: RowChange): Promise<void> {
     const { engine, run, plainRun } = this.#options
-    const sql = this.#restoring(change, await this.#imageNow(change))
+    const sql = this.#restoreStatement(change, await this.#imageNow(change))
     const keys = engine.unchecked === undefined ? [] : await this.#keysTo(change.table)
     const children = keys.some(({ child }) => child === change.table)
       ? await this.#childrenOf(change, keys)
@@ -131,7 +131,7 @@ export class LiteralUndo implements UndoTransaction {
     return children
   }
 
-  #restoring(change: RowChange, now: Image): string {
+  #restoreStatement(change: RowChange, now: Image): string {
     const table = quoted(change.table)
     if (change.before === null) return `delete from ${table} ${this.#where(change)}`
     const { columns } = this.#tableOf(change)
@@ -156,7 +156,7 @@ export class LiteralUndo implements UndoTransaction {
 
   #tableOf(change: RowChange): Table {
     const table = this.#options.tables.find(({ name }) => name === change.table)
-    if (table === undefined) throw misfit(change)
+    if (table === undefined) throw schemaMismatch(change)
     return table
   }
 }
@@ -169,11 +169,11 @@ function equations(
 ): readonly string[] {
   const values = image.split(',')
   if (values.length !== columns.length || !values.every((one) => literal.test(one)))
-    throw misfit(change)
+    throw schemaMismatch(change)
   return columns.map(({ name }, at) => `${quoted(name)} = ${values[at]}`)
 }
 
-function misfit({ table }: RowChange): TxError {
+function schemaMismatch({ table }: RowChange): TxError {
   return new TxError(
     'cannot-undo',
     `an undo record does not fit the table ${table}. Was the table altered?`,

@@ -1,8 +1,8 @@
 /**
- * Reads as much of a statement as the triggers cannot know: its kind, and the rows of a locking read.
+ * Extracts from a statement what the triggers cannot see: its kind, and the rows of a locking read.
  *
- * This is not a parser. Strings, comments and brackets are blanked out, and patterns read the rest.
- * Every statement that the patterns do not understand is refused.
+ * This is not a parser. Strings, comments and brackets are blanked out, and patterns read the rest. Every
+ * statement that the patterns do not understand is refused.
  */
 import { TxError } from '../../core/tx-error.ts'
 import { bareOf } from '../../sql/bare-text.ts'
@@ -51,7 +51,7 @@ export function lockingReadIn(
   throw new TxError('cannot-undo', text)
 }
 
-/** `bare` is as long as `sql`, so a place in one is a place in the other. */
+/** `bare` is as long as `sql`, so their offsets match. */
 function partsOf(sql: string, bare: string, values: unknown): LockingRead | undefined {
   const outer = withoutBrackets(bare)
   const from = outer.search(/(?<=\bfrom)\b/i)
@@ -61,7 +61,7 @@ function partsOf(sql: string, bare: string, values: unknown): LockingRead | unde
   const tail = outer.search(/(?<![.@$])\b(?:group\s+by|having|order\s+by|limit|for\s+update)\b/i)
   const where = outer.slice(0, tail).search(/\bwhere\b|$/i)
   const { table, alias } = oneTable.exec(outer.slice(from, where))?.indices?.groups ?? {}
-  const valuesBefore = (place: number): number => bare.slice(0, place).match(/\?+/g)?.length ?? 0
+  const valuesBefore = (offset: number): number => bare.slice(0, offset).match(/\?+/g)?.length ?? 0
   const isPositional =
     Array.isArray(values) && values.length === valuesBefore(end) && !/\?\d/.test(bare)
   if (table === undefined || !isPositional) return undefined
@@ -75,7 +75,7 @@ function partsOf(sql: string, bare: string, values: unknown): LockingRead | unde
   }
 }
 
-/** The same text, with spaces for whatever stands in brackets. */
+/** Blanks out everything in parentheses. */
 export function withoutBrackets(bare: string): string {
   let depth = 0
   return bare.replace(/[()]|[^()]+/g, (part) => {

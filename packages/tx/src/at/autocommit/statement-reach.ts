@@ -1,7 +1,7 @@
-/** Tells which tables a statement may change, where no trigger would. */
+/** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
 import { bareOf } from '../../sql/bare-text.ts'
-import type { Escapes, Routine } from './engine.ts'
+import type { CrossDatabasePaths, Routine } from './engine.ts'
 import type { Catalog } from './triggers.ts'
 
 /** The first table that a statement changes, without quotes. */
@@ -19,8 +19,8 @@ const target = new RegExp(
 
 /** `undefined` for a statement that begins otherwise, such as a `select`. */
 export function targetOf(sql: string, quotes: RegExp): Target | undefined {
-  const [, ...places] = target.exec(bareOf(sql, quotes))?.indices ?? []
-  const [first, second] = Array.from(places, (place) => place && unquoted(sql.slice(...place)))
+  const [, ...spans] = target.exec(bareOf(sql, quotes))?.indices ?? []
+  const [first, second] = Array.from(spans, (offset) => offset && unquoted(sql.slice(...offset)))
   if (first === undefined) return undefined
   return second === undefined
     ? { database: undefined, table: first }
@@ -33,15 +33,15 @@ export function unquoted(text: string): string {
 }
 
 /**
- * Refuses a statement that has the name of a table without fitting triggers anywhere, even in a string.
+ * Refuses a statement that mentions a table without up-to-date triggers anywhere, even in a string.
  *
  * @throws {TxError} `cannot-undo`.
  */
 export function checkWatched(sql: string, { unwatched }: Catalog): void {
   if (unwatched.size === 0) return
   const words = new Set(wordsIn(sql))
-  for (const [way, table] of unwatched)
-    if (wordsIn(way).every((word) => words.has(word)))
+  for (const [alias, table] of unwatched)
+    if (wordsIn(alias).every((word) => words.has(word)))
       throw new TxError('cannot-undo', `the table ${table} is new or has changed. Call enable()`)
 }
 
@@ -50,7 +50,11 @@ export function checkWatched(sql: string, { unwatched }: Catalog): void {
  *
  * @throws {TxError} `cannot-undo`.
  */
-export function checkEscapes(sql: string, targets: readonly Target[], escapes: Escapes): void {
+export function checkEscapes(
+  sql: string,
+  targets: readonly Target[],
+  escapes: CrossDatabasePaths,
+): void {
   const view = escapes.views.find((one) =>
     targets.some(({ table }) => table.toLowerCase() === one.toLowerCase()),
   )
@@ -64,7 +68,7 @@ export function checkEscapes(sql: string, targets: readonly Target[], escapes: E
   throw new TxError('cannot-undo', text)
 }
 
-/** Whether a text that runs in a database has the name of a routine, with its database if that is another. */
+/** Whether SQL that runs in `database` mentions a routine, qualified if it is in another database. */
 export function mentions(sql: string, database: string, routine: Routine): boolean {
   const words = new Set(wordsIn(sql))
   const qualifier = routine.database === database ? '' : routine.database

@@ -3,7 +3,7 @@ import type { Statement } from '../../sql/sql-database.ts'
 import { TxError } from '../../core/tx-error.ts'
 import {
   type Engine,
-  type Escapes,
+  type CrossDatabasePaths,
   events,
   imageOf,
   keyOf,
@@ -12,7 +12,7 @@ import {
   type Table,
 } from './engine.ts'
 
-/** A trigger that notes an event or refuses it. Its name has a hash of its definition. */
+/** A trigger that records an event or refuses it. Its name has a hash of its definition. */
 interface Trigger {
   readonly name: string
   readonly definition: string
@@ -22,8 +22,8 @@ const refusalMark = 'cannot undo: '
 const isOurs = (name: string): boolean => name.startsWith('lockstep_')
 
 /**
- * Gives each table the triggers that fit its present columns, or takes all of ours away. Returns the
- * reasons for which triggers refuse changes.
+ * Installs triggers that match each table's current columns, or drops all of ours. Returns the reasons for
+ * which triggers refuse changes.
  */
 export async function setTriggers(
   engine: Engine,
@@ -49,12 +49,12 @@ export async function setTriggers(
   return [...new Set(reasons)]
 }
 
-/** The tables of the program, and which of them the triggers cannot be trusted with. */
+/** The application's tables, and which of them lack up-to-date triggers. */
 export interface Catalog {
   readonly tables: readonly Table[]
   /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
   readonly unwatched: ReadonlyMap<string, string>
-  readonly escapes: Escapes | undefined
+  readonly escapes: CrossDatabasePaths | undefined
   /** A table that AT can change, but on which the other modes would ignore its global locks. */
   readonly unguarded: string | undefined
 }
@@ -82,7 +82,7 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
   }
 }
 
-/** Gives the refusal of a trigger its type. Other errors stay as they are. */
+/** Converts a trigger's refusal to a `TxError`. Other errors stay as they are. */
 export function typedRefusal(cause: unknown): unknown {
   const text = messageOf(cause)
   return text.startsWith(refusalMark)
@@ -106,7 +106,7 @@ function triggersOf(engine: Engine, table: Table): readonly Trigger[] {
     const refusal = refusalOf(table, event)
     const [time, statements] =
       refusal === undefined
-        ? ['after', notingStatements(engine, table, event)]
+        ? ['after', recordingStatements(engine, table, event)]
         : ['before', [engine.failIf('true', refusalMark + refusal)]]
     const definition = `${time} ${event} on ${quoted(table.name)} for each row ${engine.triggerBody(statements)}`
     return { name: `lockstep_${event}_${hashOf(definition)}`, definition }
@@ -139,7 +139,7 @@ function guardOf(table: Table, event: RowEvent, body: string): Trigger {
   return { name: `lockstep_guard_${event}_${hashOf(definition)}`, definition }
 }
 
-function notingStatements(engine: Engine, table: Table, event: RowEvent): readonly string[] {
+function recordingStatements(engine: Engine, table: Table, event: RowEvent): readonly string[] {
   const row = event === 'insert' ? 'new' : 'old'
   const key = imageOf(engine, row, keyOf(table))
   const values = [

@@ -12,8 +12,8 @@ import type { AtOptions } from '../../sql/lock-wait.ts'
 import { mariadbEngine } from './mariadb-engine.ts'
 
 /**
- * A MariaDB database that commits each statement at once, and can undo it later (AT). `enable` makes
- * the database ready, and `resolve` ends a rollback that found a dirty write.
+ * A MariaDB database that commits each statement immediately, and can undo it later (AT). `enable` sets up
+ * the database, and `resolve` completes a rollback that found a dirty write.
  *
  * The pool is one of `mysql2/promise`. Two statements of a session can run on different connections.
  */
@@ -39,7 +39,7 @@ function sessionOf<Connection extends MysqlConnection>(
   return mysqlSession<Connection>((method, statement: unknown, given) => {
     if (typeof statement !== 'object' || statement === null)
       return execute(statement, given, (local, ...sent) => local[method](...sent))
-    // ORMs give options such as `rowsAsArray` with the text.
+    // ORMs give options such as `rowsAsArray` with the SQL.
     const { sql, values, ...options } = statement as Readonly<Record<string, unknown>>
     return execute(sql, given ?? values, (local, text, sent) =>
       local[method]({ ...options, sql: text } as never, sent),

@@ -2,7 +2,7 @@ import { DriverError, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { quotes } from '../../sql/bare-text.ts'
-import { writeNotingBody } from '../../sql/mysql/global-locks.ts'
+import { writeRecordingBody } from '../../sql/mysql/global-locks.ts'
 import type { Statement } from '../../sql/sql-database.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 import { escapesOf } from './other-databases.ts'
@@ -14,12 +14,12 @@ const text = (value: string): string =>
     : `'${value.replaceAll("'", "''")}'`
 const branch = '@lockstep_branch'
 
-/** Under these settings every stored value can be written again, also a zero in a counter or a date. */
+/** Under these settings every stored value can be written again, also a zero in an auto-increment column or a date. */
 const settings = `set statement time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
   sql_select_limit = 18446744073709551615, sql_safe_updates = 0`
 const exactly = `${settings} for`
 
-/** To find the foreign keys of other databases, the server opens all their tables. So the answer is kept. */
+/** To find the foreign keys of other databases, the server opens all their tables. So the result is cached. */
 const outerKeysMs: Milliseconds = 60_000
 
 /** Triggers and catalog of MariaDB. */
@@ -77,10 +77,10 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
   text,
   triggerBody: (body) => `if ${branch} is not null then ${body.join('; ')}; end if`,
   guardBody: (table, keys, cascades) =>
-    writeNotingBody(`convert(${text(table)} using utf8mb4)`, keys, cascades),
+    writeRecordingBody(`convert(${text(table)} using utf8mb4)`, keys, cascades),
   failIf: (condition, reason) =>
     `if ${condition} then signal sqlstate '45000' set message_text = ${text(reason)}; end if`,
-  noting: async (run, id, work) => {
+  recording: async (run, id, work) => {
     await run(`set ${branch} = ?`, [id])
     // If a statement of the work fails, `MysqlTransactions` closes the connection with its variables.
     const value = await work()
@@ -138,7 +138,7 @@ const catalog = {
 
 type Rows = Awaited<ReturnType<Statement>>
 
-/** Returns what finds the rows of one table. */
+/** Groups rows by table, and returns the lookup. */
 function byTable(rows: Rows): (table: string) => Rows {
   const groups = new Map<unknown, Rows[number][]>()
   for (const row of rows) {

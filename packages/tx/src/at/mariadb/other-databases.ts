@@ -1,9 +1,9 @@
 /**
- * Finds the views and routines through which a statement may change another database, where no trigger notes it.
- * It reads their definitions word by word, and in doubt counts one in.
+ * Finds the views and routines through which a statement may change another database, where no trigger
+ * records it. It scans their definitions for words, and includes one if in doubt.
  */
 import type { Statement } from '../../sql/sql-database.ts'
-import type { Escapes, Routine } from '../autocommit/engine.ts'
+import type { CrossDatabasePaths, Routine } from '../autocommit/engine.ts'
 import { bareOf } from '../../sql/bare-text.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
 
@@ -34,7 +34,7 @@ const qualifier = new RegExp(
 )
 
 /** `quotes` finds strings, quoted names and comments. */
-export async function escapesOf(run: Statement, quotes: RegExp): Promise<Escapes> {
+export async function escapesOf(run: Statement, quotes: RegExp): Promise<CrossDatabasePaths> {
   const all = await read(run, definitions)
   if (all.length === 0) return { database: '', views: [], routines: [] }
   const visible = await run(databases)
@@ -46,14 +46,16 @@ export async function escapesOf(run: Statement, quotes: RegExp): Promise<Escapes
       return named !== database.toLowerCase() && (keyword !== undefined || known.has(named))
     })
   const own = all.filter(({ kind }) => kind === 'view')
-  const views = withUsers(own, ({ text }) => text === undefined || namesAnother(text))
-  const routines = withUsers(all, ({ text, kind, database: home }) => {
+  const views = withDependents(own, ({ text }) => text === undefined || namesAnother(text))
+  const routines = withDependents(all, ({ text, kind, database: schema }) => {
     if (kind === 'view') return false
     if (text === undefined) return kind === 'routine'
     const bare = bareOf(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
     if (dynamic.test(bare)) return true
     const reaches = (): boolean =>
-      home !== database || namesAnother(text) || views.some((view) => mentions(text, home, view))
+      schema !== database ||
+      namesAnother(text) ||
+      views.some((view) => mentions(text, schema, view))
     return writing.test(bare) && reaches()
   })
   // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
@@ -61,7 +63,7 @@ export async function escapesOf(run: Statement, quotes: RegExp): Promise<Escapes
   return {
     database,
     views: views.map((view) => view.name),
-    routines: withUsers([...all, ...callers], (one) => routines.includes(one)),
+    routines: withDependents([...all, ...callers], (one) => routines.includes(one)),
   }
 }
 
@@ -74,8 +76,8 @@ async function read(run: Statement, sql: string): Promise<readonly Definition[]>
   }))
 }
 
-/** The definitions that have a property, and all that name one of those. */
-function withUsers(
+/** The definitions that match, and all that refer to them, transitively. */
+function withDependents(
   all: readonly Definition[],
   has: (definition: Definition) => boolean,
 ): readonly Definition[] {

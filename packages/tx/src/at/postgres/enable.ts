@@ -4,31 +4,31 @@ import { jsonRows } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { hiddenRows, schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
 
-/** What the catalog says of a table. Names are quoted. */
-interface TableFacts {
+/** A table's catalog metadata. Names are quoted. */
+interface TableMetadata {
   /** With the schema. */
   readonly name: string
   /** The columns of the primary key. */
   readonly key: readonly string[]
   /** The identity columns outside of the key that no UPDATE can set to a value. */
   readonly fixed: readonly string[]
-  /** Tables with the same of these columns share a trigger function. */
+  /** The trigger function's name. Tables with the same key and identity columns share it. */
   readonly routine: string
   /** Whether our triggers are there and up to date. */
   readonly isReady: boolean
-  /** The present role, if a policy applies to it. */
+  /** The current role, if a row security policy applies to it. */
   readonly restrictedRole: string | null
   readonly isTable: boolean
   readonly isLogged: boolean
   readonly hasRules: boolean
-  /** Triggers of the program that would run during a rollback too. */
+  /** Triggers of the application that would run during a rollback too. */
   readonly triggers: readonly string[]
   /** Tables that change by themselves when this one does: `on delete cascade` and the like. */
   readonly dependents: readonly string[]
 }
 
-/** A trigger whose condition has this setting is quiet during a rollback. */
-const quiet = 'lockstep.undoing'
+/** A trigger whose condition tests this setting does not fire during a rollback. */
+const undoingSetting = 'lockstep.undoing'
 
 const catalog = `
 select lockstep.full_name(c.oid) as name,
@@ -49,7 +49,7 @@ select lockstep.full_name(c.oid) as name,
     select tgname::text from pg_trigger
     where (tgrelid = c.oid or tgrelid in (select relid from pg_partition_tree(c.oid))) and not tgisinternal and tgenabled in ('O', 'A')
       and tgname not in ('${triggerName}', '${triggerName}_truncate')
-      and pg_get_triggerdef(oid) not like '%${quiet}%' order by tgname
+      and pg_get_triggerdef(oid) not like '%${undoingSetting}%' order by tgname
   ) as triggers,
   array(
     select distinct lockstep.full_name(conrelid) from pg_constraint
@@ -71,7 +71,7 @@ cross join concat('change_', md5(array_to_string(key, ',') || array_to_string('{
 order by given.position`
 
 /** Why the changes of a table could not be undone, if that is so. */
-function refusalOf(table: TableFacts, enabled: readonly string[]): string | undefined {
+function refusalOf(table: TableMetadata, enabled: readonly string[]): string | undefined {
   const { name, key, isTable, isLogged, hasRules, triggers, dependents } = table
   if (!isTable) return `${name} is not a table`
   if (!isLogged) return `${name} is not logged, so a crash of the server empties it`
@@ -80,7 +80,7 @@ function refusalOf(table: TableFacts, enabled: readonly string[]): string | unde
   if (table.restrictedRole !== null) return hiddenRows(name, table.restrictedRole)
   const [trigger] = triggers
   if (trigger !== undefined) {
-    return `the trigger ${trigger} of ${name} would run during a rollback too. Add to it: when (current_setting('${quiet}', true) is distinct from 'true')`
+    return `the trigger ${trigger} of ${name} would run during a rollback too. Add to it: when (current_setting('${undoingSetting}', true) is distinct from 'true')`
   }
   const dependent = dependents.find((one) => !enabled.includes(one))
   if (dependent === undefined) return undefined
@@ -88,14 +88,14 @@ function refusalOf(table: TableFacts, enabled: readonly string[]): string | unde
 }
 
 /**
- * Prepares tables for AT: from then on, they note what a transaction changes. Run this with each
+ * Prepares tables for AT: from then on, triggers record what a transaction changes. Run this with each
  * migration, because it also looks for triggers and foreign keys that are new.
  *
  * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
  */
 export async function enableTables(driver: SqlDriver, tables: readonly string[]): Promise<void> {
   await driver.create(schema)
-  const facts = await jsonRows<TableFacts>(driver, catalog, [JSON.stringify(tables)])
+  const facts = await jsonRows<TableMetadata>(driver, catalog, [JSON.stringify(tables)])
   const names = facts.map(({ name }) => name)
   for (const table of facts) {
     const refusal = refusalOf(table, names)
@@ -117,10 +117,10 @@ function textOf(row: string, columns: readonly string[]): string {
 }
 
 /**
- * Lets the other modes respect the global locks. Their change of a locked row would keep its rollback from undoing
- * anything. It runs as its owner, because their role may have no rights in our schema.
+ * Lets the other modes respect the global locks. Their change of a locked row would keep its rollback from
+ * undoing anything. It runs as its owner, because their role may have no privileges in our schema.
  */
-function guardText({ key, routine }: TableFacts): string {
+function guardText({ key, routine }: TableMetadata): string {
   const keyOf = (row: string, unless: string): string =>
     `case when tg_op <> '${unless}' then ${textOf(row, key)} end`
   const body = `
@@ -136,8 +136,8 @@ end`
     set search_path = pg_catalog, pg_temp set enable_seqscan = off ${withImageSettings} as ${postgresLiteral(body)};`
 }
 
-/** Notes the images of each changed row, and takes its global lock. */
-function routineText({ key, fixed, routine }: TableFacts): string {
+/** The trigger function that records each changed row's images, and takes its global lock. */
+function routineText({ key, fixed, routine }: TableMetadata): string {
   const refuse = (text: string): string =>
     `raise exception '${text}', row_key, lockstep.full_name(tg_relid) using errcode = '${sqlStates.final}'`
   const keepsIdentity = `
@@ -164,12 +164,12 @@ end`
     ${withImageSettings} as ${postgresLiteral(body)};`
 }
 
-/** This locks the table against everybody, so a table that is ready does not get it again. */
-function triggersText({ name, routine }: TableFacts): string {
+/** This locks the table exclusively, so it is skipped for a table that is already set up. */
+function triggersText({ name, routine }: TableMetadata): string {
   const inBranch = "when (current_setting('lockstep.branch', true) <> '')"
   const inOtherMode = `when (current_setting('${ownerSetting}', true) <> ''
     and coalesce(current_setting('lockstep.branch', true), '') = ''
-    and current_setting('${quiet}', true) is distinct from 'true')`
+    and current_setting('${undoingSetting}', true) is distinct from 'true')`
   return `
 drop trigger if exists ${triggerName}_guard on ${name};
 create trigger ${triggerName}_guard after insert or update or delete on ${name}

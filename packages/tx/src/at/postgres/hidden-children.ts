@@ -1,9 +1,9 @@
 /**
- * Notices when a rollback cascades into a table that its role cannot read in full.
+ * Detects when a rollback cascades into a table that its role cannot read in full.
  *
- * A cascade runs with the rights of the table's owner, so it also reaches rows that no query of ours can find.
- * But the server counts the rows that a transaction changes in each table, and everybody may read these counts.
- * The branch itself has no rows there, because its changes of such a table are refused.
+ * A cascade runs with the privileges of the table's owner, so it also reaches rows that no query of ours can
+ * find. But the server counts the rows that a transaction changes in each table, and everybody may read these
+ * counts. The branch itself has no rows there, because its changes of such a table are refused.
  */
 import type { OwnStatements } from '../../sql/postgres/postgres-client.ts'
 
@@ -36,7 +36,7 @@ export async function hiddenChildrenOf(
   return rows as readonly unknown[] as readonly HiddenChild[]
 }
 
-/** Those whose rows may have changed between two looks. */
+/** The tables whose rows may have changed between two readings. */
 export function touched(
   before: readonly HiddenChild[],
   after: readonly HiddenChild[],

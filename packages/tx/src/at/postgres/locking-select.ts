@@ -5,7 +5,7 @@ import { TxError } from '../../core/tx-error.ts'
 interface TableInStatement {
   readonly schema: string | null
   readonly name: string
-  /** What the other parts of the statement call it. */
+  /** The name by which the statement refers to it. */
   readonly alias: string
 }
 
@@ -23,21 +23,21 @@ const mayLock = (sql: string): boolean => /\bfor\b/i.test(sql) && /\b(?:update|s
  * Finds out whether a statement reads rows and locks them. A statement that writes needs no check: the
  * triggers see each row.
  *
- * @throws {TxError} `cannot-undo` if the statement locks rows in a place where nobody can check them.
+ * @throws {TxError} `cannot-undo` if the statement locks rows where they cannot be checked.
  */
 export async function lockingSelectIn(sql: string): Promise<LockingSelect | undefined> {
   if (!mayLock(sql)) return undefined
-  // This is the parser of PostgreSQL, with 1.8 MB. Programs with other databases do not need it.
+  // This is the parser of PostgreSQL, with 1.8 MB. Applications with other databases do not need it.
   const { parse } = await import('libpg-query')
-  // What the parser refuses, the database refuses too, and says why.
+  // The database rejects whatever the parser rejects, with its own error.
   const { stmts = [] } = await parse(sql).catch(() => ({ stmts: [] }))
   const selects = stmts.flatMap(({ stmt }) =>
     stmt !== undefined && 'SelectStmt' in stmt ? [stmt.SelectStmt] : [],
   )
   const [select] = selects
-  const places = selects.reduce((sum, one) => sum + lockingPlacesIn(one), 0)
-  if (select === undefined || places === 0) return undefined
-  if (stmts.length > 1 || places > 1 || select.lockingClause === undefined) {
+  const clauses = selects.reduce((sum, one) => sum + lockingClausesIn(one), 0)
+  if (select === undefined || clauses === 0) return undefined
+  if (stmts.length > 1 || clauses > 1 || select.lockingClause === undefined) {
     const text = 'FOR UPDATE must belong to the outermost SELECT of a single statement'
     throw new TxError('cannot-undo', text)
   }
@@ -50,9 +50,9 @@ export async function lockingSelectIn(sql: string): Promise<LockingSelect | unde
 }
 
 /** Counts the locking clauses of a statement and of everything inside of it. */
-function lockingPlacesIn(tree: unknown): number {
+function lockingClausesIn(tree: unknown): number {
   if (typeof tree !== 'object' || tree === null) return 0
-  const inside = Object.values(tree).reduce((sum: number, one) => sum + lockingPlacesIn(one), 0)
+  const inside = Object.values(tree).reduce((sum: number, one) => sum + lockingClausesIn(one), 0)
   return inside + ('lockingClause' in tree ? 1 : 0)
 }
 
@@ -71,7 +71,7 @@ function tablesIn(node: Node): readonly TableInStatement[] {
   return [{ schema: schemaname, name: relname, alias: alias?.aliasname ?? relname }]
 }
 
-/** The place in a text of a byte of its UTF-8 form. */
+/** Converts a UTF-8 byte offset to a string index. */
 function indexOfByte(text: string, byte: number): number {
   let index = 0
   let bytes = 0

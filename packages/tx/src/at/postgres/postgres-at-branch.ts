@@ -4,7 +4,7 @@ import { selectEvidence, selectWriterEvidence } from '../../sql/postgres/evidenc
 import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
 import type { PostgresConnection, PostgresSession } from '../../sql/postgres/postgres-client.ts'
 import type { StatementKind } from '../../sql/postgres/statement-kind.ts'
-import { WriteWatch } from '../../sql/postgres/write-watch.ts'
+import { WriteDetector } from '../../sql/postgres/write-watch.ts'
 import { withForms } from '../../sql/query-forms.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
@@ -12,7 +12,7 @@ import { type AtOptions, whenUnlocked } from '../../sql/lock-wait.ts'
 import { notifies, sendersIn } from '../../sql/postgres/notifications.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
-import { checkedReading, checkForm, textOfStatement } from './checked-reading.ts'
+import { withGlobalLockCheck, checkForm, textOfStatement } from './global-lock-check.ts'
 import { sqlStates } from './schema.ts'
 
 /** The name of the savepoint before the latest statement. */
@@ -21,25 +21,22 @@ export const savepoint = 'lockstep_statement'
 /** This branch prepares by a plain COMMIT, which a setting can keep from waiting for the disk. */
 const isFlushed = "current_setting('synchronous_commit') <> 'off'"
 
-/** The part of a transaction in one PostgreSQL database, as a local transaction that can be undone. */
+/** An AT branch in PostgreSQL: a local transaction that can be undone after its commit. */
 export class PostgresAtBranch<Connection extends PostgresConnection>
   implements Branch<PostgresSession<Connection>>
 {
   readonly session: PostgresSession<Connection>
   readonly #local: LocalTransaction<Connection>
-  readonly #writes = new WriteWatch()
+  readonly #writes = new WriteDetector()
   readonly #id: string
   readonly #lockWait: AtOptions
   /** Undoes what may have committed. */
   readonly #undo: () => Promise<unknown>
-  /** The statements of the program run one after the other, and the vote comes after them. */
-  readonly #turns = new Semaphore()
-  /**
-   * Our savepoint: set and before no statement yet, before the latest statement, or covered by a
-   * savepoint of the program.
-   */
+  /** Serializes the application's statements, and orders the vote after them. */
+  readonly #mutex = new Semaphore()
+  /** Our savepoint is `fresh` until a statement follows it, then `used`, or `covered` by one of the application. */
   #savepoint: 'fresh' | 'used' | 'covered' = 'fresh'
-  /** The end of the work. From then on, something may be committed. */
+  /** The final statement. Once it is sent, something may be committed. */
   #ending: Promise<unknown> | undefined
 
   constructor(
@@ -53,22 +50,22 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#lockWait = lockWait
     this.#undo = undo
     const query = withForms((...statement) =>
-      this.#turns.run(() => this.#run(statement)).then(this.#writes.observe),
+      this.#mutex.run(() => this.#run(statement)).then(this.#writes.observe),
     )
     this.session = { query: query as Connection['query'] }
   }
 
   async changes(): Promise<string | undefined> {
     await this.#endWork()
-    // After its end, the connection may serve somebody else.
-    if (this.#local.isEnded) throw this.#local.over()
-    const promise = this.#local.own.query(selectEvidence(this.#promise, isFlushed))
+    // After its end, the connection may serve another caller.
+    if (this.#local.isEnded) throw this.#local.endedError()
+    const promise = this.#local.own.query(selectEvidence(this.#prepareCall, isFlushed))
     this.#ending = promise
     const { rows } = await promise
     return rows[0]?.['xid'] ?? undefined
   }
 
-  /** Commits in this database. The undo records make this a promise, and not an end. */
+  /** Commits locally. With the undo records, that is a prepare and not the final outcome. */
   async prepare(): Promise<void> {
     await this.#commitAfter('')
   }
@@ -77,18 +74,18 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     if (!this.#writes.hasWritten) return undefined
     return async () => {
       await this.#endWork()
-      // The program may have gone back to a savepoint, and then the part has no undo record.
-      const xid = `coalesce(${this.#promise}, pg_current_xact_id()::text)`
+      // The application may have rolled back to a savepoint, and then the branch has no undo record.
+      const xid = `coalesce(${this.#prepareCall}, pg_current_xact_id()::text)`
       return await this.#commitAfter(`${selectWriterEvidence(xid, isFlushed)}; `)
     }
   }
 
   #endWork(): Promise<void> {
     this.#local.close()
-    return this.#turns.acquire().then((endTurn) => endTurn())
+    return this.#mutex.acquire().then((unlock) => unlock())
   }
 
-  get #promise(): string {
+  get #prepareCall(): string {
     return `lockstep.promise(${postgresLiteral(this.#id)}, ${rowsMax}, ${bytesMax})`
   }
 
@@ -111,7 +108,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   async rollback(): Promise<void> {
     await this.#local.rollback()
     if (this.#ending === undefined) return
-    // After a lost answer the changes may be there.
+    // After a lost response the changes may be there.
     await this.#ending.catch(() => undefined)
     await this.#undo().catch(() => undefined)
   }
@@ -122,15 +119,15 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     const { connection } = this.#local
     this.#admit(sql)
     if (/^\s*(?:savepoint|release|rollback)\b/i.test(sql)) {
-      // A savepoint of the program must outlive ours.
+      // A savepoint of the application must outlive ours.
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
     const senders = await sendersIn(this.#local)
-    // After its end, the connection may serve somebody else.
-    if (this.#local.isEnded) throw this.#local.over()
+    // After its end, the connection may serve another caller.
+    if (this.#local.isEnded) throw this.#local.endedError()
     if (senders.length > 0) this.#refuseNotification(sql, senders)
-    const run = await checkedReading(this.#local, statement)
+    const run = await withGlobalLockCheck(this.#local, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
       await connection.query(`${release}savepoint ${savepoint}`)
@@ -150,9 +147,9 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     return whenUnlocked(
       {
         run: async () => {
-          // After its end, the connection may serve somebody else.
+          // After its end, the connection may serve another caller.
           if (isOutside && !local.isEnded) await local.beginAgain()
-          if (!local.isOpen) throw local.over()
+          if (!local.isOpen) throw local.endedError()
           return await run()
         },
         isLocked: (error) => (error as { readonly code?: unknown }).code === sqlStates.locked,
@@ -186,7 +183,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   }
 }
 
-/** The statements that change the schema or rights. Temporary tables end by themselves. */
+/** The statements that change the schema or privileges. Temporary tables end by themselves. */
 const definition: StatementKind = {
   word: /\b(?:create|alter|drop|grant|revoke|comment|import|reassign|security)\b/i,
   unless: /^create\s+temp(?:orary)?\s/i,

@@ -3,7 +3,7 @@ import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
-import { answered } from '../../sql/answered.ts'
+import { withQueryTimeout } from '../../sql/answered.ts'
 import { driverOf, within } from '../../sql/drivers.ts'
 import { endByEvidence, withEvidence } from '../../sql/postgres/evidence.ts'
 import { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
@@ -24,17 +24,17 @@ import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'
 import { PostgresUndo } from './postgres-undo.ts'
 import { imageSettings, triggerName } from './schema.ts'
 
-/** A rollback waits so long for the local transactions of others. Then recovery tries again. */
+/** A rollback waits this long for the local transactions of others. Then recovery retries. */
 const undoTimeoutMs: Milliseconds = 10_000
 
-/** A look at the global locks must see what others have committed just now. */
+/** A check of the global locks must see what others have committed just now. */
 const isolation = 'read committed' as const
 
 /**
- * A PostgreSQL database that commits its part at once, and can undo it later (AT). Version 13 or later.
+ * A PostgreSQL database that commits its branch immediately, and can undo it later (AT). Version 13 or later.
  *
- * The database needs no prepared transactions, and keeps no locks for a coordinator that is away. In
- * return, others can read a change that is undone later. `enable` makes tables ready.
+ * The database needs no prepared transactions, and keeps no locks for a coordinator that is down. In return,
+ * others can read a change that is undone later. `enable` sets up tables.
  */
 export class PostgresAtResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>
@@ -55,8 +55,8 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   /**
-   * Makes tables ready. Run this with each migration, because it also looks for triggers and foreign
-   * keys that are new.
+   * Sets up tables for AT. Run this with each migration, because it also looks for triggers and foreign keys
+   * that are new.
    *
    * @throws {TxError} `cannot-undo` with the reason, if changes of a table could not be undone.
    */
@@ -117,7 +117,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   async #endOf({ id, evidence }: BranchKey, phase: BranchPhase): Promise<BranchEnd> {
-    // The proof comes first. If the part commits in between, the second question finds it.
+    // Check the evidence first. If the branch commits in between, the second query finds it.
     const proof = await endByEvidence(this.#driver, evidence, phase)
     const { rows } = await this.#query(
       'select undone_at is not null as "isUndone" from lockstep.branch where id = $1',
@@ -129,19 +129,19 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   }
 
   /**
-   * Ends a rollback that found a dirty write: a row that somebody changed without its global lock. All
-   * other rows of the branch are restored.
+   * Completes a rollback that found a dirty write: a row that another writer changed without its global lock.
+   * All other rows of the branch are restored.
    *
-   * `keep` leaves the rows as they are now. `restore` brings the old rows back, and destroys what was
-   * written since.
+   * `keep` leaves the rows as they are now. `restore` brings the old rows back, and destroys what was written
+   * since.
    */
   async resolve(branch: string, dirtyRows: 'keep' | 'restore'): Promise<void> {
     await this.#undo(branch, resolvingRules(dirtyRows))
   }
 
   /**
-   * Removes the undo records of a branch. Branches that come during one statement share the next one.
-   * Returns those that were open.
+   * Removes the undo records of a branch. Branches that arrive during one statement are batched into the next
+   * one. Returns those that were open.
    */
   #forget(branch: string): Promise<ReadonlySet<string>> {
     this.#forgetting.push(branch)
@@ -158,7 +158,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   /** The waiters of a global lock or of a prepared branch may have taken all connections. */
   #query(sql: string, values: readonly string[]): ReturnType<SqlDriver['query']> {
-    return answered(withReserve(this.#driver).query(sql, values))
+    return withQueryTimeout(withReserve(this.#driver).query(sql, values))
   }
 
   /** Undoes a branch if it has committed, and makes sure that it never commits later. */
@@ -177,7 +177,9 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     const local = await within(options, (deadline) =>
       LocalTransaction.begin(this.#driver, deadline, options),
     )
-    const own: OwnStatements = { query: (sql, values) => answered(local.own.query(sql, values)) }
+    const own: OwnStatements = {
+      query: (sql, values) => withQueryTimeout(local.own.query(sql, values)),
+    }
     try {
       await own.query('select lockstep.begin_undo($1)', [id])
       await new PostgresUndo(own).undo(id, rules)

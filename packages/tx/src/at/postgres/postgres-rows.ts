@@ -9,7 +9,7 @@ interface Column {
   readonly isGenerated: boolean
   /** It is computed when it is read, so a trigger sees null. */
   readonly isVirtual: boolean
-  /** It gets a value only when the row appears. */
+  /** An identity column, which can be set only on insert. */
   readonly isFixed: boolean
 }
 
@@ -52,7 +52,7 @@ export interface Child {
   readonly key: string
 }
 
-/** A change, with what finds its row. */
+/** A change, with an image that identifies its row. */
 export interface UndoRecord extends RowChange {
   /** Any image that the row has had. Only its key is used. */
   readonly sample: string
@@ -79,7 +79,7 @@ export class PostgresRows {
     this.#connection = connection
   }
 
-  /** Locks the rows of these changes, and returns how each one stands now. */
+  /** Locks the rows of these changes, and returns their current images. */
   async lock(changes: readonly UndoRecord[]): Promise<ReadonlyMap<UndoRecord, Image>> {
     const images = new Map<UndoRecord, Image>()
     for (const [table, own] of byTable(changes)) {
@@ -96,8 +96,8 @@ export class PostgresRows {
   }
 
   /**
-   * Carries out all writes in one statement. PostgreSQL checks foreign keys at the end of a statement,
-   * so the rows may refer to each other in any way. No row comes twice.
+   * Applies all writes in one statement. PostgreSQL checks foreign keys at the end of a statement, so the
+   * rows may refer to each other in any way. No row comes twice.
    */
   async write(writes: readonly RowWrite[]): Promise<void> {
     const steps: string[] = []

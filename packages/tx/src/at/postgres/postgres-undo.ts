@@ -18,10 +18,10 @@ import { dirtyWrite, undoWithChildren } from '../undo.ts'
 import { hiddenChildrenOf, touched } from './hidden-children.ts'
 import { PostgresRows, type RowWrite, type UndoRecord } from './postgres-rows.ts'
 
-/** The most passes over the rows. Each pass settles at least one level of a chain of foreign keys. */
+/** The maximum number of passes over the rows. Each pass settles at least one level of a chain of foreign keys. */
 const passesMax = 32
 
-/** A pass in order may get past only one cascade. So a long transaction goes on out of order. */
+/** An in-order pass may get past only one cascade, so a long transaction continues out of order. */
 const passesInOrderMax = 16
 
 /** The next number of records to try together: one fewer, and for many records a thirty-second fewer. */
@@ -45,7 +45,7 @@ export class PostgresUndo {
   /**
    * Undoes all changes of a branch.
    *
-   * @throws {TxError} `dirty-write` if a row was changed by somebody who did not ask for its lock.
+   * @throws {TxError} `dirty-write` if a row was changed without its global lock.
    */
   async undo(branch: string, rules: AtRules): Promise<void> {
     const { rows } = await this.#connection.query(
@@ -62,7 +62,8 @@ export class PostgresUndo {
     if (hidden.length === 0) return await this.#undoRecords(records, rules, new Set())
     await this.#connection.query('savepoint lockstep_hidden')
     await this.#undoRecords(records, rules, new Set())
-    // Nobody can tell which new row the children refer to, so all those of their parent table share the verdict.
+    // It is unknown which new row the children refer to, so all new rows of the parent table are treated
+    // alike.
     const staying = touched(hidden, await hiddenChildrenOf(this.#connection, parents)).flatMap(
       ({ parent, table }) =>
         inserted.filter(
@@ -85,9 +86,9 @@ export class PostgresUndo {
     const images = new Map(await this.#rows.lock(netChanges(records)))
     const kept = new Set<string>()
     for (const [change, now] of images) {
-      const todo = staying.has(rowOf(change)) ? 'keep' : rules.undo(change, now)
-      if (todo === 'refuse') throw dirtyWrite(change)
-      if (todo === 'restore' || now === change.before) continue
+      const action = staying.has(rowOf(change)) ? 'keep' : rules.undo(change, now)
+      if (action === 'refuse') throw dirtyWrite(change)
+      if (action === 'restore' || now === change.before) continue
       kept.add(rowOf(change))
       images.delete(change)
     }
@@ -112,8 +113,8 @@ export class PostgresUndo {
   }
 
   /**
-   * Deleting a new row would take the rows of others with it, if they refer to it by now. Removes the rows
-   * that must therefore stay from `images`, and returns them.
+   * Deleting a new row would cascade to other writers' rows that refer to it by now. Removes the rows that
+   * must therefore stay from `images`, and returns them.
    */
   async #dropParents(
     images: Map<UndoRecord, Image>,
@@ -139,8 +140,8 @@ export class PostgresUndo {
   }
 
   /**
-   * Takes rows from `images` to their images from before. The statement can set off cascades of its own,
-   * which change rows that it has just restored. So it is repeated until every row is right.
+   * Restores rows from `images` to their before images. The statement can set off cascades of its own, which
+   * change rows that it has just restored. So it is repeated until every row is right.
    */
   async #restore(changes: readonly UndoRecord[], images: Images): Promise<void> {
     let now = images
@@ -168,9 +169,9 @@ export class PostgresUndo {
       undone++
     }
     const records = all.slice(undone)
-    const standing = await this.#rows.lock(changes)
+    const current = await this.#rows.lock(changes)
     for (let count = records.length; count > 0; count = fewer(count)) {
-      const images = imagesBefore(records.slice(0, count), standing)
+      const images = imagesBefore(records.slice(0, count), current)
       const failure = await this.#attempt(() => this.#restore([...images.keys()], images))
       if (failure === undefined) return records.slice(count)
     }
@@ -219,17 +220,17 @@ export class PostgresUndo {
 }
 
 /**
- * What takes the rows back to before these records, and leaves all other rows as they stand. The rows
- * come in the reverse order of their first changes, in which a statement can hand unique values back.
+ * The changes that revert these records, and leave all other rows as they are. The rows come in the reverse
+ * order of their first changes, in which a statement can hand unique values back.
  */
-function imagesBefore(records: readonly UndoRecord[], standing: Images): Images {
+function imagesBefore(records: readonly UndoRecord[], current: Images): Images {
   const wanted = new Map<string, UndoRecord>()
   for (const record of records) {
     wanted.delete(rowOf(record))
     wanted.set(rowOf(record), record)
   }
-  const now = new Map(Array.from(standing, ([change, image]) => [rowOf(change), image]))
-  for (const [change, image] of standing)
+  const now = new Map(Array.from(current, ([change, image]) => [rowOf(change), image]))
+  for (const [change, image] of current)
     if (!wanted.has(rowOf(change))) wanted.set(rowOf(change), { ...change, before: image })
   return new Map(Array.from(wanted, ([row, record]) => [record, now.get(row) ?? null]))
 }
@@ -246,8 +247,8 @@ function netChanges(records: readonly UndoRecord[]): readonly UndoRecord[] {
 }
 
 /**
- * The first image of a row is left once more than it is reached, and the last one is reached once more.
- * The order of the records does not tell, because a nested statement is noted before the one around it.
+ * The first image of a row is left once more than it is reached, and the last one is reached once more. The
+ * order of the records does not tell, because a nested statement is recorded before the one around it.
  */
 function endsOf(changes: readonly RowChange[]): Pick<RowChange, 'before' | 'after'> {
   const balances = new Map<Image, number>()

@@ -4,11 +4,11 @@ import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
 export const sqlStates = {
   /** Another transaction has changed the row, and has not ended. */
   locked: 'LS001',
-  /** What the statement does cannot be undone. */
+  /** The statement cannot be undone. */
   final: 'LS002',
 } as const
 
-/** The trigger that notes changes. A table with it is ready for AT. */
+/** The trigger that records changes. A table with it is ready for AT. */
 export const triggerName = 'lockstep_change'
 
 /** Why a table with row level security is refused. */
@@ -18,7 +18,7 @@ export function hiddenRows(table: string, role: string): string {
 
 /**
  * Settings under which equal rows have equal images, and an image becomes the same row again. The
- * program's own settings do not matter.
+ * application's own settings do not matter.
  */
 export const imageSettings: readonly string[] = [
   "datestyle = 'ISO, YMD'",
@@ -37,13 +37,12 @@ export const withImageSettings: string = imageSettings.map((one) => `set ${one}`
 /**
  * The tables and functions that every database with AT needs.
  *
- * A row of `branch` is a part that has committed in this database and waits for the decision. If
- * `undone_at` is set, the part was rolled back: a local transaction that comes later finds the row,
- * and cannot commit.
+ * A row of `branch` is a branch that has committed in this database and waits for the decision. If
+ * `undone_at` is set, the branch was rolled back: a local transaction that comes later finds the row, and
+ * cannot commit.
  *
- * A row of `change` is the undo record of one row, and its global lock at the same time. Two
- * transactions cannot note the same row at the same moment, because the database lets only one of
- * them change it.
+ * A row of `change` is the undo record of one row, and its global lock at the same time. Two transactions
+ * cannot record the same row at the same moment, because the database lets only one of them change it.
  */
 export const schema: string = `
 create schema if not exists lockstep;

@@ -8,8 +8,8 @@ import type { AtOptions } from '../../sql/lock-wait.ts'
 import { sqliteEngine } from './sqlite-engine.ts'
 
 /**
- * An SQLite database that commits each statement at once, and can undo it later (AT). `enable` makes
- * the database ready, and `resolve` ends a rollback that found a dirty write.
+ * An SQLite database that commits each statement immediately, and can undo it later (AT). `enable` sets up
+ * the database, and `resolve` completes a rollback that found a dirty write.
  *
  * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
  */

@@ -9,7 +9,7 @@ const text = (value: string): string => `'${value.replaceAll("'", "''")}'`
 /** The row of `lockstep_writer` never commits. So only the connection of the branch sees it. */
 const branch = '(select branch from lockstep_writer)'
 
-/** Any column can hold any type. `quote` would cut a text at its first NUL. */
+/** Any column can hold any type. `quote` would cut a string at its first NUL. */
 const literalOf = (value: string): string =>
   `iif(typeof(${value}) = 'text', 'cast(x''' || hex(${value}) || ''' as text)', quote(${value}))`
 
@@ -20,7 +20,7 @@ export const sqliteEngine: Engine = {
   schema: [
     'create table if not exists lockstep_writer (branch text not null)',
     `create table if not exists ${guardedTable} (own text not null)`,
-    // A position never comes again. Else a late statement of an undone branch could hide its changes.
+    // A position is never reused. Otherwise a late statement of an undone branch could hide its changes.
     `create table if not exists lockstep_change (
       position integer primary key autoincrement,
       branch text not null,
@@ -48,7 +48,7 @@ export const sqliteEngine: Engine = {
   triggerBody: (statements) => `when exists ${branch} begin ${statements.join('; ')}; end`,
   guardBody: (table, keys) => lockCheckingBody(table, keys, text),
   failIf: (condition, reason) => `select raise(abort, ${text(reason)}) where ${condition}`,
-  noting: async (run, id, work) => {
+  recording: async (run, id, work) => {
     // Without this setting, `REPLACE` deletes rows and runs no trigger. It stays on for the connection.
     await run('pragma recursive_triggers = on')
     await run('insert into lockstep_writer values (?)', [id])
@@ -59,7 +59,7 @@ export const sqliteEngine: Engine = {
   exact: (sql) => sql,
   undoing: async (run) => {
     await run('pragma defer_foreign_keys = on')
-    // A table with `on conflict replace` would destroy the row of somebody else.
+    // A table with `on conflict replace` would destroy the row of another writer.
     return (sql, values) => run(sql.replace(/^(?:insert|update)/, '$& or abort'), values)
   },
 }

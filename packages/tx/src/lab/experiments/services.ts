@@ -49,7 +49,7 @@ const lateRequest: TxExperiment = {
   ...staged,
   id: 'tx-late-request',
   chapter: 'services',
-  code: 'packages/tx/src/services/orders.ts#sweep',
+  code: 'packages/tx/src/services/phase-two.ts#sweep',
   cast: ['n1', 's1', 'east', 's2', 'west'],
   windowMs: [0, 1_150],
   knobs: [ruleSwitch('scan-not-passed-on')],

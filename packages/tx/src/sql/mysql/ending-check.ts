@@ -1,10 +1,10 @@
 /**
- * A procedure or dynamic SQL can end a local transaction of MariaDB, and no text shows it. The server's status says
- * whether a transaction is open. A savepoint says whether it is still the same one.
+ * A procedure or dynamic SQL can end a local transaction of MariaDB, and the SQL does not show it. The
+ * server's status says whether a transaction is open. A savepoint says whether it is still the same one.
  */
 import { type SqlConnection, sqlFailureOf } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
-import { answered } from '../answered.ts'
+import { withQueryTimeout } from '../answered.ts'
 import { bareOf, quotes } from '../bare-text.ts'
 import { refuseEnding } from '../ending-statements.ts'
 
@@ -14,13 +14,13 @@ const inTransaction = 1
 const noSuchSavepoint = 1305
 const savepoint = 'lockstep_begun'
 
-/** The words of a statement that runs others, or of a compound statement that holds an ending. */
+/** The words of a statement that runs others, or of a compound statement that may end the transaction. */
 const runsOthers = /\b(?:call|execute|begin|commit|transaction|rollback(?!(?:\s+\w+)?\s+to\b))\b/i
-/** Ours must be the oldest savepoint, or a rollback to one of the program would remove it. */
+/** Ours must be the oldest savepoint, or a rollback to one of the application would remove it. */
 const setsSavepoint = /\bsavepoint\b/i
 
-/** The check of one local transaction. One of plain statements costs no round trip. */
-export class EndingCheck {
+/** Detects that a local transaction has ended early. Plain statements cost no extra round trip. */
+export class EarlyEndCheck {
   readonly #connection: SqlConnection
   #hasSavepoint = false
   #mayHaveEnded = false
@@ -42,7 +42,7 @@ export class EndingCheck {
   }
 
   /**
-   * Looks at a result of `mysql2`.
+   * Inspects a result of `mysql2`.
    *
    * @throws {TxError} `outcome-unknown`.
    */
@@ -61,7 +61,7 @@ export class EndingCheck {
 
   /** The error to report for work that has failed. Call this before the rollback. */
   async explain(failure: unknown): Promise<unknown> {
-    // After a deadlock the server has rolled back by itself, and the caller may repeat the work.
+    // After a deadlock the server has rolled back by itself, and the caller may retry the work.
     if (sqlFailureOf(failure) === 'conflict') return failure
     return (await this.#hasEnded().catch(() => false)) ? ended(failure) : failure
   }
@@ -70,7 +70,7 @@ export class EndingCheck {
     if (!this.#mayHaveEnded) return false
     this.#mayHaveEnded = false
     try {
-      await answered(this.#connection.query(`release savepoint ${savepoint}`))
+      await withQueryTimeout(this.#connection.query(`release savepoint ${savepoint}`))
       return false
     } catch (error) {
       if ((error as { readonly errno?: unknown }).errno === noSuchSavepoint) return true

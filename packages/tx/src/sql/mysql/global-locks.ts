@@ -1,18 +1,19 @@
 /**
  * Lets a transaction of another mode respect the global locks of AT in MariaDB.
  *
- * The transaction cannot read those locks itself. Its snapshot may be too old, and a locking read would keep AT from
- * removing them. So triggers note the changed rows in session variables, and before the commit a second connection looks
- * for their locks. The transaction holds those rows by then, so nobody can take a new global lock on them.
+ * The transaction cannot read those locks itself. Its snapshot may be too old, and a locking read would keep
+ * AT from removing them. So triggers record the changed rows in session variables, and before the commit a
+ * second connection looks for their locks. The transaction holds those rows by then, so nobody can take a new
+ * global lock on them.
  */
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../../core/tx-error.ts'
-import { answered } from '../answered.ts'
+import { withQueryTimeout } from '../answered.ts'
 import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
 
-/** Beyond so many rows, a transaction waits for every global lock of the database. */
+/** Beyond this many rows, a transaction waits for every global lock of the database. */
 const rowsMax = 1_000
 /** The pool may be full of transactions that each need the second connection. */
 const queuedMs: Milliseconds = 10
@@ -25,10 +26,10 @@ interface Write {
 }
 
 /**
- * The body of a trigger that notes changed rows. `table` and `keys` are expressions. `isWide` is the condition
- * under which the change may reach other rows, by a cascade that fires no trigger.
+ * The body of a trigger that records changed rows. `table` and `keys` are expressions. `isWide` is the
+ * condition under which the change may reach other rows, by a cascade that fires no trigger.
  */
-export function writeNotingBody(table: string, keys: readonly string[], isWide: string): string {
+export function writeRecordingBody(table: string, keys: readonly string[], isWide: string): string {
   const rows = keys.map((key) => `hex(database()), '.', hex(${table}), '.', ${key}, ';'`)
   return `if @lockstep_count is not null then
     if @lockstep_count >= ${rowsMax} or ${isWide} then
@@ -44,9 +45,9 @@ export function writeNotingBody(table: string, keys: readonly string[], isWide: 
 export class GlobalLockCheck {
   readonly #driver: SqlDriver
   readonly #connection: SqlConnection
-  /** What the branches of the same global transaction begin with. Their locks do not count. */
+  /** The ID prefix of the same global transaction's branches. Their locks do not count. */
   readonly #ownPrefix: string | undefined
-  #isNoting: boolean | undefined
+  #isRecording: boolean | undefined
 
   constructor(driver: SqlDriver, connection: SqlConnection, branch: string | undefined) {
     this.#driver = driver
@@ -54,12 +55,12 @@ export class GlobalLockCheck {
     this.#ownPrefix = branch?.includes('/') === true ? branch.replace(/[^/]*$/, '') : undefined
   }
 
-  /** Call this before each statement of the program. */
+  /** Call this before each statement of the application. */
   async beforeStatement(): Promise<void> {
-    if (this.#isNoting !== undefined) return
-    this.#isNoting = (await this.#driver.server())?.product !== 'MySQL'
+    if (this.#isRecording !== undefined) return
+    this.#isRecording = (await this.#driver.server())?.product !== 'MySQL'
     // Under the `sql_mode` EMPTY_STRING_IS_NULL, an empty list would be null.
-    if (this.#isNoting)
+    if (this.#isRecording)
       await this.#connection.query(
         "set @lockstep_count = 0, @lockstep_rows = ';', @lockstep_wide = ','",
       )
@@ -71,7 +72,7 @@ export class GlobalLockCheck {
    * @throws {TxError} `row-locked`.
    */
   async beforeCommit(): Promise<void> {
-    if (this.#isNoting !== true) return
+    if (this.#isRecording !== true) return
     const writes = await this.#writes()
     for (const database of new Set(writes.map((one) => one.database)))
       await this.#awaitLocks(writes.filter((one) => one.database === database))
@@ -79,14 +80,14 @@ export class GlobalLockCheck {
 
   async #writes(): Promise<readonly Write[]> {
     const sql = "select concat(@lockstep_rows, replace(@lockstep_wide, ',', ';')) as noted limit 1"
-    const noted = (await answered(this.#connection.query(sql))).rows[0]?.['noted']
-    if (typeof noted !== 'string') {
+    const recorded = (await withQueryTimeout(this.#connection.query(sql))).rows[0]?.['noted']
+    if (typeof recorded !== 'string') {
       const text =
         'the session has lost its list of changed rows, so their global locks are unknown'
       throw new TxError('rolled-back', text)
     }
     const textOf = (hex: string): string => decodeURIComponent(hex.replaceAll(/../g, '%$&'))
-    return [...new Set(noted.split(';').filter((one) => one !== ''))].map((one) => {
+    return [...new Set(recorded.split(';').filter((one) => one !== ''))].map((one) => {
       const [database = '', table, ...key] = one.split('.')
       return { database: textOf(database), table: table && textOf(table), key: key.join('.') }
     })
@@ -100,10 +101,10 @@ export class GlobalLockCheck {
     const sql = `select branch, min(concat('the row ', row_key, ' of ', relation)) as place
       from \`${writes[0]?.database.replaceAll('`', '``')}\`.lockstep_change where ${where} group by branch
       limit ${Number.MAX_SAFE_INTEGER}`
-    // A lock that comes after the first look is of another row.
+    // A lock that appears after the first check is on another row.
     let holders: ReadonlySet<unknown> | undefined
     const run = async (): Promise<void> => {
-      const found = await answered(withReserve(this.#driver, queuedMs).query(sql, rows))
+      const found = await withQueryTimeout(withReserve(this.#driver, queuedMs).query(sql, rows))
       const locks = found.rows.filter(({ branch }) => holders?.has(branch) ?? !this.#isOwn(branch))
       holders = new Set(locks.map(({ branch }) => branch))
       const [lock] = locks

@@ -2,16 +2,16 @@ import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { textIn, withForms } from '../query-forms.ts'
 import type { LocalUse } from '../sql-database.ts'
 import type { StatementGuard } from '../statement-guard.ts'
-import type { EndingCheck } from './ending-check.ts'
+import type { EarlyEndCheck } from './ending-check.ts'
 import type { GlobalLockCheck } from './global-locks.ts'
 
-/** The functions of a connection of `mysql2/promise` that this package uses. */
+/** The methods of a connection of `mysql2/promise` that this package uses. */
 export interface MysqlConnection {
   query(sql: string, values?: unknown): Promise<readonly [result: unknown, ...rest: unknown[]]>
   execute(sql: string, values?: unknown): Promise<readonly [result: unknown, ...rest: unknown[]]>
-  /** Gives the connection back to its pool. */
+  /** Releases the connection to its pool. */
   release(): void
-  /** Closes the connection at once. */
+  /** Closes the connection immediately. */
   destroy(): void
 }
 
@@ -31,7 +31,7 @@ export function mysqlSession<Connection extends MysqlConnection>(
   const formsOf = (method: 'query' | 'execute'): unknown =>
     withForms(
       (sql, values) => send(method, sql as string, values),
-      (answer) => answer,
+      (result) => result,
     )
   return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
 }
@@ -41,16 +41,16 @@ export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
   locks: GlobalLockCheck | undefined,
-  { heard, ending }: Pick<LocalUse, 'heard'> & { readonly ending?: EndingCheck | undefined } = {},
+  { heard, ending }: Pick<LocalUse, 'heard'> & { readonly ending?: EarlyEndCheck | undefined } = {},
 ): MysqlSession<Connection> {
   return mysqlSession<Connection>((method, sql, values) => {
     heard?.(textIn([sql]))
     return guard.run(async () => {
       await ending?.beforeStatement(textIn([sql]))
       await locks?.beforeStatement()
-      const answer = await connection[method](sql, values)
-      ending?.afterStatement(answer[0])
-      return answer
+      const result = await connection[method](sql, values)
+      ending?.afterStatement(result[0])
+      return result
     })
   })
 }

@@ -1,11 +1,11 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { answered } from '../answered.ts'
+import { withQueryTimeout } from '../answered.ts'
 import { checkMysqlServer, connectionTo, driverOf, within } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { StatementGuard } from '../statement-guard.ts'
-import { EndingCheck } from './ending-check.ts'
+import { EarlyEndCheck } from './ending-check.ts'
 import { GlobalLockCheck } from './global-locks.ts'
 import {
   guardedSession,
@@ -60,7 +60,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
       const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
-      const ending = isAt ? undefined : new EndingCheck(connection)
+      const ending = isAt ? undefined : new EarlyEndCheck(connection)
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
       const begunWork = async (): Promise<Value> => {
@@ -75,7 +75,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
         guard.closeForCommit()
         await ending?.beforeCommit()
         await locks?.beforeCommit()
-        await answered(connection.query(`commit${completion}`))
+        await withQueryTimeout(connection.query(`commit${completion}`))
         connection.release()
         return value
       } catch (error) {
@@ -93,7 +93,7 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
 }
 
 function rollBack(connection: SqlConnection, completion: string): Promise<void> {
-  return answered(connection.query(`rollback${completion}`)).then(
+  return withQueryTimeout(connection.query(`rollback${completion}`)).then(
     () => connection.release(),
     () => connection.release(true),
   )

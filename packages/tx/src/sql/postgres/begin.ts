@@ -5,17 +5,17 @@ import type { PostgresConnection } from './postgres-client.ts'
 type Run = (...statement: readonly unknown[]) => unknown
 
 /** A transaction whose `BEGIN` may still be in flight. Both functions keep the order of their calls. */
-interface Begun<Query> {
+interface OpeningTransaction<Query> {
   /** The `query` of the client. */
   readonly query: Query
   readonly whenBegun: <Result>(send: () => Promise<Result>) => Promise<Result>
-  /** The rows of the last statement of the opening, once it is answered. */
-  readonly shown: () => readonly unknown[]
+  /** The rows of the last opening statement, once it has completed. */
+  readonly openingRows: () => readonly unknown[]
 }
 
 /**
- * Begins a transaction by the statements of `opening`, and does not wait for the reply. So the
- * round trip overlaps with whatever the program does next, such as beginning another branch.
+ * Begins a transaction by the statements of `opening`, and does not wait for the reply. So the round trip
+ * overlaps with whatever the application does next, such as beginning another branch.
  *
  * No statement is sent before the transaction has begun, because it would commit by itself. If the
  * transaction cannot begin, all statements fail with that error.
@@ -23,16 +23,16 @@ interface Begun<Query> {
 export function begin<Client extends Pick<PostgresConnection, 'query'>>(
   client: Client,
   opening: readonly string[],
-): Begun<Client['query']> {
+): OpeningTransaction<Client['query']> {
   const run: Run = (...statement) => (client.query as Run)(...statement)
   const begun = client.query(opening.join('; '))
   let hasBegun = false
-  let shown: readonly unknown[] = []
+  let openingRows: readonly unknown[] = []
   begun.then(
-    (answer) => {
+    (result) => {
       hasBegun = true
       // Several statements have a result each.
-      shown = [answer].flat().at(-1)?.rows ?? []
+      openingRows = [result].flat().at(-1)?.rows ?? []
     },
     () => undefined,
   )
@@ -46,6 +46,6 @@ export function begin<Client extends Pick<PostgresConnection, 'query'>>(
   return {
     query: query as Client['query'],
     whenBegun: (send) => (hasBegun ? send() : begun.then(send)),
-    shown: () => shown,
+    openingRows: () => openingRows,
   }
 }

@@ -1,7 +1,7 @@
 /** The evidence of a branch in PostgreSQL is `xid/timeline/incarnation`. `xid-rules.ts` says why. */
 import { sqlFailureOf, type SqlVersions } from '@lockstep/drivers'
 import type { BranchEnd } from '../../core/resource.ts'
-import { answered } from '../answered.ts'
+import { withQueryTimeout } from '../answered.ts'
 import { type BranchPhase, provenEnd, soundXidRules } from '../xid-rules.ts'
 import type { OwnStatements } from './postgres-client.ts'
 
@@ -60,7 +60,7 @@ export async function endByEvidence(
   // The position of a checkpoint has a slash of its own.
   const [xid = '', timeline, ...rest] = evidence.split('/')
   try {
-    const { rows } = await answered(own.query(selectStatus, [xid]))
+    const { rows } = await withQueryTimeout(own.query(selectStatus, [xid]))
     const [row] = rows
     if (row === undefined) return 'open'
     const now = { incarnation: row['incarnation'] ?? '', timeline: row['timeline'] ?? '' }
@@ -71,7 +71,7 @@ export async function endByEvidence(
       soundXidRules.isOwn(origin, now, phase),
     )
   } catch (error) {
-    // The server has not given out this xid yet.
+    // The server has not assigned this xid yet.
     if (sqlFailureOf(error) === 'invalid-argument') return 'rolled-back'
     throw error
   }

@@ -2,7 +2,7 @@ import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
-import { answered, answerMs } from '../answered.ts'
+import { withQueryTimeout, queryTimeoutMs } from '../answered.ts'
 import { type BranchWait, connectionTo, type TransactionConnection } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
 import { inFormOf, textIn } from '../query-forms.ts'
@@ -11,27 +11,24 @@ import { afterPin } from './pinned.ts'
 import type { OwnStatements, PostgresConnection } from './postgres-client.ts'
 import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
 
-/** Says how a local transaction begins. */
+/** Options for beginning a local transaction. */
 export interface LocalOptions {
-  /** The name of the part, for errors. */
+  /** The name of the branch, for errors. */
   readonly id: string
-  /**
-   * The server ends the transaction by itself if the program stops for so long in the middle, and does not
-   * wait longer for a lock.
-   */
+  /** The server-side timeout for a statement, and for idling within the transaction. */
   readonly timeoutMs: number
   /** Set if the transaction is part of a global one. */
   readonly branch?: BranchWait | undefined
   /** By default that of the database. */
   readonly isolation?: 'read committed'
-  /** Statements that follow `begin` at once. */
+  /** Statements that follow `begin` immediately. */
   readonly settings?: readonly string[]
 }
 
-/** Holds the `id` in each of these transactions, so that the triggers of AT can tell them from other programs. */
+/** Holds the `id` in each of these transactions, so that the triggers of AT can tell them from other clients. */
 export const ownerSetting = 'lockstep.owner'
 
-/** A rollback that takes longer stands behind a statement that is still running. */
+/** A rollback that takes longer is queued behind a statement that is still running. */
 const rollbackMs: Milliseconds = 500
 /** The highest timeout that the server accepts. */
 const timeoutMsMax: Milliseconds = 2 ** 31 - 1
@@ -42,7 +39,7 @@ export const ending: StatementKind = {
   unless: /^(?:rollback(?:\s+\w+)?\s+to\b|prepare\s+(?!\s|transaction\b))/i,
 }
 
-/** The error of a transaction that cannot commit, because the program went on after a failed statement. */
+/** The error of a transaction that cannot commit, because the application continued after a failed statement. */
 export function failedBefore(cause?: unknown): TxError {
   const text = 'a statement of this transaction failed before, so the database rolled it back'
   return new TxError('rolled-back', text, cause === undefined ? {} : { cause })
@@ -56,15 +53,15 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   readonly findStatement: FindStatement
   readonly driver: SqlDriver
   /** The rows of the last of the `settings`, once the transaction has begun. */
-  readonly shown: () => readonly unknown[]
+  readonly openingRows: () => readonly unknown[]
   readonly #opening: readonly string[]
-  /** The longest wait for the answer to a last statement. */
+  /** The timeout of a final statement. */
   readonly #endMs: Milliseconds
   readonly #pooled: TransactionConnection<Connection>
   readonly #id: string
-  /** Whether the program may still use the transaction. */
+  /** Whether the application may still use the transaction. */
   #isOpen = true
-  /** Whether the last statement was sent. After it the connection may serve somebody else. */
+  /** Whether the last statement was sent. After it the connection may serve another caller. */
   #isEnded = false
   #isPinned = false
 
@@ -83,7 +80,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       `set local statement_timeout = ${limit}`,
       `set local idle_in_transaction_session_timeout = ${limit}`,
       `set local ${ownerSetting} = ${postgresLiteral(branch?.id ?? id)}`,
-      // Others act on this commit, so a crash must not take it back.
+      // Others act on this commit, so a crash must not lose it.
       ...(isDurable ? [] : ['set local synchronous_commit = on']),
       ...settings,
     ]
@@ -106,19 +103,19 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
       limit,
     }: { readonly id: string; readonly opening: readonly string[]; readonly limit: Milliseconds },
   ) {
-    const { query, whenBegun, shown } = begin(pooled.client, opening)
-    this.shown = shown
+    const { query, whenBegun, openingRows } = begin(pooled.client, opening)
+    this.openingRows = openingRows
     this.connection = { query }
     this.own = { query: (sql, values) => whenBegun(() => pooled.query(sql, values)) }
     this.findStatement = findStatement
     this.#pooled = pooled
     this.driver = driver
     this.#opening = opening
-    this.#endMs = Math.max(answerMs, limit)
+    this.#endMs = Math.max(queryTimeoutMs, limit)
     this.#id = id
   }
 
-  /** Whether the log still finds a connection while this one waits for the decision. */
+  /** Whether the pool has a connection left for the log while this one waits for the decision. */
   get leavesSpare(): boolean {
     return this.#pooled.leavesSpare
   }
@@ -131,7 +128,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     return this.#isEnded
   }
 
-  /** Runs a statement of the program, in any form of `pg`, unless there is a refusal. */
+  /** Runs a statement of the application, in any form of `pg`, unless it is forbidden. */
   run(...statement: Parameters<PostgresConnection['query']>): unknown {
     const refusal = this.refusalOf(textIn(statement))
     if (refusal === undefined) return this.connection.query(...statement)
@@ -139,12 +136,12 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   }
 
   /**
-   * Says why the program may not send a text.
+   * The error for a statement that the application may not send.
    *
-   * The program must not end the transaction. If it tries, the transaction can only roll back.
+   * The application must not end the transaction. If it tries, the transaction can only roll back.
    */
   refusalOf(sql: string): TxError | undefined {
-    if (!this.#isOpen) return this.over()
+    if (!this.#isOpen) return this.endedError()
     if (this.findStatement(sql, ending) === undefined) return undefined
     this.#isOpen = false
     const text = `the work must not end ${this.#id} by a statement. Return to commit, or throw to roll back`
@@ -152,50 +149,50 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
   }
 
   /**
-   * Takes the transaction away from the program.
+   * Closes the transaction to further application statements.
    *
    * @throws {TxError} `transaction-over` if that has happened already.
    */
   close(): void {
-    if (!this.#isOpen) throw this.over()
+    if (!this.#isOpen) throw this.endedError()
     this.#isOpen = false
   }
 
   /**
-   * Runs the last statements. Returns the `xid` that the first one selects, or an empty text.
+   * Runs the last statements. Returns the `xid` that the first one selects, or an empty string.
    *
    * The connection goes back to its pool. After a success with `'keep'`, it waits for `release` instead.
    * `'pin'` also keeps a pooler's connection to the server: see `pinned.ts`.
    *
-   * After an error inside of the transaction, PostgreSQL answers `PREPARE TRANSACTION` and `COMMIT`
-   * with success, but says `ROLLBACK`.
+   * After an error inside of the transaction, PostgreSQL answers `PREPARE TRANSACTION` and `COMMIT` with
+   * success, but with the tag `ROLLBACK`.
    */
   async end(
     sql: string,
     expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK',
     then: 'release' | 'keep' | 'pin' = 'release',
   ): Promise<string> {
-    if (this.#isEnded) throw this.over()
+    if (this.#isEnded) throw this.endedError()
     this.#isOpen = false
     this.#isEnded = true
-    const answer = await this.#orDiscard(then === 'pin' ? `${sql}; begin` : sql)
+    const result = await this.#orDiscard(then === 'pin' ? `${sql}; begin` : sql)
     this.#isPinned = then === 'pin'
     // Several statements have a result each.
-    const results: readonly (typeof answer)[] = Array.isArray(answer) ? answer : [answer]
+    const results: readonly (typeof result)[] = Array.isArray(result) ? result : [result]
     const hasSucceeded = results.at(then === 'pin' ? -2 : -1)?.command === expected
     if (then === 'release' || !hasSucceeded) this.release(then === 'pin')
     if (!hasSucceeded) throw failedBefore()
     return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
   }
 
-  /** Runs one more statement on a connection that was kept, and gives the connection back. */
+  /** Runs one more statement on a connection that was kept, and releases it. */
   async releaseAfter(sql: string): Promise<void> {
     await this.#orDiscard(sql)
     this.#isPinned = false
     this.release()
   }
 
-  /** Begins anew after a `rollback` on `connection`. If that fails, no further statement runs. */
+  /** Begins again after a `rollback` on `connection`. If that fails, no further statement runs. */
   async beginAgain(): Promise<void> {
     await this.connection.query(this.#opening.join('; ')).catch((error: unknown) => {
       this.#isOpen = false
@@ -211,24 +208,26 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     else await interrupt(this.driver, this.#pooled)
   }
 
-  /** Gives the connection back. A broken one is closed. */
+  /** Releases the connection. A broken one is closed. */
   release(isBroken = false): void {
     this.#pooled.release(isBroken || this.#isPinned)
   }
 
-  /** After an error nobody knows the state of the connection, so it must serve nobody else. */
+  /** After an error the connection's state is unknown, so it is discarded. */
   async #orDiscard(sql: string): ReturnType<PostgresConnection['query']> {
     try {
-      const asked = this.#isPinned ? afterPin(this.#pooled.client, sql) : this.connection.query(sql)
-      return await answered(asked, this.#endMs)
+      const request = this.#isPinned
+        ? afterPin(this.#pooled.client, sql)
+        : this.connection.query(sql)
+      return await withQueryTimeout(request, this.#endMs)
     } catch (error) {
       this.release(true)
       throw error
     }
   }
 
-  /** What a caller hears who comes too late. */
-  over(): TxError {
+  /** The error for a call after the transaction has ended. */
+  endedError(): TxError {
     return new TxError('transaction-over', `${this.#id} has ended already`)
   }
 }

@@ -33,7 +33,7 @@ export function notifies(
 
 /** The body of the row `p` of `pg_proc`. That of a `BEGIN ATOMIC` function is stored as a tree. */
 const body = "case when prosrc = '' then pg_get_functiondef(p.oid) else prosrc end"
-/** Objects with a lower number came with the server. */
+/** Objects with a lower OID are built in. */
 const firstOid = 16_384
 
 /** An SQL condition: a statement could call a function that sends one without changing a row. A replica sends none. */
@@ -45,7 +45,7 @@ const routines = `(select oid, proname, lower((${body}) collate "C") as source
   from pg_proc p where oid >= ${firstOid} and prorettype <> 'trigger'::regtype offset 0) routine`
 const views = `pg_rewrite r join pg_class c on c.oid = ev_class and ev_type = '1' and r.oid >= ${firstOid}`
 
-/** The server notes no dependency on its own functions, so the trees of the views are searched for `pg_notify`. */
+/** The server records no dependency on its own functions, so the trees of the views are searched for `pg_notify`. */
 const directSenders = String.raw`
 select oid::text, name::text from (
   select oid, proname as name from ${routines}
@@ -55,7 +55,7 @@ select oid::text, name::text from (
   where strpos(ev_action::text, ':funcid ' || 'pg_catalog.pg_notify(text, text)'::regprocedure::oid || ' ') > 0
 ) found where not pg_is_in_recovery()`
 
-/** The routines that have one of some names, and the views that depend on one of some objects. */
+/** The routines that mention one of the given names, and the views that depend on one of the given objects. */
 const usersOfSenders = `
 select oid::text, proname::text as name from ${routines} where source ~ lower($1 collate "C")
 union all
@@ -63,7 +63,7 @@ select c.oid::text, relname::text from ${views}
 join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid
 where refclassid in ('pg_proc'::regclass, 'pg_class'::regclass) and refobjid = any ($2::text::oid[])`
 
-/** The catalog is slow. So a branch trusts an earlier look at it for this time. */
+/** Reading the catalog is slow, so the result is cached for this time. */
 const catalogMs: Milliseconds = 1_000
 const known = new WeakMap<
   SqlDriver,
@@ -73,15 +73,15 @@ const known = new WeakMap<
 /** The names of the routines and views that send a notification, also through each other. */
 export async function sendersIn(local: LocalTransaction): Promise<readonly string[]> {
   const { driver, own } = local
-  if (local.isEnded) throw local.over()
+  if (local.isEnded) throw local.endedError()
   const last = known.get(driver)
   if (last !== undefined && systemClock.elapsed() < last.until) return last.names
   const found = new Map<unknown, string>()
   let { rows } = await own.query(directSenders, [inBody])
   // One recursive query would take a second, because the server would compile it.
   while (rows.length > 0) {
-    // After its end, the connection may serve somebody else.
-    if (local.isEnded) throw local.over()
+    // After its end, the connection may serve another caller.
+    if (local.isEnded) throw local.endedError()
     for (const { oid, name } of rows) found.set(oid, String(name))
     const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))
     const values = [String.raw`\y(${words.join('|')})\y`, `{${rows.map(({ oid }) => oid).join()}}`]

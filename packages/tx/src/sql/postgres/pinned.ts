@@ -32,7 +32,7 @@ export async function hasPooler(driver: SqlDriver, deadline: Signal): Promise<bo
 
 /**
  * Ends the empty transaction, and runs a statement on the same server connection. Two queries would let the
- * pooler in between, and a text of two statements is a transaction block, which COMMIT PREPARED refuses.
+ * pooler in between, and a string of two statements is a transaction block, which COMMIT PREPARED refuses.
  */
 export function afterPin(client: PostgresConnection, sql: string): Promise<PostgresResult> {
   return new Promise((resolve, reject) => {

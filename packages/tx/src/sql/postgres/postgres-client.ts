@@ -10,17 +10,17 @@ import { driverOf } from '../drivers.ts'
 
 /** The result of a statement, as `pg` returns it. */
 export interface PostgresResult {
-  /** The first word of the server's answer, such as `PREPARE`. */
+  /** The command tag, such as `PREPARE`. */
   readonly command: string
   readonly rows: readonly unknown[]
 }
 
-/** The functions of a client of `pg` that this package uses. */
+/** The methods of a client of `pg` that this package uses. */
 export interface PostgresConnection {
   query(sql: string, values?: string[]): Promise<PostgresResult>
-  /** Gives the connection back. With `true` the connection is closed. */
+  /** Releases the connection. With `true` the connection is closed. */
   release(destroy?: boolean): void
-  /** Hears that the connection broke while no statement ran. */
+  /** The listener is called when an idle connection breaks. */
   on(event: 'error', listener: () => void): unknown
   removeListener(event: 'error', listener: () => void): unknown
 }

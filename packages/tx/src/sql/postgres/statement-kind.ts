@@ -1,8 +1,8 @@
 import type { ScanToken } from 'libpg-query'
 
-/** Statements that are known by their first word. */
+/** A class of statements, recognized by their first word. */
 export interface StatementKind {
-  /** Finds such a word anywhere in a text. */
+  /** Finds such a word anywhere in a string. */
   readonly word: RegExp
   /** Matches the statements that begin with such a word, but are of another kind. */
   readonly unless: RegExp
@@ -16,7 +16,7 @@ export interface FindStatement {
   names(sql: string): readonly string[]
 }
 
-/** A comment, or a semicolon that more text follows. Other texts are one bare statement. */
+/** A comment, or a semicolon that more text follows. Any other SQL is one bare statement. */
 const needsScanner = /--|\/\*|;\s*\S/
 
 /** The library writes broken JSON for a token that has one of these. */
@@ -36,7 +36,7 @@ async function load(): Promise<FindStatement> {
     try {
       return scanSync(sql.replace(controls, ' ')).tokens
     } catch {
-      // What the scanner refuses, the database refuses too, and says why.
+      // The database rejects whatever the scanner rejects, with its own error.
       return undefined
     }
   }

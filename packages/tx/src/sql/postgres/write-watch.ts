@@ -1,5 +1,5 @@
-/** Learns from the answers of `pg` that a transaction has written. */
-export class WriteWatch {
+/** Detects from `pg` results that a transaction has written. */
+export class WriteDetector {
   #hasWritten = false
 
   /** Whether a statement has said that it changed rows. Other statements may have changed rows too. */
@@ -7,13 +7,13 @@ export class WriteWatch {
     return this.#hasWritten
   }
 
-  /** Looks at the answer to a statement of the program, and returns the answer. */
-  readonly observe = <Answer>(answer: Answer): Answer => {
-    const { command = '', rowCount = 0 } = answer as {
+  /** Inspects the result of an application's statement, and returns it. */
+  readonly observe = <Result>(result: Result): Result => {
+    const { command = '', rowCount = 0 } = result as {
       readonly command?: string
       readonly rowCount?: number
     }
     this.#hasWritten ||= rowCount > 0 && ['INSERT', 'UPDATE', 'DELETE'].includes(command)
-    return answer
+    return result
   }
 }

@@ -107,8 +107,8 @@ export const structural: Translations = [
     '如果只有一个函数，用装饰器。在频繁执行的循环中，经过代理的调用大约是普通调用的十倍时间。目标对象对自己的调用会绕过代理，而子类代理能看到它们。',
   ],
   [
-    'Lockstep uses it in its container: for lazy dependencies (`packages/framework/src/ioc/dependency.ts`), advice (`packages/framework/src/aop/stand-ins.ts`) and added methods (`packages/framework/src/aop/introduction.ts`).',
-    'Lockstep 在它的容器中使用它：用于延迟的依赖（`packages/framework/src/ioc/dependency.ts`）、通知（`packages/framework/src/aop/stand-ins.ts`）和附加的方法（`packages/framework/src/aop/introduction.ts`）。',
+    'Lockstep uses it in its container: for lazy dependencies (`packages/framework/src/ioc/dependency.ts`), advice (`packages/framework/src/aop/proxies.ts`) and added methods (`packages/framework/src/aop/introduction.ts`).',
+    'Lockstep 在它的容器中使用它：用于延迟的依赖（`packages/framework/src/ioc/dependency.ts`）、通知（`packages/framework/src/aop/proxies.ts`）和附加的方法（`packages/framework/src/aop/introduction.ts`）。',
   ],
   [
     'Proxy, subclass-style: a class made at run time passes all its method calls through a handler.',
@@ -119,7 +119,7 @@ export const structural: Translations = [
     '如果实例已经存在，用 `structural/proxy` 中的 `proxied`。写在字段中的方法（`go = () => …`）不会被看到。',
   ],
   [
-    'Lockstep uses it in `packages/framework/src/aop/stand-ins.ts`, for beans with advice.',
-    'Lockstep 在 `packages/framework/src/aop/stand-ins.ts` 中使用它，用于带有通知的 bean。',
+    'Lockstep uses it in `packages/framework/src/aop/proxies.ts`, for beans with advice.',
+    'Lockstep 在 `packages/framework/src/aop/proxies.ts` 中使用它，用于带有通知的 bean。',
   ],
 ]

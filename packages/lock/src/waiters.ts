@@ -8,40 +8,40 @@ import {
 import { onAbort } from './abort-listeners.ts'
 import type { Handover } from './lock-store.ts'
 
-/** The callers of a process that wait for locks. */
-export class Turns {
+/** A client's waiters, by holder ID. */
+export class Waiters {
   readonly #clock: InterruptibleClock
-  readonly #turns = new Map<string, Turn>()
+  readonly #waiters = new Map<string, Waiter>()
 
   constructor(clock: InterruptibleClock) {
     this.#clock = clock
   }
 
-  /** Begins to listen for a holder. Nothing that wakes it from now on is missed. */
-  expect(holder: string): Turn {
-    assert(!this.#turns.has(holder), 'each acquisition has a holder name of its own')
-    const turn = new Turn(this.#clock)
-    this.#turns.set(holder, turn)
-    return turn
+  /** Registers a waiter. No later wake-up is missed. */
+  expect(holder: string): Waiter {
+    assert(!this.#waiters.has(holder), 'each acquisition has a holder name of its own')
+    const waiter = new Waiter(this.#clock)
+    this.#waiters.set(holder, waiter)
+    return waiter
   }
 
   forget(holder: string): void {
-    this.#turns.delete(holder)
+    this.#waiters.delete(holder)
   }
 
   wake(holder: string, handover: Handover | undefined): void {
-    this.#turns.get(holder)?.wake(handover)
+    this.#waiters.get(holder)?.wake(handover)
   }
 
   wakeAll(): void {
-    for (const turn of this.#turns.values()) turn.wake(undefined)
+    for (const waiter of this.#waiters.values()) waiter.wake(undefined)
   }
 }
 
 /** One caller that waits for a lock. */
-export class Turn {
+export class Waiter {
   readonly #clock: InterruptibleClock
-  /** The last lock that the store has handed to this caller. It can be over. */
+  /** The last lock that the store has handed to this caller. It may have expired. */
   handover: Handover | undefined
   #isWoken = false
   #sleep: Cancellation | undefined

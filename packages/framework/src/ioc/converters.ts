@@ -1,19 +1,19 @@
 /**
- * `Number` and `Boolean` look like the way to read a setting or a parameter. But the language's own functions
- * take 'false' for true, and '' for 0. So they stand for strict readers here.
+ * `Number` and `Boolean` are the obvious converters for a property or parameter, but the built-ins turn
+ * 'false' into true and '' into 0. So they select strict parsers here.
  */
 
 const decimal = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i
 const yes = /^(?:true|1|yes|on)$/i
 const no = /^(?:false|0|no|off)$/i
 
-/** Whether a value is no value for this reader, so that a fallback applies. */
+/** Whether this converter treats a value as missing, so that a fallback applies. */
 export function isMissing(value: unknown, read: unknown): boolean {
   if (value === undefined) return true
   return (read === Number || read === Boolean) && typeof value === 'string' && value.trim() === ''
 }
 
-/** Applies a reader. Returns `NaN` for a text that is not a number, or not a truth value. */
+/** Applies a converter. Returns `NaN` for a string that is not a valid number or boolean. */
 export function readStrictly<V, T>(value: V, read: (value: V) => T): T | number | boolean {
   if (typeof value !== 'string') return read(value)
   const text = value.trim()
@@ -23,7 +23,7 @@ export function readStrictly<V, T>(value: V, read: (value: V) => T): T | number 
   return decimal.test(text) && Number.isFinite(number) ? number : Number.NaN
 }
 
-/** What a reader wants, for the message after it has returned `NaN`. */
+/** The expected input of a converter, for error messages. */
 export function expectedBy(read: unknown): string {
   return read === Boolean ? 'true or false' : 'a number'
 }

@@ -1,10 +1,10 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { haveDifferentClients, standingInFor } from '@lockstep/drivers/internal'
+import { haveDifferentClients, markAsProxyOf } from '@lockstep/drivers/internal'
 import { followTransactions, warn } from '@lockstep/process/internal'
 import { asCurrent, type CurrentTransaction, currentTransaction, Vetoes } from '../core/current.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
-import { Borrower } from './borrower.ts'
+import { BranchConnection } from './branch-connection.ts'
 
 // On import, so that a pool which is created in the middle of a transaction finds that transaction too.
 if (followTransactions() === undefined) {
@@ -16,9 +16,9 @@ export function outsideTransaction<Value>(work: () => Promise<Value>): Promise<V
   return asCurrent(undefined, work)
 }
 
-/** What a pool for ORMs has besides the methods of its client library. */
+/** The members that a transaction-aware ORM pool adds to those of its client library. */
 export interface Following {
-  /** Stands in for the client library: TypeORM's `driver`, and Sequelize's `dialectModule`. */
+  /** A replacement for the client library: TypeORM's `driver`, and Sequelize's `dialectModule`. */
   readonly module: object
   /**
    * Runs work whose statements go to the session of a local transaction, such as that of a TCC action, a
@@ -27,31 +27,34 @@ export interface Following {
   inSession<Value>(session: object, work: () => Promise<Value>): Promise<Value>
 }
 
-/** Finds the branch of one resource in the transaction of the code that asks. */
-export class Follower {
+/** Resolves one resource's branch in the current transaction. */
+export class BranchResolver {
   readonly #resource: string
-  readonly #nothing: () => unknown
+  readonly #emptyResult: () => unknown
   readonly #driver: SqlDriver
   #hasWarned = false
 
   /** @throws {TxError} `invalid-option`. */
-  constructor(resource: string, nothing: () => unknown, driver: SqlDriver) {
+  constructor(resource: string, emptyResult: () => unknown, driver: SqlDriver) {
     if (typeof resource !== 'string')
       throw new TxError('invalid-option', 'give the name that the database has among the resources')
     checkResourceName(resource)
     this.#resource = resource
-    this.#nothing = nothing
+    this.#emptyResult = emptyResult
     this.#driver = driver
   }
 
   /** `undefined` outside of a transaction. */
-  borrow(): Borrower | undefined {
+  currentConnection(): BranchConnection | undefined {
     const transaction = currentTransaction()
-    return transaction && new Borrower(transaction, this.#resource, this.#nothing, this.#compare)
+    return (
+      transaction &&
+      new BranchConnection(transaction, this.#resource, this.#emptyResult, this.#warnIfOtherPool)
+    )
   }
 
-  /** Two pools may lead to one database, so this is no refusal. */
-  readonly #compare = (transaction: CurrentTransaction): void => {
+  /** Two pools may lead to one database, so this only warns. */
+  readonly #warnIfOtherPool = (transaction: CurrentTransaction): void => {
     const theirs = this.#hasWarned ? undefined : transaction.driverOf?.(this.#resource)
     if (theirs === undefined || !haveDifferentClients(theirs, this.#driver)) return
     this.#hasWarned = true
@@ -79,20 +82,22 @@ export class Follower {
 }
 
 /**
- * A pool with these members. All others, such as its counts and events, are those of the real pool.
+ * A proxy of a pool that overrides these members. All others, such as its counts and events, are those of the
+ * real pool.
  *
- * It is no instance of the library's class. So Prisma takes it for settings, copies them, and meets a refusal.
+ * It is not an instance of the library's class. So Prisma treats it as settings, copies them, and hits a
+ * getter that throws.
  */
-export function inPlaceOf<Pool extends object>(
+export function proxyPool<Pool extends object>(
   pool: Pool,
   driver: SqlDriver,
   members: object,
 ): Pool & Following {
-  // Drizzle knows a pool by the name of its class, which a minifier would change.
+  // Drizzle recognizes a pool by the name of its class, which a minifier would change.
   const own = Object.assign(Object.create({ constructor: { name: 'OrmPool' } }) as object, members)
   Object.defineProperty(own, 'connectionString', { enumerable: true, get: refuseAsSettings })
   // Ids and locks must outlive a rollback, so their stores go to the real pool.
-  return new Proxy(standingInFor(driver, own), {
+  return new Proxy(markAsProxyOf(driver, own), {
     get: (_, name): unknown => {
       if (name in own) return Reflect.get(own, name)
       const found: unknown = Reflect.get(pool, name)
@@ -109,8 +114,8 @@ function refuseAsSettings(): never {
 
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
 
-/** Hands a result to the callback if there is one. Otherwise returns the promise. */
-export function replied<Value>(
+/** Passes a result to the callback if there is one. Otherwise returns the promise. */
+export function callbackOrPromise<Value>(
   result: Promise<Value>,
   reply: Callback | undefined,
   more: (value: Value) => readonly unknown[] = () => [],
@@ -124,8 +129,8 @@ function itself(this: unknown): unknown {
   return this
 }
 
-/** The methods of an emitter that never emits. A borrowed connection reports errors by its statements. */
-export const quiet: object = {
+/** The methods of an emitter that never emits. A branch connection reports errors by its statements. */
+export const noopEmitter: object = {
   on: itself,
   once: itself,
   off: itself,

@@ -5,11 +5,14 @@ import { codeOf, noNode, type ZooKeeperRequests } from './requests.ts'
 const noAuth = -102
 const nodeExists = -110
 
-/** The client tells the optional arguments of these functions by their types. */
-type Creating = Record<'create' | 'mkdirp', (path: string, ...rest: readonly unknown[]) => void>
+/** The client recognizes the optional arguments of these functions by their types. */
+type CreateMethods = Record<
+  'create' | 'mkdirp',
+  (path: string, ...rest: readonly unknown[]) => void
+>
 
 /** Creates znodes with one ACL, or with the client's open one. */
-export class Creation {
+export class ZnodeCreator {
   readonly #client: NodeZooKeeperClient
   readonly #requests: ZooKeeperRequests
   readonly #acl: readonly (readonly object[])[]
@@ -25,13 +28,16 @@ export class Creation {
   }
 
   create(path: string, mode: number): Promise<string> {
-    return this.#ask('create', path, mode)
+    return this.#call('create', path, mode)
   }
 
-  /** `mkdirp` creates each level, which needs the right to create at the root. Without it, each level is looked at first. */
+  /**
+   * `mkdirp` creates every level, which needs the CREATE permission on the root. Without it, only missing
+   * levels are created.
+   */
   async ensure(path: string, data: readonly NodeBuffer[]): Promise<void> {
     try {
-      await this.#ask('mkdirp', path, ...data)
+      await this.#call('mkdirp', path, ...data)
     } catch (error) {
       if (codeOf(error) === noAuth) return await this.#ensureMissing(path, data)
       if (codeOf(error) !== noNode || (await this.#exists('/'))) throw error
@@ -45,7 +51,7 @@ export class Creation {
   async #ensureMissing(path: string, data: readonly NodeBuffer[]): Promise<void> {
     if (path === '' || (await this.#exists(path))) return
     await this.#ensureMissing(path.slice(0, path.lastIndexOf('/')), data)
-    await this.#ask('create', path, ...data).catch((error: unknown) => {
+    await this.#call('create', path, ...data).catch((error: unknown) => {
       if (codeOf(error) !== nodeExists) throw error
     })
   }
@@ -54,9 +60,9 @@ export class Creation {
     return Boolean(await this.#requests.ask<unknown>((done) => this.#client.exists(path, done)))
   }
 
-  #ask(name: keyof Creating, path: string, ...more: readonly unknown[]): Promise<string> {
+  #call(name: keyof CreateMethods, path: string, ...more: readonly unknown[]): Promise<string> {
     return this.#requests.ask((done) =>
-      (this.#client as Creating)[name](path, ...this.#acl, ...more, done),
+      (this.#client as CreateMethods)[name](path, ...this.#acl, ...more, done),
     )
   }
 }

@@ -1,4 +1,4 @@
-/** Tells the failures that the next attempt would meet again from those that can pass. */
+/** Distinguishes permanent store failures from transient ones. */
 import { LockstepError, messageOf } from '@lockstep/process/async'
 
 const redisRights =
@@ -7,7 +7,10 @@ export const foreignKey = 'another program uses this key: give the locks a prefi
 const credentials = 'check the user and the password'
 const zooKeeperRights = 'allow the ZooKeeper client to read, write, create and delete below path'
 
-/** The remedy for each refusal, by the `code` of Node or PostgreSQL, or by the text of Redis or ZooKeeper. */
+/**
+ * The remedy for each permanent failure, by the `code` of Node or PostgreSQL, or by the message of Redis or
+ * ZooKeeper.
+ */
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/^28(000|P01) |^ (NOAUTH|WRONGPASS|SASL:|ERR AUTH|ERR invalid password)/, credentials],
   [/^ERR_INVALID_URL |does not support SSL/, 'check the URL'],
@@ -29,7 +32,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** What to change if a server or its client library has refused for good. `undefined` for other errors. */
+/** The remedy for a permanent failure of a server or its client library. `undefined` for other errors. */
 export function remedyFor(error: unknown): string | undefined {
   if (!(error instanceof Error) || error instanceof LockstepError) return undefined
   const code: unknown = Reflect.get(error, 'code')

@@ -6,12 +6,12 @@ import type { Resource, Resources } from './resource.ts'
 import { TxError } from './tx-error.ts'
 
 /**
- * Begins a new life of the log, unless the resources could not end its transactions. Then this closes the
- * log, so that its directory or lease is free again.
+ * Begins a new incarnation of the log, unless the resources could not complete its transactions. Then this
+ * closes the log, so that its directory or lease is free again.
  *
  * @throws {TxError} `invalid-option` or `log-unreadable`.
  */
-export async function beginLife(
+export async function beginIncarnation(
   { log, clock = systemClock, patienceMs = 5_000 }: CoordinatorOptions<Resources>,
   resources: ReadonlyMap<string, Resource>,
 ): Promise<Remembered> {
@@ -20,7 +20,9 @@ export async function beginLife(
     throw error
   }
   // The checks come first, because `begin` takes the name away from a coordinator that may be healthy.
-  const checks = [...resources.values()].flatMap((one) => one.check?.().catch(unlessPassing) ?? [])
+  const checks = [...resources.values()].flatMap(
+    (one) => one.check?.().catch(rethrowIfInvalid) ?? [],
+  )
   if (checks.length > 0)
     await endsWithin(Promise.all(checks), { clock, timeoutMs: patienceMs }).catch(refuse)
   const remembered = await log.begin()
@@ -34,6 +36,6 @@ export async function beginLife(
   return await refuse(new TxError('invalid-option', text))
 }
 
-function unlessPassing(error: unknown): void {
+function rethrowIfInvalid(error: unknown): void {
   if (error instanceof LockstepError && error.kind === 'invalid') throw error
 }

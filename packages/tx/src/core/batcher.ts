@@ -1,31 +1,31 @@
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 
-/** Says how items travel together. */
-export interface BatchesOptions<Item, Result> {
+/** Options of request batching. */
+export interface BatcherOptions<Item, Result> {
   /** Returns a result for each item, in their order. */
   readonly send: (items: readonly Item[]) => Promise<readonly Result[]>
   readonly sizeOf: (item: Item) => number
-  /** The most that the sizes of one batch add up to. A larger item travels alone. */
+  /** The maximum total size of a batch. A larger item is sent alone. */
   readonly sizeMax: number
-  /** A slow batch holds up the next one for this time. */
+  /** The longest time that a slow batch delays the next one. */
   readonly waitMs: Milliseconds
   readonly clock: InterruptibleClock
 }
 
-interface Waiting<Item, Result> {
+interface PendingItem<Item, Result> {
   readonly item: Item
   readonly resolve: (result: Result) => void
   readonly reject: (error: unknown) => void
 }
 
-/** Sends an item at once if nothing is in flight. Items that come meanwhile share the next request. */
-export class Batches<Item, Result> {
-  readonly #options: BatchesOptions<Item, Result>
-  readonly #waiting: Waiting<Item, Result>[] = []
+/** Sends an item immediately if nothing is in flight. Items that arrive meanwhile are batched into the next request. */
+export class Batcher<Item, Result> {
+  readonly #options: BatcherOptions<Item, Result>
+  readonly #waiting: PendingItem<Item, Result>[] = []
   #isSending = false
 
-  constructor(options: BatchesOptions<Item, Result>) {
+  constructor(options: BatcherOptions<Item, Result>) {
     this.#options = options
   }
 
@@ -45,14 +45,14 @@ export class Batches<Item, Result> {
     this.#isSending = false
   }
 
-  #next(): readonly Waiting<Item, Result>[] {
+  #next(): readonly PendingItem<Item, Result>[] {
     const { sizeOf, sizeMax } = this.#options
     let size = 0
     const end = this.#waiting.findIndex(({ item }) => (size += sizeOf(item)) > sizeMax)
     return this.#waiting.splice(0, end === -1 ? this.#waiting.length : Math.max(1, end))
   }
 
-  async #send(batch: readonly Waiting<Item, Result>[]): Promise<void> {
+  async #send(batch: readonly PendingItem<Item, Result>[]): Promise<void> {
     try {
       const results = await this.#options.send(batch.map(({ item }) => item))
       for (const [at, { resolve }] of batch.entries()) resolve(results[at] as Result)

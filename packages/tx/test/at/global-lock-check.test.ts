@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lockingReadIn } from '../../src/at/autocommit/locking-read.ts'
 import { targetOf } from '../../src/at/autocommit/statement-reach.ts'
-import { checkedReading } from '../../src/at/postgres/checked-reading.ts'
+import { checkedReading } from '../../src/at/postgres/global-lock-check.ts'
 import { lockingSelectIn } from '../../src/at/postgres/locking-select.ts'
 import { sqliteEngine } from '../../src/at/sqlite/sqlite-engine.ts'
 

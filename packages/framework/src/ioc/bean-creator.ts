@@ -1,17 +1,17 @@
 /**
- * The life of a bean: the container makes it, fills it, initializes it, and destroys it at the end.
+ * The bean lifecycle: instantiation, population, initialization and destruction.
  *
  * ```text
- * post-processors: before instantiation        may give a substitute
+ * post-processors: before instantiation        may return a substitute
  * constructor or factory                       with its dependencies
  * post-processors: merged definition
- *                                              from here on, a circle gets an early reference
+ *                                              from here on, a cycle gets an early reference
  * post-processors: after instantiation, properties
  * properties                                   fields and setters
  * setBeanName, and the other aware methods
  * post-processors: before initialization
  * afterPropertiesSet, initMethod
- * post-processors: after initialization        may give a proxy
+ * post-processors: after initialization        may return a proxy
  * …
  * post-processors: before destruction
  * Symbol.asyncDispose or Symbol.dispose, destroyMethod
@@ -19,8 +19,8 @@
  *
  * When not to use it: if the constructor can do all the work. Then nobody ever sees an unfinished object.
  *
- * Lockstep has a template method here. `createBean` fixes the order of Spring, and post-processors and
- * callbacks fill its gaps.
+ * Lockstep uses a template method here. `createBean` fixes Spring's order, and post-processors and callbacks
+ * are its hooks.
  */
 import { attemptAll } from './attempts.ts'
 import { BeanError, destructionFailed } from './bean-error.ts'
@@ -30,58 +30,63 @@ import { callback, methodOf } from './callbacks.ts'
 import type { Creation } from './creation.ts'
 import { type BeanDefinition, noProperties } from './definition.ts'
 import { Dependency, type Injector, type Wanted } from './dependency.ts'
-import { Ending, isThenable, ready, type Steps } from './steps.ts'
+import { SyncDeferred, isThenable, ready, type Steps } from './steps.ts'
 
-/** What the container lends to the making of a bean. */
-interface Tools {
+/** The container's services for bean creation. */
+interface CreatorServices {
   /** The aware methods after `setBeanName`, each with the value that it gets. */
   readonly awareMethods: ReadonlyMap<string, unknown>
   readonly postProcessors: readonly BeanPostProcessor[]
-  /** Finds a bean for the one that is being made. Returns an `Ending` if it is not ready. */
+  /** Resolves a dependency of the bean in creation. Returns an `SyncDeferred` if it is not ready. */
   readonly find: (
-    asked: string | BeanType<unknown>,
+    lookup: string | BeanType<unknown>,
     creation: Creation,
     property?: string,
   ) => unknown
   readonly injectorFor: (creation: Creation) => Injector
-  /** Hears of a prototype that is initialized. It gets the object itself, and not its proxy. */
+  /** Is called with each initialized prototype: the raw object, not its proxy. */
   readonly notePrototype: (definition: BeanDefinition, bean: unknown) => void
 }
 
 /** The methods of a post-processor that may replace a bean. */
-type Replacing = 'postProcessBeforeInitialization' | 'postProcessAfterInitialization'
+type InitializationHook = 'postProcessBeforeInitialization' | 'postProcessAfterInitialization'
 
-/** Makes beans. Its steps have the names that they have in Spring. */
+/** Creates beans. The methods are named as in Spring. */
 export class BeanCreator {
-  readonly #tools: Tools
+  readonly #services: CreatorServices
 
-  constructor(tools: Tools) {
-    this.#tools = tools
+  constructor(services: CreatorServices) {
+    this.#services = services
   }
 
-  /** Makes the bean of a creation. Returns the object that others get, which may be a proxy. */
+  /** Creates a bean, and returns the exposed object, which may be a proxy. */
   *createBean(creation: Creation): Steps<unknown> {
     const { definition } = creation
-    const tools = this.#tools
-    const { postProcessors } = tools
+    const services = this.#services
+    const { postProcessors } = services
     const substitute =
       definition.dependsOn.length > 0 ||
       postProcessors.some((one) => one.postProcessBeforeInstantiation !== undefined)
-        ? yield* beforeInstantiation(creation, tools)
+        ? yield* beforeInstantiation(creation, services)
         : undefined
     const bean = substitute ?? (yield* this.createBeanInstance(creation))
     if (definition.origin === 'existing') return bean
     if (substitute !== undefined || definition.origin === 'product')
-      return yield* replaced(bean, 'postProcessAfterInitialization', definition, tools)
+      return yield* applyPostProcessors(
+        bean,
+        'postProcessAfterInitialization',
+        definition,
+        services,
+      )
     if (postProcessors.some((one) => one.postProcessMergedBeanDefinition !== undefined))
-      yield* showMerged(definition, bean, tools)
+      yield* postProcessMerged(definition, bean, services)
     creation.addSingletonFactory(() => this.getEarlyBeanReference(definition, bean))
     if (postProcessors.length > 0 || definition.properties !== noProperties)
       yield* this.populateBean(creation, bean)
     const finished = yield* this.initializeBean(definition, bean)
-    if (creation.home === undefined) tools.notePrototype(definition, bean)
-    else creation.dispose = disposalOf(bean, definition, tools)
-    return shownToAll(creation, bean, finished)
+    if (creation.home === undefined) services.notePrototype(definition, bean)
+    else creation.dispose = disposalOf(bean, definition, services)
+    return exposedObject(creation, bean, finished)
   }
 
   protected *createBeanInstance(creation: Creation): Steps<unknown> {
@@ -90,9 +95,9 @@ export class BeanCreator {
     for (const wanted of definition.dependencies) {
       if (typeof wanted === 'function') {
         // Most dependencies are finished beans of a class, which need no steps of their own.
-        const bean = this.#tools.find(wanted, creation)
-        dependencies.push(bean instanceof Ending ? yield bean : bean)
-      } else dependencies.push(yield* found(wanted, creation, this.#tools))
+        const bean = this.#services.find(wanted, creation)
+        dependencies.push(bean instanceof SyncDeferred ? yield bean : bean)
+      } else dependencies.push(yield* resolveDependency(wanted, creation, this.#services))
     }
     const made = definition.create(...dependencies)
     const bean = isThenable(made) ? yield made : made
@@ -105,7 +110,7 @@ export class BeanCreator {
   }
 
   protected getEarlyBeanReference(definition: BeanDefinition, bean: unknown): unknown {
-    return this.#tools.postProcessors.reduce(
+    return this.#services.postProcessors.reduce(
       (reference, processor) =>
         processor.getEarlyBeanReference?.(reference, definition) ?? reference,
       bean,
@@ -114,38 +119,48 @@ export class BeanCreator {
 
   protected *populateBean(creation: Creation, bean: unknown): Steps<void> {
     const { definition } = creation
-    const { postProcessors } = this.#tools
+    const { postProcessors } = this.#services
     for (const processor of postProcessors) {
-      const answer = processor.postProcessAfterInstantiation?.(bean, definition)
-      if ((isThenable(answer) ? yield answer : answer) === false) return
+      const result = processor.postProcessAfterInstantiation?.(bean, definition)
+      if ((isThenable(result) ? yield result : result) === false) return
     }
     let { properties } = definition
     for (const processor of postProcessors) {
-      const answer = processor.postProcessProperties?.(properties, bean, definition)
-      const others = isThenable(answer) ? yield answer : answer
+      const result = processor.postProcessProperties?.(properties, bean, definition)
+      const others = isThenable(result) ? yield result : result
       properties = (others as BeanDefinition['properties'] | undefined) ?? properties
     }
     for (const [name, wanted] of Object.entries(properties)) {
-      const value = yield* found(wanted, creation, this.#tools, name)
+      const value = yield* resolveDependency(wanted, creation, this.#services, name)
       Reflect.set(bean as object, name, value)
     }
   }
 
   protected *initializeBean(definition: BeanDefinition, bean: unknown): Steps<unknown> {
     this.invokeAwareMethods(definition, bean)
-    const isWatched = this.#tools.postProcessors.length > 0
-    const known = isWatched
-      ? yield* replaced(bean, 'postProcessBeforeInitialization', definition, this.#tools)
+    const hasProcessors = this.#services.postProcessors.length > 0
+    const known = hasProcessors
+      ? yield* applyPostProcessors(
+          bean,
+          'postProcessBeforeInitialization',
+          definition,
+          this.#services,
+        )
       : bean
     yield* this.invokeInitMethods(definition, known)
-    return isWatched
-      ? yield* replaced(known, 'postProcessAfterInitialization', definition, this.#tools)
+    return hasProcessors
+      ? yield* applyPostProcessors(
+          known,
+          'postProcessAfterInitialization',
+          definition,
+          this.#services,
+        )
       : known
   }
 
   protected invokeAwareMethods({ name }: BeanDefinition, bean: unknown): void {
     callback(bean, 'setBeanName', name)
-    for (const [method, value] of this.#tools.awareMethods) callback(bean, method, value)
+    for (const [method, value] of this.#services.awareMethods) callback(bean, method, value)
   }
 
   protected *invokeInitMethods({ initMethod }: BeanDefinition, bean: unknown): Steps<void> {
@@ -157,55 +172,56 @@ export class BeanCreator {
 }
 
 /** Waits for the beans of `dependsOn`. Returns the substitute of a post-processor, if one has any. */
-function* beforeInstantiation(creation: Creation, tools: Tools): Steps<unknown> {
+function* beforeInstantiation(creation: Creation, services: CreatorServices): Steps<unknown> {
   const { definition } = creation
-  for (const name of definition.dependsOn) yield* found(name, creation, tools)
+  for (const name of definition.dependsOn) yield* resolveDependency(name, creation, services)
   if (definition.origin !== 'made') return undefined
-  for (const processor of tools.postProcessors) {
+  for (const processor of services.postProcessors) {
     const substitute = yield* ready(processor.postProcessBeforeInstantiation?.(definition))
     if (substitute !== undefined) return substitute
   }
   return undefined
 }
 
-function* showMerged(definition: BeanDefinition, bean: unknown, tools: Tools): Steps<void> {
-  for (const processor of tools.postProcessors)
+function* postProcessMerged(
+  definition: BeanDefinition,
+  bean: unknown,
+  services: CreatorServices,
+): Steps<void> {
+  for (const processor of services.postProcessors)
     yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
 }
 
 /** Finds a dependency, and waits for it. */
-function* found(
+function* resolveDependency(
   wanted: string | Wanted<unknown>,
   creation: Creation,
-  tools: Tools,
+  services: CreatorServices,
   property?: string,
 ): Steps<unknown> {
   if (typeof wanted === 'object' && wanted instanceof Dependency)
-    return yield* wanted.resolve(tools.injectorFor(creation))
-  const bean = tools.find(wanted, creation, property)
-  return bean instanceof Ending ? yield bean : bean
+    return yield* wanted.resolve(services.injectorFor(creation))
+  const bean = services.find(wanted, creation, property)
+  return bean instanceof SyncDeferred ? yield bean : bean
 }
 
-/** Hands the bean through all post-processors. Each of them may return another object. */
-function* replaced(
+/** Passes the bean through all post-processors. Each of them may return another object. */
+function* applyPostProcessors(
   bean: unknown,
-  step: Replacing,
+  step: InitializationHook,
   definition: BeanDefinition,
-  { postProcessors }: Tools,
+  { postProcessors }: CreatorServices,
 ): Steps<unknown> {
   let current = bean
   for (const processor of postProcessors) {
-    const answer = processor[step]?.(current, definition)
-    current = (isThenable(answer) ? yield answer : answer) ?? current
+    const result = processor[step]?.(current, definition)
+    current = (isThenable(result) ? yield result : result) ?? current
   }
   return current
 }
 
-/**
- * Chooses the object that everybody gets. If beans hold the early reference already, all others must
- * get the same.
- */
-function shownToAll(creation: Creation, bean: unknown, finished: unknown): unknown {
+/** Chooses the object to expose. If some beans already hold the early reference, all others must get it too. */
+function exposedObject(creation: Creation, bean: unknown, finished: unknown): unknown {
   const { earlyReference: early, definition } = creation
   if (early === undefined || early === finished) return finished
   if (finished === bean) return early
@@ -216,11 +232,11 @@ function shownToAll(creation: Creation, bean: unknown, finished: unknown): unkno
   })
 }
 
-/** Returns what ends the life of a bean, or undefined if nothing needs to be done. */
+/** Returns a bean's destruction callback, or undefined if it needs none. */
 function disposalOf(
   bean: unknown,
   definition: BeanDefinition,
-  { postProcessors }: Tools,
+  { postProcessors }: CreatorServices,
 ): (() => Promise<void>) | undefined {
   const processors = postProcessors.filter((one) => one.postProcessBeforeDestruction !== undefined)
   const own = methodOf(bean, Symbol.asyncDispose) ?? methodOf(bean, Symbol.dispose)

@@ -3,26 +3,26 @@ import { TxError } from '../core/tx-error.ts'
 import { textIn } from '../sql/query-forms.ts'
 import { type Control, controlIn } from './control.ts'
 
-/** How a statement is sent: by the `query` or the `execute` of a client. */
+/** The client method that sends a statement. */
 export type Method = 'query' | 'execute'
 
 type Session = Partial<Record<Method, (...statement: readonly unknown[]) => Promise<unknown>>>
 
 /**
- * What an ORM takes for a connection of its own, in a global transaction. All borrowers share one branch.
+ * A virtual connection that an ORM gets inside a global transaction. All of them share one branch.
  *
- * So BEGIN and COMMIT do nothing, and ROLLBACK dooms the global transaction, as in Spring. Savepoints could not
- * keep borrowers apart:
+ * So BEGIN and COMMIT do nothing, and ROLLBACK marks the global transaction rollback-only, as in Spring.
+ * Savepoints could not isolate them:
  *
  * 1. Two transactions of an ORM run in one `Promise.all`, and each sets a savepoint.
  * 2. The second one inserts a row, and commits.
- * 3. The first one goes back to its savepoint. That erases the row, and nobody hears of it.
+ * 3. The first one rolls back to its savepoint. That silently erases the row.
  */
-export class Borrower {
+export class BranchConnection {
   readonly #transaction: CurrentTransaction
   readonly #resource: string
-  /** What the client returns for a statement without rows. */
-  readonly #nothing: () => unknown
+  /** Creates the client's result for a statement without rows. */
+  readonly #emptyResult: () => unknown
   readonly #onJoined: (transaction: CurrentTransaction) => void
   /** Set while a transaction of the ORM is open. */
   #withdrawVeto: (() => void) | undefined
@@ -30,12 +30,12 @@ export class Borrower {
   constructor(
     transaction: CurrentTransaction,
     resource: string,
-    nothing: () => unknown,
+    emptyResult: () => unknown,
     onJoined: (transaction: CurrentTransaction) => void,
   ) {
     this.#transaction = transaction
     this.#resource = resource
-    this.#nothing = nothing
+    this.#emptyResult = emptyResult
     this.#onJoined = onJoined
   }
 
@@ -48,7 +48,7 @@ export class Borrower {
     const control = controlIn(textIn(statement))
     if (control !== undefined) {
       this.#control(control)
-      return this.#nothing()
+      return this.#emptyResult()
     }
     const session = (await this.#transaction.on(this.#resource as never)) as Session
     this.#onJoined(this.#transaction)

@@ -4,9 +4,9 @@ import { ResponseStatusError } from '@lockstep/framework/mvc'
 import { discard } from '../mvc/streamed-body.ts'
 import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 
-/** The streamed bodies of one request. They end when the answer is over, or when the client leaves. */
-export class Bodies {
-  /** Both sets are made on first use, because most requests have no stream and no error. */
+/** The streamed bodies of one request. They are closed when the response ends or the client disconnects. */
+export class StreamedBodies {
+  /** Both sets are created on first use, because most requests have no stream and no error. */
   #held: Set<StreamedBody> | undefined
   #known: Set<unknown> | undefined
   readonly #onError: (error: unknown) => void
@@ -26,12 +26,12 @@ export class Bodies {
     this.#onError = onError
   }
 
-  /** Whether nothing can reach the client any more. */
+  /** Whether the client has disconnected. */
   get hasClientLeft(): boolean {
     return this.#outgoing.destroyed || this.#socket.destroyed
   }
 
-  /** Takes charge of a body, if it is streamed. */
+  /** Takes ownership of a body, if it is streamed. */
   hold(body: unknown): void {
     if (!isStreamed(body) || this.#held?.has(body) === true) return
     if (this.#held === undefined) this.#endWithClient()
@@ -46,19 +46,19 @@ export class Bodies {
     this.#held = undefined
   }
 
-  /** A stream that waits for its next part would never notice that nobody reads it any more. */
+  /** A stream that waits for its next chunk would never notice that nobody reads it any more. */
   #endWithClient(): void {
     const onClose = (): void => {
       if (this.hasClientLeft) this.end()
     }
     this.#outgoing.once('close', onClose)
-    // An answer that waits behind another one on its connection gets no 'close' of its own.
+    // A queued pipelined response gets no 'close' event of its own.
     this.#incoming.once('close', onClose)
   }
 
   /**
-   * Reports an error of the program once, though both a stream and its reader may raise it. A client that
-   * has left, a stream that is ended early, and a refusal with a status are no such errors.
+   * Reports an application error once, though both a stream and its reader may raise it. Ignores client
+   * disconnects, streams that were closed early, and errors that become a status.
    */
   failed(error: unknown): void {
     this.#known ??= new Set()

@@ -3,7 +3,7 @@ import { jsonRows } from '../../sql/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { lockingSelectIn } from './locking-select.ts'
 
-/** A statement in the forms that a session takes: a text with values, or a configuration of `pg`. */
+/** A statement in the forms that a session takes: SQL with values, or a `pg` query config. */
 type Statement = readonly [
   sql: string | { readonly text: string; readonly name?: string },
   ...rest: unknown[],
@@ -47,12 +47,12 @@ export function textOfStatement([sql]: Statement): string {
 }
 
 /**
- * Makes a `SELECT … FOR UPDATE` wait until the rows are committed for good. It gets a first column that
- * fails if another transaction has changed the row and has not ended. Callers do not see this column.
+ * Makes a `SELECT … FOR UPDATE` wait until the rows are globally committed. It gets a first column that fails
+ * if another transaction has changed the row and has not ended. Callers do not see this column.
  *
- * Returns what runs the statement. All other statements stay as they are.
+ * Returns a function that runs the statement. All other statements stay as they are.
  */
-export async function checkedReading(
+export async function withGlobalLockCheck(
   { connection, own }: Pick<LocalTransaction, 'connection' | 'own'>,
   statement: Statement,
 ): Promise<() => Promise<unknown>> {

@@ -9,24 +9,24 @@ import { BeanError } from '../ioc/bean-error.ts'
 import { Annotation } from './annotation.ts'
 import type { InterceptorChain } from './chain.ts'
 
-/** The chains of the methods that have advice, by the names of the methods. */
+/** The interceptor chains of the advised methods, by method name. */
 export type Chains = ReadonlyMap<string, InterceptorChain>
 
-/** Returns an object that hands calls to their chains, and otherwise looks like the target. */
-type StandIn = (target: object, chains: Chains) => object
+/** Creates a proxy that routes calls to their chains, and otherwise looks like the target. */
+type ProxyFactory = (target: object, chains: Chains) => object
 
-/** Gives the proxy for a method that returns `this`, so that a chained call keeps its advice. */
-type Shown = (result: unknown) => unknown
+/** Substitutes the proxy when a method returns `this`, so that a chained call keeps its advice. */
+type ExposeResult = (result: unknown) => unknown
 
-/** Marks a method that no subclass proxy may replace: `final.on(Orders, 'place', true)`. */
+/** Marks a method that no subclass proxy may override: `final.on(Orders, 'place', true)`. */
 export const final: Annotation<true> = new Annotation('final')
 
 /**
- * Stands in front of a bean as a `Proxy` of JavaScript.
+ * Wraps a bean in a JavaScript `Proxy`.
  *
- * @throws {BeanError} `not-proxyable` if a method with advice is fixed on the object itself.
+ * @throws {BeanError} `not-proxyable` if an advised method is a frozen own property.
  */
-export const interfaceStandIn: StandIn = (target, chains) => {
+export const createInterfaceProxy: ProxyFactory = (target, chains) => {
   for (const method of chains.keys()) {
     const own = Object.getOwnPropertyDescriptor(target, method)
     if (own === undefined || own.configurable === true || own.writable === true) continue
@@ -35,18 +35,17 @@ export const interfaceStandIn: StandIn = (target, chains) => {
       'do not freeze the object, or make the method a method of its class',
     )
   }
-  const shown: Shown = (result) => (result === target ? standIn : result)
-  const standIn = proxied(target, withoutAdvice(target, shown), withAdvice(chains, shown))
-  return standIn
+  const exposed: ExposeResult = (result) => (result === target ? proxy : result)
+  const proxy = proxied(target, withoutAdvice(target, exposed), withAdvice(chains, exposed))
+  return proxy
 }
 
 /**
- * Stands in front of a bean as a plain object of a subclass. Its properties are those that the bean has
- * now.
+ * Wraps a bean in an instance of a generated subclass. Its properties are those that the bean has now.
  *
- * @throws {BeanError} `not-proxyable` if a subclass cannot replace a method with advice.
+ * @throws {BeanError} `not-proxyable` if a subclass cannot override an advised method.
  */
-export const subclassStandIn: StandIn = (target, chains) => {
+export const createSubclassProxy: ProxyFactory = (target, chains) => {
   const prototype = Object.getPrototypeOf(target) as object | null
   if (prototype === null || prototype === Object.prototype || targetOf(target) !== undefined) {
     throw notProxyable(
@@ -55,16 +54,16 @@ export const subclassStandIn: StandIn = (target, chains) => {
     )
   }
   for (const method of chains.keys()) refuseFinal(target, method)
-  const shown: Shown = (result) => (result === target ? standIn : result)
+  const exposed: ExposeResult = (result) => (result === target ? proxy : result)
   const subclass = subclassProxy(
     prototype.constructor as Constructor<object, never[]>,
-    withoutAdvice(target, shown),
-    withAdvice(chains, shown),
+    withoutAdvice(target, exposed),
+    withAdvice(chains, exposed),
   )
-  // The constructor does not run again, because the target has done its work already.
-  const standIn = Object.create(subclass.prototype as object) as object
+  // The constructor is skipped, because the target is already constructed.
+  const proxy = Object.create(subclass.prototype as object) as object
   for (const key of propertiesOf(target)) {
-    Object.defineProperty(standIn, key, {
+    Object.defineProperty(proxy, key, {
       configurable: true,
       enumerable: Object.hasOwn(target, key),
       get: () => Reflect.get(target, key) as unknown,
@@ -73,21 +72,21 @@ export const subclassStandIn: StandIn = (target, chains) => {
       },
     })
   }
-  return standIn
+  return proxy
 }
 
-function withoutAdvice(target: object, shown: Shown): InvocationHandler {
+function withoutAdvice(target: object, exposed: ExposeResult): InvocationHandler {
   return ({ method, parameters }) =>
-    shown(Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters))
+    exposed(Reflect.apply(Reflect.get(target, method) as () => unknown, target, parameters))
 }
 
 function withAdvice(
   chains: ReadonlyMap<PropertyKey, InterceptorChain>,
-  shown: Shown,
+  exposed: ExposeResult,
 ): CallbackFilter {
   return (method) => {
     const chain = chains.get(method)
-    return chain && ((...parameters) => shown(chain.invoke(parameters)))
+    return chain && ((...parameters) => exposed(chain.invoke(parameters)))
   }
 }
 

@@ -1,0 +1,183 @@
+/** Handles coordinators' phase-two and recovery requests. A service keeps no state for this, so any replica can. */
+import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
+import { messageOf, withDeadline } from '@lockstep/process/async'
+import { parseBranchName } from '../core/branch-name.ts'
+import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
+import { formatBranchId, parseBranch, prefixOf } from '../core/transaction-id.ts'
+import { TxError } from '../core/tx-error.ts'
+import type { ServiceRules } from './rules.ts'
+import { hasHopsLeft, passedOn, type Scan, Scans } from './scans.ts'
+import { ServiceResource } from './service-resource.ts'
+import {
+  type EndResult,
+  type BranchDecision,
+  itemsMax,
+  type ListResponse,
+  pageMax,
+  reasonMax,
+} from './wire.ts'
+export interface PhaseTwoOptions {
+  readonly name: string
+  readonly resources: ReadonlyMap<string, Resource>
+  readonly clock: InterruptibleClock
+  readonly rules: ServiceRules
+  readonly failed: (resource: string, error: unknown) => void
+}
+
+export class PhaseTwoHandler {
+  readonly #options: PhaseTwoOptions
+  /** The resource operations in flight, by task. */
+  readonly #inFlight = new Map<string, Promise<unknown>>()
+  readonly #scans: Scans
+
+  constructor(options: PhaseTwoOptions) {
+    this.#options = options
+    this.#scans = new Scans(options.clock)
+  }
+
+  /**
+   * Commits or rolls back the named branches, and no others. Those of one resource end sequentially, and a
+   * rollback begins with the latest.
+   */
+  async end({ tx, decision, parts }: BranchDecision, ms: Milliseconds): Promise<EndResult> {
+    const byResource = new Map<string, BranchKey[]>()
+    for (const [name, evidence] of decision === 'commit' ? parts : parts.toReversed()) {
+      const branch = parseBranchName(name)
+      if (branch?.service !== this.#options.name)
+        return { failed: `${name} is not a part of this service` }
+      const keys = byResource.get(branch.resource) ?? []
+      const text = typeof evidence === 'string' ? evidence : JSON.stringify(evidence)
+      byResource.set(branch.resource, [...keys, { id: formatBranchId(tx, name), evidence: text }])
+    }
+    const ends = Array.from(byResource, ([name, keys]) =>
+      this.#callResource(name, ms, (resource) => this.#finish(resource, keys, decision)),
+    )
+    return combinedOutcome(await Promise.all(ends))
+  }
+
+  /** The prepared branches of a coordinator, here and downstream. */
+  list(coordinator: string, after: string, scan: Scan): Promise<ListResponse> {
+    return this.#scans.once(coordinator, scan, { parts: [], silent: [] }, () =>
+      this.#list(coordinator, after, scan),
+    )
+  }
+
+  /** Rolls back whatever a transaction has left here and downstream. */
+  sweep(tx: string, scan: Scan): Promise<EndResult> {
+    return this.#scans.once<EndResult>(tx, scan, 'rolled-back', () => this.#sweep(tx, scan))
+  }
+
+  /** A resource that does not respond must not hide the others, or one dead service would stop all recovery. */
+  async #list(coordinator: string, after: string, scan: Scan): Promise<ListResponse> {
+    const forwarded = passedOn(scan, this.#options.name)
+    const responses = await this.#callAll(forwarded, scan.ms, async (resource, name) =>
+      resource instanceof ServiceResource
+        ? await resource.list(coordinator, after, forwarded)
+        : { parts: await this.#ownIn(resource, name, prefixOf(coordinator)), silent: [] },
+    )
+    const parts = new Set(responses.flatMap((one) => ('failed' in one ? [] : one.parts)))
+    const silent = new Set(
+      responses.flatMap((one) => ('failed' in one ? [one.failed] : one.silent)),
+    )
+    const page = [...parts].filter((branch) => branch > after).sort()
+    return { parts: page.slice(0, pageMax), silent: [...silent].slice(0, itemsMax) }
+  }
+
+  async #sweep(tx: string, scan: Scan): Promise<EndResult> {
+    const forwarded = passedOn(scan, this.#options.name)
+    const ends = await this.#callAll(forwarded, scan.ms, async (resource, name) => {
+      if (resource instanceof ServiceResource) return await resource.sweep(tx, forwarded)
+      // The names of one resource differ first in their time.
+      const latestFirst = (await this.#ownIn(resource, name, `${tx}/`)).toSorted().toReversed()
+      const keys = latestFirst.map((id) => ({ id, evidence: '' }))
+      return await this.#finish(resource, keys, 'rollback')
+    })
+    return ends.find(isUnfinished) ?? 'rolled-back'
+  }
+
+  async #finish(
+    resource: Resource,
+    keys: readonly BranchKey[],
+    decision: BranchDecision['decision'],
+  ): Promise<EndResult> {
+    const ends: BranchEnd[] = []
+    for (const key of keys)
+      ends.push(await this.#shared(`${decision} ${key.id}`, () => resource.finish(key, decision)))
+    return combinedOutcome(ends)
+  }
+
+  /**
+   * A retried request joins the work of the previous one. Otherwise they would pile up:
+   *
+   * 1. A confirm waits for a row that a prepared branch has locked. Its request times out, and is retried.
+   * 2. Each retry takes one more connection, until the pool has none left.
+   * 3. The decision for the prepared branch finds no connection.
+   */
+  #shared<Value>(task: string, work: () => Promise<Value>): Promise<Value> {
+    const running = this.#inFlight.get(task) ?? work().finally(() => this.#inFlight.delete(task))
+    this.#inFlight.set(task, running)
+    return running as Promise<Value>
+  }
+
+  /** Other services, and other resources of this one, may have branches in the same database. */
+  async #ownIn(resource: Resource, name: string, prefix: string): Promise<readonly string[]> {
+    const { name: service, resources } = this.#options
+    const found = await this.#shared(`list ${name} ${prefix}`, () => resource.prepared(prefix))
+    return found.filter((id) => {
+      const branch = parseBranchName(parseBranch(id)?.resource ?? '')
+      return (
+        branch?.service === service && (branch.resource === name || !resources.has(branch.resource))
+      )
+    })
+  }
+
+  #callAll<Result>(
+    scan: Scan,
+    ms: Milliseconds,
+    call: (resource: Resource, name: string) => Promise<Result>,
+  ): Promise<readonly (Result | { readonly failed: string })[]> {
+    const { resources, rules } = this.#options
+    const targets = [...resources].filter(
+      ([, one]) =>
+        !(one instanceof ServiceResource) ||
+        (hasHopsLeft(scan) && rules.passesOn(one.name, scan.via)),
+    )
+    return Promise.all(
+      targets.map(([name]) => this.#callResource(name, ms, (one) => call(one, name))),
+    )
+  }
+
+  async #callResource<Result>(
+    name: string,
+    timeoutMs: Milliseconds,
+    call: (resource: Resource) => Promise<Result>,
+  ): Promise<Result | { readonly failed: string }> {
+    const { name: service, resources, clock, failed } = this.#options
+    const late = (): TxError => new TxError('outcome-unknown', `no answer within ${timeoutMs} ms`)
+    try {
+      const resource = resources.get(name)
+      if (resource === undefined)
+        throw new TxError('invalid-option', 'a prepared part needs this resource: add it again')
+      return await withDeadline(call(resource), { timeoutMs, clock, late, background: true })
+    } catch (error) {
+      failed(name, error)
+      return failure(`${service}.${name}: ${messageOf(error)}`)
+    }
+  }
+}
+
+/** Sanitizes and truncates a reason for a response. */
+export function failure(reason: string): { readonly failed: string } {
+  return { failed: reason.replace(/[^ -~]|["\\]/g, "'").slice(0, reasonMax) }
+}
+
+function isUnfinished(end: EndResult): boolean {
+  return typeof end !== 'string' || end === 'open'
+}
+
+/** Mixed outcomes are `unknown`, which the coordinator reports as a heuristic outcome. */
+function combinedOutcome(ends: readonly EndResult[]): EndResult {
+  const [first = 'unknown'] = ends
+  const unfinished = ends.includes('open') ? 'open' : ends.find(isUnfinished)
+  return unfinished ?? (ends.every((end) => end === first) ? first : 'unknown')
+}
