@@ -9,4 +9,5 @@ export {
   leavingTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
+export { platform } from './platform.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

@@ -1,3 +1,5 @@
+import { platform } from './platform.ts'
+
 /** The part of `AbortSignal` that cancels a wait. */
 export interface Signal {
   readonly aborted: boolean
@@ -58,20 +60,13 @@ export type AbortSignal = typeof globalThis extends {
   ? Real
   : Signal & { throwIfAborted(): void }
 
-interface Controller {
-  readonly signal: AbortSignal
-  abort(reason: unknown): void
-}
-
-const platform = globalThis as unknown as { readonly AbortController: new () => Controller }
-
 /**
  * Cancels waits, like an `AbortController`, but costs less and takes any number of listeners. Library code
  * waits on the cancellation itself, and hands `signal` to its users.
  */
 export class Cancellation implements Signal {
   readonly #listeners = new Set<() => void>()
-  #controller: Controller | undefined
+  #controller: InstanceType<typeof platform.AbortController<AbortSignal>> | undefined
   #aborted = false
   #reason: unknown
 

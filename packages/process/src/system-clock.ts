@@ -1,27 +1,14 @@
 import type { InterruptibleClock, SleepOptions } from './interruptible-clock.ts'
+import { nondeterministic } from './platform.ts'
 import { Cancellation, throwIfAborted } from './signal.ts'
-
-/** A timer of the platform: a number in browsers, an object in Node. */
-interface Timer {
-  unref?(): void
-}
-
-/** The functions of the platform that this file uses. No other file of this package reads a clock. */
-interface Platform {
-  readonly performance: { now(): number }
-  setTimeout(done: () => void, ms: number): Timer
-  clearTimeout(timer: Timer): void
-}
-
-const platform = globalThis as unknown as Platform
 
 /** The longest wait of a platform timer. */
 const timerMsMax = 2 ** 31 - 1
 
 function setTimer(ms: number, callback: () => void, background: boolean): () => void {
-  const timer = platform.setTimeout(callback, Math.min(Math.max(ms, 0), timerMsMax))
+  const timer = nondeterministic.setTimeout(callback, Math.min(Math.max(ms, 0), timerMsMax))
   if (background) timer.unref?.()
-  return () => platform.clearTimeout(timer)
+  return () => nondeterministic.clearTimeout(timer)
 }
 
 function sleep(ms: number, { signal, background = false }: SleepOptions = {}): Promise<void> {
@@ -43,7 +30,7 @@ function sleep(ms: number, { signal, background = false }: SleepOptions = {}): P
 /** The clock of this machine, for Node and browsers. */
 export const systemClock: InterruptibleClock = {
   wall: () => Date.now(),
-  elapsed: () => platform.performance.now(),
+  elapsed: () => nondeterministic.performance.now(),
   sleep,
 }
 

@@ -1,14 +1,5 @@
+import { platform } from '@lockstep/process/internal'
 import type { EtcdKey } from './port.ts'
-
-const platform = globalThis as unknown as {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
-  readonly TextDecoder: new (
-    encoding: 'utf-8',
-    options: { readonly ignoreBOM: true },
-  ) => { decode(bytes: Uint8Array): string }
-  btoa(bytes: string): string
-  atob(base64: string): string
-}
 
 export function bytesOf(key: EtcdKey): Uint8Array {
   return typeof key === 'string' ? new platform.TextEncoder().encode(key) : key

@@ -5,6 +5,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { checkOptions, messageOf, option } from '@lockstep/process/async'
+import { platform } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import { addressesOf } from './addresses.ts'
@@ -43,8 +44,6 @@ interface Reply {
 
 /** The delay before a failed watch tells its caller to re-read, because the next watch could fail too. */
 const failedWatchMs: Milliseconds = 1_000
-
-const platform = globalThis as unknown as { readonly fetch: GatewayFetch }
 
 /**
  * The driver for etcd at one or more client addresses, such as `http://127.0.0.1:2379`. It uses the JSON gateway, so it

@@ -1,5 +1,6 @@
 /** The HTTP side of etcd's JSON gateway. */
 import type { AbortSignal, InterruptibleClock } from '@lockstep/process'
+import { platform } from '@lockstep/process/internal'
 import { versionGuard } from '../version-guard.ts'
 import type { Addresses } from './addresses.ts'
 import { errorOfReply, unreachable } from './failures.ts'
@@ -35,12 +36,6 @@ const idempotentPaths = new Set(['kv/range', 'lease/keepalive', 'lease/grant', '
 
 /** A watch response for one key has a few hundred characters. */
 const lineLengthMax = 2 ** 20
-
-const platform = globalThis as unknown as {
-  readonly TextDecoder: new () => {
-    decode(bytes: Uint8Array, options: { readonly stream: true }): string
-  }
-}
 
 /**
  * Posts each call, without a timeout or a version check.

@@ -1,13 +1,7 @@
+import { platform } from '@lockstep/process/internal'
 import { versionGuard } from '../version-guard.ts'
 import type { RedisAdapter, RunScript } from './adapter.ts'
 import type { RedisCommands } from './port.ts'
-
-const platform = globalThis as unknown as {
-  readonly crypto: {
-    readonly subtle: { digest(algorithm: 'SHA-1', bytes: Uint8Array): Promise<ArrayBuffer> }
-  }
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
-}
 
 /** A script, because a cluster or a proxy can route it by its keys. `pcall` survives a refused `INFO`. */
 const versionScript = `

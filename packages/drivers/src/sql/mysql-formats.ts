@@ -1,3 +1,4 @@
+import { platform } from '@lockstep/process/internal'
 import type { Row, SqlResult } from './port.ts'
 
 /** Rows or a header, and the descriptions of the columns. */
@@ -55,10 +56,6 @@ function plainRow(row: Row, fields: readonly Field[]): Row {
 
 function isNest(value: unknown): value is Row {
   return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
-}
-
-const platform = globalThis as unknown as {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
 }
 
 /**

@@ -1,8 +1,5 @@
+import { platform } from '@lockstep/process/internal'
 import type { Row, SqlResult, TextRow } from './port.ts'
-
-const platform = globalThis as unknown as {
-  readonly TextDecoder: new () => { decode(bytes: Uint8Array): string }
-}
 
 /** Undoes whatever a client made of the server's text: numbers, booleans, buffers or parsed JSON. */
 export function asText({ rows, insertId, changed }: SqlResult): SqlResult<TextRow> {

@@ -1,4 +1,5 @@
 import { setAlarm, systemClock } from '@lockstep/process'
+import { platform } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import type { NodeBuffer, NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
@@ -13,7 +14,7 @@ export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
 const [ephemeral, ephemeralSequential] = [1, 3]
 
 /** The client runs only in Node. It takes and returns buffers, whose `toString` reads UTF-8. */
-const platform = globalThis as unknown as { readonly Buffer: { from(text: string): NodeBuffer } }
+const bufferOf = (text: string): NodeBuffer => platform.Buffer?.from(text) as NodeBuffer
 
 const drivers = new WeakMap<object, ZooKeeperDriver>()
 
@@ -59,8 +60,7 @@ export function openZooKeeperSession(
       const { ephemeralOwner } = (stat ?? {}) as { readonly ephemeralOwner?: Uint8Array }
       return ephemeralOwner?.some((byte) => byte !== 0) ?? false
     },
-    write: (path, text) =>
-      requests.ask((done) => client.setData(path, platform.Buffer.from(text), done)),
+    write: (path, text) => requests.ask((done) => client.setData(path, bufferOf(text), done)),
     watch: async (path, changed) =>
       textOf(await requests.ask((done) => client.getData(path, changed, done))),
     close: () => requests.end(),
@@ -77,8 +77,7 @@ function driverOf(
     sessionMs: () => client.getSessionTimeout(),
     createEphemeralSequential: (path) => creator.create(path, ephemeralSequential),
     createEphemeral: async (path) => void (await creator.create(path, ephemeral)),
-    ensure: (path, text) =>
-      creator.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
+    ensure: (path, text) => creator.ensure(path, text === undefined ? [] : [bufferOf(text)]),
     children: (path) => requests.ask((done) => client.getChildren(path, done)),
     async exists(path) {
       const stat = await requests.ifThere((done) => client.exists(path, done))
@@ -89,7 +88,7 @@ function driverOf(
     async writeIf(guard, path, text) {
       const transaction = client.transaction()
       transaction.check(guard)
-      transaction.setData(path, platform.Buffer.from(text))
+      transaction.setData(path, bufferOf(text))
       const isWritten = await requests.ifThere<true>((done) =>
         transaction.commit((error) => done(error, true)),
       )

@@ -1,13 +1,7 @@
+import { platform } from '@lockstep/process/internal'
 import { ResponseStatusError } from './response-status-error.ts'
 
-interface Decoder {
-  readonly encoding: string
-  decode(bytes: Uint8Array): string
-}
-
-const platform = globalThis as unknown as {
-  readonly TextDecoder: new (charset: string, options: { readonly fatal: true }) => Decoder
-}
+type Decoder = InstanceType<typeof platform.TextDecoder>
 
 /**
  * The decoder of the charset that a content type names. JSON is UTF-8 whatever its header says (RFC 8259,

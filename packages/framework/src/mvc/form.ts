@@ -1,3 +1,4 @@
+import { platform } from '@lockstep/process/internal'
 import { decoderOf } from './charset.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import type { WebRequest } from './web-request.ts'
@@ -5,14 +6,6 @@ import type { WebRequest } from './web-request.ts'
 const formTypes = /^\s*(?:application\/x-www-form-urlencoded|(multipart)\/form-data)\s*(?:;|$)/i
 
 type Field = readonly [name: string, value: unknown]
-
-const platform = globalThis as unknown as {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
-  readonly Response: new (
-    body: Uint8Array,
-    init: { readonly headers: Readonly<Record<string, string>> },
-  ) => { formData(): Promise<Iterable<Field>> }
-}
 
 /** The fields of a form by name. A repeated field is an array, and an upload is a `File`. */
 export async function formOf(request: WebRequest): Promise<Readonly<Record<string, unknown>>> {

@@ -1,14 +1,9 @@
+import { platform } from '../platform.ts'
 import { messageOf } from './errors.ts'
-
-/** Node has warnings of its own, which a program can listen to. Browsers have only the console. */
-interface Platform {
-  readonly process?: { emitWarning?(message: string, type: string): void }
-  readonly console: { warn(message: string): void }
-}
 
 /** Emits a warning: a process warning in Node, and to the console in browsers. */
 export function warn(message: string): void {
-  const { process: node, console } = globalThis as unknown as Platform
+  const { process: node, console } = platform
   if (node?.emitWarning === undefined) console.warn(message)
   else node.emitWarning(message, 'LockstepWarning')
 }

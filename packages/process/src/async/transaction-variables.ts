@@ -1,4 +1,5 @@
 /** The async context by which packages that do not import each other learn of the transaction around some code. */
+import { platform } from '../platform.ts'
 
 /** An `AsyncLocalStorage`. */
 export interface AsyncVariable<Value> {
@@ -14,17 +15,10 @@ interface AsyncLocalStorageClass {
   snapshot(): <Result>(work: () => Result) => Result
 }
 
-interface Platform {
-  readonly process?: {
-    getBuiltinModule?(name: 'node:async_hooks'): {
-      readonly AsyncLocalStorage: AsyncLocalStorageClass
-    }
-  }
-}
-
 /** Node, Deno and Bun have this class, and browsers do not. */
 export function asyncLocalStorage(): AsyncLocalStorageClass | undefined {
-  return (globalThis as Platform).process?.getBuiltinModule?.('node:async_hooks').AsyncLocalStorage
+  const hooks = platform.process?.getBuiltinModule?.('node:async_hooks')
+  return (hooks as { AsyncLocalStorage: AsyncLocalStorageClass } | undefined)?.AsyncLocalStorage
 }
 
 /** The view of the current global transaction that the async context exposes. */

@@ -1,13 +1,6 @@
-/** The encoder of UTF-8 that Node and browsers have. */
-interface Platform {
-  readonly TextEncoder: new () => {
-    encodeInto(text: string, bytes: Uint8Array): { readonly read: number; readonly written: number }
-  }
-  /** Only in Node. It counts Latin-1 many times as fast as the encoder. */
-  readonly Buffer?: { byteLength(text: string): number }
-}
+import { platform } from '../platform.ts'
 
-const { Buffer, TextEncoder } = globalThis as unknown as Platform
+const { Buffer, TextEncoder } = platform
 const encoder = new TextEncoder()
 const scratch = new Uint8Array(16 * 1024)
 
@@ -17,6 +10,7 @@ const shortMax = 24
 /** How many bytes a string takes in UTF-8, which is what messages and disks hold. */
 export function textBytes(text: string): number {
   if (text.length <= shortMax && isAscii(text)) return text.length
+  // Node's `Buffer` counts Latin-1 many times as fast as the encoder.
   if (Buffer !== undefined) return Buffer.byteLength(text)
   let bytes = 0
   for (let at = 0; at < text.length; ) {

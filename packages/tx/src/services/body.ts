@@ -1,3 +1,4 @@
+import { platform } from '@lockstep/process/internal'
 import { ServiceError } from './service-error.ts'
 import { bodyLengthMax } from './wire.ts'
 
@@ -36,11 +37,7 @@ async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<strin
   return text
 }
 
-interface Platform {
-  readonly TextDecoder: new () => { decode(bytes: Uint8Array): string }
-}
-
-const decoder = new (globalThis as unknown as Platform).TextDecoder()
+const decoder = new platform.TextDecoder()
 
 export function asText(bytes: Uint8Array): string {
   return decoder.decode(bytes)

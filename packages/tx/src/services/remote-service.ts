@@ -1,6 +1,7 @@
 /** Reaches a service over HTTP. Every request goes to the configured origin, and no redirect is followed. */
 import type { AbortSignal } from '@lockstep/process'
 import { Deadline, messageOf, option } from '@lockstep/process/async'
+import { platform } from '@lockstep/process/internal'
 import { clockRule, checkTxOptions } from '../core/options.ts'
 import { timeoutRule } from '../core/timeout.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -12,35 +13,14 @@ import { type Link, ServiceResource, type ServiceResourceOptions } from './servi
 import { traceContextRule, type TraceContext, traceHeaders } from './trace-context.ts'
 import { type PhaseTwoRequest, transactionHeader, voteHeader } from './wire.ts'
 
-/** The subset of a `Response` that this file uses. */
-interface Reply {
-  readonly ok: boolean
-  readonly status: number
-  readonly headers: { get(name: string): string | null }
-  readonly body: AsyncIterable<Uint8Array> | null
-}
+type Send = typeof platform.fetch
+type Reply = Awaited<ReturnType<Send>>
 
 /** The subset of a `RequestInit` that this file uses. */
 interface Init {
   readonly headers?: unknown
   readonly signal?: AbortSignal | null | undefined
 }
-
-type Send = (url: string, init: object) => Promise<Reply>
-
-interface Platform {
-  readonly fetch: Send
-  readonly Headers: new (init: unknown) => { set(name: string, value: string): void }
-  readonly AbortSignal: { any(signals: readonly AbortSignal[]): AbortSignal }
-  readonly URL: {
-    new (
-      url: string,
-    ): { readonly href: string; readonly username: string; readonly password: string }
-    canParse(url: string): boolean
-  }
-}
-
-const platform = globalThis as unknown as Platform
 
 /** The platform's `fetch`, for a string as its first argument. */
 export type Fetch = typeof globalThis extends {

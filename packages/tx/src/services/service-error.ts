@@ -1,4 +1,5 @@
 import { LockstepError } from '@lockstep/process/async'
+import { platform } from '@lockstep/process/internal'
 
 /** Why a message between a caller and a service was refused. It had no effect. */
 export type ServiceErrorCode =
@@ -18,10 +19,6 @@ const statuses: Readonly<Record<ServiceErrorCode, number>> = {
   'too-large': 413,
 }
 
-interface Platform {
-  readonly Response: new (body: string, init: { readonly status: number }) => unknown
-}
-
 /** A refused message. Express, Fastify and Hono respond with its `status` by themselves. */
 export class ServiceError extends LockstepError<ServiceErrorCode> {
   override readonly name = 'ServiceError'
@@ -35,6 +32,6 @@ export class ServiceError extends LockstepError<ServiceErrorCode> {
 
   /** The refusal as a `Response`. Hono looks for this method. */
   getResponse(): unknown {
-    return new (globalThis as unknown as Platform).Response(this.message, { status: this.status })
+    return new platform.Response(this.message, { status: this.status })
   }
 }

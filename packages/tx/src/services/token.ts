@@ -4,6 +4,7 @@
  * The MAC also covers the name of the service and the use of the token, so no token can serve as another one.
  * That of a response covers the MAC of its request.
  */
+import { platform } from '@lockstep/process/internal'
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { utf8ToBytes } from '@noble/hashes/utils.js'
@@ -14,12 +15,6 @@ import { ServiceError } from './service-error.ts'
 /** A token's purpose: a join, a phase-two request, or the response to another token. */
 export type TokenUse = 'join' | 'order' | { readonly answers: string }
 
-interface Platform {
-  btoa(bytes: string): string
-  atob(text: string): string
-}
-
-const platform = globalThis as unknown as Platform
 const tokenPattern = /^[\w-]+\.[\w-]{43}$/
 
 /** One secret of one service. White space around it, such as the line break of a file, does not count. */

@@ -1,14 +1,11 @@
 import { type SqlClient, type SqlDriver, type SqliteClient } from '@lockstep/drivers'
 import { messageOf } from '@lockstep/process/async'
+import { platform } from '@lockstep/process/internal'
 import { TxError } from '../core/tx-error.ts'
 import { ownDriverOf } from '../sql/drivers.ts'
 
-interface Platform {
-  readonly process?: {
-    getBuiltinModule?(
-      name: 'node:sqlite',
-    ): { readonly DatabaseSync: new (path: string) => SqliteClient & { close(): void } } | undefined
-  }
+interface SqliteModule {
+  readonly DatabaseSync: new (path: string) => SqliteClient & { close(): void }
 }
 
 /** The database of an engine. `close` closes only a file that was opened here. */
@@ -22,7 +19,7 @@ export async function openDatabase(database: SqlClient | string): Promise<Opened
   if (typeof database !== 'string') return { driver: ownDriverOf(database), close: () => undefined }
   if (database.includes('://'))
     throw new TxError('invalid-option', 'a text names a SQLite file. For a server, give a pool')
-  const sqlite = (globalThis as Platform).process?.getBuiltinModule?.('node:sqlite')
+  const sqlite = platform.process?.getBuiltinModule?.('node:sqlite') as SqliteModule | undefined
   if (sqlite === undefined) {
     const text = 'SQLite needs Node 22.13 or later. Give a pool of pg or mysql2 as the database'
     throw new TxError('invalid-option', text)
