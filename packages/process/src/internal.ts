@@ -4,6 +4,7 @@ export {
   type AmbientTransaction,
   type AsyncVariable,
   asyncLocalStorage,
+  captureContext,
   followTransactions,
   leavingGlobalTransaction,
   leavingTransactions,

@@ -1,5 +1,5 @@
 import { InvalidOptionError } from '@lockstep/process/async'
-import { asyncLocalStorage } from '@lockstep/process/internal'
+import { captureContext } from '@lockstep/process/internal'
 import { type BeanDefinition, type Configuration, existing } from '../ioc/index.ts'
 import {
   type Exchange,
@@ -96,7 +96,7 @@ function phaseTwoBeans(service: JoiningService, orderPath: string): readonly Bea
 function withBodyInContext<Result>(result: Result): Result {
   const { body } = result as { readonly body?: unknown }
   if (!isStreamed(body)) return result
-  const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
+  const enter = captureContext()
   const read = (): AsyncIterator<unknown> => {
     const chunks = enter(() => chunksOf(body))
     return {

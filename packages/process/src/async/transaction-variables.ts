@@ -21,6 +21,11 @@ export function asyncLocalStorage(): AsyncLocalStorageClass | undefined {
   return (hooks as { AsyncLocalStorage: AsyncLocalStorageClass } | undefined)?.AsyncLocalStorage
 }
 
+/** Captures the current async context, and returns a function that runs work in it. */
+export function captureContext(): <Result>(work: () => Result) => Result {
+  return asyncLocalStorage()?.snapshot() ?? ((work) => work())
+}
+
 /** The view of the current global transaction that the async context exposes. */
 export interface AmbientTransaction {
   readonly id: string

@@ -2,7 +2,7 @@
  * The drivers call a callback in the async context of the code that opened the connection. Its statements
  * would then go to that code's global transaction, and be lost with its rollback.
  */
-import { asyncLocalStorage } from '@lockstep/process/internal'
+import { captureContext } from '@lockstep/process/internal'
 
 type Send = (...statement: readonly unknown[]) => unknown
 
@@ -10,7 +10,7 @@ type Send = (...statement: readonly unknown[]) => unknown
 export function bound<Callback extends (...results: never[]) => unknown>(
   callback: Callback,
 ): Callback {
-  const enter = asyncLocalStorage()?.snapshot() ?? ((work) => work())
+  const enter = captureContext()
   return function (this: unknown, ...results) {
     return enter(() => callback.apply(this, results))
   } as Callback

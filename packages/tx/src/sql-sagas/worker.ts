@@ -1,5 +1,5 @@
 import { Cancellation, type Milliseconds } from '@lockstep/process'
-import { asyncLocalStorage, leavingTransactions } from '@lockstep/process/internal'
+import { captureContext, leavingTransactions } from '@lockstep/process/internal'
 import { Bell } from './bell.ts'
 import type { Engines } from './engines.ts'
 import { Execution, type ExecutionContext } from './execution.ts'
@@ -21,7 +21,7 @@ export interface WorkerOptions extends ExecutionContext {
 const pageMax = 100
 
 /** A saga sees no async context of its starter, just as after a takeover. */
-const inFirstContext = asyncLocalStorage()?.snapshot() ?? ((work) => work())
+const inFirstContext = captureContext()
 
 function detached(work: () => Promise<void>): Promise<void> {
   return inFirstContext(() => leavingTransactions(work))
