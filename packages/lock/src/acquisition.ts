@@ -1,6 +1,6 @@
 import { type AbortSignal, type Milliseconds, throwIfAborted } from '@lockstep/process'
 import { backoffMs, Deadline, type Release } from '@lockstep/process/async'
-import type { Anterooms } from './anterooms.ts'
+import type { KeyedSemaphore } from '@lockstep/process/internal'
 import { checkedWait } from './claim.ts'
 import { HeldLock } from './held-lock.ts'
 import type { Subscription } from './subscription.ts'
@@ -12,7 +12,13 @@ import type { Waiter, Waiters } from './waiters.ts'
 /** The state that one client's acquisitions share. */
 export interface ClientContext {
   readonly requests: StoreRequests
-  readonly localQueues: Anterooms
+  /**
+   * Admits only a few callers to the store's queue of each lock. The others wait in this process, in order.
+   *
+   * A long queue makes every step of a store expensive: Redis rewrites it, ZooKeeper and etcd list it, and
+   * PostgreSQL has a connection for each waiter. A thousand waiters would cost a million lines.
+   */
+  readonly localQueues: KeyedSemaphore
   readonly waiters: Waiters
   readonly subscription: Subscription
 }
@@ -60,7 +66,7 @@ export class Acquisition {
     const { requests, localQueues, waiters } = this.#client
     const waitMs = checkedWait(givenMs ?? defaultWaitMs)
     const beganMs = requests.clock.elapsed()
-    const release = localQueues.tryEnter(this.#claim.resource) ?? (await this.#enter(waitMs))
+    const release = localQueues.tryAcquire(this.#claim.resource) ?? (await this.#enter(waitMs))
     try {
       const waits = waitMs > 0 && release !== undefined
       const graceMs = givenMs === undefined ? defaultWaitMs : 0
@@ -85,7 +91,7 @@ export class Acquisition {
     const late = (): string => 'late'
     const deadline = new Deadline({ clock: requests.clock, timeoutMs, late, signal: this.#signal })
     try {
-      return await localQueues.enter(this.#claim.resource, deadline)
+      return await localQueues.acquire(this.#claim.resource, deadline)
     } catch {
       return undefined
     } finally {

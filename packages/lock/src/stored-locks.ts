@@ -17,8 +17,8 @@ import {
   systemRandomness,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { KeyedSemaphore } from '@lockstep/process/internal'
 import { Acquisition, type ClientContext } from './acquisition.ts'
-import { Anterooms } from './anterooms.ts'
 import { checkedClient, checkedHoldersMax, checkedResource, checkedTtl } from './claim.ts'
 import { LockHandle } from './held-lock.ts'
 import { Subscription } from './subscription.ts'
@@ -97,7 +97,7 @@ export class StoredLocks implements Locks {
     const waiters = new Waiters(clock)
     this.#client = {
       requests: new StoreRequests(store, clock, answerMs, rules),
-      localQueues: new Anterooms(store.waitersMax ?? defaultWaitersMax),
+      localQueues: new KeyedSemaphore(store.waitersMax ?? defaultWaitersMax),
       waiters,
       subscription: new Subscription(store, this.#name, waiters, clock),
     }

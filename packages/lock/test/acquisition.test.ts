@@ -1,7 +1,6 @@
 import { getEventListeners } from 'node:events'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { VirtualTime } from '../../idgen/test/virtual-time.ts'
-import { Anterooms } from '../src/anterooms.ts'
 import { Election } from '../src/election/election.ts'
 import type { LockStore } from '../src/lock-store.ts'
 import { MemoryLockStore } from '../src/memory/memory-lock-store.ts'
@@ -221,15 +220,4 @@ test('a signal that many calls share keeps no listener', async () => {
     Promise.all([1, 2, 3].map(() => locks.using('r', { signal }, () => time.sleep(5_000 / 3)))),
   )
   expect(getEventListeners(signal, 'abort')).toEqual([])
-})
-
-test('an anteroom is forgotten with its last caller, and not before', async () => {
-  const anterooms = new Anterooms(2)
-  const [first, second] = [anterooms.tryEnter('r'), anterooms.tryEnter('r')]
-  first?.()
-  const third = anterooms.tryEnter('r')
-  expect([third, anterooms.tryEnter('r')]).toEqual([expect.any(Function), undefined])
-  second?.()
-  third?.()
-  expect(anterooms.size).toBe(0)
 })

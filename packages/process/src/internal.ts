@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
+export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { warn } from './async/observer.ts'
 export {
   type AmbientTransaction,

@@ -1,11 +1,6 @@
 import type { InterruptibleClock } from '@lockstep/process'
-import {
-  Deadline,
-  option,
-  type OptionRules,
-  type Release,
-  Semaphore,
-} from '@lockstep/process/async'
+import { Deadline, option, type OptionRules, type Release } from '@lockstep/process/async'
+import { KeyedSemaphore } from '@lockstep/process/internal'
 import { SqlSessionError } from './sql-session-error.ts'
 
 /** Options for how long a session waits for another session. */
@@ -39,15 +34,10 @@ export async function waitFor<Value>(
   }
 }
 
-interface KeyLock {
-  readonly mutex: Semaphore
-  holder?: { readonly owner: object; readonly release: Release } | undefined
-}
-
 /** One FIFO lock for each cache key. */
 export class KeyLocks {
-  /** A free key has no entry. */
-  readonly #locks = new Map<string, KeyLock>()
+  readonly #locks = new KeyedSemaphore()
+  readonly #holders = new Map<string, { readonly owner: object; readonly release: Release }>()
   readonly #options: WaitOptions
 
   constructor(options: WaitOptions) {
@@ -55,26 +45,25 @@ export class KeyLocks {
   }
 
   isHeld(key: string): boolean {
-    return this.#locks.has(key)
+    return this.#locks.isHeld(key)
   }
 
   /** Waits until `owner` holds the lock. @throws {SqlSessionError} `timed-out` */
   async acquire(key: string, owner: object): Promise<void> {
-    const lock = this.#locks.get(key) ?? { mutex: new Semaphore() }
-    if (lock.holder?.owner === owner) return
-    this.#locks.set(key, lock)
+    if (this.#holders.get(key)?.owner === owner) return
     const release =
-      lock.mutex.tryAcquire() ??
-      (await waitFor('a key of the cache', this.#options, (until) => lock.mutex.acquire(until)))
-    lock.holder = { owner, release }
+      this.#locks.tryAcquire(key) ??
+      (await waitFor('a key of the cache', this.#options, (until) =>
+        this.#locks.acquire(key, until),
+      ))
+    this.#holders.set(key, { owner, release })
   }
 
   /** Hands the lock to the next owner. Does nothing unless `owner` holds the lock. */
   release(key: string, owner: object): void {
-    const lock = this.#locks.get(key)
-    if (lock?.holder?.owner !== owner) return
-    lock.holder.release()
-    lock.holder = undefined
-    if (lock.mutex.held === 0) this.#locks.delete(key)
+    const holder = this.#holders.get(key)
+    if (holder?.owner !== owner) return
+    this.#holders.delete(key)
+    holder.release()
   }
 }

@@ -9,7 +9,7 @@
  * queue implements semaphores and read-write locks.
  */
 import { assert, Cancellation, throwIfAborted } from '@lockstep/process'
-import { HolderSteps } from './holder-steps.ts'
+import { KeyedSemaphore } from '@lockstep/process/internal'
 import { closedError } from '../lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
 import type { Holder } from '../locks.ts'
@@ -54,7 +54,8 @@ export class QueueLockStore implements LockStore {
   readonly #closing = new Cancellation()
   #shared: Promise<SharedSession> | undefined
   readonly #contenders = new Map<string, Contender>()
-  readonly #steps = new HolderSteps()
+  /** Serializes each holder's requests. Otherwise `leave` could look for an entry before it exists. */
+  readonly #byHolder = new KeyedSemaphore()
   #onWake: (holder: string) => void = () => undefined
 
   constructor(open: OpenQueueSession) {
@@ -62,7 +63,7 @@ export class QueueLockStore implements LockStore {
   }
 
   ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
-    return this.#steps.run(claim.holder, async () => {
+    return this.#byHolder.run(claim.holder, async () => {
       for (let left = sessionsMax; left > 0; left--) {
         const contender = this.#contenders.get(claim.holder) ?? (await this.#enter(claim))
         // The caller measures its lease from this request, so renew the session first.
@@ -86,7 +87,7 @@ export class QueueLockStore implements LockStore {
   }
 
   leave(claim: LockClaim): Promise<boolean> {
-    return this.#steps.run(claim.holder, async () => {
+    return this.#byHolder.run(claim.holder, async () => {
       const contender = this.#contenders.get(claim.holder)
       if (contender === undefined) return false
       contender.watch?.cancel()
@@ -255,7 +256,7 @@ export class QueueLockStore implements LockStore {
 
   /** Removes a holder's entries other than its known one. */
   #removeOrphans(session: QueueSession, { resource, holder }: LockClaim): Promise<void> {
-    return this.#steps.run(holder, async () => {
+    return this.#byHolder.run(holder, async () => {
       const contender = this.#contenders.get(holder)
       // Its next check or its `leave` takes the first entry that it finds.
       if (contender !== undefined && contender.entry === undefined) return
