@@ -114,7 +114,7 @@ export class Acquisition {
         const leftMs = untilMs - requests.clock.elapsed()
         if (!isOutage(error) || leftMs <= 0) throw error
         if (error instanceof LateResponseError) waiter = this.#restart()
-        await waiter.wait(Math.min(leftMs, this.#retryMs(failures++)), this.#signal)
+        await waiter.sleep(Math.min(leftMs, this.#retryMs(failures++)), this.#signal)
         continue
       }
       if (response instanceof HeldLock) return response
@@ -128,7 +128,7 @@ export class Acquisition {
         response.againMs,
         this.#claim.ttlMs * pollAfter,
       )
-      await waiter.wait(Math.min(leftMs, pauseMs), this.#signal)
+      await waiter.sleep(Math.min(leftMs, pauseMs), this.#signal)
       const { handover } = waiter
       if (handover === undefined || handover.stamp !== response.stamp) continue
       const held = requests.takeOver(this.#claim, handover, sentAtMs)

@@ -8,7 +8,7 @@ import {
   type Signal,
   throwIfAborted,
 } from '@lockstep/process'
-import { onAbort } from './abort-listeners.ts'
+import { onAbort } from '@lockstep/process/internal'
 import { LockError } from './lock-error.ts'
 import type { LockClaim, LockSession } from './lock-store.ts'
 import type { Lock } from './locks.ts'

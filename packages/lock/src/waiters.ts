@@ -1,11 +1,5 @@
-import {
-  type AbortSignal,
-  assert,
-  Cancellation,
-  type InterruptibleClock,
-  type Milliseconds,
-} from '@lockstep/process'
-import { onAbort } from './abort-listeners.ts'
+import { assert, type InterruptibleClock } from '@lockstep/process'
+import { Wakeup } from '@lockstep/process/internal'
 import type { Handover } from './lock-store.ts'
 
 /** A client's waiters, by holder ID. */
@@ -39,37 +33,12 @@ export class Waiters {
 }
 
 /** One caller that waits for a lock. */
-export class Waiter {
-  readonly #clock: InterruptibleClock
+export class Waiter extends Wakeup {
   /** The last lock that the store has handed to this caller. It may have expired. */
   handover: Handover | undefined
-  #isWoken = false
-  #sleep: Cancellation | undefined
 
-  constructor(clock: InterruptibleClock) {
-    this.#clock = clock
-  }
-
-  /** Ends the wait, or the next one if there is none now. */
   wake(handover: Handover | undefined): void {
     this.handover = handover ?? this.handover
-    this.#isWoken = true
-    this.#sleep?.cancel()
-  }
-
-  /** Waits until the holder is woken, at the longest for `forMs`. Throws the reason of the signal. */
-  async wait(forMs: Milliseconds, signal: AbortSignal | undefined): Promise<void> {
-    signal?.throwIfAborted()
-    if (!this.#isWoken) {
-      const sleep = new Cancellation()
-      const leave = (): void => sleep.cancel()
-      this.#sleep = sleep
-      const unlisten = signal && onAbort(signal, leave)
-      // The sleep rejects when it is ended early, which is what a wake does.
-      await this.#clock.sleep(forMs, { signal: sleep }).catch(() => undefined)
-      unlisten?.()
-    }
-    this.#isWoken = false
-    signal?.throwIfAborted()
+    this.notifyOrLatch()
   }
 }

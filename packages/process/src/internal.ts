@@ -1,4 +1,5 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
+export { onAbort } from './async/abort-listeners.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { warn } from './async/observer.ts'
 export {
@@ -11,5 +12,6 @@ export {
   leavingTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
+export { Wakeup } from './async/wakeup.ts'
 export { platform } from './platform.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

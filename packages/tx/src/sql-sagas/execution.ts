@@ -5,6 +5,7 @@ import {
   type Signal,
 } from '@lockstep/process'
 import { backoffMs, messageOf } from '@lockstep/process/async'
+import { Wakeup } from '@lockstep/process/internal'
 import { jitterOf } from '../core/jitter.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -13,7 +14,6 @@ import type { PlannedStep, StepCall } from '../saga/planned-step.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import { applyRecord, type LoggedSaga, type SagaRecord } from '../saga/saga-log.ts'
 import { retryBackoff, SagaRun, type SagaContext } from '../saga/saga-run.ts'
-import { Bell } from './bell.ts'
 import { afterCrash, crashesMax, isCrash, parkedDue } from './crashes.ts'
 import { OwnedRow, type RowContext } from './owned-row.ts'
 import type { Plan } from './plan.ts'
@@ -40,9 +40,9 @@ export class Execution {
   /** Aborted by a cancellation, and by the timeout. */
   readonly #abort = new Cancellation()
   /** Wakes the steps that wait for a signal or a time. */
-  readonly #signals: Bell
+  readonly #signals: Wakeup
   /** Wakes the steps that back off after a failure. */
-  readonly #retries: Bell
+  readonly #retries: Wakeup
   readonly #wakes: Map<string, Milliseconds>
   readonly #waiting = new Set<string>()
   /** The waits that were ended from outside. */
@@ -60,8 +60,8 @@ export class Execution {
     this.#plan = plan
     this.#engine = engine
     this.#isEngineFull = isEngineFull
-    this.#signals = new Bell(clock)
-    this.#retries = new Bell(clock)
+    this.#signals = new Wakeup(clock)
+    this.#retries = new Wakeup(clock)
     this.#wakes = new Map(wakes)
     this.#saga = { ...saga, id: row.run, saga: row.origin.saga, input: row.origin.input }
     this.#failure = failure
@@ -212,8 +212,8 @@ export class Execution {
   #onInboxChange(before: SagaRow): void {
     const { inbox } = this.owned.row
     if (inbox.isCancelled) this.#abort.cancel(new TxError('rolled-back', 'the saga was cancelled'))
-    if (inbox.retries !== before.inbox.retries) this.#retries.ring()
-    this.#signals.ring()
+    if (inbox.retries !== before.inbox.retries) this.#retries.notify()
+    this.#signals.notify()
   }
 
   #counted(step: PlannedStep): PlannedStep {

@@ -14,6 +14,7 @@
 import { withReserve } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { guardedObserver, messageOf, option } from '@lockstep/process/async'
+import { Wakeup } from '@lockstep/process/internal'
 import { randomId } from '../core/jitter.ts'
 import { checkTxOptions } from '../core/options.ts'
 import { ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
@@ -23,7 +24,6 @@ import { TxError } from '../core/tx-error.ts'
 import type { Saga } from '../saga/definition.ts'
 import { soundSagaRules } from '../saga/rules.ts'
 import type { Finished } from '../saga/sagas.ts'
-import { Bell } from './bell.ts'
 import { type OpenedDatabase, openDatabase } from './embedded.ts'
 import { Engines } from './engines.ts'
 import {
@@ -52,7 +52,7 @@ import { Worker } from './worker.ts'
 
 /** The callers that wait for one saga to end. */
 interface Watch {
-  readonly wakeup: Bell
+  readonly wakeup: Wakeup
   waiters: number
   /** Set when the saga has ended in this process. */
   ended?: SagaRow
@@ -410,7 +410,7 @@ export class SqlSagas {
   }
 
   async #watching<Value>(id: string, wait: (watch: Watch) => Promise<Value>): Promise<Value> {
-    const watch = this.#watches.get(id) ?? { wakeup: new Bell(this.#clock), waiters: 0 }
+    const watch = this.#watches.get(id) ?? { wakeup: new Wakeup(this.#clock), waiters: 0 }
     this.#watches.set(id, watch)
     watch.waiters++
     try {
@@ -425,7 +425,7 @@ export class SqlSagas {
     if (watch === undefined || !hasEnded(row)) return
     this.#watches.delete(row.id)
     watch.ended = row
-    watch.wakeup.ring()
+    watch.wakeup.notify()
   }
 
   #updateInbox(id: string, change: (row: SagaRow) => Inbox | undefined): Promise<boolean> {

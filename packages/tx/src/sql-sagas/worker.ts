@@ -1,6 +1,5 @@
 import { Cancellation, type Milliseconds } from '@lockstep/process'
-import { captureContext, leavingTransactions } from '@lockstep/process/internal'
-import { Bell } from './bell.ts'
+import { captureContext, leavingTransactions, Wakeup } from '@lockstep/process/internal'
 import type { Engines } from './engines.ts'
 import { Execution, type ExecutionContext } from './execution.ts'
 import type { Plan } from './plan.ts'
@@ -35,11 +34,10 @@ export class Worker {
   /** A saga is added before this incarnation can own its row, so none is claimed twice. */
   readonly #present = new Map<string, Execution | 'arriving'>()
   readonly #tasks = new Set<Promise<unknown>>()
-  readonly #wakeup: Bell
+  readonly #wakeup: Wakeup
   /** Ends the renewals of the lease, once no step runs any more. */
   readonly #leaving = new Cancellation()
   #renewing: Promise<void> | undefined
-  #isPollRequested = false
   /** Whether sagas may be waiting in the database for a slot. New ones must not overtake them. */
   #hasBacklog = false
   #parked: ReadonlySet<string> = new Set()
@@ -47,7 +45,7 @@ export class Worker {
   constructor(options: WorkerOptions) {
     this.#options = options
     this.#hashes = options.runningMax < 1 ? [] : [...options.plans.keys()]
-    this.#wakeup = new Bell(options.clock)
+    this.#wakeup = new Wakeup(options.clock)
   }
 
   /** Takes the lease, and starts polling. */
@@ -59,18 +57,14 @@ export class Worker {
     this.#renewing = this.#repeat(renew, pause(leaseMs / 3, this.#leaving), this.#leaving)
     void this.#task(this.#repeat(() => this.#cleanUp(), pause(leaseMs, this.closing)))
     if (this.#hashes.length === 0) return
-    this.#isPollRequested = true
-    const untilNextPoll = async (): Promise<void> => {
-      if (!this.#isPollRequested) await this.#wakeup.sleep(pollMs, this.closing)
-      this.#isPollRequested = false
-    }
+    this.pollNow()
+    const untilNextPoll = (): Promise<void> => this.#wakeup.sleep(pollMs, this.closing)
     void this.#task(this.#repeat(() => this.#poll(), untilNextPoll))
   }
 
   /** Triggers a poll immediately. */
   pollNow(): void {
-    this.#isPollRequested = true
-    this.#wakeup.ring()
+    this.#wakeup.notifyOrLatch()
   }
 
   runs(id: string): boolean {

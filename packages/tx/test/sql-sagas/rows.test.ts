@@ -1,11 +1,10 @@
 /** The row of a saga: how it is stored, and who may write it. */
 import { DatabaseSync } from 'node:sqlite'
 import { sqlDriver } from '@lockstep/drivers'
-import { Cancellation, systemClock } from '@lockstep/process'
+import { systemClock } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { Saga } from '../../src/index.ts'
-import { Bell } from '../../src/sql-sagas/bell.ts'
 import { Engines } from '../../src/sql-sagas/engines.ts'
 import { OwnedRow } from '../../src/sql-sagas/owned-row.ts'
 import { plansOf } from '../../src/sql-sagas/plan.ts'
@@ -69,20 +68,6 @@ test('a plan is known by the names, the order and the kinds of its steps', () =>
   // Stored sagas have this hash.
   expect(hashOf(same[0])).toBe('13af9c1b790eb02762eb0bee')
   expect([...plansOf([others[1]]).values()]).toMatchObject([{ signals: ['c'] }])
-})
-
-test('a sleep ends at a ring or a signal, and leaves no listener', async () => {
-  const bell = new Bell(systemClock)
-  const signal = new Cancellation()
-  const removed = vi.spyOn(signal, 'removeEventListener')
-  const sleeping = bell.sleep(1e8, undefined, signal)
-  bell.ring()
-  await sleeping
-  expect(removed).toHaveBeenCalledOnce()
-  const interrupted = bell.sleep(1e8, signal)
-  signal.cancel(new Error('left'))
-  await expect(interrupted).rejects.toThrow('left')
-  await expect(bell.sleep(1e8, signal)).rejects.toThrow('left')
 })
 
 describe('the table', () => {

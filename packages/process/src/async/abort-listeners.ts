@@ -1,4 +1,4 @@
-import type { AbortSignal } from '@lockstep/process'
+import type { Signal } from '../signal.ts'
 
 /** The listeners of one signal, and the single listener that dispatches to them. */
 interface Listeners {
@@ -6,15 +6,15 @@ interface Listeners {
   readonly callAll: () => void
 }
 
-const bySignal = new WeakMap<AbortSignal, Listeners>()
+const bySignal = new WeakMap<Signal, Listeners>()
 
 /**
  * Calls a listener when a signal is aborted. Returns a function that removes it.
  *
- * Many locks can share a signal, and Node warns of a leak at its eleventh listener. So the signal gets only
+ * Many waits can share a signal, and Node warns of a leak at its eleventh listener. So the signal gets only
  * one.
  */
-export function onAbort(signal: AbortSignal, listener: () => void): () => void {
+export function onAbort(signal: Signal, listener: () => void): () => void {
   const { all, callAll } = bySignal.get(signal) ?? listenTo(signal)
   all.add(listener)
   return () => {
@@ -24,7 +24,7 @@ export function onAbort(signal: AbortSignal, listener: () => void): () => void {
   }
 }
 
-function listenTo(signal: AbortSignal): Listeners {
+function listenTo(signal: Signal): Listeners {
   const all = new Set<() => void>()
   const callAll = (): void => {
     for (const listener of all) listener()
