@@ -9,7 +9,10 @@ export {
   type ServerRisk,
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
+export { backendOf, handshakeIdOf, hasPooler, isProxied, sharesBackends } from './sql/pooler.ts'
 export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
+export { afterPin } from './sql/postgres-pin.ts'
+export { inFormOf, textIn, withForms } from './sql/query-forms.ts'
 export { withReserve } from './sql/reserve.ts'
 export { isClientProxy, unwrappedDriver, markAsProxyOf } from './sql/client-proxy.ts'
 export { tableRisks } from './sql/table-risks.ts'

@@ -1,6 +1,6 @@
 import type { TextRow } from '@lockstep/drivers'
+import { LockError } from '../lock-error.ts'
 import type { Queryable } from './connections.ts'
-import { sharedBackends } from './pooler.ts'
 
 /** A connection, with the PID of the backend that holds its advisory locks. */
 export interface Backend {
@@ -24,4 +24,11 @@ export async function inBackend(
   const [row] = (await connection.query(sql, [value, pid, ...more])).rows
   if (row === undefined) throw sharedBackends()
   return row
+}
+
+/** An advisory lock belongs to a backend and is reentrant, so clients that share a backend would all get it. */
+export function sharedBackends(): LockError {
+  const text =
+    'a pooler shares backends between its clients, so advisory locks cannot exclude them: connect to PostgreSQL directly, or set pool_mode = session'
+  return new LockError('invalid-option', text)
 }

@@ -5,7 +5,7 @@ import {
   type SqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
-import { unwrappedDriver } from '@lockstep/drivers/internal'
+import { handshakeIdOf, unwrappedDriver } from '@lockstep/drivers/internal'
 import { LockError } from '../lock-error.ts'
 
 /** The methods of a `Client` of `pg` that the locks use. */
@@ -24,9 +24,9 @@ interface DedicatedConnection {
 }
 
 /** A connection's query interface. */
-export interface Queryable extends Pick<SqlDriver, 'query' | 'require'> {
-  /** The process id that the server, or a pooler, has told the client. `pg` does not document it. */
-  readonly processID: unknown
+export interface Queryable extends Pick<SqlDriver, 'dialect' | 'query' | 'require'> {
+  /** The backend PID that the server, or a pooler, reported in the handshake. */
+  readonly handshakeId: number | undefined
 }
 
 /** Begins to connect. `ended` is called when the connection breaks or ends. */
@@ -79,7 +79,8 @@ function withListeners(
 
 function queryableOf(client: object, runner: SqlRunner, driver: SqlDriver): Queryable {
   return {
-    processID: Reflect.get(client, 'processID'),
+    dialect: 'postgres',
+    handshakeId: handshakeIdOf(client),
     query: (sql, values) => runner.query(sql, values),
     require: (feature, versions) => driver.require(feature, versions),
   }

@@ -6,6 +6,7 @@
  * That turns the lock into a lease.
  */
 import type { SqlClient } from '@lockstep/drivers'
+import { backendOf, sharesBackends } from '@lockstep/drivers/internal'
 import {
   Cancellation,
   type InterruptibleClock,
@@ -22,7 +23,7 @@ import type { Holder } from '../locks.ts'
 import { checkLockOptions } from '../options.ts'
 import { encodeName, decodeName } from '../queue/names.ts'
 import { enterQueue, holderNameOf, tryLock, unlock, waitInQueue } from './advisory-queue.ts'
-import { type Backend, inBackend, inOwnBackend } from './backend.ts'
+import { type Backend, inBackend, inOwnBackend, sharedBackends } from './backend.ts'
 import {
   newConnections,
   type OpenConnection,
@@ -30,7 +31,6 @@ import {
   type PostgresConnection,
   type Queryable,
 } from './connections.ts'
-import { backendOf, checkOwnBackends, sharedBackends } from './pooler.ts'
 import { Tokens } from './tokens.ts'
 
 /** The connection options. Give either `database` or `connect`. */
@@ -246,10 +246,10 @@ export class PostgresLockStore implements LockStore {
   async #prepare(connection: Queryable, ttl: string): Promise<string> {
     if (!this.#isVersionChecked) await connection.require('postgresLocks', { PostgreSQL: '14' })
     this.#isVersionChecked = true
-    const { processID } = connection
-    if (typeof processID === 'number') {
-      const { rows } = await connection.query(prepare, [ttl, String(processID)])
-      if (rows.length > 0) return String(processID)
+    const { handshakeId } = connection
+    if (handshakeId !== undefined) {
+      const { rows } = await connection.query(prepare, [ttl, String(handshakeId)])
+      if (rows.length > 0) return String(handshakeId)
     }
     // A backend that comes with a lock is shared, even if the pooler was in session mode before.
     if ((await connection.query(holdsAny)).rows.length > 0) throw sharedBackends()
@@ -264,7 +264,7 @@ export class PostgresLockStore implements LockStore {
     // If the first connection fails, nobody else waits for this one.
     second.opened.catch(() => undefined)
     try {
-      await checkOwnBackends(first, second.opened, this.#clock)
+      if (await sharesBackends(first, second.opened, this.#clock)) throw sharedBackends()
     } catch (error) {
       this.#poolerCheck = undefined
       throw error

@@ -81,8 +81,7 @@ export class Tokens {
       ...(this.#flush === undefined ? [unflushedSequence] : []),
     ])
     if (this.#isSequenceSound) return
-    const query: Backend['connection']['query'] = (sql, values) => connection.query(sql, values)
-    refuseRisks((await tableRisks({ dialect: 'postgres', query }, 'lock_tokens')) ?? [])
+    refuseRisks((await tableRisks(connection, 'lock_tokens')) ?? [])
     this.#isSequenceSound = true
   }
 }

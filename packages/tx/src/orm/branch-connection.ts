@@ -1,6 +1,6 @@
+import { textIn } from '@lockstep/drivers/internal'
 import type { CurrentTransaction } from '../core/current.ts'
 import { TxError } from '../core/tx-error.ts'
-import { textIn } from '../sql/query-forms.ts'
 import { type Control, controlIn } from './control.ts'
 
 /** The client method that sends a statement. */

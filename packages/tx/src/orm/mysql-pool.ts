@@ -1,8 +1,7 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { markAsProxyOf, withReserve } from '@lockstep/drivers/internal'
+import { markAsProxyOf, textIn, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../sql/drivers.ts'
-import { textIn } from '../sql/query-forms.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
 import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
 import {

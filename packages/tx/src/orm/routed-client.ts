@@ -1,6 +1,6 @@
 import type { SqlDriver } from '@lockstep/drivers'
+import { textIn } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
-import { textIn } from '../sql/query-forms.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
 import { controlIn } from './control.ts'
 import type { BranchResolver } from './branch-resolver.ts'

@@ -1,33 +1,17 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
-import { withReserve } from '@lockstep/drivers/internal'
+import { handshakeIdOf, isProxied, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 
 /** The timeout for the server to accept the kill request. */
 const interruptMs: Milliseconds = 1_000
 
-/** The number that the other end gave a connection of `pg` or `mysql2` in its handshake. */
-function sessionIdOf({ client }: SqlConnection): number | undefined {
-  const { processID, threadId } = client as Readonly<Record<string, unknown>>
-  const id = processID ?? threadId
-  return typeof id === 'number' ? id : undefined
-}
-
-/** Whether a proxy such as PgBouncer stands before the server. It makes up numbers of its own. */
-export async function isProxied(connection: SqlConnection): Promise<boolean> {
-  const id = sessionIdOf(connection)
-  if (id === undefined) return false
-  const own = connection.dialect === 'postgres' ? 'pg_backend_pid()' : 'connection_id()'
-  const { rows } = await connection.query(`select ${own} as id`)
-  return rows[0]?.['id'] !== String(id)
-}
-
 /**
  * Closes a connection whose statement is still running, and stops that statement. A server does not notice
  * a closed connection while a statement waits, and keeps the locks of its transaction. Never rejects.
  */
 export async function interrupt(driver: SqlDriver, connection: SqlConnection): Promise<void> {
-  const id = sessionIdOf(connection)
+  const id = handshakeIdOf(connection.client)
   connection.release(true)
   if (id === undefined || !driver.isPool) return
   // Without this, the timeouts of the server end the statement.

@@ -1,5 +1,5 @@
 import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
-import { withReserve } from '@lockstep/drivers/internal'
+import { hasPooler, textIn, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
@@ -12,14 +12,12 @@ import {
   withEvidence,
 } from '../sql/postgres/evidence.ts'
 import { failedBefore, LocalTransaction } from '../sql/postgres/local-transaction.ts'
-import { hasPooler } from '../sql/postgres/pinned.ts'
 import type {
   PostgresConnection,
   PostgresSession,
   PostgresSource,
 } from '../sql/postgres/postgres-client.ts'
 import { hasNotifyingFunction, notifies, sendersIn } from '../sql/postgres/notifications.ts'
-import { textIn } from '../sql/query-forms.ts'
 import { WriteDetector } from '../sql/postgres/write-watch.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { textIn, withForms } from '../query-forms.ts'
+import { textIn, withForms } from '@lockstep/drivers/internal'
 import type { LocalUse } from '../sql-database.ts'
 import type { StatementGuard } from '../statement-guard.ts'
 import type { EarlyEndCheck } from './ending-check.ts'

@@ -1,4 +1,4 @@
-import { inFormOf } from '../query-forms.ts'
+import { inFormOf } from '@lockstep/drivers/internal'
 import type { PostgresConnection } from './postgres-client.ts'
 
 /** The `query` of `pg`, in any of its forms. */

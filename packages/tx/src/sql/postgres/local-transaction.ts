@@ -1,13 +1,12 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
+import { afterPin, inFormOf, textIn } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout, queryTimeoutMs } from '../answered.ts'
 import { type BranchWait, connectionTo, type TransactionConnection } from '../drivers.ts'
 import { interrupt } from '../interrupt.ts'
-import { inFormOf, textIn } from '../query-forms.ts'
 import { begin } from './begin.ts'
-import { afterPin } from './pinned.ts'
 import type { OwnStatements, PostgresConnection } from './postgres-client.ts'
 import { type FindStatement, statementFinder, type StatementKind } from './statement-kind.ts'
 
@@ -162,7 +161,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
    * Runs the last statements. Returns the `xid` that the first one selects, or an empty string.
    *
    * The connection goes back to its pool. After a success with `'keep'`, it waits for `release` instead.
-   * `'pin'` also keeps a pooler's connection to the server: see `pinned.ts`.
+   * `'pin'` also keeps a pooler's connection to the server: see `afterPin`.
    *
    * After an error inside of the transaction, PostgreSQL answers `PREPARE TRANSACTION` and `COMMIT` with
    * success, but with the tag `ROLLBACK`.

@@ -1,7 +1,7 @@
 import type { SqlDriver } from '@lockstep/drivers'
+import { textIn } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { driverOf, within } from '../drivers.ts'
-import { textIn } from '../query-forms.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
 import { LocalTransaction } from './local-transaction.ts'
 import type { PostgresConnection, PostgresSession, PostgresSource } from './postgres-client.ts'

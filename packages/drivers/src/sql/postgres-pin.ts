@@ -1,16 +1,13 @@
 /**
- * Keeps the server connection of a pooler from the vote to the decision.
+ * Keeps the server connection of a pooler from prepare to commit.
  *
  * PgBouncer in transaction mode takes the server connection back after PREPARE TRANSACTION. Transactions
  * that wait for the prepared row then fill its pool, and COMMIT PREPARED waits behind them until they time
- * out. So an empty transaction follows the vote in the same message, and pins the connection.
+ * out. So an empty transaction follows the prepare in the same message, and pins the connection.
  */
-import type { SqlDriver } from '@lockstep/drivers'
-import type { Signal } from '@lockstep/process'
-import { isProxied } from '../interrupt.ts'
-import type { PostgresConnection, PostgresResult } from './postgres-client.ts'
+import type { PostgresClient } from './postgres.ts'
 
-/** What `pg` hands to a statement that submits itself, as it does to `pg-cursor`. */
+/** The undocumented connection that `pg` passes to a query that submits itself, such as a `pg-cursor`. */
 interface Wire {
   parse(message: { readonly text: string }): void
   bind(message: object): void
@@ -18,23 +15,14 @@ interface Wire {
   sync(): void
 }
 
-const pooled = new WeakMap<SqlDriver, boolean>()
-
-/** Whether a pooler stands before the database. Asks until it has one answer. */
-export async function hasPooler(driver: SqlDriver, deadline: Signal): Promise<boolean> {
-  const known = driver.isPool ? pooled.get(driver) : false
-  if (known !== undefined) return known
-  const connection = await driver.connect(deadline)
-  const found = await isProxied(connection).finally(() => connection.release())
-  pooled.set(driver, found)
-  return found
-}
-
 /**
  * Ends the empty transaction, and runs a statement on the same server connection. Two queries would let the
  * pooler in between, and a string of two statements is a transaction block, which COMMIT PREPARED refuses.
  */
-export function afterPin(client: PostgresConnection, sql: string): Promise<PostgresResult> {
+export function afterPin(
+  client: PostgresClient,
+  sql: string,
+): Promise<{ command: string; rows: [] }> {
   return new Promise((resolve, reject) => {
     const pipeline = {
       submit(wire: Wire): void {
