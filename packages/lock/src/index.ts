@@ -1,7 +1,7 @@
-export type { Lock, AcquireOptions, Holder, LockOptions, Locks } from './locks.ts'
+export type { Lock, AcquireOptions, Holder, LockOptions, Locks } from './core/locks.ts'
 export { Election, type ElectionOptions, type Leadership } from './election/election.ts'
-export { checkedResource } from './claim.ts'
-export { LockError, type LockErrorCode, storeFailure } from './lock-error.ts'
+export { checkedResource } from './core/claim.ts'
+export { LockError, type LockErrorCode, storeFailure } from './core/lock-error.ts'
 export type {
   Handover,
   LockAnswer,
@@ -9,7 +9,7 @@ export type {
   LockSession,
   LockStore,
   Quarantine,
-} from './lock-store.ts'
+} from './core/lock-store.ts'
 export { memoryLocks } from './memory/memory-locks.ts'
 export type { PostgresLockStoreOptions } from './postgres/postgres-lock-store.ts'
 export { createPostgresLocks } from './postgres/tokens.ts'
@@ -41,11 +41,11 @@ export { redisLocks } from './redis/redis-locks.ts'
 export { redlockLocks } from './redis/redlock/redlock-locks.ts'
 export type { RedlockStoreOptions } from './redis/redlock/redlock-store.ts'
 export type { ScriptRunnerOptions } from './redis/script-runner.ts'
-export { anyDuration, checkLockOptions } from './options.ts'
-export { mayPass } from './rules.ts'
+export { anyDuration, checkLockOptions } from './core/options.ts'
+export { mayPass } from './core/rules.ts'
 export type { TransactionSession } from './sql/savepoint.ts'
 export { createSqlFence, passSqlFence } from './sql/sql-fence.ts'
 export { treeQueues, type TreeSettings } from './zookeeper/tree-queues.ts'
 export type { TreeSession } from './zookeeper/tree-session.ts'
-export { usingAll } from './using-all.ts'
-export { type ClientOptions, storedLocks, type StoredLocksOptions } from './stored-locks.ts'
+export { usingAll } from './core/using-all.ts'
+export { type ClientOptions, storedLocks, type StoredLocksOptions } from './core/stored-locks.ts'

@@ -1,4 +1,4 @@
-import type { LockStore } from '../src/lock-store.ts'
+import type { LockStore } from '../src/core/lock-store.ts'
 
 /** The methods of a store as a plain object, so that a test can replace some of them. */
 export function forwarding(store: LockStore): LockStore {

@@ -1,9 +1,9 @@
 import type { InterruptibleClock } from '@lockstep/process'
 import { expect, test } from 'vitest'
 import { Election } from '../src/election/election.ts'
-import type { LockStore } from '../src/lock-store.ts'
-import type { Lock, Locks } from '../src/locks.ts'
-import { usingAll } from '../src/using-all.ts'
+import type { LockStore } from '../src/core/lock-store.ts'
+import type { Lock, Locks } from '../src/core/locks.ts'
+import { usingAll } from '../src/core/using-all.ts'
 
 /** A kind of lock under test, in real or in virtual time. */
 export interface LockBench {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { VirtualTime } from '../../idgen/test/virtual-time.ts'
-import type { LockStore } from '../src/lock-store.ts'
-import { StoredLocks } from '../src/stored-locks.ts'
+import type { LockStore } from '../src/core/lock-store.ts'
+import { StoredLocks } from '../src/core/stored-locks.ts'
 import { type LockBench, silent } from './lock-suite.ts'
 
 /** Runs locks in virtual time. A promise that is not settled within an hour of it hangs. */

@@ -25,7 +25,7 @@ export class DecidingCode {
   }
 
   /**
-   * The declaration of `packages/lock/src/rules.ts#mayPass`, with its doc comment.
+   * The declaration of `packages/lock/src/core/rules.ts#mayPass`, with its doc comment.
    *
    * Throws unless the file has exactly one declaration of that name.
    */

@@ -5,9 +5,9 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { LockError } from '../lock-error.ts'
-import type { Holder, Lock, LockOptions, Locks } from '../locks.ts'
-import { anyDuration, checkLockOptions } from '../options.ts'
+import { LockError } from '../core/lock-error.ts'
+import type { Holder, Lock, LockOptions, Locks } from '../core/locks.ts'
+import { anyDuration, checkLockOptions } from '../core/options.ts'
 
 /** The leadership of a candidate, from its election to its end. */
 export interface Leadership {

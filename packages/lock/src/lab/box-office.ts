@@ -6,10 +6,10 @@ import {
   type Process,
   ProcessPort,
 } from '@lockstep/process'
-import { LockError } from '../lock-error.ts'
-import type { Lock } from '../locks.ts'
+import { LockError } from '../core/lock-error.ts'
+import type { Lock } from '../core/locks.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
-import { StoredLocks } from '../stored-locks.ts'
+import { StoredLocks } from '../core/stored-locks.ts'
 import type { LockLabConfig } from './config.ts'
 import { raftSessions, treeSessions } from './ensemble/sessions.ts'
 import type { LabRules } from './flaws.ts'

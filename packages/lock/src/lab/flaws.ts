@@ -1,7 +1,7 @@
 import { assert } from '@lockstep/process'
 import type { Flaw } from '@lockstep/sim'
 import { type LockScripts, nextToken, soundScripts } from '../redis/scripts.ts'
-import { type LockRules, soundLock } from '../rules.ts'
+import { type LockRules, soundLock } from '../core/rules.ts'
 import { watchHolder, type Watching, watchPredecessor } from './ensemble/sessions.ts'
 import { booking } from './experiments/steady.ts'
 import { type SeatRules, soundSeats } from './seat-database.ts'

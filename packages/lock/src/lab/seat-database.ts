@@ -1,5 +1,5 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import { mayPass } from '../rules.ts'
+import { mayPass } from '../core/rules.ts'
 import type { Read, Show, Sold, TokenRefused, Write, Written } from './messages.ts'
 import { isSeatRequest } from './request-schemas.ts'
 

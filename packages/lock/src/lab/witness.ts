@@ -1,7 +1,7 @@
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
-import type { LockAnswer, LockClaim, LockStore } from '../lock-store.ts'
-import type { Holder } from '../locks.ts'
-import { soundLock } from '../rules.ts'
+import type { LockAnswer, LockClaim, LockStore } from '../core/lock-store.ts'
+import type { Holder } from '../core/locks.ts'
+import { soundLock } from '../core/rules.ts'
 
 /** One call of `acquire`, as its store has answered it. */
 export interface Attempt {

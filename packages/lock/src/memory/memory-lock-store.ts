@@ -1,6 +1,6 @@
 import { assert, type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
-import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
-import type { Holder } from '../locks.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../core/lock-store.ts'
+import type { Holder } from '../core/locks.ts'
 
 /** A queued waiter, which expires at a time of the store's clock. */
 interface Waiter {

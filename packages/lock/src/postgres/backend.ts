@@ -1,5 +1,5 @@
 import type { TextRow } from '@lockstep/drivers'
-import { LockError } from '../lock-error.ts'
+import { LockError } from '../core/lock-error.ts'
 import type { Queryable } from './connections.ts'
 
 /** A connection, with the PID of the backend that holds its advisory locks. */

@@ -6,7 +6,7 @@ import {
   type SqlRunner,
 } from '@lockstep/drivers'
 import { handshakeIdOf, unwrappedDriver } from '@lockstep/drivers/internal'
-import { LockError } from '../lock-error.ts'
+import { LockError } from '../core/lock-error.ts'
 
 /** The methods of a `Client` of `pg` that the locks use. */
 export interface PostgresConnection extends PostgresClient {

@@ -1,5 +1,5 @@
-import type { Locks } from '../locks.ts'
-import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
+import type { Locks } from '../core/locks.ts'
+import { type ClientOptions, StoredLocks } from '../core/stored-locks.ts'
 import { PostgresLockStore, type PostgresLockStoreOptions } from './postgres-lock-store.ts'
 
 /**

@@ -8,7 +8,7 @@ import {
   tableRisks,
   unflushedSequence,
 } from '@lockstep/drivers/internal'
-import { LockError } from '../lock-error.ts'
+import { LockError } from '../core/lock-error.ts'
 import { type Backend, inBackend, inOwnBackend, micros } from './backend.ts'
 
 /**

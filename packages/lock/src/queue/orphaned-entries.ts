@@ -1,4 +1,4 @@
-import type { LockClaim } from '../lock-store.ts'
+import type { LockClaim } from '../core/lock-store.ts'
 
 /** Beyond this, the oldest claim is evicted. */
 const claimsMax = 1_000

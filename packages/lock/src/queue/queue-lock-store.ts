@@ -10,9 +10,9 @@
  */
 import { assert, Cancellation, throwIfAborted } from '@lockstep/process'
 import { KeyedSemaphore } from '@lockstep/process/internal'
-import { closedError } from '../lock-error.ts'
-import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
-import type { Holder } from '../locks.ts'
+import { closedError } from '../core/lock-error.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../core/lock-store.ts'
+import type { Holder } from '../core/locks.ts'
 import { coalesce } from './coalesce.ts'
 import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
 import { blockersOf, capacityOf } from './capacity.ts'

@@ -1,5 +1,5 @@
 import type { AbortSignal } from '@lockstep/process'
-import type { LockSession } from '../lock-store.ts'
+import type { LockSession } from '../core/lock-store.ts'
 
 /** An entry in a lock's queue. */
 export interface QueueEntry {

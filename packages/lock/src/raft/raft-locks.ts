@@ -1,12 +1,12 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { permanentFailure } from '../lock-error.ts'
-import type { Locks } from '../locks.ts'
-import { checkLockOptions } from '../options.ts'
+import { permanentFailure } from '../core/lock-error.ts'
+import type { Locks } from '../core/locks.ts'
+import { checkLockOptions } from '../core/options.ts'
 import { type LeaseSettings, leasedKeySessions } from '../queue/leased-key-sessions.ts'
 import type { LeasedKey, LeasedKeys } from '../queue/leased-keys.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
-import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
+import { type ClientOptions, StoredLocks } from '../core/stored-locks.ts'
 
 /** The outcome of a call to the store of `@lockstep/raft`. */
 export type RaftOutcome<Value> =

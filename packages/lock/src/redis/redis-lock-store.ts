@@ -1,10 +1,10 @@
 import { type RedisDriver, redisDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { LockError } from '../lock-error.ts'
-import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../lock-store.ts'
-import type { Holder } from '../locks.ts'
-import { checkLockOptions } from '../options.ts'
+import { LockError } from '../core/lock-error.ts'
+import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../core/lock-store.ts'
+import type { Holder } from '../core/locks.ts'
+import { checkLockOptions } from '../core/options.ts'
 import { ScriptRunner, type ScriptRunnerOptions } from './script-runner.ts'
 
 /** The options of locks in one Redis server. */

@@ -1,5 +1,5 @@
-import type { Locks } from '../locks.ts'
-import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
+import type { Locks } from '../core/locks.ts'
+import { type ClientOptions, StoredLocks } from '../core/stored-locks.ts'
 import { RedisLockStore, type RedisLockStoreOptions } from './redis-lock-store.ts'
 
 /**

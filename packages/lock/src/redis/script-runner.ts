@@ -1,9 +1,9 @@
 import { DriverError, type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
 import { RedisCheck } from '@lockstep/drivers/internal'
-import { LockError, permanentFailure, storeFailure } from '../lock-error.ts'
-import { type LockClaim, type LockStore } from '../lock-store.ts'
+import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
+import { type LockClaim, type LockStore } from '../core/lock-store.ts'
 import { decodeName } from '../queue/names.ts'
-import { foreignKey } from '../permanent-failures.ts'
+import { foreignKey } from '../core/permanent-failures.ts'
 import { type LockScripts, soundScripts, defaultArguments, wordsOf } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 

@@ -8,7 +8,7 @@ import {
   sqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
-import { LockError } from '../lock-error.ts'
+import { LockError } from '../core/lock-error.ts'
 
 /** The session of a transaction of `@lockstep/tx`, which has only the statements of its client. */
 export interface TransactionSession {

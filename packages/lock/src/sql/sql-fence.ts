@@ -1,8 +1,8 @@
 import type { SqlClient, SqlDialect, SqlResult } from '@lockstep/drivers'
 import { unwrappedDriver } from '@lockstep/drivers/internal'
-import { LockError, storeFailure } from '../lock-error.ts'
-import type { Lock } from '../locks.ts'
-import { mayPass } from '../rules.ts'
+import { LockError, storeFailure } from '../core/lock-error.ts'
+import type { Lock } from '../core/locks.ts'
+import { mayPass } from '../core/rules.ts'
 import { savepointIn, type TransactionSession } from './savepoint.ts'
 
 /** The statements of one dialect. */

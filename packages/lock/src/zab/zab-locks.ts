@@ -1,9 +1,9 @@
 import { option } from '@lockstep/process/async'
 import type { TreeClient } from '@lockstep/zab'
-import type { Locks } from '../locks.ts'
-import { checkLockOptions } from '../options.ts'
+import type { Locks } from '../core/locks.ts'
+import { checkLockOptions } from '../core/options.ts'
 import { QueueLockStore } from '../queue/queue-lock-store.ts'
-import { type ClientOptions, StoredLocks } from '../stored-locks.ts'
+import { type ClientOptions, StoredLocks } from '../core/stored-locks.ts'
 import { treeQueues, type TreeSettings } from '../zookeeper/tree-queues.ts'
 import { zabSession } from './zab-session.ts'
 

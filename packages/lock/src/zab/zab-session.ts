@@ -1,6 +1,6 @@
 import { Cancellation } from '@lockstep/process'
 import type { TreeClient, TreeOutcome, Zxid } from '@lockstep/zab'
-import { permanentFailure } from '../lock-error.ts'
+import { permanentFailure } from '../core/lock-error.ts'
 import type { TreeSession } from '../zookeeper/tree-session.ts'
 
 /** A zxid as one number, as ZooKeeper packs it. */

@@ -1,5 +1,5 @@
 import type { AbortSignal } from '@lockstep/process'
-import type { LockSession } from '../lock-store.ts'
+import type { LockSession } from '../core/lock-store.ts'
 
 /**
  * A session with the tree of ZooKeeper, or with that of `@lockstep/zab`.

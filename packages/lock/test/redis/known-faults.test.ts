@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
-import { StoredLocks } from '../../src/stored-locks.ts'
+import { StoredLocks } from '../../src/core/stored-locks.ts'
 import { VirtualBench } from '../virtual-bench.ts'
 import { ShakyMaster } from './shaky-master.ts'
 

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { LockStore } from '../../src/lock-store.ts'
+import type { LockStore } from '../../src/core/lock-store.ts'
 import { forwarding } from '../forwarding.ts'
 
 /** Knows whether the stores of a test are answering somebody. */

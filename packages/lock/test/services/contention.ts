@@ -1,7 +1,7 @@
 import { systemClock } from '@lockstep/process'
 import { expect, vi } from 'vitest'
-import { LockError } from '../../src/lock-error.ts'
-import type { Locks } from '../../src/locks.ts'
+import { LockError } from '../../src/core/lock-error.ts'
+import type { Locks } from '../../src/core/locks.ts'
 import { ttlMs } from '../lock-suite.ts'
 
 /** A write that the guarded resource has seen. */

@@ -1,7 +1,7 @@
 import { type RunningServer, startServer } from '@lockstep/servers'
 import { Client } from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Locks } from '../../src/locks.ts'
+import type { Locks } from '../../src/core/locks.ts'
 import { postgresLocks } from '../../src/postgres/postgres-locks.ts'
 
 const patience = { timeout: 60_000 }

@@ -1,6 +1,6 @@
 import { systemClock } from '@lockstep/process'
-import type { LockStore } from '../../src/lock-store.ts'
-import { StoredLocks } from '../../src/stored-locks.ts'
+import type { LockStore } from '../../src/core/lock-store.ts'
+import { StoredLocks } from '../../src/core/stored-locks.ts'
 import { type LockBench, silent } from '../lock-suite.ts'
 import { Calm } from './calm.ts'
 

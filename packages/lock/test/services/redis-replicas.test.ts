@@ -1,7 +1,7 @@
 import type { RedisDriver } from '@lockstep/drivers'
 import { hasServer, openWay, type RunningServer, startServer, type Way } from '@lockstep/servers'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { LockError } from '../../src/lock-error.ts'
+import type { LockError } from '../../src/core/lock-error.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { contend } from './contention.ts'
 import { RealBench } from './real-bench.ts'

@@ -1,6 +1,6 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { LockError } from '../../src/lock-error.ts'
+import type { LockError } from '../../src/core/lock-error.ts'
 import { RedlockStore } from '../../src/redis/redlock/redlock-store.ts'
 import { locksHold } from '../lock-suite.ts'
 import { contend } from './contention.ts'

@@ -22,7 +22,7 @@ export interface Staging {
   readonly knobs?: readonly Knob[]
   /** What the guide says instead, for the settings of the knobs that make it false. */
   readonly outcomes?: readonly Outcome[]
-  /** The declaration that decides, for steps that name none: `packages/lock/src/rules.ts#mayPass`. */
+  /** The declaration that decides, for steps that name none: `packages/lock/src/core/rules.ts#mayPass`. */
   readonly code?: string
 }
 

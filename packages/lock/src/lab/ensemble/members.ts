@@ -7,7 +7,7 @@ import type { QueueEntry } from '../../queue/queue-session.ts'
 import { queueBelow } from '../../zookeeper/tree-queues.ts'
 import { type Show, shows } from '../messages.ts'
 import { memberIds } from '../participants.ts'
-import { clientOf } from '../../lock-store.ts'
+import { clientOf } from '../../core/lock-store.ts'
 import type { ShownLock } from '../redis/shown-locks.ts'
 
 /** The node, and the beginning of the keys, below which the lab keeps its queues. */

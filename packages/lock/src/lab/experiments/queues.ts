@@ -105,7 +105,7 @@ const watchdog: LockExperiment = {
   chapter: 'redis',
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2'],
-  code: source('held-lock.ts##extendAlways'),
+  code: source('core/held-lock.ts##extendAlways'),
   minutes: 3,
   after: ['lock-holder-crashes'],
   steps: [

@@ -1,5 +1,5 @@
 import type { Message, NodeId, ProcessPort } from '@lockstep/process'
-import type { LockStore } from '../../lock-store.ts'
+import type { LockStore } from '../../core/lock-store.ts'
 import { RedisLockStore } from '../../redis/redis-lock-store.ts'
 import { RedlockStore } from '../../redis/redlock/redlock-store.ts'
 import type { LockLabConfig } from '../config.ts'

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
-import { clientOf } from '../../lock-store.ts'
+import { clientOf } from '../../core/lock-store.ts'
 import type { KeyState } from './redis-data.ts'
 
 /** A lock as its server keeps it, for people. */

@@ -1,6 +1,6 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
-import { LockError } from '../../lock-error.ts'
-import type { LockClaim } from '../../lock-store.ts'
+import { LockError } from '../../core/lock-error.ts'
+import type { LockClaim } from '../../core/lock-store.ts'
 import {
   type NamedHolder,
   ScriptRunner,

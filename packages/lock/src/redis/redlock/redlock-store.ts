@@ -14,17 +14,17 @@
 import type { RedisClient } from '@lockstep/drivers'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { ttlRule } from '../../claim.ts'
-import { isOutage, LockError, storeFailure } from '../../lock-error.ts'
+import { ttlRule } from '../../core/claim.ts'
+import { isOutage, LockError, storeFailure } from '../../core/lock-error.ts'
 import {
   clientOf,
   type LockAnswer,
   type LockClaim,
   type LockStore,
   type Quarantine,
-} from '../../lock-store.ts'
-import type { Holder } from '../../locks.ts'
-import { anyDuration, checkLockOptions } from '../../options.ts'
+} from '../../core/lock-store.ts'
+import type { Holder } from '../../core/locks.ts'
+import { anyDuration, checkLockOptions } from '../../core/options.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type RequestMode, Master, type Vote } from './master.ts'
 import { type MasterRequest, broadcast, type RoundTimeout } from './round.ts'

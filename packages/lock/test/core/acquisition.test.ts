@@ -1,11 +1,11 @@
 import { getEventListeners } from 'node:events'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../idgen/test/virtual-time.ts'
-import { Election } from '../src/election/election.ts'
-import type { LockStore } from '../src/lock-store.ts'
-import { MemoryLockStore } from '../src/memory/memory-lock-store.ts'
-import { forwarding } from './forwarding.ts'
-import { VirtualBench } from './virtual-bench.ts'
+import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
+import { Election } from '../../src/election/election.ts'
+import type { LockStore } from '../../src/core/lock-store.ts'
+import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
+import { forwarding } from '../forwarding.ts'
+import { VirtualBench } from '../virtual-bench.ts'
 
 let time: VirtualTime
 let memory: MemoryLockStore

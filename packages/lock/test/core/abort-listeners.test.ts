@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events'
 import { expect, test } from 'vitest'
-import { MemoryLockStore } from '../src/memory/memory-lock-store.ts'
-import { StoredLocks } from '../src/stored-locks.ts'
+import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
+import { StoredLocks } from '../../src/core/stored-locks.ts'
 
 test('the locks of one session give its signal one listener, and all hear of its end', async () => {
   const session = new AbortController()

@@ -1,10 +1,10 @@
 import type { InterruptibleClock } from '@lockstep/process'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { VirtualTime } from '../../idgen/test/virtual-time.ts'
-import type { LockClaim, LockStore } from '../src/lock-store.ts'
-import { MemoryLockStore } from '../src/memory/memory-lock-store.ts'
-import { StoredLocks } from '../src/stored-locks.ts'
-import { VirtualBench } from './virtual-bench.ts'
+import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
+import type { LockClaim, LockStore } from '../../src/core/lock-store.ts'
+import { MemoryLockStore } from '../../src/memory/memory-lock-store.ts'
+import { StoredLocks } from '../../src/core/stored-locks.ts'
+import { VirtualBench } from '../virtual-bench.ts'
 
 const never = new Promise<never>(() => undefined)
 
