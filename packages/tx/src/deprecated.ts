@@ -1,11 +1,11 @@
 /** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
 import type { Row, SqlDriver } from '@lockstep/drivers'
-import { driverOf } from './sql/drivers.ts'
-import type { MysqlConnection } from './sql/mysql/mysql-session.ts'
-import { MysqlTransactions } from './sql/mysql/mysql-transactions.ts'
-import type { PostgresConnection, PostgresResult } from './sql/postgres/postgres-client.ts'
-import { PostgresTransactions } from './sql/postgres/postgres-transactions.ts'
-import { SqliteTransactions } from './sql/sqlite-transactions.ts'
+import { driverOf } from './local/client-checks.ts'
+import type { MysqlConnection } from './local/mysql/mysql-session.ts'
+import { MysqlTransactions } from './local/mysql/mysql-transactions.ts'
+import type { PostgresConnection, PostgresResult } from './local/postgres/postgres-client.ts'
+import { PostgresTransactions } from './local/postgres/postgres-transactions.ts'
+import { SqliteTransactions } from './local/sqlite/sqlite-transactions.ts'
 
 /** @deprecated Use `PostgresPool` of `@lockstep/drivers`. */
 export interface PostgresPool<Connection extends PostgresConnection = PostgresConnection> {

@@ -1,5 +1,5 @@
 export type { AutocommitResource } from './at/autocommit/autocommit-resource.ts'
-export type { AtOptions } from './sql/lock-wait.ts'
+export type { AtOptions } from './local/lock-wait.ts'
 export { mariadbAtResource } from './at/mariadb/mariadb-at-resource.ts'
 export { PostgresAtResource } from './at/postgres/postgres-at-resource.ts'
 export { sqliteAtResource } from './at/sqlite/sqlite-at-resource.ts'
@@ -68,16 +68,16 @@ export type { PlannedStep, StepCall, Waits } from './saga/planned-step.ts'
 export type { SagaRecord, SagaStore, UnfinishedSaga } from './saga/saga-log.ts'
 export { type SagaAction, type SagaActions, SagaResource } from './saga/saga-resource.ts'
 export { type Finished, type SagaOptions, Sagas, type SagasOptions } from './saga/sagas.ts'
-export type { Database, SessionIn } from './sql/database.ts'
-export type { MysqlConnection, MysqlSession, MysqlSource } from './sql/mysql/mysql-session.ts'
+export type { Database, SessionIn } from './local/transactions-of.ts'
+export type { MysqlConnection, MysqlSession, MysqlSource } from './local/mysql/mysql-session.ts'
 export type {
   PostgresConnection,
   PostgresResult,
   PostgresSession,
   PostgresSource,
-} from './sql/postgres/postgres-client.ts'
-export type { LocalUse, SqlDatabase, SqlDialect, Statement } from './sql/sql-database.ts'
-export type { SqliteSession } from './sql/sqlite-transactions.ts'
+} from './local/postgres/postgres-client.ts'
+export type { LocalUse, SqlDatabase, SqlDialect, Statement } from './local/port.ts'
+export type { SqliteSession } from './local/sqlite/sqlite-transactions.ts'
 export type { AnyAction, TccAction, TccActions, TccCalls } from './tcc/action.ts'
 export type { Fence, FenceChange, Fences, TriedCall } from './tcc/fence.ts'
 export { TccParticipant, type Try } from './tcc/participant.ts'

@@ -11,7 +11,7 @@ import {
   type SqliteSession,
   TccResource,
 } from '../src/index.ts'
-import { transactionsOf } from '../src/sql/database.ts'
+import { transactionsOf } from '../src/local/transactions-of.ts'
 import { MemoryLog, MemoryResource } from './memory-resource.ts'
 
 /** A database with notes. `hooks.after` runs after each statement, and its error is the answer. */

@@ -1,7 +1,7 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
-import { whenUnlocked } from '../sql/lock-wait.ts'
+import { whenUnlocked } from '../local/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { provenEnd, type XidRules, type XidSource } from '../sql/xid-rules.ts'
+import { provenEnd, type XidRules, type XidSource } from '../local/xid-rules.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 
 /** How long an answer of a bank is waited for. */

@@ -6,9 +6,9 @@ import type { Decision, DecisionLog, LeaseState, Remembered } from '../core/deci
 import { checkTxOptions } from '../core/options.ts'
 import { Lease } from './lease.ts'
 import { readDecision } from './log-record.ts'
-import { withQueryTimeout } from '../sql/answered.ts'
-import { asInvalidOption } from '../sql/drivers.ts'
-import { type PostgresSource, statementsOn } from '../sql/postgres/postgres-client.ts'
+import { withQueryTimeout } from '../local/query-timeout.ts'
+import { asInvalidOption } from '../local/client-checks.ts'
+import { type PostgresSource, statementsOn } from '../local/postgres/postgres-client.ts'
 import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared-log.ts'
 
 /** Options of a `PostgresLog`. */

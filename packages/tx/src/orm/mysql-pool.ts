@@ -1,7 +1,7 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { markAsProxyOf, textIn, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
-import { driverOf } from '../sql/drivers.ts'
+import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
 import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
 import {

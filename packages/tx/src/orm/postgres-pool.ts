@@ -1,7 +1,7 @@
 import type { PostgresPool, SqlDriver } from '@lockstep/drivers'
 import { textIn, withForms, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
-import { driverOf } from '../sql/drivers.ts'
+import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection } from './branch-connection.ts'
 import { bindingCallbacks, withBoundCallback } from './bound-callbacks.ts'
 import {

@@ -7,7 +7,7 @@ import {
 } from '@lockstep/process'
 import { Deadline } from '@lockstep/process/async'
 import { TxError } from '../core/tx-error.ts'
-import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
+import type { SqlDatabase, Statement } from '../local/port.ts'
 import { messageOf, type OutgoingMessage, type Publish } from './message.ts'
 
 /** Options for publishing a batch. */

@@ -1,6 +1,6 @@
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { TxError } from '../core/tx-error.ts'
-import type { SqlDatabase } from '../sql/sql-database.ts'
+import type { SqlDatabase } from '../local/port.ts'
 import { type MessageRow, type OutgoingMessage, rowOf, withTopic } from './message.ts'
 
 /** Every ORM has its own placeholders, and looks for them even in strings. No placeholder can occur in hex digits. */

@@ -1,7 +1,7 @@
 import type { AbortSignal } from '@lockstep/process'
 import { asciiJson, asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
-import type { SqlDialect } from '../sql/sql-database.ts'
+import type { SqlDialect } from '../local/port.ts'
 
 /** A message in the outbox. */
 export interface OutgoingMessage {

@@ -8,7 +8,7 @@ import {
 import { backoffMs, endsWithin, guarded, option } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
 import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
-import type { SqlDatabase } from '../sql/sql-database.ts'
+import type { SqlDatabase } from '../local/port.ts'
 import { type BatchResult, publishBatch } from './batch.ts'
 import type { OutgoingMessage, Publish } from './message.ts'
 

@@ -7,7 +7,7 @@
 import { systemClock } from '@lockstep/process'
 import { jitterOf } from '../core/jitter.ts'
 import { TxError } from '../core/tx-error.ts'
-import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
+import type { SqlDatabase, Statement } from '../local/port.ts'
 import { type MessageRow, rowOf, type Send, withTopic } from './message.ts'
 
 const insert = 'insert into lockstep_outbox (id, topic, body) values (?, ?, ?)'

@@ -2,7 +2,7 @@ import { type SqlClient, type SqlDriver, type SqliteClient } from '@lockstep/dri
 import { messageOf } from '@lockstep/process/async'
 import { platform } from '@lockstep/process/internal'
 import { TxError } from '../core/tx-error.ts'
-import { ownDriverOf } from '../sql/drivers.ts'
+import { ownDriverOf } from '../local/client-checks.ts'
 
 interface SqliteModule {
   readonly DatabaseSync: new (path: string) => SqliteClient & { close(): void }

@@ -1,9 +1,9 @@
 import { type SqlDriver, sqlFailureOf, type SqlResult, type TextRow } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
-import { withQueryTimeout } from '../sql/answered.ts'
-import { transactionsOf } from '../sql/database.ts'
-import { asInvalidOption } from '../sql/drivers.ts'
-import { createTable, type SqlDialect } from '../sql/sql-database.ts'
+import { withQueryTimeout } from '../local/query-timeout.ts'
+import { transactionsOf } from '../local/transactions-of.ts'
+import { asInvalidOption } from '../local/client-checks.ts'
+import { createTable, type SqlDialect } from '../local/port.ts'
 
 /** The milliseconds since 1970 by the server's clock, whatever the time zone of the session. */
 const nowMs = {

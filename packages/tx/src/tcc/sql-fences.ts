@@ -10,8 +10,8 @@ import {
   withReserveConnection,
   type SessionIn,
   transactionsOf,
-} from '../sql/database.ts'
-import { createTable, type SqlDatabase, type Statement } from '../sql/sql-database.ts'
+} from '../local/transactions-of.ts'
+import { createTable, type SqlDatabase, type Statement } from '../local/port.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { Fence, FenceChange, Fences } from './fence.ts'
 import { headLength, sagaKeyOf } from './saga-keys.ts'

@@ -1,8 +1,8 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
-import { type Database, type SessionIn, transactionsOf } from '../sql/database.ts'
-import { Markers } from '../sql/markers.ts'
-import type { SqlDatabase, Statement } from '../sql/sql-database.ts'
+import { type Database, type SessionIn, transactionsOf } from '../local/transactions-of.ts'
+import { Markers } from '../local/markers.ts'
+import type { SqlDatabase, Statement } from '../local/port.ts'
 
 /**
  * A database that cannot prepare, such as SQLite. A transaction can have one such resource.

@@ -1,14 +1,14 @@
 import type { SqlConnection } from '@lockstep/drivers'
 import type { Branch } from '../core/resource.ts'
-import { withQueryTimeout } from '../sql/answered.ts'
-import { StatementGuard } from '../sql/statement-guard.ts'
+import { withQueryTimeout } from '../local/query-timeout.ts'
+import { StatementGuard } from '../local/statement-guard.ts'
 import { TxError } from '../core/tx-error.ts'
-import type { GlobalLockCheck } from '../sql/mysql/global-locks.ts'
+import type { GlobalLockCheck } from '../local/mysql/global-locks.ts'
 import {
   guardedSession,
   type MysqlConnection,
   type MysqlSession,
-} from '../sql/mysql/mysql-session.ts'
+} from '../local/mysql/mysql-session.ts'
 import { ownerLock } from './mysql-orphans.ts'
 
 /** The resource's services for a branch. */

@@ -3,22 +3,23 @@ import { hasPooler, textIn, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
-import { withQueryTimeout } from '../sql/answered.ts'
-import { driverOf, within } from '../sql/drivers.ts'
+import { withQueryTimeout } from '../local/query-timeout.ts'
+import { within } from '../local/connection.ts'
+import { driverOf } from '../local/client-checks.ts'
 import {
   endByEvidence,
   selectEvidence,
   selectWriterEvidence,
   withEvidence,
-} from '../sql/postgres/evidence.ts'
-import { failedBefore, LocalTransaction } from '../sql/postgres/local-transaction.ts'
+} from '../local/postgres/evidence.ts'
+import { failedBefore, LocalTransaction } from '../local/postgres/local-transaction.ts'
 import type {
   PostgresConnection,
   PostgresSession,
   PostgresSource,
-} from '../sql/postgres/postgres-client.ts'
-import { hasNotifyingFunction, notifies, sendersIn } from '../sql/postgres/notifications.ts'
-import { WriteDetector } from '../sql/postgres/write-watch.ts'
+} from '../local/postgres/postgres-client.ts'
+import { hasNotifyingFunction, notifies, sendersIn } from '../local/postgres/notifications.ts'
+import { WriteDetector } from '../local/postgres/write-detector.ts'
 
 /**
  * A prepared transaction belongs to the current role, and the pool's role could not end one of another. So the

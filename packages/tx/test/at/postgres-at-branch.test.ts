@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { PostgresConnection } from '../../src/sql/postgres/postgres-client.ts'
+import type { PostgresConnection } from '../../src/local/postgres/postgres-client.ts'
 
 test('a statement that ends after its transaction leaves the connection to others', async () => {
   const sent: string[] = []

@@ -3,7 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { expect, test } from 'vitest'
 import { Outbox } from '../../src/index.ts'
 import { publishBatch } from '../../src/outbox/batch.ts'
-import { transactionsOf } from '../../src/sql/database.ts'
+import { transactionsOf } from '../../src/local/transactions-of.ts'
 
 const forever = () => new Promise<never>(() => {})
 const refuse = () => Promise.reject(new Error('refused'))

@@ -8,7 +8,7 @@ import {
   MysqlResource,
   SqlFences,
 } from '../../src/index.ts'
-import { MysqlTransactions } from '../../src/sql/mysql/mysql-transactions.ts'
+import { MysqlTransactions } from '../../src/local/mysql/mysql-transactions.ts'
 import { autocommitHolds, promised, undo } from '../at/autocommit-cases.ts'
 import { mariadbSchemasHold, types } from './mariadb-schemas.ts'
 import {

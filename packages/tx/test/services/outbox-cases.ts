@@ -4,7 +4,7 @@ import { idempotentConsumer } from '../../src/outbox/idempotent-consumer.ts'
 import { Outbox, type OutgoingMessage } from '../../src/index.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { Cut } from '../cut.ts'
-import { drained, tablesHold } from '../sql/table-cases.ts'
+import { drained, tablesHold } from '../local/table-cases.ts'
 import { balance, type BankKind, type Banks, closeBanks, foundBanks, openBanks } from './bank.ts'
 
 const timeoutMs = 20_000

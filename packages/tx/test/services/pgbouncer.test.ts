@@ -2,7 +2,7 @@ import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { Pool } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { PostgresResource } from '../../src/index.ts'
-import { tablesHold } from '../sql/table-cases.ts'
+import { tablesHold } from '../local/table-cases.ts'
 import { transfer } from './bank.ts'
 import { prepareIn } from './promises.ts'
 import {

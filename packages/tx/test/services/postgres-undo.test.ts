@@ -2,8 +2,11 @@ import { hasServer } from '@lockstep/servers'
 import { Client, type Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { PostgresAtResource } from '../../src/at/postgres/postgres-at-resource.ts'
-import type { PostgresConnection, PostgresSession } from '../../src/sql/postgres/postgres-client.ts'
-import { PostgresTransactions } from '../../src/sql/postgres/postgres-transactions.ts'
+import type {
+  PostgresConnection,
+  PostgresSession,
+} from '../../src/local/postgres/postgres-client.ts'
+import { PostgresTransactions } from '../../src/local/postgres/postgres-transactions.ts'
 import { openPool } from './pool.ts'
 import { oddTablesHold } from './postgres-odd-tables.ts'
 import { postgresSchemasHold } from './postgres-schemas.ts'

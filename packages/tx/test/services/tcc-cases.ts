@@ -1,6 +1,6 @@
 import type { RunningServer } from '@lockstep/servers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { transactionsOf } from '../../src/sql/database.ts'
+import { transactionsOf } from '../../src/local/transactions-of.ts'
 import { SqlFences } from '../../src/tcc/sql-fences.ts'
 import { balance, type BankKind, type Banks, closeBanks, foundBanks } from './bank.ts'
 import { tccResourcesOf, tccTransfer } from './tcc-bank.ts'

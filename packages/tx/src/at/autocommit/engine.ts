@@ -1,4 +1,4 @@
-import type { Statement } from '../../sql/sql-database.ts'
+import type { Statement } from '../../local/port.ts'
 
 /** The row events that triggers observe. */
 export const events = ['insert', 'update', 'delete'] as const

@@ -1,6 +1,6 @@
 /** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
 import type { Table } from './engine.ts'
-import { bareOf } from '../../sql/bare-text.ts'
+import { maskSql } from '../../local/masked-sql.ts'
 import { withoutBrackets } from './locking-read.ts'
 import { name, type Target, unquoted } from './statement-reach.ts'
 
@@ -34,8 +34,8 @@ export function joinedTargetsOf(
   quotes: RegExp,
   own: readonly Table[],
 ): readonly Target[] {
-  const bare = bareOf(sql, quotes)
-  const outer = withoutBrackets(bare)
+  const masked = maskSql(sql, quotes)
+  const outer = withoutBrackets(masked)
   const spans = forms.map((form) => form.exec(outer)?.indices?.groups).find(Boolean)
   if (spans === undefined) return []
   const pathsIn = (text: string, pattern: RegExp, [start, stop]: Span = [0, 0]): readonly Path[] =>
@@ -46,7 +46,7 @@ export function joinedTargetsOf(
       })
       return { names: [first, second, third].filter((one) => one !== undefined), alias: called }
     })
-  const tables = pathsIn(bare, tablePath, spans['tables'])
+  const tables = pathsIn(masked, tablePath, spans['tables'])
   const isOwnColumn = (column: string): boolean =>
     own.some(
       (table) =>

@@ -1,4 +1,4 @@
-import type { Statement } from '../../sql/sql-database.ts'
+import type { Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type Image, type RowChange, rowOf, rowsMax } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'

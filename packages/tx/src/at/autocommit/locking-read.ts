@@ -5,7 +5,7 @@
  * statement that the patterns do not understand is refused.
  */
 import { TxError } from '../../core/tx-error.ts'
-import { bareOf } from '../../sql/bare-text.ts'
+import { maskSql } from '../../local/masked-sql.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
 export interface LockingRead {
@@ -35,25 +35,25 @@ export function lockingReadIn(
   values: unknown,
   quotes: RegExp,
 ): LockingRead | undefined {
-  const bare = bareOf(sql, quotes)
+  const masked = maskSql(sql, quotes)
   // A comment that is left is one that MariaDB would run.
-  if (!undoable.test(bare) || bare.includes('/*')) {
+  if (!undoable.test(masked) || masked.includes('/*')) {
     const text =
       'only a single SELECT, INSERT, UPDATE, DELETE or REPLACE can be undone. DDL and TRUNCATE have no undo'
     throw new TxError('cannot-undo', text)
   }
-  const locks = bare.match(locking)?.length ?? 0
+  const locks = masked.match(locking)?.length ?? 0
   if (locks === 0) return undefined
-  const read = locks === 1 ? partsOf(sql, bare, values ?? []) : undefined
+  const read = locks === 1 ? partsOf(sql, masked, values ?? []) : undefined
   if (read !== undefined) return read
   const text =
     "a locking read must be 'SELECT … FROM table … FOR UPDATE', with one table and a ? for each value"
   throw new TxError('cannot-undo', text)
 }
 
-/** `bare` is as long as `sql`, so their offsets match. */
-function partsOf(sql: string, bare: string, values: unknown): LockingRead | undefined {
-  const outer = withoutBrackets(bare)
+/** `masked` is as long as `sql`, so their offsets match. */
+function partsOf(sql: string, masked: string, values: unknown): LockingRead | undefined {
+  const outer = withoutBrackets(masked)
   const from = outer.search(/(?<=\bfrom)\b/i)
   const end = outer.search(/\bfor\s+update[\s;]*$/i)
   const isSelect = /^\s*select\b/i.test(outer) && !/\b(?:union|intersect|except)\b/i.test(outer)
@@ -61,9 +61,10 @@ function partsOf(sql: string, bare: string, values: unknown): LockingRead | unde
   const tail = outer.search(/(?<![.@$])\b(?:group\s+by|having|order\s+by|limit|for\s+update)\b/i)
   const where = outer.slice(0, tail).search(/\bwhere\b|$/i)
   const { table, alias } = oneTable.exec(outer.slice(from, where))?.indices?.groups ?? {}
-  const valuesBefore = (offset: number): number => bare.slice(0, offset).match(/\?+/g)?.length ?? 0
+  const valuesBefore = (offset: number): number =>
+    masked.slice(0, offset).match(/\?+/g)?.length ?? 0
   const isPositional =
-    Array.isArray(values) && values.length === valuesBefore(end) && !/\?\d/.test(bare)
+    Array.isArray(values) && values.length === valuesBefore(end) && !/\?\d/.test(masked)
   if (table === undefined || !isPositional) return undefined
   const name = sql.slice(from).slice(...table)
   return {
@@ -76,9 +77,9 @@ function partsOf(sql: string, bare: string, values: unknown): LockingRead | unde
 }
 
 /** Blanks out everything in parentheses. */
-export function withoutBrackets(bare: string): string {
+export function withoutBrackets(masked: string): string {
   let depth = 0
-  return bare.replace(/[()]|[^()]+/g, (part) => {
+  return masked.replace(/[()]|[^()]+/g, (part) => {
     if (part === '(') depth++
     else if (part === ')') depth--
     else if (depth > 0) return ' '.repeat(part.length)

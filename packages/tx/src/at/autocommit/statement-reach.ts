@@ -1,6 +1,6 @@
 /** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
-import { bareOf } from '../../sql/bare-text.ts'
+import { maskSql } from '../../local/masked-sql.ts'
 import type { CrossDatabasePaths, Routine } from './engine.ts'
 import type { Catalog } from './triggers.ts'
 
@@ -19,7 +19,7 @@ const target = new RegExp(
 
 /** `undefined` for a statement that begins otherwise, such as a `select`. */
 export function targetOf(sql: string, quotes: RegExp): Target | undefined {
-  const [, ...spans] = target.exec(bareOf(sql, quotes))?.indices ?? []
+  const [, ...spans] = target.exec(maskSql(sql, quotes))?.indices ?? []
   const [first, second] = Array.from(spans, (offset) => offset && unquoted(sql.slice(...offset)))
   if (first === undefined) return undefined
   return second === undefined

@@ -1,5 +1,5 @@
 import { messageOf } from '@lockstep/process/async'
-import type { Statement } from '../../sql/sql-database.ts'
+import type { Statement } from '../../local/port.ts'
 import { TxError } from '../../core/tx-error.ts'
 import {
   type Engine,

@@ -1,14 +1,14 @@
 import { resourceDrivers } from '../../core/resource-drivers.ts'
-import { MysqlTransactions } from '../../sql/mysql/mysql-transactions.ts'
+import { MysqlTransactions } from '../../local/mysql/mysql-transactions.ts'
 import {
   type MysqlConnection,
   type MysqlSession,
   mysqlSession,
   type MysqlSource,
-} from '../../sql/mysql/mysql-session.ts'
+} from '../../local/mysql/mysql-session.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
-import type { AtOptions } from '../../sql/lock-wait.ts'
+import type { AtOptions } from '../../local/lock-wait.ts'
 import { mariadbEngine } from './mariadb-engine.ts'
 
 /**

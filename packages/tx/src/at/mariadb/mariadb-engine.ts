@@ -1,9 +1,9 @@
 import { DriverError, type SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { quotes } from '../../sql/bare-text.ts'
-import { writeRecordingBody } from '../../sql/mysql/global-locks.ts'
-import type { Statement } from '../../sql/sql-database.ts'
+import { quotes } from '../../local/masked-sql.ts'
+import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
+import type { Statement } from '../../local/port.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 import { escapesOf } from './other-databases.ts'
 

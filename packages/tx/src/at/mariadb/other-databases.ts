@@ -2,9 +2,9 @@
  * Finds the views and routines through which a statement may change another database, where no trigger
  * records it. It scans their definitions for words, and includes one if in doubt.
  */
-import type { Statement } from '../../sql/sql-database.ts'
+import type { Statement } from '../../local/port.ts'
 import type { CrossDatabasePaths, Routine } from '../autocommit/engine.ts'
-import { bareOf } from '../../sql/bare-text.ts'
+import { maskSql } from '../../local/masked-sql.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
 
 interface Definition extends Routine {
@@ -41,7 +41,7 @@ export async function escapesOf(run: Statement, quotes: RegExp): Promise<CrossDa
   const database = String(visible.find(({ own }) => Number(own) === 1)?.['name'])
   const known = new Set(visible.map((row) => String(row['name']).toLowerCase()))
   const namesAnother = (text: string): boolean =>
-    [...bareOf(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
+    [...maskSql(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
       const named = unquoted(text.slice(...(indices[2] ?? [0, 0]))).toLowerCase()
       return named !== database.toLowerCase() && (keyword !== undefined || known.has(named))
     })
@@ -50,13 +50,13 @@ export async function escapesOf(run: Statement, quotes: RegExp): Promise<CrossDa
   const routines = withDependents(all, ({ text, kind, database: schema }) => {
     if (kind === 'view') return false
     if (text === undefined) return kind === 'routine'
-    const bare = bareOf(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
-    if (dynamic.test(bare)) return true
+    const masked = maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
+    if (dynamic.test(masked)) return true
     const reaches = (): boolean =>
       schema !== database ||
       namesAnother(text) ||
       views.some((view) => mentions(text, schema, view))
-    return writing.test(bare) && reaches()
+    return writing.test(masked) && reaches()
   })
   // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
   const callers = routines.length === 0 ? [] : await read(run, otherViews)

@@ -1,6 +1,6 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
-import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
-import { jsonRows } from '../../sql/postgres/postgres-client.ts'
+import { ownerSetting } from '../../local/postgres/local-transaction.ts'
+import { jsonRows } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { hiddenRows, schema, sqlStates, triggerName, withImageSettings } from './schema.ts'
 

@@ -1,5 +1,5 @@
-import type { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
-import { jsonRows } from '../../sql/postgres/postgres-client.ts'
+import type { LocalTransaction } from '../../local/postgres/local-transaction.ts'
+import { jsonRows } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { lockingSelectIn } from './locking-select.ts'
 

@@ -5,7 +5,7 @@
  * find. But the server counts the rows that a transaction changes in each table, and everybody may read these
  * counts. The branch itself has no rows there, because its changes of such a table are refused.
  */
-import type { OwnStatements } from '../../sql/postgres/postgres-client.ts'
+import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 
 /** A table that refers to another one by a foreign key with an action on delete. */
 export interface HiddenChild {

@@ -3,21 +3,22 @@ import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
-import { withQueryTimeout } from '../../sql/answered.ts'
-import { driverOf, within } from '../../sql/drivers.ts'
-import { endByEvidence, withEvidence } from '../../sql/postgres/evidence.ts'
-import { LocalTransaction } from '../../sql/postgres/local-transaction.ts'
+import { withQueryTimeout } from '../../local/query-timeout.ts'
+import { within } from '../../local/connection.ts'
+import { driverOf } from '../../local/client-checks.ts'
+import { endByEvidence, withEvidence } from '../../local/postgres/evidence.ts'
+import { LocalTransaction } from '../../local/postgres/local-transaction.ts'
 import {
   type OwnStatements,
   type PostgresConnection,
   type PostgresSession,
   type PostgresSource,
   statementsOn,
-} from '../../sql/postgres/postgres-client.ts'
+} from '../../local/postgres/postgres-client.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../../core/resource.ts'
 import { resourceDrivers } from '../../core/resource-drivers.ts'
-import type { BranchPhase } from '../../sql/xid-rules.ts'
-import { type AtOptions, checkAtOptions } from '../../sql/lock-wait.ts'
+import type { BranchPhase } from '../../local/xid-rules.ts'
+import { type AtOptions, checkAtOptions } from '../../local/lock-wait.ts'
 import { type AtRules, resolvingRules, soundAtRules } from '../rules.ts'
 import { enableTables } from './enable.ts'
 import { PostgresAtBranch, savepoint } from './postgres-at-branch.ts'

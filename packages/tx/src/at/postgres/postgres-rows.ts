@@ -1,4 +1,4 @@
-import { jsonRows, type OwnStatements } from '../../sql/postgres/postgres-client.ts'
+import { jsonRows, type OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { type Image, type RowChange, rowsMax } from '../row-change.ts'
 
 /** A column, with its name quoted where it needs that. */

@@ -10,7 +10,7 @@
  * allow, which moves the values back in a valid order, and the statement is tried again.
  */
 import type { TextRow } from '@lockstep/drivers'
-import type { OwnStatements } from '../../sql/postgres/postgres-client.ts'
+import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'

@@ -1,4 +1,4 @@
-import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
+import { ownerSetting } from '../../local/postgres/local-transaction.ts'
 
 /** Errors of our functions in the database, by their SQLSTATE. */
 export const sqlStates = {

@@ -1,10 +1,10 @@
 import type { SqlDriver, SqliteClient } from '@lockstep/drivers'
-import { transactionsOf } from '../../sql/database.ts'
-import type { SqlDatabase } from '../../sql/sql-database.ts'
-import type { SqliteSession } from '../../sql/sqlite-transactions.ts'
+import { transactionsOf } from '../../local/transactions-of.ts'
+import type { SqlDatabase } from '../../local/port.ts'
+import type { SqliteSession } from '../../local/sqlite/sqlite-transactions.ts'
 import { AutocommitResource } from '../autocommit/autocommit-resource.ts'
 import type { Execute } from '../autocommit/engine.ts'
-import type { AtOptions } from '../../sql/lock-wait.ts'
+import type { AtOptions } from '../../local/lock-wait.ts'
 import { sqliteEngine } from './sqlite-engine.ts'
 
 /**

@@ -1,6 +1,6 @@
-import { quotes } from '../../sql/bare-text.ts'
-import type { Statement } from '../../sql/sql-database.ts'
-import { guardedTable, lockCheckingBody } from '../../sql/sqlite-global-locks.ts'
+import { quotes } from '../../local/masked-sql.ts'
+import type { Statement } from '../../local/port.ts'
+import { guardedTable, lockCheckingBody } from '../../local/sqlite/global-locks.ts'
 import { TxError } from '../../core/tx-error.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 

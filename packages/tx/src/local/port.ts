@@ -1,6 +1,6 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
-import type { BranchWait } from './drivers.ts'
+import type { BranchWait } from './connection.ts'
 
 /** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
 export type Statement = (

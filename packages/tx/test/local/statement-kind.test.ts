@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { ending } from '../../src/sql/postgres/local-transaction.ts'
-import { notifies } from '../../src/sql/postgres/notifications.ts'
-import { statementFinder } from '../../src/sql/postgres/statement-kind.ts'
+import { ending } from '../../src/local/postgres/local-transaction.ts'
+import { notifies } from '../../src/local/postgres/notifications.ts'
+import { statementFinder } from '../../src/local/postgres/statement-kind.ts'
 
 const find = await statementFinder()
 

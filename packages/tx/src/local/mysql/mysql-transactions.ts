@@ -1,11 +1,12 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { withQueryTimeout } from '../answered.ts'
-import { checkMysqlServer, connectionTo, driverOf, within } from '../drivers.ts'
+import { withQueryTimeout } from '../query-timeout.ts'
+import { connectionTo, within } from '../connection.ts'
+import { checkMysqlServer, driverOf } from '../client-checks.ts'
 import { interrupt } from '../interrupt.ts'
-import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { StatementGuard } from '../statement-guard.ts'
-import { EarlyEndCheck } from './ending-check.ts'
+import { EarlyEndCheck } from './early-end-check.ts'
 import { GlobalLockCheck } from './global-locks.ts'
 import {
   guardedSession,

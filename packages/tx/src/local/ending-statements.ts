@@ -3,7 +3,7 @@
  * stay after a rollback, apart from their fence or marker, and unchecked for global locks.
  */
 import { TxError } from '../core/tx-error.ts'
-import { bareOf, quotes } from './bare-text.ts'
+import { maskSql, quotes } from './masked-sql.ts'
 
 const ends = String.raw`commit|rollback(?!(?:\s+\w+)?\s+to\b)`
 const commitsImplicitly = [
@@ -22,7 +22,7 @@ const endings: Readonly<Record<keyof typeof quotes, RegExp>> = {
 
 /** @throws {TxError} `invalid-option` if the SQL has a statement that ends its transaction. */
 export function refuseEnding(sql: string, dialect: keyof typeof quotes): void {
-  const [, word] = endings[dialect].exec(bareOf(sql, quotes[dialect])) ?? []
+  const [, word] = endings[dialect].exec(maskSql(sql, quotes[dialect])) ?? []
   if (word === undefined) return
   const text = `${word.toUpperCase()} would end the local transaction of this session. Return to commit, or throw to roll back. Change the schema outside of it`
   throw new TxError('invalid-option', text)

@@ -4,8 +4,8 @@
  */
 import { type SqlConnection, sqlFailureOf } from '@lockstep/drivers'
 import { TxError } from '../../core/tx-error.ts'
-import { withQueryTimeout } from '../answered.ts'
-import { bareOf, quotes } from '../bare-text.ts'
+import { withQueryTimeout } from '../query-timeout.ts'
+import { maskSql, quotes } from '../masked-sql.ts'
 import { refuseEnding } from '../ending-statements.ts'
 
 /** The flag `SERVER_STATUS_IN_TRANS` of MySQL's protocol. */
@@ -32,9 +32,9 @@ export class EarlyEndCheck {
   /** @throws {TxError} `invalid-option` if the statement itself would end the transaction. */
   async beforeStatement(sql: string): Promise<void> {
     refuseEnding(sql, 'mysql')
-    const bare = bareOf(sql, quotes.mysql)
-    const mayEnd = runsOthers.test(bare)
-    if (!this.#hasSavepoint && (mayEnd || setsSavepoint.test(bare))) {
+    const masked = maskSql(sql, quotes.mysql)
+    const mayEnd = runsOthers.test(masked)
+    if (!this.#hasSavepoint && (mayEnd || setsSavepoint.test(masked))) {
       await this.#connection.query(`savepoint ${savepoint}`)
       this.#hasSavepoint = true
     }

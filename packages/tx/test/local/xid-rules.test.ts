@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { provenEnd, soundXidRules } from '../../src/sql/xid-rules.ts'
+import { provenEnd, soundXidRules } from '../../src/local/xid-rules.ts'
 
 const origin = { incarnation: 'first', timeline: '1' }
 

@@ -6,7 +6,7 @@ import {
   PostgresLog,
   PostgresResource,
 } from '../../src/index.ts'
-import { statementFinder } from '../../src/sql/postgres/statement-kind.ts'
+import { statementFinder } from '../../src/local/postgres/statement-kind.ts'
 
 const silent = () => new Promise<never>(() => {})
 const key = { id: 'a/b', evidence: '7' }

@@ -10,7 +10,7 @@ import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { TxError } from '../../core/tx-error.ts'
-import { withQueryTimeout } from '../answered.ts'
+import { withQueryTimeout } from '../query-timeout.ts'
 import { isRowLocked, whenUnlocked } from '../lock-wait.ts'
 
 /** Beyond this many rows, a transaction waits for every global lock of the database. */

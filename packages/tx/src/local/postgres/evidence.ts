@@ -1,7 +1,7 @@
 /** The evidence of a branch in PostgreSQL is `xid/timeline/incarnation`. `xid-rules.ts` says why. */
 import { sqlFailureOf, type SqlVersions } from '@lockstep/drivers'
 import type { BranchEnd } from '../../core/resource.ts'
-import { withQueryTimeout } from '../answered.ts'
+import { withQueryTimeout } from '../query-timeout.ts'
 import { type BranchPhase, provenEnd, soundXidRules } from '../xid-rules.ts'
 import type { OwnStatements } from './postgres-client.ts'
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, expect, test } from 'vitest'
 import { Barrier, type Database, idempotentConsumer, Outbox, SqlFences } from '../../src/index.ts'
-import { transactionsOf } from '../../src/sql/database.ts'
+import { transactionsOf } from '../../src/local/transactions-of.ts'
 
 const timeoutMs = 60_000
 const dayMs = 86_400_000

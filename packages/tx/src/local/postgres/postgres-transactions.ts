@@ -1,8 +1,9 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { textIn } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { driverOf, within } from '../drivers.ts'
-import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../sql-database.ts'
+import { within } from '../connection.ts'
+import { driverOf } from '../client-checks.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { LocalTransaction } from './local-transaction.ts'
 import type { PostgresConnection, PostgresSession, PostgresSource } from './postgres-client.ts'
 

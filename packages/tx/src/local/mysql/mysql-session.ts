@@ -1,8 +1,8 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { textIn, withForms } from '@lockstep/drivers/internal'
-import type { LocalUse } from '../sql-database.ts'
+import type { LocalUse } from '../port.ts'
 import type { StatementGuard } from '../statement-guard.ts'
-import type { EarlyEndCheck } from './ending-check.ts'
+import type { EarlyEndCheck } from './early-end-check.ts'
 import type { GlobalLockCheck } from './global-locks.ts'
 
 /** The methods of a connection of `mysql2/promise` that this package uses. */

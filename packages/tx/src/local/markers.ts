@@ -3,8 +3,8 @@ import * as v from 'valibot'
 import type { BranchEnd } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
-import { withReserveConnection } from './database.ts'
-import { createTable, type SqlDatabase, type Statement } from './sql-database.ts'
+import { withReserveConnection } from './transactions-of.ts'
+import { createTable, type SqlDatabase, type Statement } from './port.ts'
 
 /** `open`: the branch has committed in this database, and its transaction has not ended. */
 type Marker = Exclude<BranchEnd, 'unknown'>

@@ -1,10 +1,11 @@
 import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { connectionTo, driverOf, within } from './drivers.ts'
-import { refuseEnding } from './ending-statements.ts'
-import type { LocalUse, SqlDatabase, SqlDialect, Statement } from './sql-database.ts'
-import { asRowLocked, guardedTable, guardWrites, withGuards } from './sqlite-global-locks.ts'
-import { StatementGuard } from './statement-guard.ts'
+import { connectionTo, within } from '../connection.ts'
+import { driverOf } from '../client-checks.ts'
+import { refuseEnding } from '../ending-statements.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
+import { asRowLocked, guardedTable, guardWrites, withGuards } from './global-locks.ts'
+import { StatementGuard } from '../statement-guard.ts'
 
 /** Runs statements of one transaction in SQLite. */
 export interface SqliteSession {

@@ -3,7 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Coordinator, LastResource, Outbox, PostgresResource } from '../../src/index.ts'
-import { permitFor } from '../../src/sql/branch-permits.ts'
+import { permitFor } from '../../src/local/branch-permits.ts'
 import { MemoryLog } from '../memory-resource.ts'
 
 /** Runs transactions that each take these pools in turn. Returns their errors. */

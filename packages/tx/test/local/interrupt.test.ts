@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events'
 import { sqlDriver } from '@lockstep/drivers'
 import { expect, test } from 'vitest'
 import { PostgresResource } from '../../src/index.ts'
-import { interrupt } from '../../src/sql/interrupt.ts'
+import { interrupt } from '../../src/local/interrupt.ts'
 import { Orphans } from '../../src/xa/mysql-orphans.ts'
 
 /** A pool whose connections have the number 7 from their handshake, and the number `id` on the server. */

@@ -8,13 +8,13 @@ import {
   type SqliteClient,
 } from '@lockstep/drivers'
 import { withReserve } from '@lockstep/drivers/internal'
-import { ownDriverOf } from './drivers.ts'
+import { ownDriverOf } from './client-checks.ts'
 import type { MysqlConnection, MysqlSession } from './mysql/mysql-session.ts'
 import { MysqlTransactions } from './mysql/mysql-transactions.ts'
 import type { PostgresConnection, PostgresSession } from './postgres/postgres-client.ts'
 import { PostgresTransactions } from './postgres/postgres-transactions.ts'
-import type { SqlDatabase } from './sql-database.ts'
-import { type SqliteSession, SqliteTransactions } from './sqlite-transactions.ts'
+import type { SqlDatabase } from './port.ts'
+import { type SqliteSession, SqliteTransactions } from './sqlite/sqlite-transactions.ts'
 
 /**
  * A database with local transactions: a pool of `pg` or `mysql2/promise`, a PGlite, a `DatabaseSync` of

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { refuseEnding } from '../../src/sql/ending-statements.ts'
+import { refuseEnding } from '../../src/local/ending-statements.ts'
 
 const endings = [
   ['COMMIT'],

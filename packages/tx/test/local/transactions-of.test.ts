@@ -20,7 +20,7 @@ import {
   type SqliteSession,
   TccResource,
 } from '../../src/index.ts'
-import { transactionsOf } from '../../src/sql/database.ts'
+import { transactionsOf } from '../../src/local/transactions-of.ts'
 
 type OfPg = Pick<PoolClient, 'query'>
 type OfMysql = Pick<PoolConnection, 'query' | 'execute'>

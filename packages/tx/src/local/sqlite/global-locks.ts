@@ -4,8 +4,8 @@
  */
 import type { SqlConnection } from '@lockstep/drivers'
 import { messageOf } from '@lockstep/process/async'
-import { TxError } from '../core/tx-error.ts'
-import { bareOf, quotes } from './bare-text.ts'
+import { TxError } from '../../core/tx-error.ts'
+import { maskSql, quotes } from '../masked-sql.ts'
 
 /** Its row never commits. So the triggers can tell such a transaction from other clients. */
 export const guardedTable = 'lockstep_guarded'
@@ -59,7 +59,9 @@ export async function withGuards<Result>(
   const definitions = (await connection.query(replacingSchema)).rows.map((row) =>
     String(row['sql']),
   )
-  const mayReplace = [sql, ...definitions].some((one) => replacing.test(bareOf(one, quotes.sqlite)))
+  const mayReplace = [sql, ...definitions].some((one) =>
+    replacing.test(maskSql(one, quotes.sqlite)),
+  )
   if (!mayReplace) return await run()
   const [setting] = (await connection.query('select * from pragma_recursive_triggers')).rows
   if (Number(setting?.['recursive_triggers']) === 1) return await run()

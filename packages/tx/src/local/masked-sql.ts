@@ -8,7 +8,7 @@ export const quotes: Readonly<Record<'mysql' | 'sqlite', RegExp>> = {
 }
 
 /** The statement with `"` for each character of a string or a quoted name, and with spaces for comments. */
-export function bareOf(sql: string, quoted: RegExp): string {
+export function maskSql(sql: string, quoted: RegExp): string {
   return sql.replace(quoted, (found, comment) =>
     (comment === undefined ? '"' : ' ').repeat(found.length),
   )

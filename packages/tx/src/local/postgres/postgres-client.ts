@@ -6,7 +6,7 @@ import {
   type SqlDriver,
   type SqlRunner,
 } from '@lockstep/drivers'
-import { driverOf } from '../drivers.ts'
+import { driverOf } from '../client-checks.ts'
 
 /** The result of a statement, as `pg` returns it. */
 export interface PostgresResult {
