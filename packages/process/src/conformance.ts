@@ -280,10 +280,7 @@ async function snapshots(world: WorldUnderTest): Promise<void> {
 
 const compactingIncarnations = 20
 
-/**
- * The log grows beside the snapshot. The snapshot appears after a while and replaces only what was
- * before it.
- */
+/** The log grows while the snapshot is written. The snapshot replaces only the entries before it. */
 async function compacts(world: WorldUnderTest): Promise<void> {
   for (let incarnation = 0; incarnation < compactingIncarnations; incarnation++) {
     const { saved, syncs } = await probe(world, 'n1', ({ context, seen }, event) => {

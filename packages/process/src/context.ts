@@ -34,10 +34,7 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    * seed, node, label and k.
    */
   random(label: string): number
-  /**
-   * Sends a message immediately. The network may lose, duplicate and reorder messages. A message to an
-   * unknown id is dropped.
-   */
+  /** Sends immediately. The network may lose, duplicate and reorder messages, and drops those to an unknown id. */
   send(to: NodeId, message: Out): void
   /**
    * Sends a message once every earlier append and saved snapshot is durable: persist, then respond.
@@ -45,10 +42,7 @@ export interface Context<Out extends Message = Message, Entry = unknown, Snapsho
    * Later messages may overtake this one. If the node crashes before the sync, the message is lost too.
    */
   sendOnceSynced(to: NodeId, message: Out): void
-  /**
-   * The IP address from which a client is connected now; `undefined` if it is not connected. A runtime
-   * without addresses leaves this out.
-   */
+  /** A client's current IP address, or `undefined` if it is not connected. Absent in runtimes without addresses. */
   addressOf?(client: NodeId): string | undefined
   /**
    * Sets the timer `name`. A timer of the same name is replaced. Timers end with the incarnation.

@@ -8,8 +8,5 @@ export interface Message {
   readonly type: string
 }
 
-/**
- * The maximum nesting depth of a message. Readers recurse on each level, so runtimes reject deeper messages
- * to avoid a stack overflow.
- */
+/** The maximum nesting depth of a message. Runtimes reject deeper ones, which could overflow a reader's stack. */
 export const messageLevelsMax = 128

@@ -93,10 +93,7 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
   view(): unknown
 }
 
-/**
- * Creates the process of one incarnation. Each incarnation gets a new object, so no volatile state survives a
- * crash.
- */
+/** Creates a new process object for each incarnation, so no volatile state survives a crash. */
 export type Build<In extends Message = Message, Entry = unknown, Snapshot = unknown> = (
   context: Context<In, Entry, Snapshot>,
 ) => Process<In, Entry, Snapshot>

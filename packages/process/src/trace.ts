@@ -90,10 +90,7 @@ export interface TraceEvent {
   readonly kind: TraceKind
   readonly node: NodeId | undefined
   readonly peer: NodeId | undefined
-  /**
-   * The row that caused this one, or -1. A delivery is caused by its sending, a timer that fires by
-   * its arming.
-   */
+  /** The row that caused this one, or -1: the send of a delivery, or the arming of a timer that fires. */
   readonly cause: number
   readonly name: string
   readonly value: number

@@ -22,10 +22,7 @@ export interface SqlResult<Values extends Row = Row> {
   readonly changed: number
 }
 
-/**
- * The minimal database interface. Implement it for a client library that has no adapter; IDs and fences then
- * work with it.
- */
+/** The minimal database interface, enough for IDs and fences. Implement it for a client without an adapter. */
 export interface SqlStatements {
   readonly dialect: SqlDialect
   /** Runs one statement, with the dialect's own placeholders. If it rejects, it may or may not have taken effect. */

@@ -31,10 +31,7 @@ export class ZnodeCreator {
     return this.#call('create', path, mode)
   }
 
-  /**
-   * `mkdirp` creates every level, which needs the CREATE permission on the root. Without it, only missing
-   * levels are created.
-   */
+  /** `mkdirp` creates every level, which needs CREATE on the root. Without that, only missing ones are created. */
   async ensure(path: string, data: readonly NodeBuffer[]): Promise<void> {
     try {
       await this.#call('mkdirp', path, ...data)

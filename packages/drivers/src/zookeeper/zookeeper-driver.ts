@@ -101,10 +101,7 @@ function textOf(data: NodeBuffer | undefined): string {
   return data?.toString() ?? ''
 }
 
-/**
- * Abandons a session that was disconnected for its whole timeout. A ZooKeeper that has lost its data would
- * never report the expiry.
- */
+/** Abandons a session after a full timeout offline, because a ZooKeeper that lost its data never expires it. */
 function keepConnected(client: NodeZooKeeperSession, requests: ZooKeeperRequests): void {
   const end = (): void => requests.end()
   /** Set while there is no connection. */

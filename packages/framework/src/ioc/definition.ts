@@ -149,10 +149,7 @@ export interface FactoryBean<T> {
   getObject(): T | PromiseLike<T>
 }
 
-/**
- * Defines a bean that a `FactoryBean` creates. The product has the name of its type, and the factory has the
- * same name with the prefix `&`.
- */
+/** Defines a `FactoryBean` and its product. The product is named after its type, and the factory `&name`. */
 export function factoryBean<T, P extends readonly unknown[]>(
   type: BeanType<T>,
   factory: new (...dependencies: P) => FactoryBean<T>,

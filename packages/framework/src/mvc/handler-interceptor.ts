@@ -6,10 +6,7 @@ import type { ModelAndView, ResponseEntity } from './handler-result.ts'
 
 /** Runs before and after the handler of every request that has one. */
 export interface HandlerInterceptor {
-  /**
-   * Runs before the handler. `true` continues. `false` ends the request with an empty response, and an entity
-   * ends it with that.
-   */
+  /** Runs before the handler. `true` continues, `false` sends an empty response, and an entity is sent instead. */
   preHandle?(exchange: Exchange, handler: Handler): Decision | Promise<Decision>
   /** Wraps the handler, the first interceptor outermost. It must call `proceed` at most once. */
   aroundHandle?<Result>(exchange: Exchange, proceed: () => Promise<Result>): Promise<Result>

@@ -58,10 +58,7 @@ export function joinCallers<T>(
   }
 }
 
-/**
- * Locks are held until these requests complete, so they bypass the application's routes, converters and
- * return-value handlers.
- */
+/** Locks wait for these requests, so they bypass the application's routes, converters and return-value handlers. */
 function phaseTwoBeans(service: JoiningService, orderPath: string): readonly BeanDefinition[] {
   if (!/^\/[^?#]*$/.test(orderPath))
     throw new InvalidOptionError('orderPath must begin with a slash, and have no query')

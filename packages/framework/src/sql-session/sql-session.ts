@@ -164,10 +164,7 @@ export class SqlSession {
     return this.#serially(() => this.executor.clearLocalCache())
   }
 
-  /**
-   * Closes the session and rolls back uncommitted changes. A session without such changes publishes what it
-   * has read.
-   */
+  /** Closes the session and rolls back uncommitted changes. Without any, it publishes what it has read. */
   close(): Promise<void> {
     this.#closing ??= this.#endTransaction((isDirty) => this.executor.close(isDirty))
     return this.#closing

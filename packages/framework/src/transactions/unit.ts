@@ -25,10 +25,7 @@ export class Unit<T> {
   /** Whether other code commits or rolls back the transaction. */
   isForeign: boolean
   #state: UnitState = 'open'
-  /**
-   * A global transaction that was begun without the framework. It cannot wait for participants, but they can
-   * veto it.
-   */
+  /** A global transaction begun outside the framework. It cannot wait for participants, but they can veto it. */
   #external: AmbientTransaction | undefined
   readonly #participants = new Set<Promise<unknown>>()
   readonly #begunIn: Creation | undefined = runningCreation.getStore()

@@ -18,10 +18,7 @@ export interface HeldLockRequests {
   readonly clock: InterruptibleClock
   /** Aborted when the client is closed. */
   readonly closed: Signal
-  /**
-   * Resolves with the lock's new expiry, or with `undefined` if the lock is lost. The signal aborts the wait
-   * for the store.
-   */
+  /** Resolves with the new expiry, or `undefined` if the lock is lost. The signal aborts the wait. */
   extend(claim: LockClaim, signal: Signal): Promise<Milliseconds | undefined>
   /** Resolves with whether the lock was still this holder's. */
   leave(claim: LockClaim): Promise<boolean>
@@ -31,10 +28,7 @@ export interface HeldLockRequests {
 const extendAfter = 1 / 3
 const retryAfter = 1 / 10
 
-/**
- * An acquired lock. It renews itself in the background, and detects when it is lost. It is reentrant: the
- * last handle to leave releases it.
- */
+/** An acquired, reentrant lock that renews itself and detects its loss. The last handle to leave releases it. */
 export class HeldLock {
   readonly resource: string
   readonly token: number

@@ -63,15 +63,9 @@ export interface Handover {
  * effect.
  */
 export interface LockStore {
-  /**
-   * Whether locks end only with the session of the client, and not after their `ttlMs`. Then the client
-   * retries a release until it succeeds.
-   */
+  /** Whether locks end with the session instead of their `ttlMs`. A release is then retried until it succeeds. */
   readonly hasSessions?: boolean
-  /**
-   * How many callers of one client may wait in the store for one lock. Later ones wait in their process for
-   * one of these slots. 32 by default.
-   */
+  /** How many of a client's callers may queue in the store per lock. The rest wait locally. 32 by default. */
   readonly waitersMax?: number
   /**
    * Takes the lock if it has capacity and it is this holder's turn. The lock then lasts for `ttlMs`. A holder
@@ -86,10 +80,7 @@ export interface LockStore {
   ask(claim: LockClaim, waits: boolean): Promise<LockAnswer>
   /** Renews the lock for `ttlMs` from now. Resolves with false if this holder does not have it. */
   extend(claim: LockClaim): Promise<boolean>
-  /**
-   * Releases the lock or leaves the queue, and wakes the next waiter. Resolves with whether the lock was this
-   * holder's.
-   */
+  /** Releases the lock or leaves the queue, and wakes the next waiter. Resolves with whether it was held. */
   leave(claim: LockClaim): Promise<boolean>
   /**
    * Calls `onWake` with a holder of this client whenever it should retry. Resolves once subscribed.

@@ -7,10 +7,7 @@ export const foreignKey = 'another program uses this key: give the locks a prefi
 const credentials = 'check the user and the password'
 const zooKeeperRights = 'allow the ZooKeeper client to read, write, create and delete below path'
 
-/**
- * The remedy for each permanent failure, by the `code` of Node or PostgreSQL, or by the message of Redis or
- * ZooKeeper.
- */
+/** The remedy for each permanent failure, by Node's or PostgreSQL's `code`, or Redis's or ZooKeeper's message. */
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/^28(000|P01) |^ (NOAUTH|WRONGPASS|SASL:|ERR AUTH|ERR invalid password)/, credentials],
   [/^ERR_INVALID_URL |does not support SSL/, 'check the URL'],

@@ -93,10 +93,7 @@ export class StoreRequests implements HeldLockRequests {
     return this.#rules.heldUntil(sentAtMs, this.clock.elapsed(), claim.ttlMs)
   }
 
-  /**
-   * Releases a lock or leaves the queue. If the store fails, the client retries in the background, so that
-   * others need not wait for the TTL.
-   */
+  /** Releases a lock or leaves the queue. It retries in the background, so others need not wait for the TTL. */
   async leave(claim: LockClaim): Promise<boolean> {
     try {
       return await this.#withTimeout(this.#store.leave(claim))

@@ -39,10 +39,7 @@ export interface PostgresLockStoreOptions {
   readonly database?: SqlClient
   /** Creates a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection
-  /**
-   * Whether to reject a sequence that a crash can set back, if the role cannot advance it to the clock.
-   * Default: true.
-   */
+  /** Whether to reject a sequence that a crash can set back and the role cannot advance. Default: true. */
   readonly checksServer?: boolean
   /** Default: the system clock. */
   readonly clock?: InterruptibleClock

@@ -17,10 +17,7 @@ export interface LeaseSettings {
   readonly sessionMs?: Milliseconds
 }
 
-/**
- * Opens sessions that are leases. One lease serves all locks of a client. Holders and waiters renew it, so it
- * needs no timer of its own.
- */
+/** Opens sessions as leases, one for all of a client's locks. Holders and waiters renew it, so it has no timer. */
 export function leasedKeySessions<Lease>(
   keys: LeasedKeys<Lease>,
   settings: LeaseSettings,

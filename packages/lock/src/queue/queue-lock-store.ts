@@ -203,10 +203,7 @@ export class QueueLockStore implements LockStore {
       : 'wait'
   }
 
-  /**
-   * Wakes a holder that waits when one of these entries changes. Resolves with their marks, or with
-   * `undefined` if one of them is gone already.
-   */
+  /** Wakes a waiter when one of these entries changes. Resolves with their marks, or `undefined` if one is gone. */
   async #watch(
     contender: Contender,
     entries: readonly QueueEntry[],

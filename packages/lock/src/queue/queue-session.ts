@@ -30,10 +30,7 @@ export interface QueueSession extends LockSession {
   enter(queue: string, entry: Omit<QueueEntry, 'id'>): Promise<boolean>
   /** The entries of a queue, the oldest first. No entry is missing that is older than one of this session. */
   entries(queue: string): Promise<readonly QueueEntry[]>
-  /**
-   * The fencing token of an entry. Later entries of the queue have higher ones. Resolves with
-   * `undefined` if the entry is gone.
-   */
+  /** An entry's fencing token, or `undefined` if it is gone. Later entries of the queue have higher ones. */
   tokenOf(entry: QueueEntry): Promise<number | undefined>
   /** Writes an entry's value (its mark), which is initially empty. */
   mark(entry: QueueEntry, text: string): Promise<void>

@@ -88,10 +88,7 @@ export class ScriptRunner {
     return holder === undefined ? undefined : { holder: decodeName(holder), token: Number(token) }
   }
 
-  /**
-   * Runs a script for a lock. Every script has the same first five arguments, and `values` are the others.
-   * Trailing defaults are omitted.
-   */
+  /** Runs a lock script. `values` follow the five common arguments, and trailing defaults are omitted. */
   async run(
     script: keyof LockScripts,
     { resource, holder, ttlMs, holdersMax }: LockClaim,

@@ -71,10 +71,7 @@ export const proposalAgeMsMax = 80
 
 const [defaultAllowed, defaultChannels] = ['1', 'lock:turn:']
 
-/**
- * The defaults of the first six arguments. Each argument costs Redis and its client time, and most requests
- * need only the first two.
- */
+/** The first six arguments' defaults. Sending an argument costs time, and most requests need only the first two. */
 export const defaultArguments: readonly (string | undefined)[] = [
   undefined,
   undefined,

@@ -1,7 +1,4 @@
-/**
- * The category of an error, which tells a caller how to react. The kinds are the same in every package;
- * `code` has the detail.
- */
+/** An error category that tells a caller how to react. All packages share them; `code` has the detail. */
 export type ErrorKind =
   /** An option, an argument or the setup is wrong. The same call will fail again. */
   | 'invalid'

@@ -6,10 +6,7 @@ import { type Signal, unlessAborted } from '../signal.ts'
 /** The mean pause grows to 64 times the initial one. */
 const doublingsMax = 6
 
-/**
- * A client's retry backoff. While nodes report overload, each pause doubles. Every pause has jitter, so that
- * clients do not retry together.
- */
+/** A client's retry backoff. Pauses double while nodes report overload, and jitter keeps clients out of step. */
 export class Backoff {
   readonly #port: Port
   readonly #meanMs: Milliseconds

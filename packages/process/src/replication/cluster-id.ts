@@ -2,10 +2,7 @@ import type { Random } from '../ports.ts'
 
 const foundingMax = 2 ** 32
 
-/**
- * Draws the cluster ID ('founding') of a new cluster: an integer from 1 to 2 ** 32. It distinguishes clusters
- * with the same name and nodes.
- */
+/** Draws a cluster ID ('founding') from 1 to 2 ** 32. It distinguishes clusters with the same name and nodes. */
 export function drawFounding(source: Random): number {
   return 1 + Math.floor(source.random('founding') * foundingMax)
 }

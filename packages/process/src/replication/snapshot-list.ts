@@ -1,9 +1,6 @@
 import type { Context } from '../context.ts'
 
-/**
- * A long list for a snapshot on disk. It stays an iterator where the runtime can stream it, and is recovered
- * as an array in any case.
- */
+/** A long list for a snapshot: an iterator if the runtime can stream it. It is always recovered as an array. */
 export function snapshotList<Element>(
   { savesIterators }: Pick<Context, 'savesIterators'>,
   elements: Iterable<Element>,

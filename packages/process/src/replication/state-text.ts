@@ -8,10 +8,7 @@ import { isPlain } from '../validation/plain.ts'
 import { isRecord } from '../validation/shape.ts'
 import { textBytes } from '../validation/text-bytes.ts'
 
-/**
- * The maximum JSON size of a value that is sent unsliced. Its encoding can be twice as long, and a message
- * has 8 MiB.
- */
+/** The maximum JSON size of an unsliced value. Its encoding can be twice as long, and a message has 8 MiB. */
 const wholeBytesMax = 3 * 1024 * 1024
 
 /** The approximate length of a slice. */

@@ -20,10 +20,7 @@ interface Handle {
   readonly resource: { hasRef?(): boolean | undefined }
 }
 
-/**
- * Runs the work, and gives it a function that names the timers and sockets which the work has created, and
- * which keep the process alive now.
- */
+/** Runs work with a function that lists those of its timers and sockets that keep the process alive. */
 export async function watchingHandles(
   work: (alive: () => readonly string[]) => Promise<void>,
 ): Promise<void> {

@@ -37,10 +37,7 @@ export function isPositive(value: unknown): value is number {
   return isCount(value) && value > 0
 }
 
-/**
- * Whether a value is a well-formed string. UTF-8 encoding replaces a lone surrogate, so two different keys
- * would collide.
- */
+/** Whether a value is a well-formed string. UTF-8 replaces lone surrogates, so different keys would collide. */
 export function isText(value: unknown): value is string {
   return typeof value === 'string' && value.isWellFormed()
 }

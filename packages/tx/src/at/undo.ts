@@ -13,10 +13,7 @@ import type { AtRules } from './rules.ts'
 export interface UndoTransaction {
   /** The changes to undo, the latest first. */
   changes(): Promise<readonly RowChange[]>
-  /**
-   * Locks the rows of these changes, and returns their current images. The changes belong to one table, and
-   * no row comes twice.
-   */
+  /** Locks the rows of these changes, and returns their current images. They are distinct rows of one table. */
   lock(changes: readonly RowChange[]): Promise<readonly Image[]>
   /** Restores the rows' before images. The changes are of one table and one kind. */
   restore(changes: readonly RowChange[]): Promise<void>

@@ -16,10 +16,7 @@ export interface BranchName {
   readonly begunAt: Milliseconds
 }
 
-/**
- * The maximum number of characters of a service's and a resource's name together. XA allows 64 bytes for the
- * whole name.
- */
+/** The maximum combined length of a service name and a resource name. XA allows 64 bytes for a branch name. */
 export const namesMax = 42
 
 const pattern = /^([\w-]+)\.([\w.-]+)\.([\da-z]{8,9})-[\da-z]{10}$/

@@ -11,10 +11,7 @@ import type { Tracer } from './tracing.ts'
 
 /** Options of a `Coordinator`. */
 export interface CoordinatorOptions<All extends Resources> extends WithLabRules<TxRules> {
-  /**
-   * The name of this coordinator. It must be the same after a restart. No two running coordinators
-   * may share a name.
-   */
+  /** The coordinator's name. It must be stable across restarts, and unique among running coordinators. */
   readonly name: string
   /** The databases, by names that never change, because the log stores them. */
   readonly resources: All
@@ -58,10 +55,7 @@ export interface Committed<Value> {
   readonly transaction: string
   /** The work's return value. */
   readonly value: Value
-  /**
-   * False if a participant has not acknowledged the commit yet. The commit is certain, but this participant
-   * shows its changes later.
-   */
+  /** False if a participant has not acknowledged yet. The commit is certain, but its changes appear later. */
   readonly isComplete: boolean
 }
 

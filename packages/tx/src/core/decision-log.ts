@@ -34,10 +34,7 @@ export interface Remembered {
 /** `expired`: the log has not responded in time. `lost`: another incarnation has begun. */
 export type LeaseState = 'held' | 'expired' | 'lost'
 
-/**
- * A coordinator's durable log. Only decisions to commit are in it: a transaction without one is rolled back
- * (presumed abort).
- */
+/** A coordinator's durable log of commit decisions. A transaction without one is rolled back (presumed abort). */
 export interface DecisionLog {
   /** The state of this incarnation's lease, if the log has leases. Recovery needs a lease that is `held`. */
   readonly lease?: LeaseState

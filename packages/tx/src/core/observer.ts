@@ -1,9 +1,6 @@
 import type { BranchEnd } from './resource.ts'
 
-/**
- * Callbacks for a coordinator's events, for logs, metrics and alerts. Its errors are ignored: they must not
- * change what a caller is told.
- */
+/** Coordinator callbacks for logs, metrics and alerts. Their errors are ignored, so they cannot change a result. */
 export interface TxObserver {
   /** The commit is in the log. From here on, no crash can undo the transaction. */
   decided?(transaction: string): void

@@ -9,10 +9,7 @@ import { TxError } from './tx-error.ts'
 
 /** The number of branches that recovery resolves concurrently. */
 const concurrency = 16
-/**
- * A service responds to a rollback only at its timeout if any resource behind it hangs, although its own
- * branches have ended.
- */
+/** If a downstream resource hangs, a service responds only at its timeout, though its own branches have ended. */
 const serviceConcurrency = 256
 
 interface FoundBranch extends BranchKey {
@@ -23,10 +20,7 @@ interface FoundBranch extends BranchKey {
 export interface Recovered {
   readonly committed: number
   readonly rolledBack: number
-  /**
-   * Branches that the resource could not resolve now, and resources behind it that did not respond. Recovery
-   * retries.
-   */
+  /** The unresolved branches, and the downstream resources that did not respond. Recovery retries them. */
   readonly failed: number
 }
 

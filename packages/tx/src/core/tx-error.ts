@@ -8,10 +8,7 @@ export type TxErrorCode =
   | 'rolling-back'
   /** The transaction timed out. Everything was rolled back. */
   | 'timed-out'
-  /**
-   * It is not yet known whether the transaction committed. Recovery brings all its participants to the same
-   * outcome.
-   */
+  /** It is not yet known whether the transaction committed. Recovery gives all participants the same outcome. */
   | 'outcome-unknown'
   /** A try arrived after its branch had ended (suspension), and reserved nothing. */
   | 'suspended'

@@ -20,10 +20,7 @@ export function outsideTransaction<Value>(work: () => Promise<Value>): Promise<V
 export interface Following {
   /** A replacement for the client library: TypeORM's `driver`, and Sequelize's `dialectModule`. */
   readonly module: object
-  /**
-   * Runs work whose statements go to the session of a local transaction, such as that of a TCC action, a
-   * `Barrier` or an `Outbox`.
-   */
+  /** Runs work with its statements routed to a local session, as of a TCC action, a `Barrier` or an `Outbox`. */
   inSession<Value>(session: object, work: () => Promise<Value>): Promise<Value>
 }
 

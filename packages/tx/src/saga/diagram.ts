@@ -2,10 +2,7 @@ import type { PlannedStep } from './planned-step.ts'
 
 type DiagramStep = Pick<PlannedStep, 'name' | 'after' | 'undo'>
 
-/**
- * Draws steps as a Mermaid flowchart. A sub-saga is a box around its steps. A step without a compensation has
- * a thick border.
- */
+/** Draws a Mermaid flowchart, with a box around each sub-saga and a thick border on steps without compensation. */
 export function diagramOf(steps: readonly DiagramStep[]): string {
   const ids = new Map(steps.map(({ name }, index) => [name, `s${index + 1}`]))
   const arrows = steps.flatMap(({ name, after }) =>

@@ -59,10 +59,7 @@ export interface SagasOptions extends WithLabRules<SagaRules> {
 
 /** Options of one saga. */
 export interface SagaOptions {
-  /**
-   * The saga compensates if the steps are not done after this time. The timeout starts over after a restart.
-   * Default: 60 s.
-   */
+  /** The saga compensates unless its steps finish within this time, which a restart resets. Default: 60 s. */
   readonly timeoutMs?: Milliseconds
   /** Compensates the saga if it is aborted before the last step is done. */
   readonly signal?: Signal

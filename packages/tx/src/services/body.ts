@@ -23,10 +23,7 @@ export async function tokenIn(body: unknown): Promise<string> {
   throw new ServiceError('malformed', 'the body must be a JSON object with a token')
 }
 
-/**
- * Reads ASCII. A stream that is too long is left as it is: to end a request's stream would close the connection
- * before the refusal is sent.
- */
+/** Reads ASCII. An oversized stream stays open, or the connection would close before the refusal is sent. */
 async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<string> {
   const chunks = stream[Symbol.asyncIterator]()
   let text = ''

@@ -1,7 +1,4 @@
-/**
- * The request interface that a service needs. Those of `node:http`, Express, Fastify, `fetch` and our
- * framework fit.
- */
+/** An HTTP request, such as one of `node:http`, Express, Fastify, `fetch` or our framework. */
 export interface IncomingRequest {
   readonly headers:
     | Readonly<Record<string, string | readonly string[] | undefined>>

@@ -35,10 +35,7 @@ export class PhaseTwoHandler {
     this.#scans = new Scans(options.clock)
   }
 
-  /**
-   * Commits or rolls back the named branches, and no others. Those of one resource end sequentially, and a
-   * rollback begins with the latest.
-   */
+  /** Commits or rolls back only the named branches: sequentially per resource, and latest first for a rollback. */
   async end({ tx, decision, parts }: BranchDecision, ms: Milliseconds): Promise<EndResult> {
     const byResource = new Map<string, BranchKey[]>()
     for (const [name, evidence] of decision === 'commit' ? parts : parts.toReversed()) {

@@ -42,7 +42,7 @@ export function hasHopsLeft(scan: Scan): boolean {
 
 interface SeenScan {
   readonly sender: string | undefined
-  readonly answer: Promise<unknown>
+  readonly response: Promise<unknown>
   readonly untilMs: Milliseconds
 }
 
@@ -77,10 +77,10 @@ export class Scans {
     const sender = scan.via.at(-1)
     const seen = this.#seen.get(id + subject)
     if (seen !== undefined) {
-      return seen.sender === sender ? (seen.answer as Promise<Result>) : Promise.resolve(nothing)
+      return seen.sender === sender ? (seen.response as Promise<Result>) : Promise.resolve(nothing)
     }
     const response = work()
-    this.#seen.set(id + subject, { sender, answer: response, untilMs: now + scan.ms })
+    this.#seen.set(id + subject, { sender, response: response, untilMs: now + scan.ms })
     return response
   }
 }

@@ -81,10 +81,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
     if (end !== 'committed') throw new TxError('outcome-unknown', `the parts are ${end}`)
   }
 
-  /**
-   * Rolls back only the named branches. Another call of the same transaction may have branches there that
-   * must stay.
-   */
+  /** Rolls back only the named branches, because those of the transaction's other calls must stay. */
   async rollback(): Promise<void> {
     this.#isOpen = false
     await this.#discard(this.#branches.splice(0))

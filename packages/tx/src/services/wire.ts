@@ -20,10 +20,7 @@ export const hopsMax = 8
 export const headerLengthMax = 8_000
 /** The maximum length of a phase-two request or its response. */
 export const bodyLengthMax = 65_536
-/**
- * The maximum number of characters of all branches that one transaction has in one service, as JSON. One
- * request holds them.
- */
+/** The maximum JSON length of one transaction's branches in one service. They must fit into one request. */
 export const branchesLengthMax = 32_768
 /** The maximum number of branches in one response to `list`. */
 export const pageMax = 200

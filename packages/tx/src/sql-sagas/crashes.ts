@@ -1,7 +1,4 @@
-/**
- * Crash-loop protection: a step that kills its process, as by running out of memory, would kill every process
- * that takes its saga over.
- */
+/** Crash-loop protection: a step that kills its process, as by exhausting memory, would kill each new owner too. */
 import type { Milliseconds } from '@lockstep/process'
 import type { SagaFailure } from './row.ts'
 

@@ -1,7 +1,4 @@
-/**
- * Distinguishes the fences of saga steps from those of other requests. A compensation needs them, however
- * late it comes.
- */
+/** Recognizes the fences of saga steps. A compensation needs them, however late it comes. */
 
 /** This many leading characters of a fence's calls hold the input of a `Barrier`. */
 export const headLength = 500

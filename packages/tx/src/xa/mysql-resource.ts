@@ -26,10 +26,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   implements Resource<MysqlSession<Connection>>
 {
   readonly #driver: SqlDriver<Connection>
-  /**
-   * The connections of the branches that this process has prepared. Only the owner can end such a branch
-   * while it is connected.
-   */
+  /** The connections of this process's prepared branches. While one is open, no other can end its branch. */
   readonly #owners = new Map<string, SqlConnection>()
   readonly #orphans = new Orphans()
   #mayRecover = false

@@ -155,10 +155,7 @@ export class RedlockStore implements LockStore {
   readonly #hasMajority = (round: readonly MasterRequest<boolean>[]): boolean =>
     yesIn(round) >= this.#majority
 
-  /**
-   * Releases the votes of a holder without a majority, because they would block others. All masters then
-   * queue the holder at the same position.
-   */
+  /** Releases minority votes, which would block others, and queues the holder at one position on all masters. */
   async #stepBack(
     claim: LockClaim,
     waits: boolean,

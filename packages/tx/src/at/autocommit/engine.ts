@@ -87,10 +87,7 @@ export interface Engine {
   text(text: string): string
   /** The end of a `create trigger`. The statements run only for a branch. */
   triggerBody(statements: readonly string[]): string
-  /**
-   * The end of a `create trigger` that makes the other modes respect the global locks of some rows. `keys`
-   * and `cascades` are expressions.
-   */
+  /** A trigger body that makes the other modes respect global locks. `keys` and `cascades` are expressions. */
   guardBody(table: string, keys: readonly string[], cascades: string): string
   /** A statement of a trigger that fails with the text, if the condition holds. */
   failIf(condition: string, text: string): string

@@ -21,10 +21,7 @@ interface Trigger {
 const refusalMark = 'cannot undo: '
 const isOurs = (name: string): boolean => name.startsWith('lockstep_')
 
-/**
- * Installs triggers that match each table's current columns, or drops all of ours. Returns the reasons for
- * which triggers refuse changes.
- */
+/** Installs triggers for each table's current columns, or drops ours. Returns why some changes will be refused. */
 export async function setTriggers(
   engine: Engine,
   run: Statement,

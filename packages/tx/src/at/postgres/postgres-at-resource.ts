@@ -140,10 +140,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     await this.#undo(branch, resolvingRules(dirtyRows))
   }
 
-  /**
-   * Removes the undo records of a branch. Branches that arrive during one statement are batched into the next
-   * one. Returns those that were open.
-   */
+  /** Removes a branch's undo records, batched with concurrent calls. Returns the branches that were open. */
   #forget(branch: string): Promise<ReadonlySet<string>> {
     this.#forgetting.push(branch)
     this.#nextCleanup ??= this.#cleanups.run(() => this.#cleanUp())

@@ -116,10 +116,7 @@ export class PostgresRows {
     if (steps.length > 0) await this.#connection.query(`with ${steps.join(', ')} select`, values)
   }
 
-  /**
-   * The rows that deleting these rows would delete or change. Of each foreign key it returns at most one
-   * more than a branch can have changed.
-   */
+  /** The rows that deleting these would cascade to: at most `rowsMax + 1` for each foreign key. */
   async childrenOf(parents: readonly UndoRecord[]): Promise<readonly Child[]> {
     const children: Child[] = []
     for (const [table, own] of byTable(parents)) {

@@ -16,10 +16,7 @@ export function hiddenRows(table: string, role: string): string {
   return `row level security of ${table} could hide rows from a rollback by ${role}. Use XA for this table, or a role with BYPASSRLS`
 }
 
-/**
- * Settings under which equal rows have equal images, and an image becomes the same row again. The
- * application's own settings do not matter.
- */
+/** Settings under which equal rows have equal images that round-trip, whatever the application's settings. */
 export const imageSettings: readonly string[] = [
   "datestyle = 'ISO, YMD'",
   "intervalstyle = 'postgres'",
