@@ -44,7 +44,7 @@ export class SagaRun {
   /** Results that the log refused. The compensation gets them, unless a crash comes first. */
   readonly #unstored = new Map<string, unknown>()
   /** Aborted once the saga gives up. */
-  readonly #aborted = new Cancellation()
+  readonly #forwardPhase = new Cancellation()
 
   /** `inFlight` are the steps that an earlier incarnation may have begun. */
   constructor(
@@ -74,15 +74,15 @@ export class SagaRun {
     throwIfAborted(closing)
     const running = new Tasks()
     const called = new Set<string>()
-    const stop = (): void => this.#aborted.cancel(closing.reason)
+    const stop = (): void => this.#forwardPhase.cancel(closing.reason)
     closing.addEventListener('abort', stop)
     try {
       do {
         if (deadline.aborted) {
-          this.#aborted.cancel(deadline.reason)
+          this.#forwardPhase.cancel(deadline.reason)
           break
         }
-        const ready = this.#aborted.aborted ? [] : rules.ready(this.#steps, this.#done)
+        const ready = this.#forwardPhase.aborted ? [] : rules.ready(this.#steps, this.#done)
         for (const step of this.#named(ready)) {
           if (called.has(step.name)) continue
           called.add(step.name)
@@ -93,9 +93,9 @@ export class SagaRun {
     } finally {
       closing.removeEventListener('abort', stop)
     }
-    if (this.#aborted.aborted) {
+    if (this.#forwardPhase.aborted) {
       throwIfAborted(closing)
-      return { isDone: false, error: this.#aborted.reason }
+      return { isDone: false, error: this.#forwardPhase.reason }
     }
     const { results } = log.saga(this.#id)
     const isDone = [...this.#begun].every((step) => Object.hasOwn(results, step))
@@ -148,7 +148,7 @@ export class SagaRun {
   /** Runs one step until it succeeds or has failed often enough. Rejects only if the log fails. */
   async #run(step: PlannedStep, deadline: Signal): Promise<void> {
     const { observer, tracer } = this.#context
-    const run = (): Promise<unknown> => step.run(this.#callOf(step, this.#aborted))
+    const run = (): Promise<unknown> => step.run(this.#callOf(step, this.#forwardPhase))
     let result: unknown
     for (let attempt = 1; ; attempt++) {
       try {
@@ -156,9 +156,9 @@ export class SagaRun {
         break
       } catch (error) {
         observer.failed(this.#id, step.name, error)
-        if (attempt >= step.attempts) return this.#aborted.cancel(error)
-        await this.#pause(attempt, this.#aborted).catch(() => undefined)
-        if (this.#aborted.aborted || deadline.aborted) return
+        if (attempt >= step.attempts) return this.#forwardPhase.cancel(error)
+        await this.#pause(attempt, this.#forwardPhase).catch(() => undefined)
+        if (this.#forwardPhase.aborted || deadline.aborted) return
       }
     }
     // After `deadline`, the response is too late: the step is being compensated already.
@@ -174,10 +174,10 @@ export class SagaRun {
     } catch (error) {
       this.#unstored.set(step, returned)
       observer.failed(this.#id, step, error)
-      return this.#aborted.cancel(error)
+      return this.#forwardPhase.cancel(error)
     }
     const done = new Set([...Object.keys(log.saga(this.#id).results), step])
-    const next = this.#aborted.aborted ? [] : this.#unannounced(done)
+    const next = this.#forwardPhase.aborted ? [] : this.#unannounced(done)
     await log.write({ type: 'done', id: this.#id, step, result, next })
     this.#done.add(step)
   }
