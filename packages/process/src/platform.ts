@@ -18,10 +18,7 @@ interface TextDecoder {
 }
 
 interface Platform {
-  readonly AbortController: new <Signal>() => {
-    readonly signal: Signal
-    abort(reason: unknown): void
-  }
+  readonly AbortController: new () => { readonly signal: unknown; abort(reason: unknown): void }
   readonly AbortSignal: { any<Signal>(signals: readonly Signal[]): Signal }
   readonly TextEncoder: new () => {
     encode(text: string): Uint8Array

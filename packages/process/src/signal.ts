@@ -66,7 +66,7 @@ export type AbortSignal = typeof globalThis extends {
  */
 export class Cancellation implements Signal {
   readonly #listeners = new Set<() => void>()
-  #controller: InstanceType<typeof platform.AbortController<AbortSignal>> | undefined
+  #controller: InstanceType<typeof platform.AbortController> | undefined
   #aborted = false
   #reason: unknown
 
@@ -84,7 +84,7 @@ export class Cancellation implements Signal {
       this.#controller = new platform.AbortController()
       if (this.#aborted) this.#controller.abort(this.#reason)
     }
-    return this.#controller.signal
+    return this.#controller.signal as AbortSignal
   }
 
   addEventListener(_type: 'abort', listener: () => void): void {

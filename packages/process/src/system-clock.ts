@@ -5,8 +5,8 @@ import { Cancellation, throwIfAborted } from './signal.ts'
 /** The longest wait of a platform timer. */
 const timerMsMax = 2 ** 31 - 1
 
-function setTimer(ms: number, callback: () => void, background: boolean): () => void {
-  const timer = nondeterministic.setTimeout(callback, Math.min(Math.max(ms, 0), timerMsMax))
+function setTimer(ms: number, onTimeout: () => void, background: boolean): () => void {
+  const timer = nondeterministic.setTimeout(onTimeout, Math.min(Math.max(ms, 0), timerMsMax))
   if (background) timer.unref?.()
   return () => nondeterministic.clearTimeout(timer)
 }
@@ -35,21 +35,21 @@ export const systemClock: InterruptibleClock = {
 }
 
 /**
- * Calls `callback` after `afterMs` on a clock. Returns the function that clears the alarm.
+ * Calls `onTimeout` after `afterMs` on a clock. Returns the function that clears the alarm.
  *
  * Use it for timeouts, which are nearly always cleared. On `systemClock` it needs no promise and no signal.
  */
 export function setAlarm(
   clock: InterruptibleClock,
   afterMs: number,
-  callback: () => void,
+  onTimeout: () => void,
   { background = false }: Pick<SleepOptions, 'background'> = {},
 ): () => void {
-  if (clock === systemClock) return setTimer(afterMs, callback, background)
+  if (clock === systemClock) return setTimer(afterMs, onTimeout, background)
   const signal = new Cancellation()
   clock.sleep(afterMs, { signal, background }).then(
     () => {
-      if (!signal.aborted) callback()
+      if (!signal.aborted) onTimeout()
     },
     () => undefined,
   )

@@ -14,7 +14,7 @@ export class MemberFailure extends Error {
     {
       isUnsent = false,
       isPermanent = false,
-    }: Partial<Pick<MemberFailure, 'isUnsent' | 'isLasting'>>,
+    }: Partial<Pick<MemberFailure, 'isUnsent' | 'isPermanent'>>,
     cause?: unknown,
   ) {
     super(text, { cause })
