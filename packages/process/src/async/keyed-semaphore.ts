@@ -29,12 +29,12 @@ export class KeyedSemaphore {
   }
 
   /** Runs `work` while holding a permit of the key. */
-  async run<Value>(key: string, work: () => Promise<Value>): Promise<Value> {
-    try {
-      return await this.#semaphoreOf(key).run(work)
-    } finally {
-      this.#evictIfFree(key)
-    }
+  run<Value>(key: string, work: () => Promise<Value>): Promise<Value> {
+    // Simulated traces depend on the microtask in which the permit is released, and so on this `await`.
+    const running = this.#semaphoreOf(key).run(async () => await work())
+    const evict = (): void => this.#evictIfFree(key)
+    running.then(evict, evict)
+    return running
   }
 
   #semaphoreOf(key: string): Semaphore {
