@@ -41,13 +41,13 @@ const within: Readonly<Record<string, Readonly<Record<string, readonly string[]>
   raft: { core: [], store: ['core'] },
   tx: {
     core: [],
-    sql: ['core'],
-    log: ['core', 'sql'],
-    xa: ['core', 'sql'],
-    at: ['core', 'sql'],
-    tcc: ['core', 'sql'],
+    local: ['core'],
+    log: ['core', 'local'],
+    xa: ['core', 'local'],
+    at: ['core', 'local'],
+    tcc: ['core', 'local'],
     saga: ['core', 'log', 'tcc'],
-    outbox: ['core', 'sql', 'tcc', 'saga'],
+    outbox: ['core', 'local', 'tcc', 'saga'],
   },
 }
 

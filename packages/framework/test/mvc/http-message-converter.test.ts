@@ -1,7 +1,7 @@
 import { negotiate } from '@lockstep/patterns/behavioral/content-negotiation'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type HttpMessageConverter, written } from '../../src/mvc/http-message-converter.ts'
+import { type HttpMessageConverter, serialize } from '../../src/mvc/http-message-converter.ts'
 import { ResponseStatusError } from '../../src/mvc/index.ts'
 
 const types = ['text/plain', 'text/csv', 'application/json']
@@ -15,7 +15,7 @@ const converterOf = (mediaType: string): HttpMessageConverter => ({
 
 function chosenOf(accept: string | undefined, offers: readonly string[]): unknown {
   try {
-    return written(7, accept, offers.map(converterOf)).body
+    return serialize(7, accept, offers.map(converterOf)).body
   } catch (error) {
     return error instanceof ResponseStatusError ? error.status : error
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lockingReadIn } from '../../src/at/autocommit/locking-read.ts'
 import { targetOf } from '../../src/at/autocommit/statement-reach.ts'
-import { checkedReading } from '../../src/at/postgres/global-lock-check.ts'
+import { withGlobalLockCheck } from '../../src/at/postgres/global-lock-check.ts'
 import { lockingSelectIn } from '../../src/at/postgres/locking-select.ts'
 import { sqliteEngine } from '../../src/at/sqlite/sqlite-engine.ts'
 
@@ -30,7 +30,7 @@ test('a prepared statement gets another name, because it has another text', asyn
   const connection = { query: async (sql) => ({ rows: [], count: sent.push(sql) }) }
   const own = { query: async () => ({ rows: [{ json: '{"alias":"a","key":["id"]}' }] }) }
   const config = { name: 'mine', text: 'select * from a for update' }
-  await (await checkedReading({ connection, own }, [config]))()
+  await (await withGlobalLockCheck({ connection, own }, [config]))()
   expect(sent.at(-1)).toEqual({
     name: 'mine checked',
     text: 'select lockstep.check_row(a.tableoid, row(a.id)) as lockstep_checked, * from a for update',

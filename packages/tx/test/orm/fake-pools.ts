@@ -1,9 +1,9 @@
 /** Pools that never connect. They note where each statement went, and what became of each connection. */
+import { textIn } from '@lockstep/drivers/internal'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { onTestFinished } from 'vitest'
 import { Coordinator } from '../../src/index.ts'
-import { textIn } from '../../src/sql/query-forms.ts'
 import { MemoryLog, MemoryResource } from '../memory-resource.ts'
 
 /** Calls a function of a client, and resolves with the arguments of its callback. */
