@@ -1,4 +1,4 @@
-/** What only Lockstep's own packages need. It may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { RedisCheck } from './redis/redis-check.ts'
 export {
   evictionRisk,
@@ -9,8 +9,11 @@ export {
   type ServerRisk,
 } from './server-risks.ts'
 export { checkSqlServer, DurableSql } from './sql/durable-sql.ts'
+export { backendOf, handshakeIdOf, hasPooler, isProxied, sharesBackends } from './sql/pooler.ts'
 export { forcedFlush, unflushedSequence } from './sql/postgres-flush.ts'
+export { afterPin } from './sql/postgres-pin.ts'
+export { inFormOf, textIn, withForms } from './sql/query-forms.ts'
 export { withReserve } from './sql/reserve.ts'
-export { isStandIn, ownDriver, standingInFor } from './sql/stand-in.ts'
+export { isClientProxy, unwrappedDriver, markAsProxyOf } from './sql/client-proxy.ts'
 export { tableRisks } from './sql/table-risks.ts'
 export { haveDifferentClients } from './sql/common-driver.ts'

@@ -1,19 +1,20 @@
 import { setAlarm, systemClock } from '@lockstep/process'
+import { platform } from '@lockstep/process/internal'
 import { DriverError } from '../driver-error.ts'
 import { hasMethods } from '../methods.ts'
 import type { NodeBuffer, NodeZooKeeperClient, NodeZooKeeperSession } from './client.ts'
 import { stopConnecting } from './connection-manager.ts'
-import { Creation } from './creation.ts'
+import { ZnodeCreator } from './znode-creator.ts'
 import type { ZooKeeperDriver, ZooKeeperSession } from './port.ts'
 import { ZooKeeperRequests } from './requests.ts'
 
-/** What a package takes as a ZooKeeper: a driver, or the connected client that a program already has. */
+/** A ZooKeeper argument: a driver, or the application's connected client. */
 export type ZooKeeperClient = ZooKeeperDriver | NodeZooKeeperClient
 
 const [ephemeral, ephemeralSequential] = [1, 3]
 
 /** The client runs only in Node. It takes and returns buffers, whose `toString` reads UTF-8. */
-const platform = globalThis as unknown as { readonly Buffer: { from(text: string): NodeBuffer } }
+const bufferOf = (text: string): NodeBuffer => platform.Buffer?.from(text) as NodeBuffer
 
 const drivers = new WeakMap<object, ZooKeeperDriver>()
 
@@ -37,8 +38,8 @@ export function zooKeeperDriver(given: ZooKeeperClient): ZooKeeperDriver {
 }
 
 /**
- * Connects a new client of `node-zookeeper-client`, and closes it at the end of its session. Requests wait.
- * The session gives `acl` to each znode that it creates.
+ * Connects a new client of `node-zookeeper-client`, and closes it at the end of its session. Requests wait
+ * for the connection. The session gives `acl` to each znode that it creates.
  */
 export function openZooKeeperSession(
   client: NodeZooKeeperSession,
@@ -59,8 +60,7 @@ export function openZooKeeperSession(
       const { ephemeralOwner } = (stat ?? {}) as { readonly ephemeralOwner?: Uint8Array }
       return ephemeralOwner?.some((byte) => byte !== 0) ?? false
     },
-    write: (path, text) =>
-      requests.ask((done) => client.setData(path, platform.Buffer.from(text), done)),
+    write: (path, text) => requests.ask((done) => client.setData(path, bufferOf(text), done)),
     watch: async (path, changed) =>
       textOf(await requests.ask((done) => client.getData(path, changed, done))),
     close: () => requests.end(),
@@ -72,13 +72,12 @@ function driverOf(
   requests: ZooKeeperRequests,
   acl?: readonly object[],
 ): ZooKeeperDriver {
-  const creation = new Creation(client, requests, acl)
+  const creator = new ZnodeCreator(client, requests, acl)
   return {
     sessionMs: () => client.getSessionTimeout(),
-    createEphemeralSequential: (path) => creation.create(path, ephemeralSequential),
-    createEphemeral: async (path) => void (await creation.create(path, ephemeral)),
-    ensure: (path, text) =>
-      creation.ensure(path, text === undefined ? [] : [platform.Buffer.from(text)]),
+    createEphemeralSequential: (path) => creator.create(path, ephemeralSequential),
+    createEphemeral: async (path) => void (await creator.create(path, ephemeral)),
+    ensure: (path, text) => creator.ensure(path, text === undefined ? [] : [bufferOf(text)]),
     children: (path) => requests.ask((done) => client.getChildren(path, done)),
     async exists(path) {
       const stat = await requests.ifThere((done) => client.exists(path, done))
@@ -89,7 +88,7 @@ function driverOf(
     async writeIf(guard, path, text) {
       const transaction = client.transaction()
       transaction.check(guard)
-      transaction.setData(path, platform.Buffer.from(text))
+      transaction.setData(path, bufferOf(text))
       const isWritten = await requests.ifThere<true>((done) =>
         transaction.commit((error) => done(error, true)),
       )
@@ -102,10 +101,7 @@ function textOf(data: NodeBuffer | undefined): string {
   return data?.toString() ?? ''
 }
 
-/**
- * A session that had no connection for its whole time is given up. A ZooKeeper that has lost its data
- * would never say that the session has expired.
- */
+/** Abandons a session after a full timeout offline, because a ZooKeeper that lost its data never expires it. */
 function keepConnected(client: NodeZooKeeperSession, requests: ZooKeeperRequests): void {
   const end = (): void => requests.end()
   /** Set while there is no connection. */

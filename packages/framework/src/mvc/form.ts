@@ -1,3 +1,4 @@
+import { platform } from '@lockstep/process/internal'
 import { decoderOf } from './charset.ts'
 import { ResponseStatusError } from './response-status-error.ts'
 import type { WebRequest } from './web-request.ts'
@@ -5,14 +6,6 @@ import type { WebRequest } from './web-request.ts'
 const formTypes = /^\s*(?:application\/x-www-form-urlencoded|(multipart)\/form-data)\s*(?:;|$)/i
 
 type Field = readonly [name: string, value: unknown]
-
-const platform = globalThis as unknown as {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
-  readonly Response: new (
-    body: Uint8Array,
-    init: { readonly headers: Readonly<Record<string, string>> },
-  ) => { formData(): Promise<Iterable<Field>> }
-}
 
 /** The fields of a form by name. A repeated field is an array, and an upload is a `File`. */
 export async function formOf(request: WebRequest): Promise<Readonly<Record<string, unknown>>> {
@@ -35,7 +28,7 @@ export async function formOf(request: WebRequest): Promise<Readonly<Record<strin
   )
 }
 
-/** The platform's parser knows only UTF-8, and replaces other bytes without an error. */
+/** The platform's parser knows only UTF-8, and replaces invalid bytes silently. */
 function urlEncoded(body: Uint8Array, type: string): readonly Field[] {
   const decoder = decoderOf(type)
   const textOf = (part: string): string => {
@@ -64,7 +57,7 @@ async function multipartOf(body: Uint8Array, type: string): Promise<readonly Fie
   const hasReplacement = fields
     .flat()
     .some((one) => typeof one === 'string' && one.includes('\ufffd'))
-  // The parser puts U+FFFD for other bytes. A client may also have sent that character.
+  // The parser substitutes U+FFFD for invalid bytes. A client may also have sent that character.
   if (hasReplacement && !asCharacters(body).includes('\xef\xbf\xbd')) {
     throw new ResponseStatusError(400, 'a field of the form is not UTF-8')
   }

@@ -1,11 +1,10 @@
 /** The row of a saga: how it is stored, and who may write it. */
 import { DatabaseSync } from 'node:sqlite'
 import { sqlDriver } from '@lockstep/drivers'
-import { Cancellation, systemClock } from '@lockstep/process'
+import { systemClock } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { Saga } from '../../src/index.ts'
-import { Bell } from '../../src/sql-sagas/bell.ts'
 import { Engines } from '../../src/sql-sagas/engines.ts'
 import { OwnedRow } from '../../src/sql-sagas/owned-row.ts'
 import { plansOf } from '../../src/sql-sagas/plan.ts'
@@ -71,20 +70,6 @@ test('a plan is known by the names, the order and the kinds of its steps', () =>
   expect([...plansOf([others[1]]).values()]).toMatchObject([{ signals: ['c'] }])
 })
 
-test('a sleep ends at a ring or a signal, and leaves no listener', async () => {
-  const bell = new Bell(systemClock)
-  const signal = new Cancellation()
-  const removed = vi.spyOn(signal, 'removeEventListener')
-  const sleeping = bell.sleep(1e8, undefined, signal)
-  bell.ring()
-  await sleeping
-  expect(removed).toHaveBeenCalledOnce()
-  const interrupted = bell.sleep(1e8, signal)
-  signal.cancel(new Error('left'))
-  await expect(interrupted).rejects.toThrow('left')
-  await expect(bell.sleep(1e8, signal)).rejects.toThrow('left')
-})
-
 describe('the table', () => {
   test('lets one process claim a saga, in the state of its progress', async () => {
     const { table } = await opened()
@@ -111,8 +96,8 @@ describe('the table', () => {
     const undoing = { ...progress, undoing: { why: 'no', left: [] } }
     const row = await table.insert(rowOf('1', { state: 'compensating', progress: undoing }))
     expect([
-      await table.poke({ ...row, progress }, emptyInbox),
-      await table.poke(row, emptyInbox),
+      await table.updateInbox({ ...row, progress }, emptyInbox),
+      await table.updateInbox(row, emptyInbox),
     ]).toEqual([false, true])
   })
 

@@ -1,0 +1,86 @@
+import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
+import { type Milliseconds, orAborted } from '@lockstep/process'
+import { connectionTo, within } from '../connection.ts'
+import { driverOf } from '../client-checks.ts'
+import { refuseEnding } from '../ending-statements.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
+import { asRowLocked, guardedTable, guardWrites, withGuards } from './global-locks.ts'
+import { StatementGuard } from '../statement-guard.ts'
+
+/** Runs statements of one transaction in SQLite. */
+export interface SqliteSession {
+  /** Runs one statement. A `?` stands for each value. A change has rows only with `RETURNING`. */
+  query(
+    sql: string,
+    values?: readonly unknown[],
+  ): Promise<{ readonly rows: readonly Readonly<Record<string, unknown>>[] }>
+}
+
+const dialect: SqlDialect = {
+  now: 'unixepoch()',
+  name: 'text',
+  counter: 'integer',
+  text: 'text',
+  // Each transaction locks the whole database.
+  forUpdate: '',
+  unlessExists: (key) => `on conflict (${key}) do nothing`,
+}
+
+/** Local transactions in SQLite. A client is one connection, so the transactions are serialized. */
+export class SqliteTransactions implements SqlDatabase<SqliteSession> {
+  readonly dialect: SqlDialect = dialect
+  /** @internal */
+  readonly builtOn: SqlDriver
+
+  constructor(client: SqliteClient | SqlDriver) {
+    this.builtOn = driverOf(client, 'sqlite')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.builtOn.create(sql)
+  }
+
+  transaction<Value>(
+    timeoutMs: Milliseconds,
+    work: (session: SqliteSession, run: Statement) => Promise<Value>,
+    { branch, heard, isAt = false }: LocalUse = {},
+  ): Promise<Value> {
+    return within(branch ?? { timeoutMs }, async (deadline) => {
+      const connection = await connectionTo(this.builtOn, deadline, branch)
+      const guard = new StatementGuard()
+      const run: Statement = async (sql, values) =>
+        (await guard.run(() => connection.query(sql, values?.map(String)))).rows
+      let isGuarded: boolean | undefined = isAt ? false : undefined
+      const session: SqliteSession = {
+        query: async (sql, values) => {
+          heard?.(sql)
+          const { rows } = await guard.run(async () => {
+            refuseEnding(sql, 'sqlite')
+            isGuarded ??= await guardWrites(connection, branch?.id)
+            const execute = (): ReturnType<typeof connection.execute> =>
+              connection.execute(sql, values as readonly SqlValue[]).catch(asRowLocked)
+            return await (isGuarded ? withGuards(connection, sql, execute) : execute())
+          })
+          return { rows }
+        },
+      }
+      let hasBegun = false
+      try {
+        await connection.query('begin immediate')
+        hasBegun = true
+        const value = await orAborted(work(session, run), deadline)
+        guard.closeForCommit()
+        if (isGuarded) await connection.query(`delete from ${guardedTable}`)
+        await connection.query('commit')
+        return value
+      } catch (error) {
+        guard.close()
+        // After some errors SQLite has rolled back already.
+        if (hasBegun) await connection.query('rollback').catch(() => undefined)
+        throw error
+      } finally {
+        connection.release()
+      }
+    })
+  }
+}
