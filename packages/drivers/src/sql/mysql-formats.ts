@@ -1,3 +1,4 @@
+import { platform } from '@lockstep/process/internal'
 import type { Row, SqlResult } from './port.ts'
 
 /** Rows or a header, and the descriptions of the columns. */
@@ -6,7 +7,7 @@ export type MysqlReply = readonly [result: unknown, ...rest: unknown[]]
 /** The result of a statement without rows. */
 interface Header {
   readonly affectedRows: number
-  /** Text if a number would be rounded. */
+  /** A string if a number would lose precision. */
   readonly insertId: number | string
   readonly info?: string
   readonly serverStatus?: number
@@ -17,7 +18,7 @@ interface Field {
   readonly table: string
 }
 
-/** The rows as the client made them. */
+/** Keeps the rows in the client's format. */
 export function resultOf([result]: MysqlReply): SqlResult {
   if (Array.isArray(result)) return { rows: result, insertId: '', changed: result.length }
   const { affectedRows, insertId, info = '' } = result as Header
@@ -55,10 +56,6 @@ function plainRow(row: Row, fields: readonly Field[]): Row {
 
 function isNest(value: unknown): value is Row {
   return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
-}
-
-const platform = globalThis as unknown as {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { SqlClient, SqlDialect, SqlResult } from '@lockstep/drivers'
-import { ownDriver } from '@lockstep/drivers/internal'
-import { LockError, storeFailure } from '../lock-error.ts'
-import type { Lock } from '../locks.ts'
-import { mayPass } from '../rules.ts'
+import { unwrappedDriver } from '@lockstep/drivers/internal'
+import { LockError, storeFailure } from '../core/lock-error.ts'
+import type { Lock } from '../core/locks.ts'
+import { mayPass } from '../core/rules.ts'
 import { savepointIn, type TransactionSession } from './savepoint.ts'
 
 /** The statements of one dialect. */
@@ -53,7 +53,7 @@ const statements: Readonly<Record<SqlDialect, Statements>> = {
 
 /** Creates the table `lock_fences`, which keeps the highest token of each resource. */
 export async function createSqlFence(database: SqlClient): Promise<void> {
-  const driver = ownDriver(database)
+  const driver = unwrappedDriver(database)
   await run(driver.create(statements[driver.dialect].create), 'the table of fences was not created')
 }
 

@@ -6,9 +6,9 @@ import {
   type Reply,
   withFact,
 } from '@lockstep/process'
-import { whenUnlocked } from '../sql/lock-wait.ts'
+import { whenUnlocked } from '../local/lock-wait.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { provenEnd, type XidRules, type XidSource } from '../sql/xid-rules.ts'
+import { provenEnd, type XidRules, type XidSource } from '../local/xid-rules.ts'
 import { bankLabel, english } from './english.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 

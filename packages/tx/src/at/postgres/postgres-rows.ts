@@ -1,4 +1,4 @@
-import { jsonRows, type OwnStatements } from '../../sql/postgres/postgres-client.ts'
+import { jsonRows, type OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { type Image, type RowChange, rowsMax } from '../row-change.ts'
 
 /** A column, with its name quoted where it needs that. */
@@ -9,7 +9,7 @@ interface Column {
   readonly isGenerated: boolean
   /** It is computed when it is read, so a trigger sees null. */
   readonly isVirtual: boolean
-  /** It gets a value only when the row appears. */
+  /** An identity column, which can be set only on insert. */
   readonly isFixed: boolean
 }
 
@@ -52,7 +52,7 @@ export interface Child {
   readonly key: string
 }
 
-/** A change, with what finds its row. */
+/** A change, with an image that identifies its row. */
 export interface UndoRecord extends RowChange {
   /** Any image that the row has had. Only its key is used. */
   readonly sample: string
@@ -79,7 +79,7 @@ export class PostgresRows {
     this.#connection = connection
   }
 
-  /** Locks the rows of these changes, and returns how each one stands now. */
+  /** Locks the rows of these changes, and returns their current images. */
   async lock(changes: readonly UndoRecord[]): Promise<ReadonlyMap<UndoRecord, Image>> {
     const images = new Map<UndoRecord, Image>()
     for (const [table, own] of byTable(changes)) {
@@ -96,8 +96,8 @@ export class PostgresRows {
   }
 
   /**
-   * Carries out all writes in one statement. PostgreSQL checks foreign keys at the end of a statement,
-   * so the rows may refer to each other in any way. No row comes twice.
+   * Applies all writes in one statement. PostgreSQL checks foreign keys at the end of a statement, so the
+   * rows may refer to each other in any way. No row comes twice.
    */
   async write(writes: readonly RowWrite[]): Promise<void> {
     const steps: string[] = []
@@ -116,10 +116,7 @@ export class PostgresRows {
     if (steps.length > 0) await this.#connection.query(`with ${steps.join(', ')} select`, values)
   }
 
-  /**
-   * The rows that deleting these rows would delete or change. Of each foreign key it returns at most one
-   * more than a branch can have changed.
-   */
+  /** The rows that deleting these would cascade to: at most `rowsMax + 1` for each foreign key. */
   async childrenOf(parents: readonly UndoRecord[]): Promise<readonly Child[]> {
     const children: Child[] = []
     for (const [table, own] of byTable(parents)) {

@@ -1,14 +1,14 @@
-import { ownerSetting } from '../../sql/postgres/local-transaction.ts'
+import { ownerSetting } from '../../local/postgres/local-transaction.ts'
 
 /** Errors of our functions in the database, by their SQLSTATE. */
 export const sqlStates = {
   /** Another transaction has changed the row, and has not ended. */
   locked: 'LS001',
-  /** What the statement does cannot be undone. */
+  /** The statement cannot be undone. */
   final: 'LS002',
 } as const
 
-/** The trigger that notes changes. A table with it is ready for AT. */
+/** The trigger that records changes. A table with it is ready for AT. */
 export const triggerName = 'lockstep_change'
 
 /** Why a table with row level security is refused. */
@@ -16,10 +16,7 @@ export function hiddenRows(table: string, role: string): string {
   return `row level security of ${table} could hide rows from a rollback by ${role}. Use XA for this table, or a role with BYPASSRLS`
 }
 
-/**
- * Settings under which equal rows have equal images, and an image becomes the same row again. The
- * program's own settings do not matter.
- */
+/** Settings under which equal rows have equal images that round-trip, whatever the application's settings. */
 export const imageSettings: readonly string[] = [
   "datestyle = 'ISO, YMD'",
   "intervalstyle = 'postgres'",
@@ -37,13 +34,12 @@ export const withImageSettings: string = imageSettings.map((one) => `set ${one}`
 /**
  * The tables and functions that every database with AT needs.
  *
- * A row of `branch` is a part that has committed in this database and waits for the decision. If
- * `undone_at` is set, the part was rolled back: a local transaction that comes later finds the row,
- * and cannot commit.
+ * A row of `branch` is a branch that has committed in this database and waits for the decision. If
+ * `undone_at` is set, the branch was rolled back: a local transaction that comes later finds the row, and
+ * cannot commit.
  *
- * A row of `change` is the undo record of one row, and its global lock at the same time. Two
- * transactions cannot note the same row at the same moment, because the database lets only one of
- * them change it.
+ * A row of `change` is the undo record of one row, and its global lock at the same time. Two transactions
+ * cannot record the same row at the same moment, because the database lets only one of them change it.
  */
 export const schema: string = `
 create schema if not exists lockstep;

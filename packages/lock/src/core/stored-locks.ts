@@ -1,0 +1,181 @@
+/**
+ * Locks over any store.
+ *
+ * The store grants a lock for a time, and gives each grant a higher token. The client does the rest: it waits
+ * for its turn, renews the lock while the holder works, and tells the holder of a loss.
+ *
+ * The guarantee: at every moment at most one holder sees `isHeld()` return true, or as many as all of them
+ * allow. This needs a store that loses no lock, and clocks whose rates differ by less than 1 %. A holder that
+ * was paused can still send a write after expiry. Only the token stops that write, at the resource
+ * (Kleppmann, 'How to do distributed locking', 2016).
+ */
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  type Randomness,
+  systemClock,
+  systemRandomness,
+} from '@lockstep/process'
+import { option } from '@lockstep/process/async'
+import { KeyedSemaphore } from '@lockstep/process/internal'
+import { Acquisition, type ClientContext } from './acquisition.ts'
+import { checkedClient, checkedHoldersMax, checkedResource, checkedTtl } from './claim.ts'
+import { LockHandle } from './held-lock.ts'
+import { Subscription } from './subscription.ts'
+import { closedError } from './lock-error.ts'
+import type { LockClaim, LockStore } from './lock-store.ts'
+import type { AcquireOptions, Holder, Lock, LockOptions, Locks } from './locks.ts'
+import { anyDuration, checkLockOptions } from './options.ts'
+import { type LockRules, soundLock } from './rules.ts'
+import { StoreRequests } from './store-requests.ts'
+import { Waiters } from './waiters.ts'
+
+/** The options that locks of every store have. */
+export interface ClientOptions {
+  /** The timeout of each store request. 2 s by default. */
+  readonly answerMs?: Milliseconds
+  /** Default: the system clock. */
+  readonly clock?: InterruptibleClock
+  /**
+   * The name by which `holderOf` and elections show this client. It is only a label: clients with the
+   * same name still exclude each other. Default: a random UUID.
+   */
+  readonly client?: string
+  /** The source of this client's unique ID. Default: the platform's secure source. Simulations pass their own. */
+  readonly randomness?: Randomness
+}
+
+/** The options of `storedLocks`. */
+export interface StoredLocksOptions extends ClientOptions {
+  readonly store: LockStore
+}
+
+const defaultTtlMs: Milliseconds = 10_000
+const defaultRequestTimeoutMs: Milliseconds = 2_000
+const defaultWaitersMax = 32
+
+/** Only clients with the same name must differ in these random bytes. */
+const instanceBytes = 8
+
+type Work<Result> = (lock: Lock) => Promise<Result>
+
+/** Creates locks on a custom store. */
+export function storedLocks(options: StoredLocksOptions): Locks & AsyncDisposable {
+  return new StoredLocks(options)
+}
+
+/** Locks that are kept in a `LockStore`. */
+export class StoredLocks implements Locks {
+  readonly #store: LockStore
+  readonly #rules: LockRules
+  readonly #name: string
+  /** Differs between any two objects, also in two incarnations of one process. */
+  readonly #instance: string
+  readonly #client: ClientContext
+  /** The acquisitions in flight, each until it has its lock or has left the store. */
+  readonly #open = new Map<Acquisition, Promise<unknown>>()
+  #holders = 0
+
+  constructor(options: StoredLocksOptions, rules: LockRules = soundLock) {
+    checkLockOptions(options, {
+      store: option.required(option.having('ask')),
+      answerMs: anyDuration,
+      clock: option.having('elapsed', 'sleep'),
+      client: option.text,
+      randomness: option.having('draw'),
+    })
+    const {
+      store,
+      clock = systemClock,
+      answerMs = defaultRequestTimeoutMs,
+      randomness = systemRandomness,
+    } = options
+    this.#store = store
+    this.#rules = rules
+    this.#name = checkedClient(options.client ?? drawUuid(randomness))
+    this.#instance = drawDigits(randomness, instanceBytes)
+    const waiters = new Waiters(clock)
+    this.#client = {
+      requests: new StoreRequests(store, clock, answerMs, rules),
+      localQueues: new KeyedSemaphore(store.waitersMax ?? defaultWaitersMax),
+      waiters,
+      subscription: new Subscription(store, this.#name, waiters, clock),
+    }
+  }
+
+  async acquire(resource: string, options: AcquireOptions = {}): Promise<Lock> {
+    const { within } = options
+    if (within instanceof LockHandle && within.resource === resource) {
+      options.signal?.throwIfAborted()
+      return within.held.enterAgain(checkedHoldersMax(options.holdersMax ?? 1))
+    }
+    return (await this.#run(resource, options, (call) => call.wait(options.waitMs))).enter()
+  }
+
+  async tryAcquire(resource: string, options: LockOptions = {}): Promise<Lock | undefined> {
+    return (await this.#run(resource, options, (call) => call.try()))?.enter()
+  }
+
+  async using<Result>(
+    resource: string,
+    ...rest: [Work<Result>] | [AcquireOptions, Work<Result>]
+  ): Promise<Result> {
+    const [options, work] = rest.length === 1 ? [{}, ...rest] : rest
+    const lock = await this.acquire(resource, options)
+    try {
+      return await work(lock)
+    } finally {
+      await lock.release()
+    }
+  }
+
+  async holderOf(resource: string): Promise<Holder | undefined> {
+    return this.#client.requests.holderOf(checkedResource(resource))
+  }
+
+  async close(): Promise<void> {
+    const { requests, subscription, waiters } = this.#client
+    requests.closed.cancel(closedError())
+    subscription.end()
+    waiters.wakeAll()
+    // The application may close its connection next. Without a session, its queue entries would remain.
+    const open = this.#store.hasSessions === true ? [] : [...this.#open.values()]
+    await Promise.all([this.#store.close(), ...open])
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close()
+  }
+
+  #claim(resource: string, { ttlMs = defaultTtlMs, holdersMax = 1 }: LockOptions): LockClaim {
+    return {
+      resource: checkedResource(resource),
+      holder: this.#rules.holderName(this.#name, this.#instance, ++this.#holders),
+      ttlMs: checkedTtl(ttlMs),
+      holdersMax: checkedHoldersMax(holdersMax),
+    }
+  }
+
+  #run<Result>(
+    resource: string,
+    options: LockOptions,
+    work: (call: Acquisition) => Promise<Result>,
+  ): Promise<Result> {
+    const call = new Acquisition(this.#client, () => this.#claim(resource, options), options.signal)
+    const working = work(call)
+    const forget = (): boolean => this.#open.delete(call)
+    this.#open.set(call, working.catch(() => call.leaving).then(forget))
+    return working
+  }
+}
+
+/** A UUID of version 4. */
+function drawUuid(randomness: Randomness): string {
+  return drawDigits(randomness, 15).replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-8$4-')
+}
+
+function drawDigits(randomness: Randomness, byteCount: number): string {
+  const bytes = new Uint8Array(byteCount)
+  randomness.draw(bytes)
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+}

@@ -1,0 +1,65 @@
+import type { SqlDriver } from '@lockstep/drivers'
+import { textIn } from '@lockstep/drivers/internal'
+import { type Milliseconds, orAborted } from '@lockstep/process'
+import { within } from '../connection.ts'
+import { driverOf } from '../client-checks.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
+import { LocalTransaction } from './local-transaction.ts'
+import type { PostgresConnection, PostgresSession, PostgresSource } from './postgres-client.ts'
+
+const dialect: SqlDialect = {
+  now: 'extract(epoch from now())::bigint',
+  name: 'text',
+  counter: 'bigint generated always as identity',
+  text: 'text',
+  forUpdate: 'for update',
+  unlessExists: (key) => `on conflict (${key}) do nothing`,
+}
+
+/** Local transactions in PostgreSQL. */
+export class PostgresTransactions<Connection extends PostgresConnection = PostgresConnection>
+  implements SqlDatabase<PostgresSession<Connection>>
+{
+  readonly dialect: SqlDialect = dialect
+  /** @internal */
+  readonly builtOn: SqlDriver<Connection>
+
+  constructor(database: PostgresSource<Connection>) {
+    this.builtOn = driverOf(database, 'postgres')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.builtOn.create(sql)
+  }
+
+  transaction<Value>(
+    timeoutMs: Milliseconds,
+    work: (session: PostgresSession<Connection>, run: Statement) => Promise<Value>,
+    { branch, heard }: LocalUse = {},
+  ): Promise<Value> {
+    const id = 'the local transaction of this session'
+    return within(branch ?? { timeoutMs }, async (deadline) => {
+      const local = await LocalTransaction.begin(this.builtOn, deadline, { id, timeoutMs, branch })
+      const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
+        heard?.(textIn(statement))
+        return local.run(...statement)
+      }
+      const run: Statement = async (text, values) => {
+        if (local.isEnded) throw local.endedError()
+        let number = 0
+        const numbered = text.replaceAll('?', () => `$${++number}`)
+        return (await local.own.query(numbered, values?.map(String))).rows
+      }
+      try {
+        const session = { query: query as Connection['query'] }
+        const value = await orAborted(work(session, run), deadline)
+        local.close()
+        await local.end('commit', 'COMMIT')
+        return value
+      } catch (error) {
+        await local.rollback()
+        throw error
+      }
+    })
+  }
+}
