@@ -28,6 +28,6 @@ const start = { connect: (first === undefined ? early : whenIdle)(connect), load
 // Whoever needs these parts imports them again, and reports a failure.
 void Promise.allSettled([
   language === 'zh' && import('../texts/zh.ts'),
-  language === 'zh' && first === undefined && import('../texts/phrasebook.ts'),
+  language === 'zh' && first === undefined && import('../session/phrasebook.ts'),
 ])
 void import('./main.tsx').then(({ show }) => show(start, first))

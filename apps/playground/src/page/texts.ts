@@ -73,6 +73,6 @@ export async function speak(next: Language): Promise<void> {
 
 /** Downloads the phrasebook. */
 export async function loadPhrases(): Promise<void> {
-  phrasebookWith = (await import('../texts/phrasebook.ts')).phrasebookWith
+  phrasebookWith = (await import('../session/phrasebook.ts')).phrasebookWith
   if (phrasebook() === undefined) setPhrasebook(phrasebookWith(phrases))
 }

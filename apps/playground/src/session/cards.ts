@@ -1,6 +1,6 @@
 import { type AreaWords, commonTranslationsZh, type Lab } from '@lockstep/sim'
 import type { TracedArea } from '../areas.ts'
-import { tracedZh } from '../texts/zh-traced.ts'
+import { tracedZh } from '../traced/zh.ts'
 import type { ExperimentCard, Language, SimulatedCard, TracedCard } from './protocol.ts'
 
 /** The experiments of all areas, as a page lists them. */

@@ -7,8 +7,8 @@ import {
   ScenarioError,
   Speaker,
 } from '@lockstep/sim'
-import { phrasebookWith } from '../texts/phrasebook.ts'
-import { sessionZh } from '../texts/zh-session.ts'
+import { phrasebookWith } from './phrasebook.ts'
+import { sessionZh } from './zh.ts'
 import type { FromSession, Wording } from './protocol.ts'
 
 /** Adds the Chinese of a fact to its English text. `words` are the lab's Chinese words. */

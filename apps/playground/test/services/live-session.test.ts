@@ -67,7 +67,11 @@ describe('a live session', { timeout }, () => {
     await next
     const crash = page.rows.find(({ kind }) => kind === 'crash')
     const text = `Killed ${crash?.node}.`
-    expect(await page.answer(crashed)).toMatchObject({ type: 'done', text })
+    expect(await page.answer(crashed)).toMatchObject({
+      type: 'done',
+      text,
+      zh: expect.stringContaining('已强制结束'),
+    })
     const views = page.next('views')
     page.ask({ type: 'look', step: 0 })
     const down = (await views).nodes.filter(({ state }) => state === 'down')
@@ -156,7 +160,10 @@ describe('a live session', { timeout }, () => {
       expect(await change('remove', 'n9')).toMatchObject({ text: 'There is no node n9.' })
 
       const three = page.next('nodes')
-      expect(await change('remove', 'n4')).toMatchObject({ type: 'done' })
+      expect(await change('remove', 'n4')).toMatchObject({
+        type: 'done',
+        zh: expect.stringContaining('n4 已不是成员'),
+      })
       expect(await three).toMatchObject({ nodes: ['n1', 'n2', 'n3'] })
 
       // One of three voters is down, so removing another one would leave no majority.
@@ -215,6 +222,7 @@ describe('a live session', { timeout }, () => {
     expect(await page.answer(asked)).toMatchObject({
       type: 'refused',
       text: expect.stringContaining('There is no leader now'),
+      zh: expect.stringContaining('现在没有 Leader'),
     })
   })
 })

@@ -8,13 +8,16 @@ export function priceTable(probe: Probe): DataSource & { readonly box: () => Tra
   const written = new Map<object, unknown>()
   return {
     box: () => ({
-      id: 'database', title: 'Database',
-      note: 'table tea', noteId: 'table-tea',
+      id: 'database',
+      title: 'Database',
+      note: 'table tea',
+      noteId: 'table-tea',
       rows: [
         priceRow('price', committed),
         ...Array.from(written.values(), (price) => ({
           ...priceRow('price', price),
-          note: 'not committed', noteId: 'not-committed',
+          note: 'not committed',
+          noteId: 'not-committed',
         })),
       ],
     }),

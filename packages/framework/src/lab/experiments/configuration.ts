@@ -20,7 +20,8 @@ import { springNames } from '../spring-names.ts'
 
 function definitionsBox({ definitions }: DefaultBeanFactory): TracedBox {
   return {
-    id: 'bean-definitions', title: 'Bean definitions',
+    id: 'bean-definitions',
+    title: 'Bean definitions',
     rows: definitions.map(({ name, scope }) => ({ name, value: scope })),
   }
 }

@@ -91,7 +91,13 @@ export const initStrategies: TracedExperiment = {
     const servlet = new Servlet(beans, probe)
     probe.watch('servlet', servlet, ['init', 'initServletBean', 'onRefresh', 'initStrategies'])
     trace.showing(() => [
-      { id: 'nine-components', title: 'The nine components', note: 'beans are coloured', noteId: 'beans-coloured', rows: [...servlet.found] },
+      {
+        id: 'nine-components',
+        title: 'The nine components',
+        note: 'beans are coloured',
+        noteId: 'beans-coloured',
+        rows: [...servlet.found],
+      },
     ])
     servlet.init()
   },
