@@ -6,7 +6,7 @@ import { findProgram } from './find-program.ts'
 import { isAvailable } from './need.ts'
 import { temporaryDirectory } from './temporary.ts'
 
-/** A certificate with its key, as texts and as files. */
+/** A certificate with its key, as strings and as files. */
 export interface Certificate {
   readonly cert: string
   readonly key: string

@@ -1,4 +1,4 @@
-import { answers } from './answer.ts'
+import { probe } from './probe.ts'
 import { freePorts } from './free-ports.ts'
 import type { RunningServer } from './running-server.ts'
 import { type ServerKind, startServer, type StartOptions } from './start.ts'
@@ -60,7 +60,8 @@ export async function zooKeeperLeader(
   members: readonly RunningServer[],
 ): Promise<RunningServer | undefined> {
   for (const member of members) {
-    if (await answers(member.port, 'srvr', (heard) => heard.includes('Mode: leader'))) return member
+    if (await probe(member.port, 'srvr', (received) => received.includes('Mode: leader')))
+      return member
   }
   return undefined
 }

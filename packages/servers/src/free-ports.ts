@@ -3,12 +3,11 @@ import { createSocket } from 'node:dgram'
 import { createServer } from 'node:net'
 
 /**
- * Ports are chosen below 32,768. On Linux, the kernel gives the ports from there on to outgoing
- * connections.
+ * Ports are chosen below 32,768. On Linux, the ephemeral port range starts there.
  *
- * This matters while a server is down and its clients dial its port again and again:
+ * This matters while a server is down and its clients keep reconnecting:
  *
- * 1. The kernel gives one of these clients the port of the server as its own port.
+ * 1. The kernel gives one of these clients the server's port as its source port.
  * 2. The client connects to itself.
  * 3. The server cannot start again, because its port is in use.
  */
@@ -17,8 +16,8 @@ const highest = 32_767
 const attemptsMax = 100
 
 /**
- * Returns different TCP ports of the loopback address that are free now. No other call gets them while this
- * process lives, also not in another process.
+ * Returns distinct TCP ports of the loopback address that are free now. No other call gets them while this
+ * process lives, even in another process.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const ports: number[] = []

@@ -5,7 +5,7 @@ import { freePorts } from './free-ports.ts'
 import type { RunningServer } from './running-server.ts'
 import { ServerError } from './server-error.ts'
 import { type ProcessEnd, ServerProcess } from './server-process.ts'
-import type { ServerPlace, ServerProgram } from './server-program.ts'
+import type { ServerConfig, ServerProgram } from './server-program.ts'
 import { type TemporaryDirectory, temporaryDirectory } from './temporary.ts'
 
 const startWithinMs = 60_000
@@ -20,7 +20,7 @@ export class LocalServer implements RunningServer {
   readonly #name: string
   readonly #program: ServerProgram
   readonly #directory: TemporaryDirectory
-  #place: ServerPlace
+  #config: ServerConfig
   #process: ServerProcess | undefined
   #isStopped = false
 
@@ -28,27 +28,24 @@ export class LocalServer implements RunningServer {
     name: string,
     program: ServerProgram,
     directory: TemporaryDirectory,
-    settings: ServerPlace['settings'],
+    settings: ServerConfig['settings'],
   ) {
     this.#name = name
     this.#program = program
     this.#directory = directory
-    this.#place = { directory: directory.path, ports: [], settings }
+    this.#config = { directory: directory.path, ports: [], settings }
   }
 
-  /**
-   * Starts a server. Resolves when it answers. If it does not start, all its files and processes
-   * are removed.
-   */
+  /** Starts a server. Resolves when it is ready. If it does not start, all its files and processes are removed. */
   static async start(
     name: string,
     program: ServerProgram,
-    settings: ServerPlace['settings'] = {},
+    settings: ServerConfig['settings'] = {},
   ): Promise<LocalServer> {
     const directory = await temporaryDirectory(`lockstep-${name}-`)
     const server = new LocalServer(name, program, directory, settings)
     try {
-      await program.prepare?.(server.#place)
+      await program.prepare?.(server.#config)
       await server.#startOnFreePorts()
       return server
     } catch (error) {
@@ -63,7 +60,7 @@ export class LocalServer implements RunningServer {
   }
 
   get port(): number {
-    return this.#place.ports[0] ?? 0
+    return this.#config.ports[0] ?? 0
   }
 
   get url(): string {
@@ -114,7 +111,7 @@ export class LocalServer implements RunningServer {
    */
   async #startOnFreePorts(): Promise<void> {
     for (let tried = 1; ; tried++) {
-      this.#place = { ...this.#place, ports: await freePorts(this.#program.ports) }
+      this.#config = { ...this.#config, ports: await freePorts(this.#program.ports) }
       try {
         await this.#launch()
         return
@@ -125,7 +122,7 @@ export class LocalServer implements RunningServer {
   }
 
   async #launch(): Promise<void> {
-    const command = await this.#program.command(this.#place)
+    const command = await this.#program.command(this.#config)
     const launched = ServerProcess.launch({ ...command, log: this.#log })
     this.#process = launched
     let ended: ProcessEnd | undefined
@@ -134,7 +131,7 @@ export class LocalServer implements RunningServer {
     })
     const deadline = performance.now() + startWithinMs
     while (!(await this.#program.isUp(this.port))) {
-      if (ended !== undefined) throw this.#didNotStart(`it ended with ${told(ended)}`)
+      if (ended !== undefined) throw this.#didNotStart(`it ended with ${describeExit(ended)}`)
       if (performance.now() > deadline) {
         await launched.kill()
         throw this.#didNotStart(`it did not answer within ${startWithinMs / 1000} s`)
@@ -150,7 +147,7 @@ ${this.logTail()}`
   }
 }
 
-function told({ code, signal, error }: ProcessEnd): string {
+function describeExit({ code, signal, error }: ProcessEnd): string {
   if (error !== undefined) return error.message
   return signal === undefined ? `exit code ${code}` : signal
 }

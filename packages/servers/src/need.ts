@@ -2,15 +2,15 @@
  * Returns whether something that a test needs is on this machine.
  *
  * If it is missing, this prints the reason and the remedy, and the caller should skip its tests. If
- * `LOCKSTEP_REQUIRE` names the need, this throws instead. That variable is a list with commas.
+ * `LOCKSTEP_REQUIRE` lists it, this throws instead. That variable is comma-separated.
  */
 export function isAvailable(
   need: string,
-  isThere: boolean,
+  isPresent: boolean,
   remedy: string,
   required: string = process.env['LOCKSTEP_REQUIRE'] ?? '',
 ): boolean {
-  if (isThere) return true
+  if (isPresent) return true
   if (required.split(',').includes(need)) {
     throw new Error(`${need} is missing, but LOCKSTEP_REQUIRE names it. ${remedy}`)
   }

@@ -12,18 +12,14 @@ export interface RunningServer {
   readonly pid: number
   /** Returns the last lines of the server's log. */
   logTail(): string
-  /**
-   * Stops the server in good order and removes its data. Kills the server if this takes too long.
-   * You may call this more than once.
-   */
+  /** Stops the server gracefully and removes its data. Kills the server if this takes too long. Idempotent. */
   stop(): Promise<void>
   /** Kills the server and all its children at once (SIGKILL), like a crash. Its data stays. */
   kill(): Promise<void>
   /**
-   * Starts the server again with the same data and port. If it is running, it is first stopped in
-   * good order.
+   * Starts the server again with the same data and port. If it is running, it is first stopped gracefully.
    *
-   * Resolves when the server answers. Rejects with a `ServerError`.
+   * Resolves when the server is ready. Rejects with a `ServerError`.
    */
   restart(): Promise<void>
 }

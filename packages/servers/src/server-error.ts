@@ -1,6 +1,6 @@
 /**
- * Why there is no server: the program is not installed, the server did not answer, or it was
- * stopped for good.
+ * Why there is no server: the program is not installed, the server did not become ready, or it was stopped
+ * for good.
  */
 export type ServerErrorCode = 'not-installed' | 'did-not-start' | 'stopped'
 

@@ -3,11 +3,11 @@ import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs'
 import { atExit } from './at-exit.ts'
 import { findProgram } from './find-program.ts'
 
-/** Says which program to run. */
+/** A program to run. */
 export interface Command {
   readonly file: string
   readonly arguments: readonly string[]
-  /** Runs the program as another user, given by numbers. */
+  /** Runs the program with this uid and gid. */
   readonly user?: { readonly uid: number; readonly gid: number }
   /** The file to which the output is appended. Default: the output is dropped. */
   readonly log?: string
@@ -71,17 +71,14 @@ export class ServerProcess {
     return this.#hasEnded
   }
 
-  /**
-   * Asks the process to end and kills it after `patienceMs`. Also kills all children that it leaves
-   * behind.
-   */
-  async end(signal: NodeJS.Signals, patienceMs: number): Promise<void> {
+  /** Signals the process, and kills it after `timeoutMs`. Also kills all children that it leaves behind. */
+  async end(signal: NodeJS.Signals, timeoutMs: number): Promise<void> {
     if (this.#hasEnded) return
     const family = descendants(this.pid)
     this.#child.kill(signal)
-    const impatience = setTimeout(() => this.#child.kill('SIGKILL'), patienceMs)
+    const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), timeoutMs)
     await this.ended
-    clearTimeout(impatience)
+    clearTimeout(killTimer)
     killAll(family)
     await allGone(family)
   }
@@ -108,7 +105,7 @@ async function allGone(pids: readonly number[]): Promise<void> {
   }
 }
 
-/** Returns whether a process is running. A process that only waits to be reaped does not count. */
+/** Returns whether a process is running. A zombie does not count. */
 function isAlive(pid: number): boolean {
   return (statOf(pid)?.state ?? 'Z') !== 'Z'
 }
@@ -123,7 +120,7 @@ function killAll(pids: readonly number[]): void {
   }
 }
 
-/** Returns all descendants of a process. Empty if the system does not tell (only Linux does). */
+/** Returns all descendants of a process. Empty except on Linux. */
 function descendants(pid: number): readonly number[] {
   const children = new Map<number, number[]>()
   for (const name of processNames()) {

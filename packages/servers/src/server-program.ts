@@ -1,7 +1,7 @@
 import type { Command } from './server-process.ts'
 
 /** The directory, the ports and the settings of one server. */
-export interface ServerPlace {
+export interface ServerConfig {
   /** The directory for all files of the server. */
   readonly directory: string
   /** As many ports as the program needs. Clients use the first one. */
@@ -10,20 +10,20 @@ export interface ServerPlace {
   readonly settings: Readonly<Record<string, string>>
 }
 
-/** Says how to run one kind of server. */
+/** How to run one kind of server. */
 export interface ServerProgram {
   /** The number of ports that it listens on. */
   readonly ports: number
-  /** Says to people how to install it. */
+  /** Installation instructions for the user. */
   readonly remedy: string
-  /** The signal that stops the server in good order without waiting for its clients. */
+  /** The signal that stops the server gracefully, without waiting for its clients. */
   readonly stopSignal: NodeJS.Signals
   /** Returns the paths of all needed files. `undefined` stands for a missing one. */
   find(): readonly (string | undefined)[]
   /** Creates the data directory, once, before the first start. */
-  prepare?(place: ServerPlace): Promise<void>
-  command(place: ServerPlace): Promise<Command>
+  prepare?(config: ServerConfig): Promise<void>
+  command(config: ServerConfig): Promise<Command>
   url(port: number): string
-  /** Returns whether the server is answering clients now. */
+  /** Whether the server is ready for clients. */
   isUp(port: number): Promise<boolean>
 }

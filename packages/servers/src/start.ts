@@ -43,8 +43,8 @@ export function hasServer(kind: ServerKind): boolean {
 }
 
 /**
- * Starts a real server with its own data in a temporary directory. Resolves when the server
- * answers. Rejects with a `ServerError`.
+ * Starts a real server with its own data in a temporary directory. Resolves when the server is ready. Rejects
+ * with a `ServerError`.
  *
  * The caller must stop the server. The server does not outlive this process.
  */

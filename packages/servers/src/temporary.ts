@@ -24,7 +24,7 @@ export async function temporaryDirectory(prefix: string): Promise<TemporaryDirec
   }
 }
 
-/** Does something with a new directory, and removes it afterwards. */
+/** Runs `work` with a temporary directory, and removes it afterwards. */
 export async function inDirectory<Value>(
   work: (directory: string) => Promise<Value>,
 ): Promise<Value> {

@@ -5,7 +5,7 @@ export function isRoot(): boolean {
   return process.getuid?.() === 0
 }
 
-/** Returns the numbers of a user on this machine. Rejects if the user does not exist. */
+/** Returns the uid and gid of a user on this machine. Rejects if the user does not exist. */
 export async function userNamed(name: string): Promise<{ uid: number; gid: number }> {
   const [uid, gid] = await Promise.all(['-u', '-g'].map((which) => runToEnd('id', [which, name])))
   return { uid: Number(uid), gid: Number(gid) }

@@ -5,7 +5,7 @@ import {
   freePorts,
   hasOpenssl,
   hasServer,
-  openWay,
+  startTcpProxy,
   type RunningServer,
   selfSigned,
   type ServerKind,
@@ -125,13 +125,13 @@ describe.skipIf(!hasServer('redis'))('a command that holds a lock', () => {
     ((await redis.get(`lock:{${name}}`)) ?? '').split('\n').length - 1
 
   test('runs while nobody else has the lock, and waits through an outage', async () => {
-    const way = await openWay(server.port)
-    onTestFinished(() => way.close())
+    const proxy = await startTcpProxy(server.port)
+    onTestFinished(() => proxy.close())
     await using locks = redisLocks({ redis, answerMs: patience.timeout })
     const first = await locks.acquire('job', { ttlMs: 600_000 })
     const busy = locked(at('job', '--wait', '0'), 'exit 9')
     const waiting = locked(
-      ['job', '--at', `redis://127.0.0.1:${way.port}`, '--ttl', '4'],
+      ['job', '--at', `redis://127.0.0.1:${proxy.port}`, '--ttl', '4'],
       'echo has $LOCKSTEP_TOKEN; exit 9',
     )
     expect(await busy.finished).toMatchObject({
@@ -139,9 +139,9 @@ describe.skipIf(!hasServer('redis'))('a command that holds a lock', () => {
       stderr: expect.stringContaining('others held'),
     })
     await expect.poll(() => redis.pubsub('CHANNELS'), patience).toHaveLength(1)
-    way.cut()
+    proxy.cut()
     await first.release()
-    way.mend()
+    proxy.heal()
     const next = await waiting.finished
     expect(next).toMatchObject({ code: 9, stderr: '' })
     expect(numberIn(next.stdout)).toBeGreaterThan(first.token)

@@ -3,11 +3,11 @@ import { type ZooKeeperClient, zooKeeperDriver } from '@lockstep/drivers'
 import { systemClock } from '@lockstep/process'
 import {
   hasServer,
-  openWay,
+  startTcpProxy,
   type RunningServer,
   type ServerKind,
   startServer,
-  type Way,
+  type TcpProxy,
 } from '@lockstep/servers'
 import { ACL, createClient as createZooKeeperClient, Id, Permission } from 'node-zookeeper-client'
 import { createClient } from 'redis'
@@ -106,9 +106,9 @@ describe.skipIf(!hasServer('etcd'))('worker ids from etcd', () => {
 
 describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
   const served = serverOf('zookeeper')
-  let shield: Way
+  let shield: TcpProxy
   const zooKeeper = connectedTo(async () => {
-    shield = await openWay(served.server.port)
+    shield = await startTcpProxy(served.server.port)
     return connectedZooKeeper(`127.0.0.1:${shield.port}`)
   })
   afterAll(() => shield.close())
@@ -119,7 +119,7 @@ describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
   survivesRestarts(served, open, async () => {
     shield.cut()
     await restartKilled(served)
-    shield.mend()
+    shield.heal()
   })
 
   /** Takes a worker id as release a68699f5 does. */
@@ -179,48 +179,48 @@ describe.skipIf(!hasServer('zookeeper'))('worker ids from zookeeper', () => {
   })
 
   test.concurrent('a holder keeps its id although a new connection is never answered', async () => {
-    const way = await openWay(served.server.port)
-    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 16_000)
+    const proxy = await startTcpProxy(served.server.port)
+    const client = await connectedZooKeeper(`127.0.0.1:${proxy.port}`, 16_000)
     const held = (await at(`/w/${++opened}`, 1, client.it).lend()) as LentWorker
-    way.cut()
-    way.ignoreNext()
-    way.mend()
+    proxy.cut()
+    proxy.ignoreNext()
+    proxy.heal()
     await expect(held.renew()).rejects.toMatchObject({ code: 'unavailable' })
     expect(await held.renew()).toBe(true)
     client.close()
-    await way.close()
+    await proxy.close()
   })
 
   test.concurrent('an id ends with the session of its holder, which has stopped before', async () => {
     const path = `/w/${++opened}`
-    const way = await openWay(served.server.port)
-    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 4_000)
+    const proxy = await startTcpProxy(served.server.port)
+    const client = await connectedZooKeeper(`127.0.0.1:${proxy.port}`, 4_000)
     const first = await LeasedWorker.open({ leases: at(path, 1, client.it) })
     expect(await at(path, 1).lend()).toBeUndefined()
-    way.cut()
+    proxy.cut()
     const again = async (): Promise<number | undefined> => (await at(path, 1).lend())?.workerId
     await vi.waitFor(async () => expect(await again()).toBe(first.workerId), 60_000)
     expect(first.heldUntilMs()).toBeLessThan(systemClock.elapsed())
     client.close()
-    await way.close()
+    await proxy.close()
   })
 
   test.concurrent('who asks without a connection hears that the session has expired', async () => {
     const path = `/w/${++opened}`
-    const way = await openWay(served.server.port)
-    const client = await connectedZooKeeper(`127.0.0.1:${way.port}`, 4_000)
+    const proxy = await startTcpProxy(served.server.port)
+    const client = await connectedZooKeeper(`127.0.0.1:${proxy.port}`, 4_000)
     const held = (await at(path, 1, client.it).lend()) as LentWorker
-    way.cut()
+    proxy.cut()
     await expect(held.renew()).rejects.toMatchObject({ code: 'unavailable' })
     const renewed = held.renew()
     const saved = held.mark.save(1).catch((error: unknown) => error)
     const again = (): Promise<unknown> => at(path, 1).lend()
     await vi.waitFor(async () => expect(await again()).toBeDefined(), 60_000)
-    way.mend()
+    proxy.heal()
     expect([await renewed, await held.renew()]).toEqual([false, false])
     expect(await saved).toMatchObject({ code: 'unavailable' })
     client.close()
-    await way.close()
+    await proxy.close()
   })
 })
 

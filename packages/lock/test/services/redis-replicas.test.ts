@@ -1,5 +1,11 @@
 import type { RedisDriver } from '@lockstep/drivers'
-import { hasServer, openWay, type RunningServer, startServer, type Way } from '@lockstep/servers'
+import {
+  hasServer,
+  startTcpProxy,
+  type RunningServer,
+  startServer,
+  type TcpProxy,
+} from '@lockstep/servers'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { LockError } from '../../src/lock-error.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
@@ -13,7 +19,7 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
     let connections: Connections
     let master: RunningServer
     let replica: RunningServer
-    let way: Way
+    let way: TcpProxy
 
     const storeIn = ({ url }: RunningServer, replicasMin: number): RedisLockStore =>
       new RedisLockStore({ redis: connections.redis(url), replicasMin })
@@ -32,7 +38,7 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
         startServer('redis', { settings }),
         startServer('redis', { settings }),
       ])
-      way = await openWay(master.port)
+      way = await startTcpProxy(master.port)
       await follow(replica, master.host, String(way.port))
       const store = storeIn(master, 1)
       await expect.poll(() => saying(store, 'copied', 'a/1'), { timeout: 60_000 }).toBe('granted')

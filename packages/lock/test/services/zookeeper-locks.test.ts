@@ -1,9 +1,9 @@
 import {
   hasServer,
-  openWay,
+  startTcpProxy,
   type RunningServer,
   startZooKeepers,
-  type Way,
+  type TcpProxy,
   zooKeeperLeader,
 } from '@lockstep/servers'
 import { promisify } from 'node:util'
@@ -28,7 +28,7 @@ const sessionsAt = (url: string, sessionTimeout: number): OpenQueueSession =>
 
 describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', () => {
   let servers: readonly RunningServer[]
-  const ways: Way[] = []
+  const ways: TcpProxy[] = []
   const bench = new RealBench((isSilent) =>
     isSilent
       ? vanishing()
@@ -53,8 +53,8 @@ describe.skipIf(!hasServer('zookeeper'))('locks in an ensemble of ZooKeeper', ()
     ])
   })
 
-  async function newWay(): Promise<Way> {
-    const way = await openWay((servers[0] as RunningServer).port)
+  async function newWay(): Promise<TcpProxy> {
+    const way = await startTcpProxy((servers[0] as RunningServer).port)
     ways.push(way)
     return way
   }

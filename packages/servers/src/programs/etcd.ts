@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { findProgram } from '../find-program.ts'
-import type { ServerPlace, ServerProgram } from '../server-program.ts'
+import type { ServerConfig, ServerProgram } from '../server-program.ts'
 
 const url = (port: number | undefined): string => `http://127.0.0.1:${port}`
 
@@ -17,7 +17,7 @@ export const etcd: ServerProgram = {
     directory,
     ports: [client, peer],
     settings: { 'tls-port': tlsPort, ...settings },
-  }: ServerPlace) => ({
+  }: ServerConfig) => ({
     file: findProgram('etcd') ?? 'etcd',
     arguments: Object.entries({
       name: 'e1',

@@ -1,12 +1,12 @@
 import { join } from 'node:path'
-import { answers } from '../answer.ts'
+import { probe } from '../probe.ts'
 import { findProgram } from '../find-program.ts'
 import { runToEnd } from '../run-to-end.ts'
 import { isRoot } from '../user.ts'
-import type { ServerPlace, ServerProgram } from '../server-program.ts'
+import type { ServerConfig, ServerProgram } from '../server-program.ts'
 
-/** What the installer and the server must agree on. */
-export function commonOptions({ directory }: ServerPlace): readonly string[] {
+/** The options that the installer and the server must share. */
+export function commonOptions({ directory }: ServerConfig): readonly string[] {
   return [
     '--no-defaults',
     `--datadir=${join(directory, 'data')}`,
@@ -18,13 +18,13 @@ export function commonOptions({ directory }: ServerPlace): readonly string[] {
 }
 
 /** The options of a server that listens on the loopback address. */
-export function serverOptions(place: ServerPlace): readonly string[] {
+export function serverOptions(config: ServerConfig): readonly string[] {
   return [
-    ...commonOptions(place),
-    `--port=${place.ports[0]}`,
+    ...commonOptions(config),
+    `--port=${config.ports[0]}`,
     '--bind-address=127.0.0.1',
-    `--socket=${join(place.directory, 'socket')}`,
-    ...Object.entries(place.settings).map(([name, value]) => `--${name}=${value}`),
+    `--socket=${join(config.directory, 'socket')}`,
+    ...Object.entries(config.settings).map(([name, value]) => `--${name}=${value}`),
   ]
 }
 
@@ -37,21 +37,21 @@ export const mariadb: ServerProgram = {
   remedy: 'On Debian, install mariadb-server.',
   stopSignal: 'SIGTERM',
   find: () => [installer(), server()],
-  prepare: async (place) => {
+  prepare: async (config) => {
     await runToEnd(installer() ?? 'mariadb-install-db', [
-      ...commonOptions(place),
+      ...commonOptions(config),
       '--auth-root-authentication-method=normal',
       '--skip-name-resolve',
-      // As with `initdb --no-sync`, only a crash of the machine could tell.
+      // As with `initdb --no-sync`, this matters only if the machine crashes.
       '--debug-no-sync',
     ])
   },
-  command: async (place) => ({
+  command: async (config) => ({
     file: server() ?? 'mariadbd',
-    arguments: [...serverOptions(place), '--skip-name-resolve'],
+    arguments: [...serverOptions(config), '--skip-name-resolve'],
   }),
   url: (port) => `mysql://root@127.0.0.1:${port}/test`,
   // The server speaks first: three bytes of length, one byte of sequence, and version 10 of the
   // protocol.
-  isUp: (port) => answers(port, '', (heard) => heard.length > 5 && heard[4] === 10),
+  isUp: (port) => probe(port, '', (received) => received.length > 5 && received[4] === 10),
 }

@@ -7,8 +7,8 @@ import { otherUser, postgres } from './postgres.ts'
 const program = (): string | undefined => findProgram('pgbouncer', ['/usr/sbin'])
 
 /**
- * PgBouncer before a server of the kind `postgres`. The setting `server_port` is the port of that server,
- * and all other settings are PgBouncer's own.
+ * PgBouncer in front of a server of the kind `postgres`. The setting `server_port` is the port of that
+ * server, and all other settings are PgBouncer's own.
  */
 export const pgbouncer: ServerProgram = {
   ...postgres,

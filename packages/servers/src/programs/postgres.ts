@@ -1,19 +1,19 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { chown } from 'node:fs/promises'
 import { join } from 'node:path'
-import { answers } from '../answer.ts'
+import { probe } from '../probe.ts'
 import { findProgram, findProgramIn } from '../find-program.ts'
 import { runToEnd } from '../run-to-end.ts'
-import type { ServerPlace, ServerProgram } from '../server-program.ts'
+import type { ServerConfig, ServerProgram } from '../server-program.ts'
 import { isRoot, userNamed } from '../user.ts'
 
-/** The folder of another version. If it lacks the programs, no other version stands in for it. */
+/** The folder of another version. If it lacks the programs, there is no fallback. */
 const chosen = process.env['LOCKSTEP_POSTGRES_BIN'] ?? ''
 const find = (name: string): string | undefined =>
   chosen === '' ? findProgram(name, packaged()) : findProgramIn(name, [chosen])
 const initdb = (): string | undefined => find('initdb')
 const server = (): string | undefined => find('postgres')
-const data = (place: ServerPlace): string => join(place.directory, 'data')
+const data = (config: ServerConfig): string => join(config.directory, 'data')
 
 /** Returns the directories in which Debian installs each version. The newest version is first. */
 function packaged(): readonly string[] {
@@ -38,28 +38,28 @@ export const postgres: ServerProgram = {
   // A 'fast shutdown', which does not wait for the clients to leave.
   stopSignal: 'SIGINT',
   find: () => [initdb(), server()],
-  prepare: async (place) => {
+  prepare: async (config) => {
     const { user } = await otherUser()
-    if (user !== undefined) await chown(place.directory, user.uid, user.gid)
-    const args = ['-D', data(place), '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--no-sync']
+    if (user !== undefined) await chown(config.directory, user.uid, user.gid)
+    const args = ['-D', data(config), '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--no-sync']
     await runToEnd(initdb() ?? 'initdb', [...args, '--locale=C'], user)
   },
-  command: async (place) => ({
+  command: async (config) => ({
     ...(await otherUser()),
     file: server() ?? 'postgres',
     arguments: [
-      ['-D', data(place), '-p', String(place.ports[0])],
+      ['-D', data(config), '-p', String(config.ports[0])],
       Object.entries({
         listen_addresses: '127.0.0.1',
         unix_socket_directories: '',
-        ...place.settings,
+        ...config.settings,
       }).flatMap(([name, value]) => ['-c', `${name}=${value}`]),
     ].flat(),
   }),
   url: (port) => `postgres://postgres@127.0.0.1:${port}/postgres`,
-  // 'R' means that the client may connect. While the server starts or recovers, it answers with an
-  // error, 'E'.
-  isUp: (port) => answers(port, startupMessage, (heard) => heard[0] === 'R'.charCodeAt(0)),
+  // 'R' means that the client may connect. While the server starts or recovers, it responds with an error,
+  // 'E'.
+  isUp: (port) => probe(port, startupMessage, (received) => received[0] === 'R'.charCodeAt(0)),
 }
 
 /**

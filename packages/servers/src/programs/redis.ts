@@ -1,11 +1,8 @@
-import { answers } from '../answer.ts'
+import { probe } from '../probe.ts'
 import { findProgram } from '../find-program.ts'
 import type { ServerProgram } from '../server-program.ts'
 
-/**
- * Redis that syncs its log before it answers. With the setting `appendonly: 'no'` it loses
- * everything in a restart.
- */
+/** Redis that syncs its AOF before it replies. With the setting `appendonly: 'no'` it loses everything in a restart. */
 export const redis: ServerProgram = {
   ports: 1,
   remedy: 'On Debian, install redis-server.',
@@ -24,6 +21,6 @@ export const redis: ServerProgram = {
     }).flatMap(([name, value]) => [`--${name}`, value]),
   }),
   url: (port) => `redis://127.0.0.1:${port}`,
-  // The answer is -LOADING while Redis reads its log.
-  isUp: (port) => answers(port, 'PING\r\n', (heard) => heard.toString().startsWith('+PONG')),
+  // Redis replies -LOADING while it loads its AOF.
+  isUp: (port) => probe(port, 'PING\r\n', (received) => received.toString().startsWith('+PONG')),
 }

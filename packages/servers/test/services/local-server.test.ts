@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { answers } from '../../src/answer.ts'
+import { probe } from '../../src/probe.ts'
 import { findProgram } from '../../src/find-program.ts'
 import { LocalServer } from '../../src/local-server.ts'
 import { isAvailable } from '../../src/need.ts'
@@ -22,7 +22,7 @@ const greeter: ServerProgram = {
     arguments: [fake, String(ports[0]), directory, ...Object.keys(settings)],
   }),
   url: (port) => `greeter://127.0.0.1:${port}`,
-  isUp: (port) => answers(port, '', (heard) => heard.toString() === 'hello'),
+  isUp: (port) => probe(port, '', (received) => received.toString() === 'hello'),
 }
 
 describe('a server', () => {

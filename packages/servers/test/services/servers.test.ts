@@ -9,16 +9,16 @@ import { childrenOf, directoriesOf, isGone } from '../traces.ts'
 const kinds: readonly StoreKind[] = ['postgres', 'mariadb', 'redis', 'zookeeper', 'etcd']
 
 // Other tests start servers at the same time. What these leave behind is counted in a place of their own.
-let place: TemporaryDirectory
+let config: TemporaryDirectory
 beforeAll(async () => {
-  place = await temporaryDirectory('lockstep-own-')
+  config = await temporaryDirectory('lockstep-own-')
   // PostgreSQL runs as a user of its own.
-  await chmod(place.path, 0o755)
-  vi.stubEnv('TMPDIR', place.path)
+  await chmod(config.path, 0o755)
+  vi.stubEnv('TMPDIR', config.path)
 })
 afterAll(async () => {
   vi.unstubAllEnvs()
-  await place.remove()
+  await config.remove()
 })
 
 async function using(

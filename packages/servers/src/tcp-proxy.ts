@@ -1,25 +1,25 @@
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
-/** A way to a port of this machine. A test can cut it and mend it. */
-export interface Way {
+/** A TCP proxy to a loopback port, which a test can cut and restore. */
+export interface TcpProxy {
   /** Clients connect here. */
   readonly port: number
-  /** Ends all connections. New ones end at once, until `mend`. */
+  /** Drops all connections, and new ones too until `heal`. */
   cut(): void
-  mend(): void
-  /** Accepts the next connection and never answers it, as a starting ZooKeeper can. */
+  heal(): void
+  /** Accepts the next connection and never responds, as a starting ZooKeeper can. */
   ignoreNext(): void
   /** Ends all connections and frees the port. */
   close(): Promise<void>
 }
 
 /**
- * Opens a way to a port of this machine.
+ * Starts a TCP proxy to a loopback port.
  *
- * It also shields clients from a server that is starting: ZooKeeper accepts connections before it
- * is ready, and never answers some of them.
+ * It also shields clients from a server that is starting: ZooKeeper accepts connections before it is ready,
+ * and never responds to some of them.
  */
-export async function openWay(to: number): Promise<Way> {
+export async function startTcpProxy(to: number): Promise<TcpProxy> {
   const sockets = new Set<Socket>()
   let isCut = false
   let isIgnoring = false
@@ -27,20 +27,20 @@ export async function openWay(to: number): Promise<Way> {
     isCut = true
     for (const socket of sockets) socket.destroy()
   }
-  const server = createServer((near) => {
+  const server = createServer((downstream) => {
     if (isCut) {
-      near.destroy()
+      downstream.destroy()
       return
     }
     if (isIgnoring) {
       isIgnoring = false
-      sockets.add(near.on('error', () => {}).resume())
+      sockets.add(downstream.on('error', () => {}).resume())
       return
     }
-    const far = connect(to, '127.0.0.1')
+    const upstream = connect(to, '127.0.0.1')
     for (const [socket, other] of [
-      [near, far],
-      [far, near],
+      [downstream, upstream],
+      [upstream, downstream],
     ] as const) {
       sockets.add(socket)
       socket.on('error', () => {})
@@ -49,7 +49,7 @@ export async function openWay(to: number): Promise<Way> {
         other.destroy()
       })
     }
-    near.pipe(far).pipe(near)
+    downstream.pipe(upstream).pipe(downstream)
   })
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
@@ -58,7 +58,7 @@ export async function openWay(to: number): Promise<Way> {
   return {
     port: (server.address() as AddressInfo).port,
     cut,
-    mend: () => {
+    heal: () => {
       isCut = false
     },
     ignoreNext: () => {
