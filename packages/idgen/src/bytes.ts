@@ -1,4 +1,4 @@
-/** Whether a value has so many bytes. A text or a wider array of the same length has other content. */
+/** Whether a value holds exactly `length` bytes. A string or a wider typed array of that length does not. */
 export function areBytes(value: unknown, length: number): boolean {
   const isByte = (item: unknown): boolean => typeof item === 'number' && item === (item & 0xff)
   if (Array.isArray(value)) return value.length === length && value.every(isByte)

@@ -1,14 +1,17 @@
 import { IdError } from './id-error.ts'
 
-/** In each attempt one caller wins. So this many would have to ask at the same moment. */
+/** One caller wins each attempt, so reaching this limit takes as many concurrent callers. */
 const attemptsMax = 1_000
 
 /**
- * Repeats an attempt that returns `undefined` when another caller was first.
+ * Retries an optimistic update, which returns `undefined` when another caller won the race.
  *
- * @throws {IdError} `unavailable` if that never ends. Then the store does not do what it says.
+ * @throws {IdError} `unavailable` if the attempts run out, which means that the store misbehaves.
  */
-export async function untilWon<T>(what: string, attempt: () => Promise<T | undefined>): Promise<T> {
+export async function retryOnConflict<T>(
+  what: string,
+  attempt: () => Promise<T | undefined>,
+): Promise<T> {
   for (let attempts = 0; attempts < attemptsMax; attempts++) {
     const won = await attempt()
     if (won !== undefined) return won

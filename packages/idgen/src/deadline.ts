@@ -2,7 +2,7 @@ import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import type { DeadlineOptions } from '@lockstep/process/async'
 import { IdError } from './id-error.ts'
 
-/** A deadline for a store, which ends with `unavailable`. `problem` says what did not happen in time. */
+/** A deadline for a store request, which fails with `unavailable`. `problem` says what timed out. */
 export function storeDeadline(
   clock: InterruptibleClock,
   timeoutMs: Milliseconds,

@@ -126,25 +126,25 @@ export type SqlValue = string
 /** @deprecated Use `ZooKeeperDriver` of `@lockstep/drivers`. */
 export interface ZooKeeperNodes extends ZooKeeperDriver {}
 
-/** @deprecated Give the URL itself as `etcd`. */
+/** @deprecated Pass the URL itself as `etcd`. */
 export type EtcdFetch = Parameters<typeof postingCalls>[1]
 
-/** @deprecated Give the URL itself as `etcd`. */
+/** @deprecated Pass the URL itself as `etcd`. */
 export function etcdHttp(url: string, fetch: EtcdFetch): EtcdCall {
   return postingCalls(url, fetch)
 }
 
-/** @deprecated Give the client itself as `redis`. */
+/** @deprecated Pass the client itself as `redis`. */
 export function nodeRedis(client: NodeRedisClient): RedisCommands {
   return redisDriver(client, { checksVersion: false })
 }
 
-/** @deprecated Give the client itself as `redis`. */
+/** @deprecated Pass the client itself as `redis`. */
 export function ioRedis(client: IoRedisClient): RedisCommands {
   return redisDriver(client, { checksVersion: false })
 }
 
-/** @deprecated Give the client itself as `database`. */
+/** @deprecated Pass the client itself as `database`. */
 export function postgresDatabase(client: PostgresClient): SqlDatabase {
   const bare: PostgresClient = { query: (sql, values) => client.query(sql, values) }
   const { direct } = postgresDriver(bare)
@@ -154,7 +154,7 @@ export function postgresDatabase(client: PostgresClient): SqlDatabase {
   })
 }
 
-/** @deprecated Give the client itself as `database`. */
+/** @deprecated Pass the client itself as `database`. */
 export function mysqlDatabase(client: MysqlClient): SqlDatabase {
   const { direct } = mysqlDriver({ query: (sql, values) => client.query(sql, values) })
   const query: SqlDatabase['query'] = async (sql, values) => {
@@ -170,7 +170,7 @@ export function mysqlDatabase(client: MysqlClient): SqlDatabase {
   return standingInFor<SqlDatabase>(mysqlDriver(client), { dialect: 'mysql', query })
 }
 
-/** @deprecated Give the client itself as `database`, or `sqliteDriver(client, options)`. */
+/** @deprecated Pass the client itself as `database`, or `sqliteDriver(client, options)`. */
 export function sqliteDatabase(
   client: SqliteClient,
   { waitMaxMs = 5_000, clock = systemClock }: SqliteOptions = {},

@@ -1,9 +1,9 @@
 import type { Signal } from '@lockstep/process'
 import { IdError } from './id-error.ts'
 
-/** Says how a caller waits for ids. */
+/** Options of `next` and `nextBatch`. */
 export interface NextOptions {
-  /** Ends the wait. The call then rejects with the signal's reason and takes no id. */
+  /** Aborts the wait. The call then rejects with the signal's reason and takes no id. */
   readonly signal?: Signal
 }
 
@@ -18,13 +18,12 @@ export interface IdGenerator<Id> {
   /**
    * Returns `count` ids in the order of their creation.
    *
-   * @throws {IdError} if the generator cannot give all of them. No one else gets the ids that it
-   * had already taken.
+   * @throws {IdError} if the generator cannot issue all of them. Those already allocated are discarded.
    */
   nextBatch(count: number, options?: NextOptions): Promise<readonly Id[]>
 }
 
-/** Generates ids without asking another machine. */
+/** Generates ids without a network round trip. */
 export interface SyncIdGenerator<Id> extends IdGenerator<Id> {
   /**
    * Returns the next id at once.
@@ -34,7 +33,7 @@ export interface SyncIdGenerator<Id> extends IdGenerator<Id> {
   nextSync(): Id
 }
 
-/** The most ids in one batch. Making a larger array would block all other work for too long. */
+/** The maximum batch size. Building a larger array would block the event loop for too long. */
 export const batchMax = 1_000_000
 
 /**

@@ -1,10 +1,10 @@
 import type { Milliseconds } from '@lockstep/process'
 
 /**
- * Remembers over restarts up to which time a worker may have made ids. So ids do not repeat, even
- * if the clock is behind after a restart.
+ * Persists an upper bound on the timestamps of a worker's ids, so that ids stay unique even if the clock is
+ * behind after a restart.
  *
- * One mark belongs to one worker id. Only one generator may use it at a time.
+ * A mark belongs to one worker id, and only one generator may use it at a time.
  */
 export interface HighWaterMark {
   /**
@@ -17,19 +17,19 @@ export interface HighWaterMark {
    * is lower.
    */
   save(markMs: Milliseconds): Promise<void>
-  /** Remembers how ids were laid out. Without it, nothing refuses a change of layout that repeats ids. */
+  /** Records the bit layouts used so far. Without it, a layout change that causes duplicates goes undetected. */
   readonly layouts?: LayoutHistory
 }
 
 /**
- * The layouts with which ids were made. A store of worker ids keeps one history for all its marks, because ids of
- * different workers can be equal if their layouts differ.
+ * The layouts with which ids were generated. A store of worker ids keeps one history for all its marks,
+ * because ids of different workers can collide if their layouts differ.
  *
- * A layout is a text of at most 64 letters, digits, `_` and `-`.
+ * A layout is a string of at most 64 letters, digits, `_` and `-`.
  */
 export interface LayoutHistory {
   /** Returns all layouts that were added, in any order. */
   list(): Promise<readonly string[]>
-  /** Adds a layout unless it is there, and keeps the others. Resolves once it would survive a crash. */
+  /** Adds a layout if it is absent. Resolves once it is durable. */
   add(layout: string): Promise<void>
 }

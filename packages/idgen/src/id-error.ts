@@ -1,22 +1,22 @@
 import { type ErrorKind, LockstepError, messageOf } from '@lockstep/process/async'
 
-/** Why a generator gave no id. */
+/** Why a generator failed to issue an id. */
 export type IdErrorCode =
   /** The clock shows an earlier time than the last id, or a time before the epoch. */
   | 'clock-behind'
-  /** All ids of this moment are taken. There are more in a later moment. */
+  /** The current time unit has no ids left. A later one has more. */
   | 'exhausted'
-  /** The current time is too late for the bits of the layout. */
+  /** The current time overflows the layout's timestamp bits. */
   | 'time-exhausted'
   /** The given value is not an id of this kind. */
   | 'not-an-id'
-  /** The source of the ids did not answer: a database, Redis or a disk. */
+  /** The backing store (a database, Redis or a disk) did not respond. */
   | 'unavailable'
   /** The worker id no longer belongs to this generator. */
   | 'lease-lost'
-  /** The source of the ids has no sequence of that name. */
+  /** The store has no sequence of that name. */
   | 'no-such-sequence'
-  /** The source of the ids is behind the ids that it gave this process. It lost data. */
+  /** The store lost data: it is behind the ids that it issued to this process. */
   | 'store-behind'
   /** The sequence has reached its end and will never have more ids. */
   | 'sequence-exhausted'
@@ -39,19 +39,19 @@ const kinds: Readonly<Record<IdErrorCode, ErrorKind>> = {
   'invalid-option': 'invalid',
 }
 
-/** More facts about an error, besides its code and its text. */
+/** Optional details of an `IdError`. */
 export interface IdErrorDetails {
   /** The number of milliseconds after which another attempt can succeed. */
   readonly retryAfterMs?: number
   /** The error of the database, the disk or the client library. */
   readonly cause?: unknown
-  /** Default: the usual kind of the code. */
+  /** Default: derived from the code. */
   readonly kind?: ErrorKind
 }
 
 /**
- * A generator gave no id. `code` says why, and the text says how to fix it. No id was used twice.
- * With `maybeApplied`, the store may have counted ids or granted a lease, which nobody then uses.
+ * A generator failed to issue an id. `code` says why, and the message says how to fix it. No id was used
+ * twice. With `maybeApplied`, the store may have allocated ids or granted a lease, which nobody then uses.
  */
 export class IdError extends LockstepError<IdErrorCode> {
   override readonly name = 'IdError'
@@ -65,7 +65,7 @@ export class IdError extends LockstepError<IdErrorCode> {
   }
 }
 
-/** The error for a request that a store or its driver has failed. `problem` says what did not work. */
+/** Wraps a failure of a store or its driver. `problem` says what failed. */
 export function storeFailure(problem: string, cause: unknown): IdError {
   if (cause instanceof IdError) return cause
   const isSetup = cause instanceof LockstepError && cause.code.startsWith('unsupported-')

@@ -2,36 +2,35 @@ import type { Milliseconds } from '@lockstep/process'
 import { guardedObserver } from '@lockstep/process/async'
 import type { IdErrorCode } from './id-error.ts'
 
-/** Why a generator let a caller wait. */
+/** Why a caller had to wait. */
 export type WaitReason = Extract<IdErrorCode, 'clock-behind' | 'exhausted' | 'unavailable'>
 
 /**
- * Gets the metrics of a generator. All hooks are optional.
+ * Receives a generator's metrics. All hooks are optional.
  *
- * The generator calls them in the middle of its work, so they must return quickly. If one throws,
- * the generator goes on.
+ * They are called synchronously and must return quickly. The generator continues if one throws.
  */
 export interface IdObserver {
-  /** This many ids were given. A generator may report many ids together, and later. */
+  /** This many ids were issued. Reports may be batched and delayed. */
   issued?(count: number): void
   /** A caller had to wait this long. */
   waited?(forMs: Milliseconds, why: WaitReason): void
   /** A caller got an `IdError`. */
   refused?(code: IdErrorCode): void
   /**
-   * The clock was ahead by this, and ids follow it back. They are unique, but later ids sort before
-   * earlier ones.
+   * The clock had jumped ahead by this much, and ids follow its correction. They are unique, but later ids
+   * sort before earlier ones.
    */
   turnedBack?(byMs: Milliseconds): void
-  /** A `LeasedSnowflake` makes its ids with this worker id from now on. */
+  /** A `LeasedSnowflake` acquired this worker id. */
   leased?(workerId: number): void
-  /** The lender says that a `LeasedSnowflake` has lost this worker id. It asks for another one. */
+  /** The lease store reports that a `LeasedSnowflake` has lost this worker id. The generator requests another. */
   leaseLost?(workerId: number): void
-  /** The source of the ids answered a request after this time. */
+  /** A request to the store completed with this latency. */
   loaded?(afterMs: Milliseconds): void
 }
 
-/** An observer that cannot harm its generator. Without an observer, an id costs no call at all. */
+/** Wraps an observer so that its errors cannot reach the generator. `undefined` stays so, to save a call per id. */
 export function guardedIdObserver(observer: IdObserver | undefined): IdObserver | undefined {
   return (
     observer &&

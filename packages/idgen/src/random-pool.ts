@@ -5,10 +5,7 @@ import type { Randomness } from '@lockstep/process'
  */
 const bytesAtOnce = 8192
 
-/**
- * Gives random bytes from a pool, because drawing a few bytes from the platform is slow. Each byte
- * is given once.
- */
+/** Buffers random bytes, because drawing a few bytes from the platform is slow. Each byte is used once. */
 export class RandomPool {
   /** The pool. `take(count)` says where the next bytes are. */
   readonly bytes: Uint8Array = new Uint8Array(bytesAtOnce)

@@ -1,4 +1,4 @@
-/** Ids by one call. Each function makes its generator at the first call, and all callers share it. */
+/** Shorthand functions, each backed by a shared generator that is created on first use. */
 import { Ulid } from './ulid/ulid.ts'
 import { UuidV4 } from './uuid/v4.ts'
 import { UuidV7 } from './uuid/v7.ts'

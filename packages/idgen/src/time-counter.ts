@@ -1,11 +1,11 @@
 /**
- * A time and a counter for ids that are ordered by time, as in RFC 9562, section 6.2, method 1.
+ * The timestamp and counter of time-ordered ids, as in RFC 9562, section 6.2, method 1.
  *
- * The pair (time, counter) only grows. A new time comes from the clock. If the clock stands still
- * or goes back, the counter grows instead.
+ * The pair (time, counter) is monotonic. A new time comes from the clock. If the clock stands still or goes
+ * back, the counter is incremented instead.
  *
- * If the clock is behind by more than ten seconds, its earlier time was wrong. Then the ids follow
- * it back. Otherwise one wrong reading would stay in all later ids.
+ * If the clock is behind by more than ten seconds, its earlier time was wrong. Then the ids follow it back.
+ * Otherwise one wrong reading would stay in all later ids.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { IdError } from './id-error.ts'
@@ -13,17 +13,15 @@ import type { IdObserver } from './observer.ts'
 
 /** The decisions that keep such ids in order. A flaw replaces one of them. */
 export interface CounterRules {
-  /**
-   * Returns whether the counter may start again. It may only do so in a time that was never used.
-   */
+  /** Whether the counter may be reseeded, which requires an unused timestamp. */
   isNewTime(nowMs: number, lastMs: number): boolean
-  /** Returns whether the counter is at its end. Another id in the same time would start at zero. */
+  /** Whether the counter is at its maximum, so that another increment would overflow. */
   isFull(counter: number, counterMax: number): boolean
-  /** Returns whether the last time was wrong, so that ids begin again at the time of the clock. */
+  /** Whether the last timestamp was wrong, so that ids restart from the clock's time. */
   wasWrong(nowMs: number, lastMs: number): boolean
 }
 
-/** Clocks are corrected by less than this while they are in order. */
+/** A healthy clock is corrected by less than this. */
 const behindMaxMs: Milliseconds = 10_000
 
 /** The correct rules. */
@@ -62,11 +60,10 @@ export class TimeCounter {
   }
 
   /**
-   * Moves on to the next id. Returns true if its time is a new one. If the counter is full, the
-   * time is the next millisecond, ahead of the clock.
+   * Advances to the next id. Returns true if its timestamp changed. If the counter is full, the time is the
+   * next millisecond, ahead of the clock.
    *
-   * @throws {IdError} `time-exhausted` or `clock-behind` if the time of the clock does not fit into
-   * 48 bits.
+   * @throws {IdError} `time-exhausted` or `clock-behind` if the time of the clock does not fit into 48 bits.
    */
   next(nowMs: Milliseconds): boolean {
     if (!this.#rules.isNewTime(nowMs, this.timeMs)) {

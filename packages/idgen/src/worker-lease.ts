@@ -2,12 +2,10 @@ import type { Milliseconds } from '@lockstep/process'
 import type { HighWaterMark } from './high-water-mark.ts'
 
 /**
- * A worker id that is held for some time and renewed. A database, Redis or a coordination service
- * lends it.
+ * A renewable lease on a worker id, granted by a database, Redis or a coordination service.
  *
- * The lender gives the id to no one else before `heldUntilMs` has passed at the holder. This holds
- * even if messages are lost or slow: the holder counts from its request, and the lender counts from
- * its later answer.
+ * The lease store does not reassign the id before `heldUntilMs` has passed at the holder, even if messages
+ * are lost or delayed: the holder counts from its request, and the store from its later response.
  */
 export interface WorkerLease {
   /** The number that goes into ids. It never changes. A lost lease stays lost. */
@@ -17,9 +15,6 @@ export interface WorkerLease {
    * raises it.
    */
   heldUntilMs(): Milliseconds
-  /**
-   * The time up to which earlier holders of this worker id may have made ids. The lender keeps this
-   * mark.
-   */
+  /** The high-water mark of this worker id's earlier holders, kept by the lease store. */
   readonly mark?: HighWaterMark
 }

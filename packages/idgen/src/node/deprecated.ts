@@ -14,7 +14,7 @@ export {
   ZooKeeperRequests,
 } from '@lockstep/drivers'
 
-/** @deprecated Give the client itself as `zooKeeper`. */
+/** @deprecated Pass the client itself as `zooKeeper`. */
 export function zooKeeperNodes(client: NodeZooKeeperClient): ZooKeeperDriver {
   return zooKeeperDriver(client)
 }

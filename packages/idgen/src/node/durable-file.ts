@@ -3,35 +3,32 @@ import { platform } from 'node:os'
 import { dirname } from 'node:path'
 
 /** Reads a text file. Returns `undefined` if the file does not exist. */
-export async function readIfThere(path: string): Promise<string | undefined> {
+export async function readIfExists(path: string): Promise<string | undefined> {
   return readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined
     throw error
   })
 }
 
-/**
- * Replaces a file so that a crash leaves either the old text or the new one. The new text is
- * written beside the file, synced and renamed.
- */
+/** Replaces a file atomically: writes a temporary file beside it, syncs it and renames it. */
 export async function writeDurably(path: string, text: string): Promise<void> {
   const directory = dirname(path)
-  const aside = `${path}.new`
+  const temporary = `${path}.new`
   await mkdir(directory, { recursive: true })
-  const file = await open(aside, 'w')
+  const file = await open(temporary, 'w')
   try {
     await file.writeFile(text)
     await file.sync()
   } finally {
     await file.close()
   }
-  await rename(aside, path)
+  await rename(temporary, path)
   await syncDirectory(directory)
 }
 
 /** The rename is durable only after this. */
 async function syncDirectory(path: string): Promise<void> {
-  // Windows syncs only a handle that may write.
+  // Windows only syncs a writable handle.
   const directory = await open(path, platform() === 'win32' ? 'r+' : 'r')
   try {
     await directory.sync()

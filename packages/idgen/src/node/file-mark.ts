@@ -1,5 +1,5 @@
 import { type HighWaterMark, IdError, type LayoutHistory } from '@lockstep/idgen'
-import { readIfThere, writeDurably } from './durable-file.ts'
+import { readIfExists, writeDurably } from './durable-file.ts'
 
 /**
  * Keeps the mark of one worker in its own file: a line with the time, in milliseconds of Unix
@@ -11,7 +11,7 @@ import { readIfThere, writeDurably } from './durable-file.ts'
  */
 export class FileMark implements HighWaterMark {
   readonly layouts: LayoutHistory = {
-    list: async () => (await readIfThere(`${this.#path}.layouts`))?.match(/\S+/g) ?? [],
+    list: async () => (await readIfExists(`${this.#path}.layouts`))?.match(/\S+/g) ?? [],
     add: async (layout) => {
       const known = await this.layouts.list()
       if (known.includes(layout)) return
@@ -24,12 +24,9 @@ export class FileMark implements HighWaterMark {
     this.#path = path
   }
 
-  /**
-   * @throws {IdError} `unavailable` if the file exists but does not hold a mark. The text says how
-   * to fix it.
-   */
+  /** @throws {IdError} `unavailable` if the file exists but does not hold a mark. The message says how to fix it. */
   async load(): Promise<number | undefined> {
-    const text = await readIfThere(this.#path)
+    const text = await readIfExists(this.#path)
     if (text === undefined) return undefined
     const markMs = Number(text)
     if (Number.isSafeInteger(markMs) && text === lineOf(markMs)) return markMs

@@ -1,5 +1,5 @@
 import { IdError, type RememberedWorker, type WorkerMemory } from '@lockstep/idgen'
-import { readIfThere, writeDurably } from './durable-file.ts'
+import { readIfExists, writeDurably } from './durable-file.ts'
 
 /**
  * Keeps the worker id of a node in a file: one line of JSON. Only one process may use the file at a
@@ -14,9 +14,9 @@ export class FileWorkerMemory implements WorkerMemory {
 
   /** @throws {IdError} `unavailable` if the file exists but does not hold a worker id. */
   async load(): Promise<RememberedWorker | undefined> {
-    const text = await readIfThere(this.#path)
+    const text = await readIfExists(this.#path)
     if (text === undefined) return undefined
-    const worker = parsed(text)
+    const worker = parseWorker(text)
     if (worker !== undefined) return worker
     const remedy =
       'delete the file when the registry answers and the clock is later than all ids of this node'
@@ -28,7 +28,7 @@ export class FileWorkerMemory implements WorkerMemory {
   }
 }
 
-function parsed(text: string): RememberedWorker | undefined {
+function parseWorker(text: string): RememberedWorker | undefined {
   let found: unknown
   try {
     found = JSON.parse(text)
@@ -42,10 +42,10 @@ function parsed(text: string): RememberedWorker | undefined {
   if (typeof node !== 'string' || !isCount(workerId)) return undefined
   if (markMs !== undefined && typeof markMs !== 'number') return undefined
   if (layouts === undefined) return { node, workerId, markMs }
-  return isTexts(layouts) ? { node, workerId, markMs, layouts } : undefined
+  return isStringArray(layouts) ? { node, workerId, markMs, layouts } : undefined
 }
 
-const isTexts = (value: unknown): value is readonly string[] =>
+const isStringArray = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 const isCount = (value: unknown): value is number =>

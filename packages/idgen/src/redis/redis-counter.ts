@@ -12,24 +12,24 @@ import {
 } from '@lockstep/drivers/internal'
 import { orAborted, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { CounterMemory, type IdRange } from '../counter-memory.ts'
+import { RegressionGuard, type IdRange } from '../regression-guard.ts'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeFailure } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 
-/** Says which key counts. */
+/** Options of `RedisCounter`. */
 export interface RedisCounterOptions {
   readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
-  /** Whether a Redis is refused if it can evict or expire the key, or lose a write in a crash. Default: true. */
+  /** Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true. */
   readonly checksServer?: boolean
 }
 
 /**
- * Returns the counter before it grew. Values: count, the last id of the caller, and '1' to refuse a key that
- * expires. A counter behind that id stays as it is, or refused calls would move it up into the ids of other callers. Numbers of Lua
- * have 53 bits, so the script compares texts.
+ * Returns the counter's value before the increment. Arguments: count, the caller's last id, and '1' to reject
+ * a key with a TTL. A counter behind that id is left unchanged, or rejected calls would advance it into other
+ * callers' ids. Lua numbers have 53 bits, so the script compares strings.
  */
 const take = `
 if ARGV[3] == '1' and (tonumber(redis.pcall('PTTL', KEYS[1])) or -1) >= 0 then return 'expires' end
@@ -55,18 +55,18 @@ function checkOf(redis: RedisDriver): RedisCheck {
 }
 
 /**
- * Gives 1, 2, 3 and so on from one key in Redis, with one round trip for each call.
+ * Issues 1, 2, 3 and so on from one key in Redis, with one round trip for each call.
  *
- * It needs a Redis that evicts only keys that expire, and syncs each write to its append-only file.
- * Ids still repeat if a replica that lags takes over. This object refuses with
- * `store-behind` while the key is behind its own ids, but it knows nothing of other processes.
- * `RedisSequence` survives such a loss, and needs a SQL database for that.
+ * It needs a Redis that evicts only keys that expire, and syncs each write to its append-only file. Ids still
+ * repeat after failover to a lagging replica. This object fails with `store-behind` while the key is behind
+ * its own ids, but it knows nothing of other processes. `RedisSequence` survives such a loss, and needs a SQL
+ * database for that.
  */
 export class RedisCounter implements IdGenerator<bigint> {
   readonly #redis: RedisCommands
   readonly #key: string
   readonly #check: RedisCheck | undefined
-  readonly #given = new CounterMemory()
+  readonly #issued = new RegressionGuard()
 
   constructor(options: RedisCounterOptions) {
     checkIdOptions(options, {
@@ -94,11 +94,13 @@ export class RedisCounter implements IdGenerator<bigint> {
 
   async #firstOf(count: number, { signal }: NextOptions = {}): Promise<bigint> {
     throwIfAborted(signal)
-    const taken = this.#given.take(`counter '${this.#key}'`, (after) => this.#ask(count, after))
+    const taken = this.#issued.take(`counter '${this.#key}'`, (after) =>
+      this.#request(count, after),
+    )
     return ((await orAborted(taken, signal)) as IdRange).first
   }
 
-  async #ask(count: number, after: bigint): Promise<IdRange> {
+  async #request(count: number, after: bigint): Promise<IdRange> {
     const key = this.#key
     await this.#check?.before(key)?.catch((cause: unknown) => {
       throw storeFailure(`Redis cannot count '${key}'`, cause)

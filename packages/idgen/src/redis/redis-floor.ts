@@ -1,7 +1,7 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
@@ -15,20 +15,19 @@ import {
   sqlStoreRules,
 } from '../sql/statement.ts'
 
-/** An era of a counter, and the highest id that may have been given before it. */
+/** A counter's era (its generation number), and the highest id that earlier eras may have issued. */
 export interface FloorEra {
   readonly era: number
   readonly bound: bigint
 }
 
 /**
- * Remembers up to which id a counter in Redis may have given ids.
+ * A durable high-water mark for the ids that a Redis counter may have issued.
  *
- * Redis can lose acknowledged writes, when it restarts or when a replica takes over. This memory
- * must not lose any.
+ * Redis can lose acknowledged writes on restart or failover. This store must not lose any.
  */
 export interface RedisFloor {
-  /** Begins a new era of a name. From now on, no earlier era can raise the bound. */
+  /** Begins a new era (generation) of a counter, which fences off earlier eras from raising the bound. */
   begin(name: string): Promise<FloorEra>
   /**
    * Raises the bound to at least this value. Resolves with true once that is durable.
@@ -42,13 +41,13 @@ const defaultTable = 'lockstep_redis_floors'
 
 interface Statements {
   readonly createTable: string
-  /** Values: name. */
+  /** Parameters: name. */
   readonly create: string
-  /** Values: name. Returns era and bound as text. */
-  readonly look: string
-  /** Values: name, era, bound. Begins the next era if the row still has both values. */
+  /** Parameters: name. Returns era and bound as text. */
+  readonly select: string
+  /** Parameters: name, era, bound. Begins the next era if the row still has both values. */
   readonly begin: string
-  /** Values: the new bound, name, era, the new bound again. */
+  /** Parameters: the new bound, name, era, the new bound again. */
   readonly raise: string
 }
 
@@ -61,7 +60,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   postgres: (table) => ({
     createTable: createTable(table, 'varchar(128)'),
     create: `insert into ${table} (name, era, bound) values ($1, 0, 0) on conflict (name) do nothing`,
-    look: `select era::text as era, bound::text as bound from ${table} where name = $1`,
+    select: `select era::text as era, bound::text as bound from ${table} where name = $1`,
     begin: `update ${table} set era = era + 1
       where name = $1 and era = $2::bigint and bound = $3::bigint returning 1 as changed`,
     raise: `update ${table} set bound = $1::bigint
@@ -70,7 +69,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   sqlite: (table) => ({
     createTable: createTable(table, 'text'),
     create: `insert into ${table} (name, era, bound) values (?, 0, 0) on conflict (name) do nothing`,
-    look: `select cast(era as text) as era, cast(bound as text) as bound from ${table} where name = ?`,
+    select: `select cast(era as text) as era, cast(bound as text) as bound from ${table} where name = ?`,
     begin: `update ${table} set era = era + 1
       where name = ? and era = cast(? as integer) and bound = cast(? as integer) returning 1 as changed`,
     raise: `update ${table} set bound = cast(? as integer)
@@ -79,7 +78,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   mysql: (table) => ({
     createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
     create: `insert ignore into ${table} (name, era, bound) values (?, 0, 0)`,
-    look: `select cast(era as char) as era, cast(bound as char) as bound from ${table} where name = ?`,
+    select: `select cast(era as char) as era, cast(bound as char) as bound from ${table} where name = ?`,
     begin: `update ${table} set era = era + 1
       where name = ? and era = cast(? as signed) and bound = cast(? as signed)`,
     raise: `update ${table} set bound = cast(? as signed)
@@ -113,8 +112,8 @@ export class SqlRedisFloor implements RedisFloor {
 
   async begin(name: string): Promise<FloorEra> {
     checkedName('a counter', name)
-    return untilWon(`the floor of '${name}'`, async () => {
-      const seen = await this.#look(name)
+    return retryOnConflict(`the floor of '${name}'`, async () => {
+      const seen = await this.#readRow(name)
       if (seen === undefined) {
         await this.#query(this.#statements.create, [name])
         return undefined
@@ -130,12 +129,12 @@ export class SqlRedisFloor implements RedisFloor {
     checkedName('a counter', name)
     const values = [String(bound), name, String(era), String(bound)]
     if (hasChanged(await this.#query(this.#statements.raise, values))) return true
-    const seen = await this.#look(name)
+    const seen = await this.#readRow(name)
     return seen !== undefined && seen.era === era && seen.bound >= bound
   }
 
-  async #look(name: string): Promise<FloorEra | undefined> {
-    const { rows } = await this.#query(this.#statements.look, [name])
+  async #readRow(name: string): Promise<FloorEra | undefined> {
+    const { rows } = await this.#query(this.#statements.select, [name])
     const [row] = rows
     return row && { era: Number(row['era']), bound: BigInt(String(row['bound'])) }
   }

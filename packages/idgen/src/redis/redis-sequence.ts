@@ -1,28 +1,27 @@
 /**
  * Counters in Redis, one for each name and day: `INCR`, or `INCRBY` for a batch, in one round trip.
  *
- * An id is the day followed by that day's number, such as 20261124_0000000001. So ids grow and fit
- * into 63 bits.
+ * An id is the day followed by that day's number, such as 20261124_0000000001. So ids grow and fit into 63
+ * bits.
  *
- * Redis acknowledges writes before they are durable. After a restart, or when a replica takes over,
- * the counter may be lower than the last given id. These rules keep ids unique:
+ * Redis acknowledges writes before they are durable. After a restart or failover, the counter may be lower
+ * than the last issued id. These rules keep ids unique:
  *
- * 1. A script takes ids only if the counter is complete. The server process must be the same as
- *    before, and both copies of the counter must be equal. The caller must not know a higher
- *    number.
- * 2. Every given id is below a bound in the `RedisFloor`. The bound is raised ahead of the counter,
- *    once for many ids.
- * 3. If rule 1 fails, a new era begins. The floor no longer accepts a higher bound from the old
+ * 1. A script takes ids only if the counter is intact. The server process must be the same as before, and
+ *    both copies of the counter must be equal. The caller must not know a higher number.
+ * 2. Every issued id is below a bound in the `RedisFloor`. The bound is raised ahead of the counter, once for
+ *    many ids.
+ * 3. If rule 1 fails, a new era (generation) begins. The floor no longer accepts a higher bound from the old
  *    era. The counter continues after the old bound, and no one gets the ids in between.
  *
  * An example, with a bound of 10,000:
  *
  * 1. A client takes the ids up to 7,000. Redis has saved only 6,500 of them.
  * 2. Redis restarts with the counter at 6,500. Its server process is a new one, so rule 1 fails.
- * 3. The next era begins at 10,001. The ids from 6,501 to 7,000 are not given again.
+ * 3. The next era begins at 10,001. The ids from 6,501 to 7,000 are not reissued.
  *
- * An old master may go on beside the new one. Then its clients get ids up to the old bound only.
- * The clients of the new master get ids after that bound.
+ * An old master may keep running beside the new one (split brain). Then its clients get ids up to the old
+ * bound only. The clients of the new master get ids after that bound.
  */
 import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/drivers'
 import {
@@ -34,7 +33,7 @@ import {
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
-import { storeBehind } from '../counter-memory.ts'
+import { storeBehind } from '../regression-guard.ts'
 import { IdError, storeFailure } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
@@ -42,13 +41,13 @@ import { dayOf } from './day.ts'
 import type { FloorEra, RedisFloor } from './redis-floor.ts'
 import { adopt, take } from './scripts.ts'
 
-/** Says which counter to use. */
+/** Options of `RedisSequence`. */
 export interface RedisSequenceOptions {
   readonly redis: RedisClient
-  /** Remembers durably up to which id the counter has given ids. */
+  /** The counter's durable high-water mark. */
   readonly floor: RedisFloor
   readonly name: string
-  /** The start of every key. Default: `lockstep:ids`. */
+  /** The key prefix. Default: `lockstep:ids`. */
   readonly prefix?: string
   /**
    * How far ahead of the counter the floor is raised. When Redis loses data, at most this many ids
@@ -65,10 +64,7 @@ export interface RedisSequenceOptions {
 /** The number within a day has ten digits. */
 const perDay = 10n ** 10n
 const twoDaysMs: Milliseconds = 2 * 24 * 3_600_000
-/**
- * The most changes of server, day and era in one call. More of them mean that something else is
- * wrong.
- */
+/** The retry limit for changes of server, day or era within one call. Exceeding it means another fault. */
 const attemptsMax = 10
 
 /** The ids that a script took. */
@@ -78,7 +74,7 @@ interface TakenIds {
   readonly era: number
 }
 
-/** Gives ids from a counter in Redis. */
+/** Issues ids from a counter in Redis. */
 export class RedisSequence implements IdGenerator<bigint> {
   readonly #redis: RedisCommands
   readonly #floor: RedisFloor
@@ -148,18 +144,18 @@ export class RedisSequence implements IdGenerator<bigint> {
   /** Takes `count` ids and returns the last one. */
   async #take(count: number): Promise<bigint> {
     let day = Math.max(dayOf(this.#clock.wall()), this.#known.day)
-    let overEra: number | undefined
+    let endedEra: number | undefined
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const [said, first = '', second = '', third = ''] = await this.#ask(day, count)
-      if (said === 'taken') {
+      const [status, first = '', second = '', third = ''] = await this.#request(day, count)
+      if (status === 'taken') {
         const taken = { day, last: Number(first), era: Number(second) }
         if (await this.#isBelowBound(taken)) return idOf(taken.day, taken.last)
         // Another caller may have begun a later era and be about to set up its counter. If that
         // does not happen, this caller begins an era.
-        if (taken.era === overEra) day = await this.#beginEra(day, third)
-        overEra = taken.era
-      } else if (said === 'later') day = Number(first)
-      else if (said === 'unknown') day = await this.#beginEra(day, first)
+        if (taken.era === endedEra) day = await this.#beginEra(day, third)
+        endedEra = taken.era
+      } else if (status === 'later') day = Number(first)
+      else if (status === 'unknown') day = await this.#beginEra(day, first)
       else {
         const text = `'${this.#name}' has fewer than ${count} ids left on day ${day}: there are more tomorrow`
         throw new IdError('exhausted', text)
@@ -169,10 +165,10 @@ export class RedisSequence implements IdGenerator<bigint> {
     throw new IdError('unavailable', text)
   }
 
-  async #ask(day: number, count: number): Promise<readonly string[]> {
+  async #request(day: number, count: number): Promise<readonly string[]> {
     const known = this.#known.day === day ? this.#known : { last: 0, era: 0 }
     const began = this.#clock.elapsed()
-    const answer = await this.#run(take, day, [
+    const reply = await this.#run(take, day, [
       String(count),
       String(perDay - 1n),
       this.#keepForSeconds,
@@ -180,12 +176,10 @@ export class RedisSequence implements IdGenerator<bigint> {
       String(known.era),
     ])
     this.#observer?.loaded?.(this.#clock.elapsed() - began)
-    return answer
+    return reply
   }
 
-  /**
-   * Returns whether taken ids may be given. If their era is over, only ids up to its bound may be.
-   */
+  /** Whether allocated ids may be issued. Once their era has ended, only ids up to its bound may be. */
   async #isBelowBound(taken: TakenIds): Promise<boolean> {
     const { day, last, era } = taken
     const id = idOf(day, last)
@@ -229,7 +223,7 @@ export class RedisSequence implements IdGenerator<bigint> {
     return bound < endOfDay ? bound : endOfDay
   }
 
-  /** Sets up the counter after all ids that may have been given. Returns the day of the counter. */
+  /** Sets up the counter after all ids that may have been issued. Returns the day of the counter. */
   async #beginEra(wantedDay: number, identity: string): Promise<number> {
     const known = this.#raised
     const { era, bound } = await this.#floor.begin(this.#name)

@@ -17,7 +17,7 @@
  */
 const runOfServer = `local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')`
 
-/** Names this hash on this server process. Data that was lost cannot come back under the same name. */
+/** Identifies this hash on this server process. A hash recreated after data loss has a different identity. */
 const identity = `${runOfServer}
 local state = redis.call('HMGET', KEYS[1], 'run', 'era', 'day', 'last', 'born')
 if not state[5] then
@@ -27,9 +27,9 @@ end
 local identity = run .. ' ' .. state[5]`
 
 /**
- * Takes ids of a day. Keys: the state, the counter of the day.
+ * Allocates ids of a day. Keys: the state, the counter of the day.
  *
- * Values:
+ * Arguments:
  *
  * 1. the day
  * 2. the number of ids
@@ -38,10 +38,10 @@ local identity = run .. ' ' .. state[5]`
  * 5. the last number of this day that the caller knows
  * 6. the era of that number
  *
- * Answers:
+ * Replies:
  *
  * - `taken` with the last number, the era and the identity of the state
- * - `unknown` with that identity, if the counter may have lost something
+ * - `unknown` with that identity, if the counter may have lost writes
  * - `later` with the current day, if other callers are already in a later one
  * - `exhausted` if the day has too few numbers left
  */
@@ -58,14 +58,14 @@ redis.call('HSET', KEYS[1], 'day', ARGV[1], 'last', last)
 return {'taken', last, state[2], identity}`
 
 /**
- * Sets up a counter in a new era. Does nothing if a later era is already set up, or if the state is
- * no longer the one that the caller saw. A client sends a script again after a lost connection, and
- * that must not set back a counter that was used and lost meanwhile.
+ * Sets up a counter in a new era. Does nothing if a later era is already set up, or if the state is no longer
+ * the one that the caller saw. A client resends a script after reconnecting, and that must not rewind a
+ * counter that was used and lost meanwhile.
  *
  * Keys: the state, the counter of the day.
  *
- * Values: the day, the era, the number before the first new one, the seconds that a counter is
- * kept, the identity of the state.
+ * Arguments: the day, the era, the number before the first new one, the seconds that a counter is kept, the
+ * identity of the state.
  */
 export const adopt: string = `${identity}
 if identity ~= ARGV[5] or tonumber(state[2] or 0) >= tonumber(ARGV[2]) then return {'late'} end

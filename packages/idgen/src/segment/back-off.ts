@@ -4,7 +4,7 @@ import { IdError, storeFailure } from '../id-error.ts'
 
 const pauses: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
 
-/** Refuses callers for a while after a failure, with exponential backoff and jitter. */
+/** Fails fast for a while after a failure, with exponential backoff and jitter. */
 export class BackOff {
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #randomness: Randomness
@@ -17,7 +17,7 @@ export class BackOff {
     this.#randomness = randomness
   }
 
-  /** Returns the last error while the pause lasts, and `undefined` afterwards. */
+  /** Returns the last error during the backoff, and `undefined` afterwards. */
   failure(): IdError | undefined {
     const retryAfterMs = this.#retryAtMs - this.#clock.elapsed()
     if (this.#last === undefined || retryAfterMs <= 0) return undefined

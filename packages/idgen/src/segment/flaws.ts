@@ -1,6 +1,6 @@
 import type { SegmentRules } from './rules.ts'
 
-/** A rule that is broken on purpose, by name. */
+/** A named, deliberate bug in one rule. */
 export interface SegmentFlaw {
   readonly name: string
   /** One sentence that says what is wrong. */
@@ -8,7 +8,7 @@ export interface SegmentFlaw {
   readonly breaks: Partial<SegmentRules>
 }
 
-/** One flaw for each rule. They prove that the judges and the properties can fail. */
+/** One flaw for each rule. They prove that the checkers and the properties can fail. */
 export const segmentFlaws: readonly SegmentFlaw[] = [
   {
     name: 'one-id-too-many',

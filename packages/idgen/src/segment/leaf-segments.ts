@@ -14,7 +14,7 @@ const refreshDefaultMs: Milliseconds = 60_000
 /**
  * Serves all tags of a store, as Leaf does.
  *
- * It finds new tags within a minute. A removed tag gives no more ids. Call `close` at the end.
+ * It finds new tags within a minute. A removed tag issues no more ids. Call `close` at the end.
  */
 export class LeafSegments {
   readonly #settings: LeafSegmentsOptions
@@ -30,19 +30,19 @@ export class LeafSegments {
     checkIdOptions(settings, { ...segmentSettingRules, refreshEveryMs: anyDuration })
     const leaf = new LeafSegments(settings)
     await leaf.refresh()
-    void leaf.#keepFresh()
+    void leaf.#refreshLoop()
     return leaf
   }
 
-  /** The tags at the last reading of the store. */
+  /** The tags as of the last refresh. */
   tags(): readonly string[] {
     return [...this.#tags.keys()]
   }
 
   /**
-   * Returns the ids of a tag.
+   * Returns a tag's generator.
    *
-   * @throws {IdError} `no-such-sequence` if the tag did not exist at the last reading of the store.
+   * @throws {IdError} `no-such-sequence` if the tag did not exist at the last refresh.
    */
   tag(name: string): SegmentIds {
     const ids = this.#tags.get(name)
@@ -65,7 +65,7 @@ export class LeafSegments {
     }
   }
 
-  /** Stops all tags. They give no more ids, and the store gets no more requests. */
+  /** Stops all tags. They issue no more ids, and the store gets no more requests. */
   close(): void {
     this.#cancellation.cancel()
     for (const ids of this.#tags.values()) ids.close()
@@ -77,7 +77,7 @@ export class LeafSegments {
     this.close()
   }
 
-  async #keepFresh(): Promise<void> {
+  async #refreshLoop(): Promise<void> {
     const { clock = systemClock, refreshEveryMs = refreshDefaultMs } = this.#settings
     const options = { signal: this.#cancellation, background: true }
     while (!this.#cancellation.aborted) {

@@ -13,19 +13,19 @@ export const segmentLastsMs: Milliseconds = 15 * 60_000
 /** A step is not doubled beyond this. */
 export const stepMax = 1_000_000
 
-/** The facts about earlier loads when the next one begins. */
+/** Statistics of earlier loads, which determine the next step. */
 export interface LoadHistory {
   /** The number of loads so far. */
   readonly loads: number
   /** The number of ids that the last load asked for. */
   readonly step: number
-  /** The last step that the store gave. Each load asks for at least this many ids. */
+  /** The step last read from the store, which is the minimum size of a load. */
   readonly leastStep: number
   /** The time since the last load. */
   readonly sinceMs: Milliseconds
 }
 
-/** The decisions that could go wrong. `leaf` decides as Leaf does. */
+/** The decisions that a flaw can replace. `leaf` implements Leaf's. */
 export interface SegmentRules {
   /** Returns whether the current segment has another id. */
   hasId(left: number): boolean

@@ -1,16 +1,16 @@
 /**
- * Leaf's segments: ids are taken from a database in large numbers and given from memory.
+ * Leaf's segment mode: ids are allocated from a database in ranges and issued from memory.
  *
- * The generator holds two segments: the current one and the next one. It loads the next one in the
- * background when a tenth of the current one is used. So callers do not wait if the database
- * answers in time. The faster ids are used, the larger the segments become.
+ * The generator is double-buffered: it prefetches the next segment when a tenth of the current one is used.
+ * So callers do not wait if the database responds in time. The faster ids are used, the larger the segments
+ * become.
  *
- * Ids are unique among all generators of one store. The ids of one generator grow, and those of
- * several are mixed. When a process ends, the ids in its memory are lost.
+ * Ids are unique among all generators of one store. The ids of one generator increase, and those of several
+ * interleave. When a process ends, the ids in its memory are lost.
  *
- * If callers need ids faster than the store gives them, they all wait for one load. It asks for
- * enough ids for all of them, where Leaf throws an error. If the store is down, callers get the
- * remaining ids first and then an error at once.
+ * If callers need ids faster than the store supplies them, they all wait for one load. It requests enough ids
+ * for all of them, where Leaf throws an error. If the store is down, callers get the remaining ids first and
+ * then an error at once.
  */
 import {
   type InterruptibleClock,
@@ -24,7 +24,7 @@ import {
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
 import { batchMax, checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
-import { storeBehind } from '../counter-memory.ts'
+import { storeBehind } from '../regression-guard.ts'
 import { closedError, IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 
@@ -46,13 +46,13 @@ export interface SegmentSettings {
   readonly [replacedRules]?: SegmentRules
 }
 
-/** Says which ids to give. */
+/** Options of `SegmentIds`. */
 export interface SegmentIdsOptions extends SegmentSettings {
   /** The name of the counter in the store. */
   readonly tag: string
 }
 
-/** The rules for the options that `LeafSegments` has too. */
+/** Validation rules for the options shared with `LeafSegments`. */
 export const segmentSettingRules: OptionRules<Omit<SegmentSettings, symbol>> = {
   store: option.required(option.having('load')),
   clock: option.having('elapsed', 'sleep'),
@@ -63,7 +63,7 @@ export const segmentSettingRules: OptionRules<Omit<SegmentSettings, symbol>> = {
 
 const loadTimeoutDefaultMs: Milliseconds = 5_000
 
-/** Gives the ids of one tag. */
+/** Issues the ids of one tag. */
 export class SegmentIds implements SyncIdGenerator<bigint> {
   readonly tag: string
   readonly #store: SegmentStore
@@ -73,8 +73,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   readonly #rules: SegmentRules
   readonly #backOff: BackOff
 
-  // The current segment: the next id, the number of ids left, and below which number the next
-  // segment is loaded.
+  // The current segment: the next id, the number of ids left, and the prefetch threshold.
   #id = 0n
   #left = 0
   #loadsBelow = 0
@@ -117,7 +116,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     return this.#left + (ready === undefined ? 0 : Number(ready.end - ready.first))
   }
 
-  /** Loads the first segment if there is none, so that `nextSync` can give ids. */
+  /** Loads the first segment if there is none, so that `nextSync` can issue ids. */
   async prepare({ signal }: NextOptions = {}): Promise<void> {
     throwIfAborted(signal)
     if (this.held === 0) await orAborted(this.#load(), signal)
@@ -238,7 +237,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     const began = this.#clock.elapsed()
     const step = this.#nextStep(began)
     try {
-      // This lets all callers of the same turn add to `#wanted` first.
+      // This lets all callers of the same tick add to `#wanted` first.
       await Promise.resolve()
       const loading = this.#store.load(this.tag, this.#size(step))
       const deadline = storeDeadline(this.#clock, this.#loadTimeoutMs, 'the store did not answer')

@@ -14,10 +14,9 @@ export interface SegmentStore {
   /** Returns all tags with their steps. */
   tags(): Promise<ReadonlyMap<string, number>>
   /**
-   * Takes the next `size` ids of a tag. Without `size` it takes as many as the tag's step.
+   * Allocates the next `size` ids of a tag. Without `size` it takes as many as the tag's step.
    *
-   * Resolves once the store durably remembers that they are taken. If it rejects, they may be taken
-   * or not.
+   * Resolves once the allocation is durable. If it rejects, the outcome is unknown.
    *
    * @throws {IdError} `no-such-sequence`, `sequence-exhausted` or `unavailable`.
    */

@@ -1,8 +1,8 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
-import { untilWon } from '../contention.ts'
-import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
+import { retryOnConflict } from '../contention.ts'
+import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
 import { checkExact, checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
@@ -25,13 +25,13 @@ const remedy = 'create it with create(), and start above all ids in use'
 /** The SQL statements for Leaf's table in one dialect. */
 interface Statements {
   readonly createTable: string
-  /** Values: tag, step, description, the first id. Does not change an existing tag. */
+  /** Parameters: tag, step, description, the first id. Does not change an existing tag. */
   readonly create: string
   readonly tags: string
-  /** Values: tag. Returns its row with the next id as text. */
-  readonly look: string
+  /** Parameters: tag. Returns its row with the next id as text. */
+  readonly select: string
   /**
-   * Values: count, tag, step, count again, the last id that this process got. Changes nothing if
+   * Parameters: count, tag, step, count again, the last id that this process got. Changes nothing if
    * the row has another step, has too few ids left, or is behind that id.
    */
   readonly load: string
@@ -55,7 +55,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     create: `insert into ${table} (biz_tag, step, description, max_id) values ($1, $2::int, $3, $4::bigint)
       on conflict (biz_tag) do nothing`,
     tags: `select biz_tag, step from ${table}`,
-    look: `select biz_tag, step, max_id::text as max_id from ${table} where biz_tag = $1`,
+    select: `select biz_tag, step, max_id::text as max_id from ${table} where biz_tag = $1`,
     load: `update ${table} set max_id = max_id + $1::bigint, update_time = current_timestamp
       where biz_tag = $2 and step = $3::int and max_id <= ${idMax} - $4::bigint
         and max_id > $5::bigint
@@ -68,7 +68,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
       values (?, cast(? as integer), ?, cast(? as integer))
       on conflict (biz_tag) do nothing`,
     tags: `select biz_tag, step from ${table}`,
-    look: `select biz_tag, step, cast(max_id as text) as max_id from ${table} where biz_tag = ?`,
+    select: `select biz_tag, step, cast(max_id as text) as max_id from ${table} where biz_tag = ?`,
     load: `update ${table} set max_id = max_id + cast(? as integer), update_time = current_timestamp
       where biz_tag = ? and step = cast(? as integer) and max_id <= ${idMax} - cast(? as integer)
         and max_id > cast(? as integer)
@@ -83,22 +83,22 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     create: `insert ignore into ${table} (biz_tag, step, description, max_id)
       values (?, cast(? as signed), ?, cast(? as signed))`,
     tags: `select biz_tag, step from ${table}`,
-    look: `select biz_tag, step, cast(max_id as char) as max_id from ${table} where biz_tag = ?`,
+    select: `select biz_tag, step, cast(max_id as char) as max_id from ${table} where biz_tag = ?`,
     load: `update ${table} set max_id = last_insert_id(max_id + cast(? as signed))
       where biz_tag = ? and step = cast(? as signed) and max_id <= ${idMax} - cast(? as signed)
         and max_id > cast(? as signed)`,
-    // An update returns no rows here, but its answer carries one number.
+    // MySQL's UPDATE returns no rows, so the value comes back as the insert id.
     loaded: ({ changed, insertId }) => (changed === 0 ? undefined : insertId),
   }),
 }
 
-/** Says which table holds the tags. */
+/** Options of `SqlSegmentStore`. */
 export interface SqlSegmentStoreOptions extends SqlStoreOptions {
   /** Default: `leaf_alloc`, the name that Leaf uses. */
   readonly table?: string
 }
 
-/** Says how a tag counts. */
+/** The definition of a new tag. */
 export interface SegmentShape {
   /** The number of ids in a segment, at most 2,147,483,647. */
   readonly step: number
@@ -118,8 +118,8 @@ export class SqlSegmentStore implements SegmentStore {
   readonly #statements: Statements
   /** The last known steps. A load succeeds only if the row still has the same step. */
   #steps = new Map<string, number>()
-  /** What this process got of each tag. This stays when a tag is removed, because it may return. */
-  readonly #given = new Map<string, CounterMemory>()
+  /** The ids that this process received, by tag. Kept when a tag is removed, because it may be recreated. */
+  readonly #issued = new Map<string, RegressionGuard>()
 
   constructor(options: SqlSegmentStoreOptions) {
     checkIdOptions(options, { ...sqlStoreRules, table: option.text })
@@ -167,18 +167,18 @@ export class SqlSegmentStore implements SegmentStore {
   }
 
   async load(tag: string, size?: number): Promise<Segment> {
-    let step = this.#steps.get(tag) ?? (await this.#look(tag)).step
-    const given = this.#given.get(tag) ?? new CounterMemory()
-    this.#given.set(tag, given)
-    return untilWon(`the step of tag '${tag}'`, async () => {
+    let step = this.#steps.get(tag) ?? (await this.#readRow(tag)).step
+    const issued = this.#issued.get(tag) ?? new RegressionGuard()
+    this.#issued.set(tag, issued)
+    return retryOnConflict(`the step of tag '${tag}'`, async () => {
       const count = size ?? step
-      const loaded = await given.take(`tag '${tag}'`, (after) =>
+      const loaded = await issued.take(`tag '${tag}'`, (after) =>
         this.#loadAfter(after, { tag, step, count }),
       )
       if (loaded !== undefined) return { first: loaded.first, end: loaded.end, step }
-      // What was known before the look. Later answers may be ahead of it.
-      const { last } = given
-      const row = await this.#look(tag)
+      // Captured before the read, because later responses may be ahead of the row that it returns.
+      const { last } = issued
+      const row = await this.#readRow(tag)
       if (last !== undefined && row.next <= last) {
         throw storeBehind(`tag '${tag}'`, row.next - 1n, last)
       }
@@ -205,9 +205,9 @@ export class SqlSegmentStore implements SegmentStore {
   }
 
   /** Reads the current step and the next id of a tag. */
-  async #look(tag: string): Promise<{ readonly step: number; readonly next: bigint }> {
-    const { rows } = await this.#query(this.#statements.look, [tag], `tag '${tag}'`)
-    // A table that Leaf made may find a tag whose letters differ in case.
+  async #readRow(tag: string): Promise<{ readonly step: number; readonly next: bigint }> {
+    const { rows } = await this.#query(this.#statements.select, [tag], `tag '${tag}'`)
+    // A table created by Leaf may match tags case-insensitively.
     const row = rows.find((each) => each['biz_tag'] === tag)
     if (row === undefined) {
       const text = `there is no tag '${tag}' in ${this.#table}: ${remedy}`

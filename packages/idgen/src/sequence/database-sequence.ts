@@ -1,21 +1,21 @@
 /**
- * The `SEQUENCE` table: each name is a row, and one `UPDATE` of that row takes ids.
+ * The `SEQUENCE` table: each name is a row, and one `UPDATE` of that row allocates ids.
  *
- * Ids grow, over all callers together. If an answer is lost, its ids are skipped. They are never
- * given again, because a statement may have run even if it failed.
+ * Ids increase across all callers. If a response is lost, its ids are skipped. They are never reissued,
+ * because a statement may have run even if it failed.
  *
- * If the row goes back, by a restored backup for example, callers get an error until it is mended.
+ * If the row regresses, after a restore from backup for example, callers get an error until it is repaired.
  *
- * Each call costs one round trip and one synced write. If you need many ids, take them in batches
- * or use segments.
+ * Each call costs one round trip and one synced write. If you need many ids, take them in batches or use
+ * segments.
  */
 import type { SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
-import { CounterMemory, type IdRange, storeBehind } from '../counter-memory.ts'
-import { untilWon } from '../contention.ts'
+import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
+import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkExact, checkIdOptions } from '../options.ts'
@@ -32,7 +32,7 @@ const stepMax = 1_000_000n
 /** A sequence that once existed must not begin again with its old ids. */
 const remedy = 'create it with create(), and start above all ids in use'
 
-/** Says which sequence to use. */
+/** Options of `DatabaseSequence`. */
 export interface DatabaseSequenceOptions extends SqlStoreOptions {
   readonly name: string
   /** The table with the sequence. Default: `lockstep_sequences`. */
@@ -42,7 +42,7 @@ export interface DatabaseSequenceOptions extends SqlStoreOptions {
   readonly observer?: IdObserver
 }
 
-/** Says how a sequence counts. */
+/** The definition of a new sequence. */
 export interface SequenceShape {
   /** The first id, at least 0. Default: 1. */
   readonly start?: bigint
@@ -52,12 +52,12 @@ export interface SequenceShape {
   readonly highest?: bigint
 }
 
-/** The ids of one take, and the distance between them. */
+/** An allocated range and its increment. */
 interface TakenIds extends IdRange {
   readonly step: bigint
 }
 
-/** Gives the ids of a sequence that is a row of a table. `create` makes the row. */
+/** Issues ids from a sequence stored as a table row. `create` inserts the row. */
 export class DatabaseSequence implements IdGenerator<bigint> {
   readonly #database: DurableSql
   readonly #name: string
@@ -65,9 +65,9 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   readonly #statements: SequenceStatements
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #observer: IdObserver | undefined
-  /** The last known step of the row. A take succeeds only if the row still has the same step. */
+  /** The last known step of the row. An allocation succeeds only if the row still has the same step. */
   #step: bigint | undefined
-  readonly #given = new CounterMemory()
+  readonly #issued = new RegressionGuard()
 
   constructor(options: DatabaseSequenceOptions) {
     checkIdOptions(options, {
@@ -137,15 +137,15 @@ export class DatabaseSequence implements IdGenerator<bigint> {
 
   /** Takes `count` ids, or none. */
   async #take(count: number): Promise<TakenIds> {
-    let step = this.#step ?? (await this.#look()).step
-    return untilWon(`the step of sequence '${this.#name}'`, async () => {
-      const taken = await this.#given.take(`sequence '${this.#name}'`, (after) =>
+    let step = this.#step ?? (await this.#readRow()).step
+    return retryOnConflict(`the step of sequence '${this.#name}'`, async () => {
+      const taken = await this.#issued.take(`sequence '${this.#name}'`, (after) =>
         this.#takeAfter(after, count, step),
       )
       if (taken !== undefined) return taken
-      // What was known before the look. Later answers may be ahead of it.
-      const { last } = this.#given
-      const row = await this.#look()
+      // Captured before the read, because later responses may be ahead of the row that it returns.
+      const { last } = this.#issued
+      const row = await this.#readRow()
       if (last !== undefined && row.last < last) {
         throw storeBehind(`sequence '${this.#name}'`, row.last, last)
       }
@@ -167,8 +167,8 @@ export class DatabaseSequence implements IdGenerator<bigint> {
   }
 
   /** Reads the current step and the last id of the row. */
-  async #look(): Promise<{ readonly step: bigint; readonly last: bigint }> {
-    const { rows } = await this.#query(this.#statements.look, [this.#name])
+  async #readRow(): Promise<{ readonly step: bigint; readonly last: bigint }> {
+    const { rows } = await this.#query(this.#statements.select, [this.#name])
     const [row] = rows
     if (row === undefined) {
       const text = `there is no sequence '${this.#name}' in ${this.#table}: ${remedy}`

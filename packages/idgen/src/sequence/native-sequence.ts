@@ -2,15 +2,20 @@ import { DurableSql } from '@lockstep/drivers/internal'
 import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
-import { storeBehind } from '../counter-memory.ts'
+import { storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
 import { quotable } from '../sql/identifier.ts'
-import { inTime, runStatement, type SqlStoreOptions, sqlStoreRules } from '../sql/statement.ts'
+import {
+  withStatementTimeout,
+  runStatement,
+  type SqlStoreOptions,
+  sqlStoreRules,
+} from '../sql/statement.ts'
 
-/** Says which sequence to use. The database must be PostgreSQL or PGlite. */
+/** Options of `NativeSequence`. The database must be PostgreSQL or PGlite. */
 export interface NativeSequenceOptions extends SqlStoreOptions {
   /**
    * The name of the sequence, as in `CREATE SEQUENCE`. A name with capital letters needs quotes in
@@ -22,32 +27,32 @@ export interface NativeSequenceOptions extends SqlStoreOptions {
   readonly observer?: IdObserver
 }
 
-/** Takes ids, and then flushes the log that reserves them. Values: name, count. */
+/** Takes ids, and then flushes the log that reserves them. Parameters: name, count. */
 const takeIds = (flush: string): string => `select unnest(ids)::text as value from (
   select ids, ${flush} from (
     select array_agg(nextval($1::regclass)) as ids from generate_series(1, $2::int)) taken) flushed`
-/** Returns the last id that any caller took. Values: name. */
+/** Returns the last id that any caller took. Parameters: name. */
 const lastId = 'select pg_sequence_last_value($1::regclass)::text as value'
 /**
  * Returns 1 if every id is higher than all earlier ones. With `CACHE`, each connection has ids of
- * its own. Values: name.
+ * its own. Parameters: name.
  */
-const isGrowing = `select (cache_size = 1 and increment > 0)::int::text as value
+const isMonotonic = `select (cache_size = 1 and increment > 0)::int::text as value
   from pg_sequence_parameters($1::regclass)`
 
 /**
- * Gives the ids of a native PostgreSQL sequence (`nextval`).
+ * Issues the ids of a native PostgreSQL sequence (`nextval`).
  *
- * This is PostgreSQL's fastest way: it locks no row, and it writes once for 32 ids. A call waits
- * for the disk only while the log has records that are not on it. The ids of a
- * batch grow. There may be gaps between them if other callers take ids at the same time.
+ * This is PostgreSQL's fastest way: it locks no row, and it writes once for 32 ids. A call waits for the disk
+ * only while the WAL has unflushed records. The ids of a batch increase. There may be gaps between them if
+ * other callers take ids at the same time.
  *
- * If the sequence goes back, by a restored backup for example, callers get an error until it is set
- * above the last id of this process. With `CACHE` or a negative increment this cannot be noticed.
+ * If the sequence regresses, after a restore from backup for example, callers get an error until it is set
+ * above the last id of this process. With `CACHE` or a negative increment this cannot be detected.
  *
- * Other databases are refused. MariaDB has sequences too, but it does not wait until they are on
- * the disk. After a `kill -9`, MariaDB 10.11 gave ids again, even with NOCACHE, or it had lost the
- * sequence. SQLite and MySQL have no sequences.
+ * Other databases are refused. MariaDB has sequences too, but it does not wait until they are on the disk.
+ * After a `kill -9`, MariaDB 10.11 reissued ids, even with NOCACHE, or it had lost the sequence. SQLite and
+ * MySQL have no sequences.
  */
 export class NativeSequence implements IdGenerator<bigint> {
   readonly #database: DurableSql
@@ -56,9 +61,9 @@ export class NativeSequence implements IdGenerator<bigint> {
   readonly #observer: IdObserver | undefined
   /** The highest id that this process got. */
   #last: bigint | undefined
-  /** Whether the sequence went back. Then no ids are taken until it is mended. */
+  /** Whether the sequence regressed. No ids are allocated until it is repaired. */
   #isBehind = false
-  #isGrowing = true
+  #isMonotonic = true
 
   /** @throws {IdError} `invalid-option` for other databases and for names that are not valid. */
   constructor(options: NativeSequenceOptions) {
@@ -100,52 +105,53 @@ export class NativeSequence implements IdGenerator<bigint> {
   }
 
   async #take(count: number): Promise<readonly bigint[]> {
-    const given = this.#last
-    if (this.#isBehind) await this.#mustHavePassed(given)
-    const flush = await this.#answered(inTime(this.#database.flush()))
+    const issued = this.#last
+    if (this.#isBehind) await this.#checkCaughtUp(issued)
+    const flush = await this.#translateErrors(withStatementTimeout(this.#database.flush()))
     const began = this.#clock.elapsed()
     const ids = await this.#values(takeIds(flush), [this.#name, String(count)])
     this.#observer?.loaded?.(this.#clock.elapsed() - began)
     const [first, last] = [ids[0] as bigint, ids.at(-1) as bigint]
-    if (given !== undefined && first <= given && (await this.#staysGrowing())) {
+    if (issued !== undefined && first <= issued && (await this.#checkMonotonic())) {
       this.#isBehind = true
-      throw storeBehind(this.#what, first - 1n, given)
+      throw storeBehind(this.#label, first - 1n, issued)
     }
     if (this.#last === undefined || last > this.#last) this.#last = last
     return ids
   }
 
-  async #mustHavePassed(given: bigint | undefined): Promise<void> {
+  async #checkCaughtUp(issued: bigint | undefined): Promise<void> {
     const [at = 0n] = await this.#values(lastId, [this.#name])
-    if (given !== undefined && at < given) throw storeBehind(this.#what, at, given)
+    if (issued !== undefined && at < issued) throw storeBehind(this.#label, at, issued)
     this.#isBehind = false
   }
 
-  /** Returns whether a lower id means that the sequence went back. Asks only once if it does not. */
-  async #staysGrowing(): Promise<boolean> {
-    if (this.#isGrowing) this.#isGrowing = (await this.#values(isGrowing, [this.#name]))[0] === 1n
-    return this.#isGrowing
+  /** Whether the sequence is monotonic, so that a lower id means a regression. A negative result is cached. */
+  async #checkMonotonic(): Promise<boolean> {
+    if (this.#isMonotonic)
+      this.#isMonotonic = (await this.#values(isMonotonic, [this.#name]))[0] === 1n
+    return this.#isMonotonic
   }
 
   async #values(sql: string, values: readonly string[]): Promise<readonly bigint[]> {
-    const { rows } = await this.#answered(runStatement(this.#database, sql, values))
+    const { rows } = await this.#translateErrors(runStatement(this.#database, sql, values))
     return rows.flatMap(({ value }) => (typeof value === 'string' ? [BigInt(value)] : []))
   }
 
-  async #answered<Result>(asked: Promise<Result>): Promise<Result> {
+  async #translateErrors<Result>(pending: Promise<Result>): Promise<Result> {
     try {
-      return await asked
+      return await pending
     } catch (error) {
-      throw sqlFailure(error, this.#what, remedyFor(this.#name))
+      throw sqlFailure(error, this.#label, remedyFor(this.#name))
     }
   }
 
-  get #what(): string {
+  get #label(): string {
     return `sequence '${this.#name}'`
   }
 }
 
-/** Says how to find a sequence. A new one would give the ids of the old one again. */
+/** Advice on finding the existing sequence, because a new one would reissue its ids. */
 function remedyFor(name: string): string {
   const lower = name.toLowerCase()
   if (name === lower || name.includes('"')) {

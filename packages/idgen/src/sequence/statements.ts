@@ -5,21 +5,21 @@ import { crashSafe } from '../sql/statement.ts'
 export interface SequenceStatements {
   readonly createTable: string
   /**
-   * Values: name, the id before the first one, step, the highest id. Does not change an existing
+   * Parameters: name, the id before the first one, step, the highest id. Does not change an existing
    * row.
    */
   readonly create: string
   /**
    * Takes ids of one row. This is a single statement, so the row's lock makes it atomic.
    *
-   * Values: count, name, count again, step, the last id that this process got. Changes nothing if
+   * Parameters: count, name, count again, step, the last id that this process got. Changes nothing if
    * the row has another step, has too few ids left, or is behind that id.
    */
   readonly take: string
   /** Returns the last id that `take` took as decimal text, or `undefined` if it took none. */
   taken(result: SqlResult): string | undefined
-  /** Values: name. Returns the step and the last taken id as text. */
-  readonly look: string
+  /** Parameters: name. Returns the step and the last taken id as text. */
+  readonly select: string
 }
 
 function createTable(table: string, text: string): string {
@@ -47,7 +47,7 @@ export const sequenceStatements: Readonly<
         and last_id >= $5::bigint
       returning last_id::text as last_id`,
     taken: fromRow,
-    look: `select step::text as step, last_id::text as last_id from ${table} where name = $1`,
+    select: `select step::text as step, last_id::text as last_id from ${table} where name = $1`,
   }),
   sqlite: (table) => ({
     createTable: createTable(table, 'text'),
@@ -59,7 +59,7 @@ export const sequenceStatements: Readonly<
         and step = cast(? as integer) and last_id >= cast(? as integer)
       returning cast(last_id as text) as last_id`,
     taken: fromRow,
-    look: `select cast(step as text) as step, cast(last_id as text) as last_id
+    select: `select cast(step as text) as step, cast(last_id as text) as last_id
       from ${table} where name = ?`,
   }),
   mysql: (table) => ({
@@ -70,9 +70,9 @@ export const sequenceStatements: Readonly<
     take: `update ${table} set last_id = last_insert_id(last_id + cast(? as signed) * step)
       where name = ? and last_id <= highest_id - cast(? as signed) * step
         and step = cast(? as signed) and last_id >= cast(? as signed)`,
-    // An update returns no rows here, but its answer carries one number.
+    // MySQL's UPDATE returns no rows, so the value comes back as the insert id.
     taken: ({ changed, insertId }) => (changed === 0 ? undefined : insertId),
-    look: `select cast(step as char) as step, cast(last_id as char) as last_id
+    select: `select cast(step as char) as step, cast(last_id as char) as last_id
       from ${table} where name = ?`,
   }),
 }

@@ -3,17 +3,15 @@ import { IdError } from '../id-error.ts'
 import type { SnowflakeLayout } from './layout.ts'
 
 /**
- * The policy of a generator for a clock that shows an earlier time than its last id.
+ * How a generator handles clock rollback, when the clock is behind its last id.
  *
- * - `wait`: it waits until the clock has caught up. Times are true and ids stay in order, but
- *   callers wait.
- * - `throw`: it throws at once and says for how long the clock is behind.
- * - `borrow`: it goes on from its last time, at most `aheadMaxMs` ahead of the clock. Default:
- *   1000. Ids stay in order and callers do not wait, but times are ahead. This also helps when a
- *   tick has no ids left.
- * - `reserve`: it follows the clock back and takes the next value of the layout's turn field. Times
- *   are true, but the order follows the clock. If no value is free for that tick, it waits as with
- *   `wait`.
+ * - `wait`: waits until the clock catches up. Timestamps are accurate and ids stay ordered, but callers wait.
+ * - `throw`: throws immediately, reporting how far the clock is behind.
+ * - `borrow`: continues from its last timestamp, at most `aheadMaxMs` (default 1000) ahead of the clock. Ids
+ *   stay ordered and callers do not wait, but timestamps run ahead. This also helps when a tick has no ids
+ *   left.
+ * - `reserve`: follows the clock back and advances the layout's turn field (a clock sequence). Timestamps are
+ *   accurate, but the order follows the clock. If no turn is free for that tick, it waits as with `wait`.
  */
 export type ClockBack =
   | { readonly policy: 'wait' }

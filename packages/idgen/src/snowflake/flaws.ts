@@ -1,6 +1,6 @@
 import { type SnowflakeRules, sound } from './rules.ts'
 
-/** A rule that is broken on purpose, by name. */
+/** A named, deliberate bug in one rule. */
 export interface SnowflakeFlaw {
   readonly name: string
   /** One sentence that says what is wrong, and which product did it, if known. */
@@ -8,7 +8,7 @@ export interface SnowflakeFlaw {
   readonly breaks: Partial<SnowflakeRules>
 }
 
-/** One flaw for each rule. They prove that the judges and the properties can fail. */
+/** One flaw for each rule. They prove that the checkers and the properties can fail. */
 export const snowflakeFlaws: readonly SnowflakeFlaw[] = [
   {
     name: 'no-last-timestamp',

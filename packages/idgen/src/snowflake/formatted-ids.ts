@@ -1,25 +1,25 @@
 import { throwIfAborted } from '@lockstep/process'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
-import type { Pace } from './pace.ts'
+import type { Pacer } from './pacer.ts'
 
-/** A generator that gives its ids in one of the forms. */
+/** A generator that returns its ids in one encoding. */
 export class FormattedIds<Id> implements SyncIdGenerator<Id> {
-  readonly #pace: Pace
+  readonly #pacer: Pacer
   readonly #write: () => Id
 
   /** `write` returns the last claimed id. */
-  constructor(pace: Pace, write: () => Id) {
-    this.#pace = pace
+  constructor(pacer: Pacer, write: () => Id) {
+    this.#pacer = pacer
     this.#write = write
   }
 
   nextSync(): Id {
-    this.#pace.claim()
+    this.#pacer.claim()
     return this.#write()
   }
 
   next(options?: NextOptions): Promise<Id> {
-    return this.#pace.next(this.#write, options)
+    return this.#pacer.next(this.#write, options)
   }
 
   async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly Id[]> {
@@ -27,8 +27,8 @@ export class FormattedIds<Id> implements SyncIdGenerator<Id> {
     throwIfAborted(signal)
     const ids: Id[] = []
     while (ids.length < count) {
-      if (this.#pace.tryClaim(true)) ids.push(this.#write())
-      else await this.#pace.wait(signal)
+      if (this.#pacer.tryClaim(true)) ids.push(this.#write())
+      else await this.#pacer.wait(signal)
     }
     return ids
   }

@@ -1,7 +1,7 @@
 import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 
-/** Writes ids in one form and reads them back. */
+/** An encoding of Snowflake ids. */
 export interface SnowflakeForm<Written> {
   /** @throws {IdError} `not-an-id` unless the id is from 0 to 2^63 - 1. */
   write(id: bigint): Written
@@ -24,13 +24,13 @@ const bigint: SnowflakeForm<bigint> = { write: exactId, read: exactId }
 /** Decimal digits without leading zeros, as in JSON and databases. */
 const decimal: SnowflakeForm<string> = { write: (id) => String(exactId(id)), read: exactId }
 
-/** The digits are in the order of their character codes. So texts sort like the numbers. */
+/** The digits are in ASCII order, so the strings sort numerically. */
 const digits62 = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 
 /** 62^11 is the first power above 2^63. */
 const width62 = 11
 
-/** Always eleven digits of base 62. The texts sort like the numbers. */
+/** Always eleven base-62 digits. The strings sort numerically. */
 const base62: SnowflakeForm<string> = {
   write: (id) => inBase62(exactId(id), width62),
   read(text: unknown) {
@@ -42,7 +42,7 @@ const base62: SnowflakeForm<string> = {
   },
 }
 
-/** Eight bytes, the highest first. They sort like the numbers. */
+/** Eight big-endian bytes, which sort numerically. */
 const bytes: SnowflakeForm<Uint8Array> = {
   write(id) {
     const written = new Uint8Array(8)
@@ -72,7 +72,7 @@ export function inBase62(number: bigint, width: number): string {
   return text
 }
 
-/** Takes an id as a driver or JSON gives it. A number above 2^53 may have been rounded to another id. */
+/** Parses an id from a driver or JSON. A number above 2^53 may have been rounded to another id. */
 function exactId(value: unknown): bigint {
   const text = String(value)
   const isExact =

@@ -8,7 +8,7 @@ import type { Milliseconds } from '@lockstep/process'
 import type { LayoutHistory } from '../high-water-mark.ts'
 import { IdError, storeFailure } from '../id-error.ts'
 
-/** What decides the id of a time, a worker and a sequence number. A history keeps them in this order. */
+/** The layout fields that determine an id's value, in their stored order. */
 const fields = ['epochMs', 'tickMs', 'turnBits', 'workerBits', 'sequenceBits'] as const
 
 type Layout = Readonly<Record<(typeof fields)[number], number>>
@@ -27,9 +27,11 @@ export function mayFollow(next: Layout, before: Layout): boolean {
 /**
  * Adds a layout to a history, unless it could repeat ids of one that is there.
  *
- * It looks again after adding. Of two generators that add at the same time, at least one then sees the other.
+ * It checks again after adding. Of two generators that add at the same time, at least one then sees the
+ * other.
  *
- * `isOver` says that the layout can give no id any more. It is not added, or it could exclude the right one.
+ * `isOver` says that the layout has run out of timestamps. It is not added, or it could exclude the right
+ * one.
  *
  * @throws {IdError} `invalid-layout`, `time-exhausted` or `unavailable`.
  */
@@ -42,7 +44,7 @@ export async function adoptLayout(
   const own = fields.map((field) => layout[field]).join('_')
   const check = async (): Promise<void> => {
     const known = await history.list().catch(failed)
-    const other = known.map(layoutIn).find((before) => !mayFollow(layout, before))
+    const other = known.map(parseLayout).find((before) => !mayFollow(layout, before))
     if (other !== undefined) throw changed(layout, other)
     if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs) throw laterEpoch()
     if (isOver && !known.includes(own))
@@ -53,7 +55,7 @@ export async function adoptLayout(
   await check()
 }
 
-function layoutIn(text: string): Layout {
+function parseLayout(text: string): Layout {
   if (!/^-?\d+(?:_\d+){4}$/.test(text)) {
     const problem = `the high-water mark holds '${text.slice(0, 64)}', which is no layout`
     throw new IdError('unavailable', `${problem}: remove it`, { kind: 'corrupt' })

@@ -2,14 +2,11 @@ import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import { IdError } from '../id-error.ts'
 
-/** Says how the 63 bits of an id are divided. The defaults are those of Twitter's Snowflake. */
+/** How the 63 bits of an id are divided. The defaults are those of Twitter's Snowflake. */
 export interface LayoutOptions {
   /** The bits of the time, which is counted in ticks since the epoch. Default: 41. */
   readonly timeBits?: number
-  /**
-   * The bits of the turn. The turn tells ids apart when the clock shows the same time again.
-   * Default: 0.
-   */
+  /** The bits of the turn, a clock sequence that keeps ids distinct after a clock rollback. Default: 0. */
   readonly turnBits?: number
   /** The bits of the worker id. Default: 10. */
   readonly workerBits?: number

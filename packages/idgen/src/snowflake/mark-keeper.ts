@@ -1,12 +1,12 @@
 /**
- * Keeps the high-water mark ahead of the ids, so that making an id never waits for the disk.
+ * Keeps the high-water mark ahead of the ids, so that generating an id never waits for the disk.
  *
- * The saved mark is a time in the future, and all ids stay below it. After a crash the next
- * incarnation starts at that time, or waits for it.
+ * The saved mark is a time in the future, and all ids stay below it. After a crash the next incarnation
+ * starts at that time, or waits for it.
  *
- * So a wrong reading of the clock must not get into the mark. While no one asks for ids, the mark
- * follows `elapsed`. It follows a clock that jumps ahead only when an id needs that. If the clock
- * was ahead when the generator was opened, a lower mark is saved as soon as the clock is right.
+ * So a wrong reading of the clock must not get into the mark. While idle, the mark follows `elapsed`. It
+ * follows a clock that jumps ahead only when an id needs that. If the clock was ahead when the generator was
+ * opened, a lower mark is saved as soon as the clock is right.
  */
 import type { InterruptibleClock, Milliseconds } from '@lockstep/process'
 import { withDeadline } from '@lockstep/process/async'
@@ -16,8 +16,6 @@ import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
 import type { SnowflakeLayout } from './layout.ts'
 import { adoptLayout } from './layout-change.ts'
-
-/** The options of a keeper. */
 interface KeeperOptions {
   readonly mark: HighWaterMark
   readonly layout: SnowflakeLayout
@@ -33,26 +31,26 @@ interface KeeperOptions {
 }
 
 /** The mark of an earlier incarnation, and the keeper for this one. */
-export interface MarkMemory {
+export interface LoadedMark {
   readonly keeper: MarkKeeper
   /** The mark in milliseconds of Unix time, or `undefined` if there was no earlier incarnation. */
   readonly loadedMs: Milliseconds | undefined
 }
 
-/** The longest time that a caller waits for a mark to be loaded or saved. */
-const patienceMs: Milliseconds = 10_000
+/** The timeout for loading or saving a mark. */
+const timeoutMs: Milliseconds = 10_000
 
 /** Keeps the mark of one generator, from `open` to `close`. */
 export class MarkKeeper {
-  /** All ids must be below this mark. It would survive a crash. */
+  /** The durable mark. All ids must be below it. */
   savedMs: Milliseconds = Number.NEGATIVE_INFINITY
   readonly #options: KeeperOptions
   /** The mark of the earlier incarnations. Their ids may be just below it. */
   #earlierMs: Milliseconds = Number.NEGATIVE_INFINITY
-  /** The latest time for which ids were made or wanted. */
+  /** The latest timestamp for which ids were issued or requested. */
   #reachedMs: Milliseconds = Number.NEGATIVE_INFINITY
-  /** What the clock showed last, without its jumps ahead, and when that was in `elapsed` time. */
-  #shownMs: Milliseconds
+  /** The last wall clock reading, ignoring forward jumps, and the `elapsed` time at which it was taken. */
+  #wallMs: Milliseconds
   #readAtMs: Milliseconds
   #saving: Promise<void> | undefined
   #failed = false
@@ -63,7 +61,7 @@ export class MarkKeeper {
 
   private constructor(options: KeeperOptions) {
     this.#options = options
-    this.#shownMs = options.clock.wall()
+    this.#wallMs = options.clock.wall()
     this.#readAtMs = options.clock.elapsed()
   }
 
@@ -75,10 +73,10 @@ export class MarkKeeper {
    *
    * @throws {IdError} `invalid-layout`, `time-exhausted`, or `unavailable` if the mark cannot be loaded or saved.
    */
-  static async open(options: KeeperOptions): Promise<MarkMemory> {
+  static async open(options: KeeperOptions): Promise<LoadedMark> {
     const keeper = new MarkKeeper(options)
     const loading = keeper.#timed('loaded', () => options.mark.load())
-    const deadline = storeDeadline(options.clock, patienceMs, 'the high-water mark was not loaded')
+    const deadline = storeDeadline(options.clock, timeoutMs, 'the high-water mark was not loaded')
     const loadedMs = await withDeadline(loading, deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     if (!(earlierMs < Number.POSITIVE_INFINITY)) {
@@ -86,32 +84,29 @@ export class MarkKeeper {
       throw new IdError('unavailable', text, { kind: 'corrupt' })
     }
     const { layout, mark } = options
-    const isOver = layout.tickAt(Math.max(earlierMs, keeper.#shownMs)) > layout.tickMax
+    const isOver = layout.tickAt(Math.max(earlierMs, keeper.#wallMs)) > layout.tickMax
     if (mark.layouts !== undefined)
       await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isOver), deadline)
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs
     if (earlierMs <= keeper.#nowMs() + options.borrowMs) await keeper.extend(earlierMs)
-    void keeper.#keepOn()
+    void keeper.#refreshLoop()
     return { keeper, loadedMs }
   }
 
-  /**
-   * Notes that ids of this time are made or wanted. Starts to save a later mark when it is needed
-   * soon.
-   */
+  /** Records that ids with this timestamp are issued or requested, and starts saving a later mark if one is due. */
   reached(timeMs: Milliseconds): void {
     this.#reachedMs = Math.max(this.#reachedMs, timeMs)
     const isBusy = this.#saving !== undefined || this.#closed || this.#failed
     if (isBusy || !this.#isDue()) return
-    this.#inBackground()
+    this.#saveInBackground()
   }
 
   /**
    * Saves a mark that is ahead of this time and of the clock.
    *
-   * @throws {IdError} `unavailable` if the mark could not be saved. This lasts if the worker id is
-   * lost.
+   * @throws {IdError} `unavailable` if the mark could not be saved. The error is permanent if the worker id
+   * is lost.
    */
   async extend(timeMs: Milliseconds): Promise<void> {
     this.#reachedMs = Math.max(this.#reachedMs, timeMs)
@@ -121,7 +116,7 @@ export class MarkKeeper {
       if (!this.#closed && this.#isDue()) await (this.#saving ?? this.#save())
     })()
     const late = 'the high-water mark was not saved'
-    await withDeadline(saved, storeDeadline(this.#options.clock, patienceMs, late))
+    await withDeadline(saved, storeDeadline(this.#options.clock, timeoutMs, late))
   }
 
   /**
@@ -132,7 +127,7 @@ export class MarkKeeper {
    */
   close(untilMs: Milliseconds): Promise<void> {
     this.#closed = true
-    // A second save could take back the mark of the next incarnation.
+    // A second save could overwrite the mark of the next incarnation.
     this.#closing ??= this.#saveLast(untilMs).catch((error: unknown) => {
       this.#closing = undefined
       throw error
@@ -145,13 +140,13 @@ export class MarkKeeper {
     await this.#timed('saved', () => this.#options.mark.save(untilMs))
   }
 
-  /** Keeps the mark ahead of the clock while no one asks for ids. */
-  async #keepOn(): Promise<void> {
+  /** Keeps the mark ahead of the clock while the generator is idle. */
+  async #refreshLoop(): Promise<void> {
     const { clock, aheadMs } = this.#options
     while (!this.#closed) {
       await clock.sleep(aheadMs / 4, { background: true })
       this.#failed = false
-      if (this.#saving === undefined && !this.#closed && this.#isDue()) this.#inBackground()
+      if (this.#saving === undefined && !this.#closed && this.#isDue()) this.#saveInBackground()
     }
   }
 
@@ -172,18 +167,18 @@ export class MarkKeeper {
   #nowMs(): Milliseconds {
     const { clock, aheadMs } = this.#options
     const atMs = clock.elapsed()
-    const expectedMs = Math.max(this.#shownMs, this.#reachedMs) + atMs - this.#readAtMs
-    const shownMs = clock.wall()
-    this.#shownMs = shownMs > expectedMs + aheadMs ? expectedMs : shownMs
+    const expectedMs = Math.max(this.#wallMs, this.#reachedMs) + atMs - this.#readAtMs
+    const wallMs = clock.wall()
+    this.#wallMs = wallMs > expectedMs + aheadMs ? expectedMs : wallMs
     this.#readAtMs = atMs
-    return this.#shownMs
+    return this.#wallMs
   }
 
   /**
-   * Saves a mark in the background. After a failure the keeper tries again from time to time. The
-   * next caller that needs the mark sees the error. If the worker id is lost, the keeper stops.
+   * Saves a mark in the background. After a failure the keeper retries periodically. The next caller that
+   * needs the mark sees the error. If the worker id is lost, the keeper stops.
    */
-  #inBackground(): void {
+  #saveInBackground(): void {
     this.#save().catch((error: unknown) => {
       this.#failed = true
       if (!isLoss(error)) return
@@ -227,8 +222,8 @@ export class MarkKeeper {
 }
 
 /**
- * Returns whether a mark could not be saved because the worker id belongs to another generator.
- * That error lasts.
+ * Returns whether a mark could not be saved because the worker id belongs to another generator. That error is
+ * permanent.
  */
 function isLoss(error: unknown): error is IdError {
   const cause = error instanceof IdError ? error.cause : undefined

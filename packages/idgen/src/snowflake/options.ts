@@ -16,16 +16,16 @@ import { type LayoutOptions, SnowflakeLayout } from './layout.ts'
 import { type SnowflakeRules, sound } from './rules.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
-/** Says who makes ids, and how. */
+/** Options of `Snowflake`. */
 export interface SnowflakeOptions {
   /**
-   * A number that no other generator uses at the same time, or a lease that guarantees this. The
-   * number may be a text of decimal digits, as it comes from the environment.
+   * A number that no other generator uses at the same time, or a lease that guarantees this. The number may
+   * be a string of decimal digits, as it comes from the environment.
    */
   readonly worker: number | string | WorkerLease
   /** Default: 1 + 41 + 10 + 12 bits since 2010-11-04. */
   readonly layout?: LayoutOptions | SnowflakeLayout
-  /** The policy for a clock that goes back. Default: `wait`. */
+  /** The policy for clock rollback. Default: `wait`. */
   readonly clockBack?: ClockBack
   /**
    * If the clock is behind by no more than this, the generator only waits, whatever the policy.
@@ -38,8 +38,8 @@ export interface SnowflakeOptions {
    */
   readonly waitMaxMs?: Milliseconds
   /**
-   * The sequence of each tick starts at a random number from 0 to this. Then ids of quiet times
-   * spread over shards. Default: 0.
+   * The sequence of each tick starts at a random number from 0 to this. That spreads ids over shards when
+   * traffic is low. Default: 0.
    */
   readonly randomStartMax?: number
   /** Default: the clock of this machine. */
@@ -51,7 +51,7 @@ export interface SnowflakeOptions {
   readonly [replacedRules]?: Partial<SnowflakeRules>
 }
 
-/** The options of a generator that remembers its last id over restarts. */
+/** Options of a generator that persists a high-water mark across restarts. */
 export interface OpenSnowflakeOptions extends SnowflakeOptions {
   /** Keeps the mark of this worker. Default: the mark of the lease. */
   readonly mark?: HighWaterMark
@@ -62,8 +62,8 @@ export interface OpenSnowflakeOptions extends SnowflakeOptions {
   readonly markAheadMs?: Milliseconds
 }
 
-/** The bounds of waiting, and the policy that they belong to. */
-export interface Patience {
+/** The clock rollback policy and its wait limits. */
+export interface WaitLimits {
   readonly policy: ClockBack['policy']
   /** If the clock is behind by no more than this, the generator only waits. */
   readonly smallStepMs: Milliseconds
@@ -79,7 +79,7 @@ export interface SnowflakeSettings {
   readonly clockBack: ClockBack
   /** How many ticks the ids may be ahead of the clock. This is 0 unless they borrow. */
   readonly aheadTicksMax: number
-  readonly patience: Patience
+  readonly waitLimits: WaitLimits
   readonly randomStartMax: number
   readonly clock: InterruptibleClock
   readonly randomness: Randomness
@@ -87,7 +87,7 @@ export interface SnowflakeSettings {
   readonly rules: SnowflakeRules
 }
 
-/** The rules for the options that `LeasedSnowflake` has too. */
+/** Validation rules for the options shared with `LeasedSnowflake`. */
 export const snowflakeOptionRules: OptionRules<
   Omit<OpenSnowflakeOptions, symbol | 'worker' | 'mark'>
 > = {
@@ -110,21 +110,21 @@ export const snowflakeOptionRules: OptionRules<
 export function settingsOf(options: OpenSnowflakeOptions): SnowflakeSettings {
   checkIdOptions(options, {
     ...snowflakeOptionRules,
-    // The layout says which worker ids there are.
+    // Validated below, against the layout.
     worker: option.any,
     mark: option.having('load', 'save'),
   })
   const { worker, clockBack = { policy: 'wait' }, smallStepMs = 5, waitMaxMs = 10_000 } = options
   const layout = layoutOf(options)
   const lease = typeof worker === 'object' ? worker : undefined
-  const workerId = typeof worker === 'object' ? worker.workerId : numberIn(worker)
+  const workerId = typeof worker === 'object' ? worker.workerId : parseWorkerId(worker)
   return {
     layout,
     workerId: within('the worker id', workerId, layout.workerMax),
     lease,
     clockBack,
     aheadTicksMax: aheadTicksMax(clockBack, layout),
-    patience: {
+    waitLimits: {
       policy: clockBack.policy,
       smallStepMs,
       waitMaxMs: clockBack.policy === 'throw' ? smallStepMs : waitMaxMs,
@@ -143,7 +143,7 @@ export function layoutOf({ layout }: Pick<SnowflakeOptions, 'layout'>): Snowflak
 }
 
 /** `Number` alone would take an empty variable for worker 0. */
-function numberIn(worker: number | string): number {
+function parseWorkerId(worker: number | string): number {
   if (typeof worker !== 'string') return worker
   if (/^\d+$/.test(worker)) return Number(worker)
   throw new IdError('invalid-option', `the worker id must be decimal digits, not '${worker}'`)

@@ -1,12 +1,11 @@
 /**
- * Snowflake ids (Twitter, 2010): a time, the worker that made the id, and a number within that
- * tick, in 63 bits.
+ * Snowflake ids (Twitter, 2010): a timestamp, a worker id and a sequence number, in 63 bits.
  *
- * - Ids of one worker are unique because the generator remembers its last id, whatever the clock
- *   does (`ticks.ts`).
+ * - Ids of one worker are unique because the generator remembers its last id, whatever the clock does
+ *   (`ticks.ts`).
  * - After a restart they are unique because of a high-water mark (`mark-keeper.ts`).
- * - Ids of several workers are unique because no two workers have the same worker id at the same
- *   time. The caller or a lease must guarantee this.
+ * - Ids of several workers are unique because no two workers have the same worker id at the same time. The
+ *   caller or a lease must guarantee this.
  */
 import { type Milliseconds, throwIfAborted } from '@lockstep/process'
 import { checkBatch, type NextOptions, type SyncIdGenerator } from '../generator.ts'
@@ -16,54 +15,59 @@ import type { ClockBack } from './clock-back.ts'
 import { FormattedIds } from './formatted-ids.ts'
 import type { SnowflakeForms } from './forms.ts'
 import type { SnowflakeLayout } from './layout.ts'
-import { MarkKeeper, type MarkMemory } from './mark-keeper.ts'
+import { MarkKeeper, type LoadedMark } from './mark-keeper.ts'
 import { type OpenSnowflakeOptions, type SnowflakeOptions, settingsOf } from './options.ts'
-import { Pace } from './pace.ts'
+import { Pacer } from './pacer.ts'
 import { Ticks } from './ticks.ts'
-import { Words } from './words.ts'
+import { IdWords } from './id-words.ts'
 import { type Writers, writersOf } from './writers.ts'
 
-/** Generates ids of 63 bits that are ordered by time, without asking another machine. */
+/** Generates time-ordered 63-bit ids locally. */
 export class Snowflake implements SyncIdGenerator<bigint> {
   readonly layout: SnowflakeLayout
   readonly #ticks: Ticks
-  readonly #pace: Pace
+  readonly #pacer: Pacer
   readonly #keeper: MarkKeeper | undefined
   /** How far the end of the last tick can be ahead of a clock that has not gone back. */
   readonly #aheadMs: Milliseconds
-  readonly #words: Words
+  readonly #words: IdWords
   readonly #writers: Writers
 
   /**
-   * Creates a generator that does not remember its last id over a restart. `open` creates one that
-   * does, and passes `memory`.
+   * Creates a generator that persists nothing across restarts. `open` creates one with a high-water mark, and
+   * passes `memory`.
    *
-   * This is safe in two cases. Either the worker id is never used again. Or the clock never goes
-   * back, the layout never changes, and the next generator begins after `close` has resolved or
-   * after the tick of the last id.
+   * This is safe in two cases. Either the worker id is never used again. Or the clock never goes back, the
+   * layout never changes, and the next generator begins after `close` has resolved or after the tick of the
+   * last id.
    *
    * @throws {IdError} `invalid-layout` or `invalid-option`.
    */
-  constructor(options: SnowflakeOptions, memory?: MarkMemory) {
+  constructor(options: SnowflakeOptions, memory?: LoadedMark) {
     const settings = settingsOf(options)
     const { clock, observer, lease } = settings
     if (lease !== undefined && memory === undefined) checkWithoutMark(lease, settings.clockBack)
     this.layout = settings.layout
     this.#keeper = memory?.keeper
     this.#ticks = new Ticks(settings, memory)
-    this.#pace = new Pace(this.#ticks, { clock, keeper: this.#keeper }, settings.patience, observer)
+    this.#pacer = new Pacer(
+      this.#ticks,
+      { clock, keeper: this.#keeper },
+      settings.waitLimits,
+      observer,
+    )
     this.#aheadMs = (settings.aheadTicksMax + 1) * settings.layout.tickMs
-    this.#words = new Words(this.#ticks)
+    this.#words = new IdWords(this.#ticks)
     this.#writers = writersOf(this.#ticks, this.#words)
   }
 
   /**
-   * Creates a generator that remembers its last id over a restart. It loads the mark of the last
+   * Creates a generator whose ids stay unique across restarts. It loads the high-water mark of the last
    * incarnation and keeps a new mark ahead of its ids.
    *
-   * @throws {IdError} `invalid-layout` also if the mark knows a layout whose ids this one could
-   * repeat, `time-exhausted` for a new layout that has ended, `invalid-option`, or `unavailable` if
-   * the mark cannot be loaded or saved.
+   * @throws {IdError} `invalid-layout` also if the mark records a layout whose ids this one could repeat,
+   * `time-exhausted` for a new layout that has ended, `invalid-option`, or `unavailable` if the mark cannot
+   * be loaded or saved.
    */
   static async open(options: OpenSnowflakeOptions): Promise<Snowflake> {
     const { clock, observer, lease, layout, aheadTicksMax } = settingsOf(options)
@@ -92,12 +96,12 @@ export class Snowflake implements SyncIdGenerator<bigint> {
   }
 
   nextSync(): bigint {
-    this.#pace.claim()
+    this.#pacer.claim()
     return this.#words.id()
   }
 
   next(options?: NextOptions): Promise<bigint> {
-    return this.#pace.next(() => this.#words.id(), options)
+    return this.#pacer.next(() => this.#words.id(), options)
   }
 
   async nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
@@ -124,17 +128,14 @@ export class Snowflake implements SyncIdGenerator<bigint> {
   async nextInto(ids: BigUint64Array, { signal }: NextOptions = {}): Promise<void> {
     throwIfAborted(signal)
     for (let filled = this.#fillFrom(ids, 0, true); filled < ids.length; ) {
-      await this.#pace.wait(signal)
+      await this.#pacer.wait(signal)
       filled = this.#fillFrom(ids, filled, true)
     }
   }
 
-  /**
-   * Returns this generator with its ids in another form. The forms share all ids, so no id appears
-   * in two of them.
-   */
+  /** Returns a view of this generator in another encoding. All views share one sequence, so no id appears in two. */
   as<Name extends keyof SnowflakeForms>(form: Name): SyncIdGenerator<SnowflakeForms[Name]> {
-    return new FormattedIds(this.#pace, this.#writers[form]())
+    return new FormattedIds(this.#pacer, this.#writers[form]())
   }
 
   /**
@@ -146,7 +147,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    */
   async close(): Promise<void> {
     const untilMs = this.#ticks.close()
-    await (this.#keeper?.close(untilMs) ?? this.#pace.outlast(untilMs, this.#aheadMs))
+    await (this.#keeper?.close(untilMs) ?? this.#pacer.sleepUntil(untilMs, this.#aheadMs))
   }
 
   /** Closes the generator at the end of an `await using` block. A failure is ignored, because it is safe. */
@@ -154,9 +155,9 @@ export class Snowflake implements SyncIdGenerator<bigint> {
     await this.close().catch(() => undefined)
   }
 
-  #fillFrom(ids: BigUint64Array, from: number, patiently: boolean): number {
+  #fillFrom(ids: BigUint64Array, from: number, mayWait: boolean): number {
     let at = from
-    while (at < ids.length && this.#pace.tryClaim(patiently)) {
+    while (at < ids.length && this.#pacer.tryClaim(mayWait)) {
       const first = this.#ticks.sequence
       const count = 1 + this.#ticks.claimMore(ids.length - at - 1)
       this.#words.write(ids, at, first, count)
@@ -167,8 +168,8 @@ export class Snowflake implements SyncIdGenerator<bigint> {
 }
 
 /**
- * Checks that a leased generator can do without a mark. Without one, the next holder of the worker
- * id does not know the last time of the ids.
+ * Checks that a leased generator can do without a mark. Without one, the next holder of the worker id does
+ * not know the last timestamp used.
  */
 function checkWithoutMark({ mark }: WorkerLease, { policy }: ClockBack): void {
   if (mark !== undefined) {

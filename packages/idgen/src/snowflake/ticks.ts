@@ -1,12 +1,12 @@
 /**
- * Chooses the (tick, turn, sequence) of the next id. Each triple is used once, whatever the clock
- * does:
+ * Chooses the (tick, turn, sequence) of the next id. The turn is a clock sequence for rollbacks. Each triple
+ * is used once, whatever the clock does:
  *
  * - within one value of the turn, (tick, sequence) only grows;
  * - a value of the turn is used again only for later ticks than before.
  *
- * An example: the clock shows 102 and is then set back to 100. One id is made at each reading. A
- * naive generator repeats ids. This one does not, with any policy (`clock-back.ts`).
+ * An example: the clock shows 102 and is then set back to 100. One id is made at each reading. A naive
+ * generator repeats ids. This one does not, with any policy (`clock-back.ts`).
  *
  * | clock | naive (tick, sequence) | `wait` | `borrow` | `reserve` |
  * |---|---|---|---|---|
@@ -17,23 +17,23 @@
  * | 102 | **102, 0 again** | 102, 0, 1 | 102, 0, 3 | 102, 1, 0 |
  * | 103 | 103, 0 | 103, 0, 0 | 103, 0, 0 | 103, 1, 0 |
  *
- * This file decides at once and never waits. If there is no id now, it says why and for how long.
+ * This module never waits. If no id is available, it reports why and for how long.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { closedError, IdError } from '../id-error.ts'
 import type { WaitReason } from '../observer.ts'
 import { RandomPool } from '../random-pool.ts'
-import type { MarkKeeper, MarkMemory } from './mark-keeper.ts'
+import type { MarkKeeper, LoadedMark } from './mark-keeper.ts'
 import type { SnowflakeSettings } from './options.ts'
 
-/** The reason why there is no id now. */
+/** Why no id is available now. */
 export interface Shortage {
   readonly why: WaitReason
   /** How long to wait, or `undefined` if the generator waits for the disk. */
   readonly forMs: Milliseconds | undefined
 }
 
-/** The position of the last id, and the step to the next one. */
+/** The generator's state machine: tracks the last id and advances to the next. */
 export class Ticks {
   /** The sequence number of the last claimed id. */
   sequence: number
@@ -41,7 +41,7 @@ export class Ticks {
   sequenceEnd: number
   /** The first id of this tick, and the number of ticks so far. Both change together. */
   firstId = 0n
-  begun = 0
+  tickCount = 0
   readonly #settings: SnowflakeSettings
   readonly #keeper: MarkKeeper | undefined
   readonly #pool: RandomPool
@@ -56,8 +56,8 @@ export class Ticks {
   #shortage: Shortage = { why: 'exhausted', forMs: 0 }
   #closed = false
 
-  /** `memory` says up to which time an earlier incarnation may have made ids. */
-  constructor(settings: SnowflakeSettings, memory: MarkMemory | undefined) {
+  /** `memory` has the high-water mark of earlier incarnations. */
+  constructor(settings: SnowflakeSettings, memory: LoadedMark | undefined) {
     const { layout, rules, randomness } = settings
     const usedUntilMs = memory?.loadedMs
     this.#settings = settings
@@ -81,17 +81,17 @@ export class Ticks {
   /**
    * Claims the next id. If this returns true, `firstId + sequence` is a new id.
    *
-   * If the clock is behind by no more than `patienceMs`, the caller should wait, and no turn is
+   * If the clock is behind by no more than `toleranceMs`, the caller should wait, and no turn is
    * used up.
    *
    * @throws {IdError} if waiting would not help.
    */
-  claim(nowMs: Milliseconds, patienceMs: Milliseconds): boolean {
+  claim(nowMs: Milliseconds, toleranceMs: Milliseconds): boolean {
     if (nowMs === this.#readMs && this.sequence < this.sequenceEnd) {
       this.sequence++
       return true
     }
-    return this.#move(nowMs, patienceMs)
+    return this.#move(nowMs, toleranceMs)
   }
 
   /** Claims up to `count` more ids of the current tick. Returns their number. */
@@ -105,7 +105,7 @@ export class Ticks {
   close(): Milliseconds {
     this.#closed = true
     this.#readMs = Number.NaN
-    this.#tellIssued()
+    this.#reportIssued()
     this.#before = this.sequence
     return this.#settings.layout.timeOf(Math.max(...this.#highest) + 1)
   }
@@ -115,22 +115,22 @@ export class Ticks {
     return this.#settings.layout.timeOf(this.#highest[this.#turn]! + 1)
   }
 
-  #move(nowMs: Milliseconds, patienceMs: Milliseconds): boolean {
+  #move(nowMs: Milliseconds, toleranceMs: Milliseconds): boolean {
     const { layout, rules, clockBack } = this.#settings
     this.#mustBeOurs()
     const clockTick = layout.tickAt(nowMs)
-    if (clockTick < 0) return this.#short('clock-behind', layout.epochMs - nowMs)
+    if (clockTick < 0) return this.#recordShortage('clock-behind', layout.epochMs - nowMs)
     const lastTick = this.#highest[this.#turn]!
-    const standing = rules.standing(clockTick, lastTick)
-    if (standing === 'later') return this.#begin(clockTick, this.#turn, nowMs)
-    if (standing === 'same' && this.sequence < this.sequenceEnd) return this.#goOn(nowMs)
+    const position = rules.standing(clockTick, lastTick)
+    if (position === 'later') return this.#begin(clockTick, this.#turn, nowMs)
+    if (position === 'same' && this.sequence < this.sequenceEnd) return this.#increment(nowMs)
     if (clockBack.policy === 'borrow') return this.#borrow(nowMs, clockTick)
     const nextTick = this.sequence < this.sequenceEnd ? lastTick : lastTick + 1
     const forMs = layout.timeOf(nextTick) - nowMs
-    if (standing === 'same') return this.#short('exhausted', forMs)
-    if (clockBack.policy === 'reserve' && forMs > patienceMs)
+    if (position === 'same') return this.#recordShortage('exhausted', forMs)
+    if (clockBack.policy === 'reserve' && forMs > toleranceMs)
       return this.#turnBack(nowMs, clockTick, nextTick)
-    return this.#short('clock-behind', forMs)
+    return this.#recordShortage('clock-behind', forMs)
   }
 
   /** Claims an id ahead of the clock. */
@@ -140,12 +140,12 @@ export class Ticks {
     const isLeft = this.sequence < this.sequenceEnd
     const next = isLeft ? lastTick : lastTick + 1
     if (rules.mayBorrow(next - clockTick, aheadTicksMax)) {
-      return isLeft ? this.#goOn(nowMs) : this.#begin(next, this.#turn, nowMs)
+      return isLeft ? this.#increment(nowMs) : this.#begin(next, this.#turn, nowMs)
     }
     const forMs = layout.timeOf(next - aheadTicksMax) - nowMs
-    // Full ticks cost a tick at most. After a restart only the length says that the clock is behind.
+    // An exhausted tick delays by one tick at most. After a restart, only a longer delay reveals a rollback.
     const isBehind = nowMs < this.#latestMs || forMs > layout.tickMs
-    return this.#short(isBehind ? 'clock-behind' : 'exhausted', forMs)
+    return this.#recordShortage(isBehind ? 'clock-behind' : 'exhausted', forMs)
   }
 
   /** Follows the clock back. It uses the turn value with the earliest last tick. */
@@ -160,10 +160,10 @@ export class Ticks {
     // In the last tick itself no turn helps, because the clock does not show an earlier tick.
     const freeTick = highest[turn]! + 1
     const atTick = freeTick < highest[this.#turn]! ? freeTick : nextTick
-    return this.#short('clock-behind', layout.timeOf(atTick) - nowMs)
+    return this.#recordShortage('clock-behind', layout.timeOf(atTick) - nowMs)
   }
 
-  #goOn(nowMs: Milliseconds): boolean {
+  #increment(nowMs: Milliseconds): boolean {
     this.sequence++
     this.#read(nowMs)
     return true
@@ -183,15 +183,15 @@ export class Ticks {
     }
     if (keeper !== undefined && !rules.isBelowMark(layout.timeOf(tick + 1), keeper.savedMs)) {
       keeper.reached(layout.timeOf(tick + 1))
-      return this.#short('unavailable', undefined)
+      return this.#recordShortage('unavailable', undefined)
     }
-    this.#tellIssued()
+    this.#reportIssued()
     this.#turn = turn
     this.#highest[turn] = tick
     this.#before = this.#randomStart() - 1
     this.sequence = this.#before + 1
     this.firstId = layout.firstId(tick, turn, workerId)
-    this.begun++
+    this.tickCount++
     this.#read(nowMs)
     keeper?.reached(layout.timeOf(tick + 1))
     return true
@@ -208,7 +208,7 @@ export class Ticks {
     this.#latestMs = Math.max(this.#latestMs, nowMs)
   }
 
-  #short(why: WaitReason, forMs: Milliseconds | undefined): boolean {
+  #recordShortage(why: WaitReason, forMs: Milliseconds | undefined): boolean {
     this.sequence = this.#settings.rules.sequenceAfterRefusal(this.sequence)
     this.#shortage = { why, forMs }
     return false
@@ -230,7 +230,7 @@ export class Ticks {
     return error
   }
 
-  #tellIssued(): void {
+  #reportIssued(): void {
     const issued = this.sequence - this.#before
     if (issued > 0) this.#settings.observer?.issued?.(issued)
   }

@@ -1,7 +1,7 @@
-import { BlockText, base62Notation, decimalNotation } from './block-text.ts'
+import { TickFormatter, base62Notation, decimalNotation } from './tick-formatter.ts'
 import type { SnowflakeForms } from './forms.ts'
 import type { Ticks } from './ticks.ts'
-import type { Words } from './words.ts'
+import type { IdWords } from './id-words.ts'
 
 /** For each form, a function that creates a writer. The writer returns the last claimed id. */
 export type Writers = {
@@ -9,20 +9,20 @@ export type Writers = {
 }
 
 /** Returns the writers of a generator. */
-export function writersOf(ticks: Ticks, words: Words): Writers {
+export function writersOf(ticks: Ticks, words: IdWords): Writers {
   return {
     bigint: () => () => words.id(),
-    decimal: () => textWriter(ticks, new BlockText(decimalNotation())),
-    base62: () => textWriter(ticks, new BlockText(base62Notation())),
+    decimal: () => textWriter(ticks, new TickFormatter(decimalNotation())),
+    base62: () => textWriter(ticks, new TickFormatter(base62Notation())),
     bytes: () => () => words.bytes(),
   }
 }
 
-function textWriter(ticks: Ticks, text: BlockText): () => string {
-  let begun = 0
+function textWriter(ticks: Ticks, text: TickFormatter): () => string {
+  let tickCount = 0
   return () => {
-    if (begun !== ticks.begun) {
-      begun = ticks.begun
+    if (tickCount !== ticks.tickCount) {
+      tickCount = ticks.tickCount
       text.begin(ticks.firstId)
     }
     return text.text(ticks.sequence)

@@ -3,7 +3,7 @@ import { IdError } from '../id-error.ts'
 const longest = 60
 
 /**
- * Checks a name that will stand in SQL without quotes, and returns it.
+ * Validates an unquoted SQL identifier, and returns it.
  *
  * @throws {IdError} `invalid-option` if SQL could read it as anything but a name.
  */
@@ -17,8 +17,8 @@ const part = '(?:[a-z_][a-z0-9_$]*|"(?:[^"\\p{Cc}\\p{Cs}]|"")+")'
 const quotableName = new RegExp(`^${part}(?:\\.${part})?$`, 'iu')
 
 /**
- * Checks a name that PostgreSQL reads from a value, and returns it. Quotes keep capital letters and
- * other characters, as in `"User_id_seq"`.
+ * Validates an identifier that is passed to PostgreSQL as a parameter, and returns it. Quotes keep capital
+ * letters and other characters, as in `"User_id_seq"`.
  *
  * @throws {IdError} `invalid-option` if PostgreSQL could not read it as a name.
  */

@@ -1,8 +1,8 @@
 import type { SqlResult } from '@lockstep/drivers'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import type { LayoutHistory } from '../high-water-mark.ts'
 
-/** How a table of worker ids keeps layouts. */
+/** Access to the layout rows of a worker id table. */
 interface LayoutRows {
   /** Returns the rows with a negative `worker_id`, and their `layout`. */
   readonly list: () => Promise<SqlResult>
@@ -11,8 +11,8 @@ interface LayoutRows {
 }
 
 /**
- * Keeps layouts in rows with negative worker ids, which no release lends. So a table that exists needs no
- * migration, and its role no further right.
+ * Stores layouts in rows with negative worker ids, which no release leases. An existing table therefore needs
+ * no migration, and its role no extra privilege.
  */
 export function layoutRows({ list, insert }: LayoutRows): LayoutHistory {
   const layoutsIn = ({ rows }: SqlResult): readonly string[] =>
@@ -20,7 +20,7 @@ export function layoutRows({ list, insert }: LayoutRows): LayoutHistory {
   return {
     list: async () => layoutsIn(await list()),
     add: async (layout) => {
-      await untilWon('the set of layouts', async () => {
+      await retryOnConflict('the set of layouts', async () => {
         const known = await list()
         if (layoutsIn(known).includes(layout)) return true
         await insert(Math.min(0, ...known.rows.map((row) => Number(row['worker_id']))) - 1, layout)

@@ -1,16 +1,16 @@
 import { IdError } from '../id-error.ts'
 
-/** The width of the columns for names. Databases count characters, not the units of a string. */
+/** The width of name columns, in characters rather than UTF-16 code units. */
 const charactersMax = 128
 
-/** Control characters, and halves of characters, which no encoding can write. */
+/** Control characters, and lone surrogates, which cannot be encoded. */
 const unwritable = /[\p{Cc}\p{Cs}]/u
 
 /**
- * Checks a name that a database will keep and compare, and returns it.
+ * Validates a name that a database will store and compare, and returns it.
  *
- * Databases cut long names, ignore spaces at the end, and replace what they cannot write. Then two
- * names are one row, and both get the same ids.
+ * Databases truncate long names, ignore trailing spaces, and replace what they cannot encode. Then two names
+ * share a row, and both get the same ids.
  *
  * @throws {IdError} `invalid-option`. `what` says whose name it is.
  */
@@ -22,7 +22,7 @@ export function checkedName(what: string, name: string): string {
   throw new IdError('invalid-option', `${shown} cannot be the name of ${what}: ${rule}`)
 }
 
-/** Returns whether a text fits into a column of this width. */
+/** Returns whether a string fits into a column of this width. */
 export function hasAtMost(characters: number, text: string): boolean {
   return (
     text.length <= characters ||

@@ -1,8 +1,8 @@
 /**
- * The text of a ULID: 26 digits of Crockford's base 32 for 128 bits. The first 48 bits are a time.
+ * The string form of a ULID: 26 digits of Crockford's base 32 for 128 bits. The first 48 bits are a time.
  *
- * The texts sort like the numbers. A UUID of version 7 has the same parts. So the bytes of one kind
- * can be written as the other.
+ * The strings sort numerically. A UUID of version 7 has the same parts. So the bytes of one kind can be
+ * written as the other.
  */
 import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
@@ -25,13 +25,13 @@ export const digitPairs: readonly string[] = Array.from(
 /** The first digit is at most 7, because 26 digits have 130 bits and a ULID has 128. */
 const form = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/i
 
-/** Returns whether a text is a ULID, in upper or lower case. */
+/** Returns whether a string is a ULID, in upper or lower case. */
 export function isUlid(text: string): boolean {
   return typeof text === 'string' && form.test(text)
 }
 
 /**
- * Writes sixteen bytes as a ULID in upper case. The bytes may also be those of a UUID.
+ * Encodes sixteen bytes as a ULID in upper case. The bytes may also be those of a UUID.
  *
  * @throws {IdError} `not-an-id` if there are not sixteen bytes.
  */
@@ -47,7 +47,7 @@ export function ulidText(bytes: Uint8Array): string {
 /**
  * Returns the sixteen bytes of a ULID.
  *
- * @throws {IdError} `not-an-id` if the text is not a ULID.
+ * @throws {IdError} `not-an-id` if the string is not a ULID.
  */
 export function ulidBytes(text: string): Uint8Array {
   const number = numberOf(text)
@@ -57,7 +57,7 @@ export function ulidBytes(text: string): Uint8Array {
 /**
  * Reads the fields of a ULID.
  *
- * @throws {IdError} `not-an-id` if the text is not a ULID.
+ * @throws {IdError} `not-an-id` if the string is not a ULID.
  */
 export function ulidFields(text: string): UlidFields {
   return { timeMs: Number(numberOf(text) >> 80n) }

@@ -39,12 +39,12 @@ export interface UlidOptions {
  */
 const counterMax = 2 ** 40 - 1
 
-/** Generates ULIDs in growing order. */
+/** Generates monotonic ULIDs. */
 export class Ulid implements SyncIdGenerator<string> {
   readonly #clock: InterruptibleClock
   readonly #pool: RandomPool
   readonly #observer: IdObserver | undefined
-  readonly #place: TimeCounter
+  readonly #state: TimeCounter
   /** The first 18 digits: the time and 40 random bits. */
   #millisecond = ''
   /** The first 22 digits, and the upper 20 bits of the counter that they contain. */
@@ -62,7 +62,7 @@ export class Ulid implements SyncIdGenerator<string> {
     this.#observer = observer
     this.#clock = clock
     this.#pool = new RandomPool(randomness)
-    this.#place = new TimeCounter(
+    this.#state = new TimeCounter(
       counterMax,
       () => this.#bits20() * 2 ** 20 + this.#bits20(),
       options[replacedRules],
@@ -85,14 +85,14 @@ export class Ulid implements SyncIdGenerator<string> {
   }
 
   #make(): string {
-    const place = this.#place
-    if (place.next(this.#clock.wall())) this.#begin(place.timeMs)
-    const high = Math.floor(place.counter / 2 ** 20)
+    const state = this.#state
+    if (state.next(this.#clock.wall())) this.#begin(state.timeMs)
+    const high = Math.floor(state.counter / 2 ** 20)
     if (high !== this.#high) {
       this.#head = this.#millisecond + digitsOf(high)
       this.#high = high
     }
-    const low = place.counter - high * 2 ** 20
+    const low = state.counter - high * 2 ** 20
     return this.#head + digitPairs[low >>> 10]! + digitPairs[low & 1023]!
   }
 

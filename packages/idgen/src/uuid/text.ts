@@ -23,10 +23,7 @@ export interface UuidFields {
 
 const form = /^[0-9a-f]{8}-[0-9a-f]{4}-[1-8][0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/i
 
-/**
- * Returns whether a text is a UUID of a known version, or the nil or the max one. Upper and lower
- * case are both fine.
- */
+/** Whether a string is a UUID of a known version, or the nil or max UUID. Case-insensitive. */
 export function isUuid(text: string): boolean {
   if (typeof text !== 'string') return false
   if (form.test(text)) return true
@@ -37,7 +34,7 @@ export function isUuid(text: string): boolean {
 /**
  * Returns the sixteen bytes of a UUID.
  *
- * @throws {IdError} `not-an-id` if the text is not a UUID.
+ * @throws {IdError} `not-an-id` if the string is not a UUID.
  */
 export function uuidBytes(text: string): Uint8Array {
   if (!isUuid(text)) throw notAUuid(text)
@@ -48,7 +45,7 @@ export function uuidBytes(text: string): Uint8Array {
 }
 
 /**
- * Writes sixteen bytes as a UUID in lower case. Any bytes will do, even those of a ULID.
+ * Encodes sixteen bytes as a UUID in lower case. Any bytes will do, even those of a ULID.
  *
  * @throws {IdError} `not-an-id` if there are not sixteen bytes.
  */
@@ -67,7 +64,7 @@ export function uuidText(bytes: Uint8Array): string {
 /**
  * Reads the fields of a UUID.
  *
- * @throws {IdError} `not-an-id` if the text is not a UUID.
+ * @throws {IdError} `not-an-id` if the string is not a UUID.
  */
 export function uuidFields(text: string): UuidFields {
   if (!isUuid(text)) throw notAUuid(text)

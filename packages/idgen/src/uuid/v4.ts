@@ -1,10 +1,10 @@
 /**
  * UUID version 4: 122 random bits (RFC 9562, section 5.4).
  *
- * These ids are unique by chance. Among 10^12 of them, the probability of two equal ones is 10^-13.
+ * Uniqueness is probabilistic: among 10^12 ids, the probability of a collision is 10^-13.
  *
- * They have no order. As keys of a B-tree they touch all pages, but ids of version 7 touch only the
- * last ones.
+ * They have no order. As keys of a B-tree they touch all pages, but ids of version 7 touch only the last
+ * ones.
  */
 import { type Randomness, systemRandomness } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
@@ -22,7 +22,7 @@ export interface UuidV4Options {
   readonly observer?: IdObserver
 }
 
-/** Generates random UUIDs (version 4) as text. */
+/** Generates random UUIDs (version 4) as strings. */
 export class UuidV4 implements SyncIdGenerator<string> {
   readonly #pool: RandomPool
   readonly #observer: IdObserver | undefined
@@ -51,29 +51,30 @@ export class UuidV4 implements SyncIdGenerator<string> {
   }
 
   #make(): string {
-    const of = this.#bytes
+    const bytes = this.#bytes
     const at = this.#pool.take(16)
-    const time = hex[of[at]!]! + hex[of[at + 1]!]! + hex[of[at + 2]!]! + hex[of[at + 3]!]!
-    const version = hex[(of[at + 6]! & 0x0f) | 0x40]!
-    const variant = hex[(of[at + 8]! & 0x3f) | 0x80]!
+    const time =
+      hex[bytes[at]!]! + hex[bytes[at + 1]!]! + hex[bytes[at + 2]!]! + hex[bytes[at + 3]!]!
+    const version = hex[(bytes[at + 6]! & 0x0f) | 0x40]!
+    const variant = hex[(bytes[at + 8]! & 0x3f) | 0x80]!
     return (
       time +
       '-' +
-      hex[of[at + 4]!]! +
-      hex[of[at + 5]!]! +
+      hex[bytes[at + 4]!]! +
+      hex[bytes[at + 5]!]! +
       '-' +
       version +
-      hex[of[at + 7]!]! +
+      hex[bytes[at + 7]!]! +
       '-' +
       variant +
-      hex[of[at + 9]!]! +
+      hex[bytes[at + 9]!]! +
       '-' +
-      hex[of[at + 10]!]! +
-      hex[of[at + 11]!]! +
-      hex[of[at + 12]!]! +
-      hex[of[at + 13]!]! +
-      hex[of[at + 14]!]! +
-      hex[of[at + 15]!]!
+      hex[bytes[at + 10]!]! +
+      hex[bytes[at + 11]!]! +
+      hex[bytes[at + 12]!]! +
+      hex[bytes[at + 13]!]! +
+      hex[bytes[at + 14]!]! +
+      hex[bytes[at + 15]!]!
     )
   }
 }

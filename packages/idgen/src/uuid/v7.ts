@@ -1,12 +1,12 @@
 /**
  * UUID version 7: a time in milliseconds, followed by random bits (RFC 9562, section 5.7).
  *
- * The first 26 bits after the time are a counter. It starts at a random number and grows with each
- * id of the same millisecond (section 6.2, method 1). So the ids of one generator sort by their
- * creation, unless the clock goes back by more than ten seconds.
+ * The first 26 bits after the time are a counter. It starts at a random number and grows with each id of the
+ * same millisecond (section 6.2, method 1). So the ids of one generator sort by their creation, unless the
+ * clock goes back by more than ten seconds.
  *
- * The other 48 bits are random in every id. So ids of several generators are unique by chance, like
- * those of version 4. The same holds for ids before and after a restart.
+ * The other 48 bits are random in every id. So ids of several generators are unique with high probability,
+ * like those of version 4. The same holds for ids before and after a restart.
  */
 import {
   type InterruptibleClock,
@@ -37,14 +37,14 @@ export interface UuidV7Options {
 
 const counterMax = 2 ** 26 - 1
 
-/** Generates UUIDs (version 7) as text, in growing order. */
+/** Generates monotonic UUIDs (version 7) as strings. */
 export class UuidV7 implements SyncIdGenerator<string> {
   readonly #clock: InterruptibleClock
   readonly #pool: RandomPool
   readonly #observer: IdObserver | undefined
   readonly #bytes: Uint8Array
-  readonly #place: TimeCounter
-  /** The text of the time. It changes only once a millisecond. */
+  readonly #state: TimeCounter
+  /** The formatted timestamp, cached for its millisecond. */
   #time = ''
 
   constructor(options: UuidV7Options = {}) {
@@ -62,7 +62,7 @@ export class UuidV7 implements SyncIdGenerator<string> {
     // The highest bit starts at 0, as RFC 9562 recommends. So a millisecond always has room for 33
     // million ids.
     const seed = (): number => ((this.#pool.word() & 0x1ff) << 16) | this.#pool.word()
-    this.#place = new TimeCounter(counterMax, seed, options[replacedRules], observer)
+    this.#state = new TimeCounter(counterMax, seed, options[replacedRules], observer)
   }
 
   nextSync(): string {
@@ -80,10 +80,10 @@ export class UuidV7 implements SyncIdGenerator<string> {
   }
 
   #make(): string {
-    const place = this.#place
-    if (place.next(this.#clock.wall())) this.#time = textOfTime(place.timeMs)
-    const { counter } = place
-    const of = this.#bytes
+    const state = this.#state
+    if (state.next(this.#clock.wall())) this.#time = formatTime(state.timeMs)
+    const { counter } = state
+    const bytes = this.#bytes
     const at = this.#pool.take(6)
     return (
       this.#time +
@@ -93,18 +93,18 @@ export class UuidV7 implements SyncIdGenerator<string> {
       hex[0x80 | ((counter >>> 8) & 0x3f)]! +
       hex[counter & 0xff]! +
       '-' +
-      hex[of[at]!]! +
-      hex[of[at + 1]!]! +
-      hex[of[at + 2]!]! +
-      hex[of[at + 3]!]! +
-      hex[of[at + 4]!]! +
-      hex[of[at + 5]!]!
+      hex[bytes[at]!]! +
+      hex[bytes[at + 1]!]! +
+      hex[bytes[at + 2]!]! +
+      hex[bytes[at + 3]!]! +
+      hex[bytes[at + 4]!]! +
+      hex[bytes[at + 5]!]!
     )
   }
 }
 
 /** Writes the time as the first fourteen characters. */
-function textOfTime(timeMs: number): string {
+function formatTime(timeMs: number): string {
   const digits = timeMs.toString(16).padStart(12, '0')
   return `${digits.slice(0, 8)}-${digits.slice(8)}-`
 }

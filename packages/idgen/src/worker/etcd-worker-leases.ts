@@ -1,7 +1,7 @@
 import { type EtcdClient, type EtcdDriver, etcdDriver, type EtcdKey } from '@lockstep/drivers'
 import type { Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { storeFailure } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
@@ -14,17 +14,17 @@ import {
 } from './lease-settings.ts'
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
-/** Says where to keep the leases. */
+/** Options of `EtcdWorkerLeases`. */
 export interface EtcdWorkerLeasesOptions extends LeaseSettings {
   /** The client address, such as `http://127.0.0.1:2379`, or a driver. */
   readonly etcd: EtcdClient
-  /** The start of every key. Default: `lockstep/workers`. */
+  /** The key prefix. Default: `lockstep/workers`. */
   readonly prefix?: string
 }
 
 /**
- * Lends worker ids from etcd. Each id is a key that belongs to an etcd lease and disappears with
- * it. Leases have whole seconds, and etcd makes very short ones longer.
+ * Leases worker ids from etcd. Each id is a key attached to an etcd lease. TTLs are whole seconds, and etcd
+ * extends very short ones.
  */
 export class EtcdWorkerLeases implements WorkerLeases {
   readonly #etcd: EtcdDriver
@@ -50,7 +50,7 @@ export class EtcdWorkerLeases implements WorkerLeases {
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = await this.#etcd.grant(this.#leaseMs).catch(fail)
-    const lent = await untilWon('the set of worker ids in etcd', async () => {
+    const lent = await retryOnConflict('the set of worker ids in etcd', async () => {
       const workerId = await this.#free(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf(`holder/${workerId}`)
@@ -105,7 +105,7 @@ export class EtcdWorkerLeases implements WorkerLeases {
     }
   }
 
-  /** A prefix that fits into Latin-1 is stored in it, so that all releases see the same leases. */
+  /** A prefix that fits into Latin-1 is encoded as Latin-1, so that all releases see the same leases. */
   #keyOf(suffix: string): EtcdKey {
     const key = `${this.#prefix}/${suffix}`
     const codes = Array.from(key, (letter) => letter.charCodeAt(0))

@@ -3,7 +3,7 @@ import { option, type OptionRules } from '@lockstep/process/async'
 import { IdError } from '../id-error.ts'
 import type { LeaseSettings } from './worker-leases.ts'
 
-/** The rules for the options that all lease stores have. */
+/** Validation rules for the options of all lease stores. */
 export const leaseSettingRules: OptionRules<LeaseSettings> = {
   workers: option.count({ max: 2 ** 22 }),
   leaseMs: option.count({ min: 100 }),
@@ -19,8 +19,8 @@ export function leaseSettings({
 }
 
 /**
- * Returns the latest mark with which a worker id can be used soon. A crash leaves a mark that is
- * ahead by a second.
+ * The latest high-water mark at which a worker id is usable without a long wait. A crash leaves a mark one
+ * second ahead.
  */
 export function latestMark({ clock = systemClock }: Pick<LeaseSettings, 'clock'>): number {
   return Math.ceil(clock.wall() + 2_000)
@@ -44,7 +44,7 @@ export function freeWorker(
   return late
 }
 
-/** Draws a unique name for the holder of a lease. */
+/** Generates a unique name for the holder of a lease. */
 export function holderName(randomness: Randomness): string {
   const bytes = new Uint8Array(16)
   randomness.draw(bytes)

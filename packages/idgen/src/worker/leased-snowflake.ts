@@ -16,44 +16,44 @@ import { Snowflake } from '../snowflake/snowflake.ts'
 import { LeasedWorker } from './leased-worker.ts'
 import type { WorkerLeases } from './worker-leases.ts'
 
-/** Says who lends the worker ids. `waitMaxMs` also limits how long `next` waits for a new one. */
+/** Options of `LeasedSnowflake`. `waitMaxMs` also limits how long `next` waits for a new lease. */
 export interface LeasedSnowflakeOptions extends Omit<OpenSnowflakeOptions, 'worker' | 'mark'> {
   readonly leases: WorkerLeases
 }
 
-/** One lease, and the generator that lives as long as this lease. */
-interface Tenure {
+/** A lease and the generator bound to it. */
+interface ActiveLease {
   readonly worker: LeasedWorker
   readonly ids: Snowflake
 }
 
-/** The pause after the lender had no worker id, or did not answer. */
-const leaseAgainMs: Milliseconds = 500
-/** How often a waiting caller looks for a worker id. */
-const lookAgainMs: Milliseconds = 20
+/** The retry delay after the lease store had no free worker id or did not respond. */
+const retryDelayMs: Milliseconds = 500
+/** How often a waiting caller polls for a worker id. */
+const pollMs: Milliseconds = 20
 const releaseMsMax: Milliseconds = 5_000
 
 /**
- * A Snowflake that leases its worker id, and leases another one after a loss. The observer hears
+ * A Snowflake that leases its worker id, and leases another one after a loss. The observer receives
  * `leaseLost` and `leased`. In between, `next` waits and `nextSync` throws `lease-lost`.
  *
- * Each lease gets a new generator, which begins above the mark of its worker id. So ids stay unique.
- * They stay in order unless the clock is behind the last id when the worker id changes.
+ * Each lease gets a new generator, which begins above the mark of its worker id. So ids stay unique. They
+ * stay in order unless the clock is behind the last id when the worker id changes.
  */
 export class LeasedSnowflake implements SyncIdGenerator<bigint> {
   readonly layout: SnowflakeLayout
   readonly #options: LeasedSnowflakeOptions
   readonly #clock: InterruptibleClock
   readonly #closed = new Cancellation()
-  #tenure: Tenure | undefined
+  #lease: ActiveLease | undefined
   /** Why the last attempt to lease again failed. */
   #failure: unknown
 
-  private constructor(options: LeasedSnowflakeOptions, tenure: Tenure) {
-    this.layout = tenure.ids.layout
+  private constructor(options: LeasedSnowflakeOptions, lease: ActiveLease) {
+    this.layout = lease.ids.layout
     this.#options = options
     this.#clock = options.clock ?? systemClock
-    void this.#keepOn(tenure)
+    void this.#maintainLease(lease)
   }
 
   /**
@@ -66,12 +66,12 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
       ...snowflakeOptionRules,
       leases: option.required(option.having('lend')),
     })
-    return new LeasedSnowflake(options, await beginTenure(options))
+    return new LeasedSnowflake(options, await acquireLease(options))
   }
 
-  /** The present worker id; `undefined` between two leases, and after `close`. */
+  /** The current worker id; `undefined` between two leases, and after `close`. */
   get workerId(): number | undefined {
-    return this.#tenure?.worker.workerId
+    return this.#lease?.worker.workerId
   }
 
   nextSync(): bigint {
@@ -79,14 +79,14 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
   }
 
   next(options?: NextOptions): Promise<bigint> {
-    return this.#patiently(() => this.#ids().next(options), options)
+    return this.#retryOnLeaseLoss(() => this.#ids().next(options), options)
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
-    return this.#patiently(() => this.#ids().nextBatch(count, options), options)
+    return this.#retryOnLeaseLoss(() => this.#ids().nextBatch(count, options), options)
   }
 
-  /** Returns this generator with its ids in another form. The result follows each new lease. */
+  /** Returns this generator with its ids in another encoding. The result follows each new lease. */
   as<Name extends keyof SnowflakeForms>(form: Name): SyncIdGenerator<SnowflakeForms[Name]> {
     let last:
       | { readonly of: Snowflake; readonly ids: SyncIdGenerator<SnowflakeForms[Name]> }
@@ -98,22 +98,22 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
     }
     return {
       nextSync: () => ids().nextSync(),
-      next: (options) => this.#patiently(() => ids().next(options), options),
+      next: (options) => this.#retryOnLeaseLoss(() => ids().next(options), options),
       nextBatch: (count, options) =>
-        this.#patiently(() => ids().nextBatch(count, options), options),
+        this.#retryOnLeaseLoss(() => ids().nextBatch(count, options), options),
     }
   }
 
   /**
-   * Saves the mark, and gives the worker id back.
+   * Saves the mark, and releases the worker id.
    *
-   * @throws {IdError} `unavailable` if the lender does not confirm this. The lease then ends by itself.
+   * @throws {IdError} `unavailable` if the lease store does not confirm this. The lease then expires.
    */
   async close(): Promise<void> {
-    const tenure = this.#tenure
+    const lease = this.#lease
     this.#closed.cancel()
-    this.#tenure = undefined
-    if (tenure !== undefined) await endTenure(tenure)
+    this.#lease = undefined
+    if (lease !== undefined) await releaseLease(lease)
   }
 
   /** Closes the generator at the end of an `await using` block. A failure is ignored, because it is safe. */
@@ -122,81 +122,84 @@ export class LeasedSnowflake implements SyncIdGenerator<bigint> {
   }
 
   #ids(): Snowflake {
-    if (this.#tenure !== undefined) return this.#tenure.ids
+    if (this.#lease !== undefined) return this.#lease.ids
     if (this.#closed.aborted) throw closedError('this generator is closed')
     const cause = this.#failure
     const why = cause === undefined ? 'try again in a moment' : messageOf(cause)
     const text = `the worker id is lost, and there is no new one yet: ${why}`
-    throw new IdError('lease-lost', text, { cause, retryAfterMs: leaseAgainMs })
+    throw new IdError('lease-lost', text, { cause, retryAfterMs: retryDelayMs })
   }
 
-  async #patiently<Ids>(take: () => Promise<Ids>, options: NextOptions | undefined): Promise<Ids> {
+  async #retryOnLeaseLoss<Ids>(
+    take: () => Promise<Ids>,
+    options: NextOptions | undefined,
+  ): Promise<Ids> {
     let untilMs: Milliseconds | undefined
     for (;;) {
-      const tenure = this.#tenure
+      const lease = this.#lease
       try {
         return await take()
       } catch (error) {
         untilMs ??= this.#clock.elapsed() + (this.#options.waitMaxMs ?? 10_000)
-        const mayPass = isLoss(error) || tenure !== this.#tenure
-        if (!mayPass || this.#clock.elapsed() >= untilMs) throw error
-        await this.#clock.sleep(lookAgainMs, options)
+        const isTransient = isLoss(error) || lease !== this.#lease
+        if (!isTransient || this.#clock.elapsed() >= untilMs) throw error
+        await this.#clock.sleep(pollMs, options)
       }
     }
   }
 
-  async #keepOn(first: Tenure): Promise<void> {
+  async #maintainLease(first: ActiveLease): Promise<void> {
     const observer = guardedIdObserver(this.#options.observer)
-    let tenure: Tenure | undefined = first
-    while (tenure !== undefined) {
+    let lease: ActiveLease | undefined = first
+    while (lease !== undefined) {
       if (!this.#closed.aborted) {
-        this.#tenure = tenure
-        observer?.leased?.(tenure.worker.workerId)
-        await tenure.worker.ended
-        if (this.#tenure !== tenure) return
-        this.#tenure = undefined
-        observer?.leaseLost?.(tenure.worker.workerId)
+        this.#lease = lease
+        observer?.leased?.(lease.worker.workerId)
+        await lease.worker.ended
+        if (this.#lease !== lease) return
+        this.#lease = undefined
+        observer?.leaseLost?.(lease.worker.workerId)
       }
-      // The lender refuses the mark of a lost lease. The mark that it has is ahead, which is safe.
+      // The store rejects the mark of a lost lease. Its stored mark is ahead, which is safe.
       const deadline = { clock: this.#clock, timeoutMs: releaseMsMax, background: true }
-      await endsWithin(endTenure(tenure), deadline).catch(() => undefined)
-      tenure = await this.#leaseAgain()
+      await endsWithin(releaseLease(lease), deadline).catch(() => undefined)
+      lease = await this.#reacquire()
     }
   }
 
-  /** Asks until there is a worker id; `undefined` once this generator is closed. */
-  async #leaseAgain(): Promise<Tenure | undefined> {
+  /** Retries until it gets a worker id; `undefined` once this generator is closed. */
+  async #reacquire(): Promise<ActiveLease | undefined> {
     this.#failure = undefined
     while (!this.#closed.aborted) {
       try {
-        return await beginTenure(this.#options, { waitMaxMs: 0 })
+        return await acquireLease(this.#options, { waitMaxMs: 0 })
       } catch (error) {
         this.#failure = error
-        await this.#clock.sleep(leaseAgainMs, { background: true })
+        await this.#clock.sleep(retryDelayMs, { background: true })
       }
     }
     return undefined
   }
 }
 
-async function beginTenure(
+async function acquireLease(
   options: LeasedSnowflakeOptions,
-  patience?: { readonly waitMaxMs: Milliseconds },
-): Promise<Tenure> {
+  limits?: { readonly waitMaxMs: Milliseconds },
+): Promise<ActiveLease> {
   const { leases, clock = systemClock } = options
   const workersMax = layoutOf(options).workerMax + 1
-  const worker = await LeasedWorker.open({ leases, workersMax, clock, ...patience })
+  const worker = await LeasedWorker.open({ leases, workersMax, clock, ...limits })
   try {
     return { worker, ids: await Snowflake.open({ ...options, worker, mark: worker.mark }) }
   } catch (error) {
-    // The first error says more, and a lease that is not given back ends by itself.
+    // The first error is more useful, and an unreleased lease expires anyway.
     await worker.close().catch(() => undefined)
     throw error
   }
 }
 
-/** The generator goes first: only the holder of a lease can save its mark. */
-async function endTenure({ ids, worker }: Tenure): Promise<void> {
+/** Closes the generator first: only the holder of a lease can save its mark. */
+async function releaseLease({ ids, worker }: ActiveLease): Promise<void> {
   try {
     await ids.close()
   } finally {

@@ -13,7 +13,7 @@ import { type LeaseRules, soundLease } from './rules.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
-/** Says who lends the worker id. */
+/** Options of `LeasedWorker`. */
 export interface LeasedWorkerOptions {
   readonly leases: WorkerLeases
   /** The number of worker ids that the layout has room for. Default: as many as the store has. */
@@ -21,8 +21,8 @@ export interface LeasedWorkerOptions {
   /** Its `elapsed` measures the lease. Default: the clock of the system. */
   readonly clock?: InterruptibleClock
   /**
-   * How long `open` waits for a lender that says when it will lend, such as a new Redis server.
-   * Default: 60,000.
+   * How long `open` waits for a lease store that reports a retry delay, such as a new Redis server. Default:
+   * 60,000.
    */
   readonly waitMaxMs?: Milliseconds
   /** Default: the correct rules. Labs replace them. */
@@ -38,7 +38,7 @@ export interface LeasedWorkerOptions {
 export class LeasedWorker implements WorkerLease {
   readonly workerId: number
   readonly mark: HighWaterMark
-  /** Resolves when the lender says that the lease is lost, and after `close`. */
+  /** Resolves when the lease store reports that the lease is lost, and after `close`. */
   readonly ended: Promise<void>
   readonly #lent: LentWorker
   readonly #clock: InterruptibleClock
@@ -57,12 +57,10 @@ export class LeasedWorker implements WorkerLease {
     this.#clock = clock
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
-    this.ended = this.#keepOn()
+    this.ended = this.#maintainLease()
   }
 
-  /**
-   * Leases an id. Rejects with `exhausted` if all ids are held, or with the error of the lender.
-   */
+  /** Leases an id. Rejects with `exhausted` if all ids are held, or with the lease store's error. */
   static async open(options: LeasedWorkerOptions): Promise<LeasedWorker> {
     checkIdOptions(options, {
       leases: option.required(option.having('lend')),
@@ -71,8 +69,8 @@ export class LeasedWorker implements WorkerLease {
       waitMaxMs: anyDuration,
     })
     const { clock = systemClock, [replacedRules]: rules = soundLease } = options
-    const { asked, lent } = await lentBy(options, clock)
-    const heldUntil = rules.heldUntil(asked, clock.elapsed(), lent.forMs)
+    const { requestedAtMs, lent } = await requestLease(options, clock)
+    const heldUntil = rules.heldUntil(requestedAtMs, clock.elapsed(), lent.forMs)
     return new LeasedWorker(lent, heldUntil, options)
   }
 
@@ -80,7 +78,7 @@ export class LeasedWorker implements WorkerLease {
     return this.#heldUntilMs
   }
 
-  /** Gives the id back. No generator may use the id after this call. */
+  /** Releases the id. No generator may use the id after this call. */
   async close(): Promise<void> {
     if (this.#cancellation.aborted) return
     this.#cancellation.cancel()
@@ -93,8 +91,8 @@ export class LeasedWorker implements WorkerLease {
     await this.close().catch(() => undefined)
   }
 
-  /** Renews the lease three times before it ends, and more often after a failure. */
-  async #keepOn(): Promise<void> {
+  /** Renews the lease at every third of its TTL, and more often after a failure. */
+  async #maintainLease(): Promise<void> {
     const { forMs } = this.#lent
     const options = { signal: this.#cancellation, background: true }
     let pauseMs = forMs / 3
@@ -104,8 +102,7 @@ export class LeasedWorker implements WorkerLease {
         if (!(await this.#renew())) return
         pauseMs = forMs / 3
       } catch {
-        // Either this was closed, or the lender does not answer. The lender is asked again, while
-        // the lease runs out.
+        // Either this was closed, or the store is unreachable. Keep retrying while the lease runs out.
         pauseMs = forMs / 10
       }
     }
@@ -113,11 +110,11 @@ export class LeasedWorker implements WorkerLease {
 
   /** Resolves with false if the lease is lost for good. */
   async #renew(): Promise<boolean> {
-    const asked = this.#clock.elapsed()
+    const requestedAtMs = this.#clock.elapsed()
     const isRenewed = await this.#lent.renew()
     if (this.#cancellation.aborted) return false
     if (isRenewed) {
-      const until = this.#rules.heldUntil(asked, this.#clock.elapsed(), this.#lent.forMs)
+      const until = this.#rules.heldUntil(requestedAtMs, this.#clock.elapsed(), this.#lent.forMs)
       this.#heldUntilMs = Math.max(this.#heldUntilMs, until)
     } else {
       this.#heldUntilMs = this.#rules.heldAfterLoss(this.#heldUntilMs)
@@ -126,23 +123,20 @@ export class LeasedWorker implements WorkerLease {
   }
 }
 
-/**
- * Leases an id and notes the time of the request. If the lender says when it will lend, this asks
- * again at that time.
- */
-async function lentBy(
+/** Leases an id and records when the request was sent. Retries if the store reports a retry delay. */
+async function requestLease(
   { leases, workersMax, waitMaxMs = 60_000 }: LeasedWorkerOptions,
   clock: InterruptibleClock,
-): Promise<{ readonly asked: Milliseconds; readonly lent: LentWorker }> {
-  const patientUntilMs = clock.elapsed() + waitMaxMs
+): Promise<{ readonly requestedAtMs: Milliseconds; readonly lent: LentWorker }> {
+  const deadlineMs = clock.elapsed() + waitMaxMs
   for (;;) {
-    const asked = clock.elapsed()
+    const requestedAtMs = clock.elapsed()
     try {
       const lent = await leases.lend(workersMax)
-      if (lent !== undefined) return { asked, lent }
+      if (lent !== undefined) return { requestedAtMs, lent }
     } catch (error) {
       const retryAfterMs = error instanceof IdError ? error.retryAfterMs : undefined
-      if (retryAfterMs === undefined || asked + retryAfterMs > patientUntilMs) throw error
+      if (retryAfterMs === undefined || requestedAtMs + retryAfterMs > deadlineMs) throw error
       await clock.sleep(retryAfterMs)
       continue
     }

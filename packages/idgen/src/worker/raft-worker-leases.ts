@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
@@ -53,18 +53,15 @@ export interface RaftKeyValues {
   }): Promise<RaftAnswer<{ readonly succeeded: boolean }>>
 }
 
-/** Says where to keep the leases. */
+/** Options of `RaftWorkerLeases`. */
 export interface RaftWorkerLeasesOptions extends LeaseSettings {
   /** A `StoreClient`. */
   readonly raft: { readonly try: RaftKeyValues } | RaftKeyValues
-  /** The start of every key. Default: `lockstep/workers`. */
+  /** The key prefix. Default: `lockstep/workers`. */
   readonly prefix?: string
 }
 
-/**
- * Lends worker ids from the store of `@lockstep/raft`. Each id is a key that belongs to a lease of
- * the store and disappears with it.
- */
+/** Leases worker ids from the store of `@lockstep/raft`. Each id is a key attached to a lease of the store. */
 export class RaftWorkerLeases implements WorkerLeases {
   readonly #raft: RaftKeyValues
   readonly #prefix: string
@@ -89,7 +86,7 @@ export class RaftWorkerLeases implements WorkerLeases {
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = valueOf(await this.#raft.grant(this.#leaseMs))
-    const lent = await untilWon('the set of worker ids in the store', async () => {
+    const lent = await retryOnConflict('the set of worker ids in the store', async () => {
       const workerId = await this.#free(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf('holder', workerId)
@@ -106,11 +103,11 @@ export class RaftWorkerLeases implements WorkerLeases {
   }
 
   async #free(workers: number): Promise<number | undefined> {
-    return freeWorker(workers, await this.#below(this.#prefix), latestMark(this.#settings))
+    return freeWorker(workers, await this.#listPrefix(this.#prefix), latestMark(this.#settings))
   }
 
-  /** The values of the keys below a path, by the rest of their key. */
-  async #below(path: string): Promise<ReadonlyMap<string, string>> {
+  /** The values below a path, by key suffix. */
+  async #listPrefix(path: string): Promise<ReadonlyMap<string, string>> {
     const start = `${path}/`
     // The end of all keys with this prefix: '0' is the character after '/'.
     const range = { key: start, end: `${path}0` }
@@ -146,7 +143,7 @@ export class RaftWorkerLeases implements WorkerLeases {
         if (!isSaved) throw leaseLost(workerId)
       },
       layouts: {
-        list: async () => [...(await this.#below(`${this.#prefix}/layout`)).keys()],
+        list: async () => [...(await this.#listPrefix(`${this.#prefix}/layout`)).keys()],
         add: async (layout) => {
           const own = `${this.#prefix}/layout/${layout}`
           await this.#putIf(
@@ -168,12 +165,12 @@ export class RaftWorkerLeases implements WorkerLeases {
   }
 }
 
-function valueOf<Value>(told: RaftAnswer<Value>): Value {
-  if (told.type === 'ok') return told.value
-  throw new IdError('unavailable', `the store did not answer for worker ids: ${told.text}`)
+function valueOf<Value>(response: RaftAnswer<Value>): Value {
+  if (response.type === 'ok') return response.value
+  throw new IdError('unavailable', `the store did not answer for worker ids: ${response.text}`)
 }
 
-/** A client of an earlier release answers with outcomes itself. */
+/** Clients of earlier releases return outcomes directly, without `try`. */
 function hasTry(raft: RaftWorkerLeasesOptions['raft']): raft is { readonly try: RaftKeyValues } {
   return 'try' in raft && 'grant' in raft.try
 }

@@ -15,14 +15,14 @@ import {
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 /**
- * The first lines of every script.
+ * The prelude of every script.
  *
- * Keys: the end of each lease, the holders, the marks with the field `layouts`, and the server process
- * with the time at which it was first seen. The last two values of every script are the quarantine and
- * the layouts of the holder.
+ * Keys: the expiry of each lease, the holders, the marks with the field `layouts`, and the server process
+ * with the time at which it was first seen. The last two arguments of every script are the quarantine and the
+ * layouts of the holder.
  *
- * A server that restarted or took over may have lost leases. So it lends nothing during the quarantine,
- * and meanwhile enters the holders and their layouts again.
+ * After a restart or failover, the server may have lost leases. It grants none during the quarantine, while
+ * holders re-register with their layouts.
  */
 const head = `
 local time = redis.call('TIME')
@@ -42,8 +42,8 @@ for layout in string.gmatch(ARGV[#ARGV], '%S+') do
 end`
 
 /**
- * Values: the length of a lease, the holder, the number of workers, the latest mark with which an
- * id can be used soon. Ids with later marks come last.
+ * Arguments: the lease TTL, the holder, the number of workers, the latest mark with which an id can be used
+ * soon. Ids with later marks come last.
  */
 const lend = `${head}
 if waits > 0 then return {'wait', string.format('%.0f', waits)} end
@@ -65,7 +65,7 @@ redis.call('ZADD', KEYS[1], until_ms, id)
 redis.call('HSET', KEYS[2], id, ARGV[2])
 return {'lent', id}`
 
-/** Goes on only for the holder of a worker id, or for one that the server has forgotten. */
+/** Continues only for the holder of a worker id, or for one that the server has forgotten. */
 const held = `${head}
 local holder = redis.call('HGET', KEYS[2], ARGV[3])
 if holder ~= ARGV[2] then
@@ -74,12 +74,12 @@ if holder ~= ARGV[2] then
   redis.call('HSET', KEYS[2], ARGV[3], ARGV[2])
 end`
 
-/** Values: the length of a lease, the holder, the worker. */
+/** Arguments: the lease TTL, the holder, the worker. */
 const renew = `${held}
 redis.call('ZADD', KEYS[1], until_ms, ARGV[3])
 return {'renewed'}`
 
-/** Values: the length of a lease, the holder, the worker. */
+/** Arguments: the lease TTL, the holder, the worker. */
 const release = `${head}
 if redis.call('HGET', KEYS[2], ARGV[3]) == ARGV[2] then
   redis.call('ZADD', KEYS[1], now, ARGV[3])
@@ -87,39 +87,39 @@ if redis.call('HGET', KEYS[2], ARGV[3]) == ARGV[2] then
 end
 return {'released'}`
 
-/** Values: the length of a lease, the holder, the worker, the mark. */
+/** Arguments: the lease TTL, the holder, the worker, the mark. */
 const save = `${held}
 redis.call('HSET', KEYS[3], ARGV[3], ARGV[4])
 return {'saved'}`
 
-/** Values: the length of a lease, the holder, the worker. */
+/** Arguments: the lease TTL, the holder, the worker. */
 const load = `${head}
 return {redis.call('HGET', KEYS[3], ARGV[3]) or ''}`
 
 const listLayouts = `${head}
 return {layouts}`
 
-/** Says where to keep the leases. */
+/** Options of `RedisWorkerLeases`. */
 export interface RedisWorkerLeasesOptions extends LeaseSettings {
   readonly redis: RedisClient
-  /** The start of every key. Default: `lockstep:workers`. */
+  /** The key prefix. Default: `lockstep:workers`. */
   readonly prefix?: string
   /**
-   * The least time for which a Redis that is new or has lost its data lends nothing, and the longest for which a holder
-   * trusts its lease without a renewal. All stores of one prefix must have the same. Default: 10,000.
+   * The minimum time for which a new or emptied Redis grants no leases, and the maximum for which a holder
+   * trusts an unrenewed lease. Must be equal in all stores with the same prefix. Default: 10,000.
    */
   readonly quarantineMs?: Milliseconds
-  /** Whether a Redis is refused if it can evict a lease, whose worker id it would lend twice. Default: true. */
+  /** Whether to reject a server that can evict a lease, and so grant a worker id twice. Default: true. */
   readonly checksServer?: boolean
-  /** Draws the names of holders. Default: the system's secure source. */
+  /** Generates holder names. Default: the system's secure source. */
   readonly randomness?: Randomness
 }
 
 /**
- * Lends worker ids from Redis, by the clock of Redis.
+ * Leases worker ids from Redis, timed by the server's clock.
  *
- * The marks are only as durable as that Redis. If it loses them, each worker id still has only one
- * holder. But a new holder with a clock that is behind could then repeat ids.
+ * The marks are only as durable as that Redis. If it loses them, each worker id still has only one holder.
+ * But a new holder with a clock that is behind could then repeat ids.
  */
 export class RedisWorkerLeases implements WorkerLeases {
   readonly #redis: RedisCommands
@@ -160,21 +160,18 @@ export class RedisWorkerLeases implements WorkerLeases {
     this.#settings = settings
   }
 
-  /**
-   * Lends an id. Rejects with `unavailable` and `retryAfterMs` while a new server may have lost
-   * leases.
-   */
+  /** Leases an id. Rejects with `unavailable` and `retryAfterMs` while a new server may have lost leases. */
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
-    // Leases are rare, so each one asks. The policy may have changed since the last.
+    // Leases are rare, so each one rechecks the eviction policy, which may have changed.
     await this.#check.now(this.#keys[0] as string).catch((error: unknown) => {
       throw storeFailure('Redis cannot lend worker ids', error)
     })
     const holder = holderName(this.#randomness)
     const latestMs = String(latestMark(this.#settings))
     const workers = String(Math.min(this.#workers, workersMax))
-    const [said, value = ''] = await this.#run(lend, [holder, workers, latestMs])
-    if (said === 'lent') return this.#lent(Number(value), holder)
-    if (said === 'none') return undefined
+    const [reply, value = ''] = await this.#run(lend, [holder, workers, latestMs])
+    if (reply === 'lent') return this.#lent(Number(value), holder)
+    if (reply === 'none') return undefined
     const text =
       'this Redis server is new and may have lost leases: it grants leases again once they have expired'
     throw new IdError('unavailable', text, { retryAfterMs: Number(value) })
@@ -182,21 +179,21 @@ export class RedisWorkerLeases implements WorkerLeases {
 
   #lent(workerId: number, holder: string): LentWorker {
     const layouts = new Set<string>()
-    const said = async (script: string, ...values: readonly string[]): Promise<string> =>
+    const reply = async (script: string, ...values: readonly string[]): Promise<string> =>
       (await this.#run(script, [holder, String(workerId), ...values], layouts))[0] ?? ''
     const mark: HighWaterMark = {
       load: async () => {
-        const text = await said(load)
+        const text = await reply(load)
         return text === '' ? undefined : Number(text)
       },
       save: async (markMs) => {
-        if ((await said(save, String(Math.ceil(markMs)))) !== 'saved') throw leaseLost(workerId)
+        if ((await reply(save, String(Math.ceil(markMs)))) !== 'saved') throw leaseLost(workerId)
       },
       layouts: {
-        list: async () => (await said(listLayouts)).match(/\S+/g) ?? [],
+        list: async () => (await reply(listLayouts)).match(/\S+/g) ?? [],
         add: async (layout) => {
           layouts.add(layout)
-          await said(listLayouts)
+          await reply(listLayouts)
         },
       },
     }
@@ -204,9 +201,9 @@ export class RedisWorkerLeases implements WorkerLeases {
       workerId,
       // A store that finds no data cannot know how long the leases of other stores were.
       forMs: Math.min(this.#leaseMs, this.#quarantineMs),
-      renew: async () => (await said(renew)) === 'renewed',
+      renew: async () => (await reply(renew)) === 'renewed',
       release: async () => {
-        await said(release)
+        await reply(release)
       },
       mark,
     }

@@ -1,16 +1,14 @@
 /**
- * Worker ids that belong to a node forever, as in Leaf. With them, a node can start while the
- * registry of the ids is down.
+ * Permanently assigned worker ids, as in Leaf. With them, a node can start while the registry of the ids is
+ * down.
  *
- * The registry never gives an id to another node. So a node may use the id that it remembers in a
- * local file.
+ * The registry never reassigns an id. So a node may use the id that it has cached in a local file.
  *
- * The mark protects against a clock that is behind the last ids. It is kept in the file and in the
- * registry, and `Snowflake.open` waits for it or refuses. If the file is lost, the registry's mark
- * is used, which may be older.
+ * The high-water mark protects against a clock that is behind the last ids. It is kept in the file and in the
+ * registry, and `Snowflake.open` waits for it or refuses. If the file is lost, the registry's mark is used,
+ * which may be older.
  *
- * Every node name that ever existed uses up one id. If the names of your nodes change, use leases
- * instead.
+ * Every node name that ever existed uses up one id. If the names of your nodes change, use leases instead.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
@@ -19,7 +17,7 @@ import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import type { WorkerLease } from '../worker-lease.ts'
 
-/** Gives each node its own worker id forever. */
+/** Assigns each node a permanent worker id. */
 export interface WorkerRegistry {
   /**
    * Returns the id of a node. A new node gets a new id. Rejects with `exhausted` if there are no
@@ -28,7 +26,7 @@ export interface WorkerRegistry {
   register(node: string): Promise<{ readonly workerId: number; readonly mark: HighWaterMark }>
 }
 
-/** The worker id that a node remembers as its own, with its mark. */
+/** A node's locally cached worker id and high-water mark. */
 export interface RememberedWorker {
   readonly node: string
   readonly workerId: number
@@ -37,7 +35,7 @@ export interface RememberedWorker {
   readonly layouts?: readonly string[]
 }
 
-/** Keeps the id and the mark of a node outside the registry, usually in a file of its machine. */
+/** A node's local copy of its worker id and high-water mark, usually a file. */
 export interface WorkerMemory {
   /** Returns the saved worker, or `undefined` if none was ever saved. */
   load(): Promise<RememberedWorker | undefined>
@@ -45,7 +43,7 @@ export interface WorkerMemory {
   save(worker: RememberedWorker): Promise<void>
 }
 
-/** Says who the node is, and where its worker id is kept. */
+/** Options of `registeredWorker`. */
 export interface RegisteredWorkerOptions {
   readonly registry: WorkerRegistry
   readonly memory: WorkerMemory
@@ -54,11 +52,11 @@ export interface RegisteredWorkerOptions {
 }
 
 /**
- * Returns the worker id of a node, for `Snowflake.open`. If the registry does not answer, the node
- * uses the id that it remembers.
+ * Returns the worker id of a node, for `Snowflake.open`. If the registry is unavailable, the node falls back
+ * to its cached id.
  *
- * @throws {IdError} `invalid-option` if the memory belongs to another node. If the node remembers
- * nothing, the error of the registry.
+ * @throws {IdError} `invalid-option` if the memory belongs to another node. The registry's error if nothing
+ * is cached.
  */
 export async function registeredWorker(options: RegisteredWorkerOptions): Promise<WorkerLease> {
   checkIdOptions(options, {
@@ -73,8 +71,8 @@ export async function registeredWorker(options: RegisteredWorkerOptions): Promis
     throw new IdError('invalid-option', text)
   }
   const registered = await registry.register(node).catch((error: unknown) => {
-    const isSilent = error instanceof IdError && error.code === 'unavailable'
-    if (isSilent && remembered !== undefined) return undefined
+    const isUnavailable = error instanceof IdError && error.code === 'unavailable'
+    if (isUnavailable && remembered !== undefined) return undefined
     throw error
   })
   const workerId = registered?.workerId ?? (remembered as RememberedWorker).workerId
@@ -89,10 +87,7 @@ export async function registeredWorker(options: RegisteredWorkerOptions): Promis
   }
 }
 
-/**
- * The later of the two marks counts. The node's own mark must be saved. The registry's mark is
- * saved only if the registry answers.
- */
+/** The later of the two marks wins. Saving must succeed locally, and is best-effort in the registry. */
 function markOf(
   memory: WorkerMemory,
   own: Pick<RememberedWorker, 'node' | 'workerId'>,
@@ -105,9 +100,9 @@ function markOf(
       return known.length === 0 ? undefined : Math.max(...known)
     },
     save: async (markMs) => {
-      const told = registered?.save(markMs).catch(() => undefined)
+      const response = registered?.save(markMs).catch(() => undefined)
       await memory.save({ ...(await memory.load()), ...own, markMs })
-      await told
+      await response
     },
     layouts: {
       list: async () => {

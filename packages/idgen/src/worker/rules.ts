@@ -1,25 +1,24 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** The decisions about a lease that could go wrong. */
+/** The lease decisions that a flaw can replace. */
 export interface LeaseRules {
   /** Returns the end of a lease of `forMs`, in `elapsed` time of the holder's own clock. */
   heldUntil(askedMs: Milliseconds, answeredMs: Milliseconds, forMs: Milliseconds): Milliseconds
-  /** Returns the new end of a lease when the lender says that the id belongs to another holder. */
+  /** Returns the new expiry of a lease when the store reports that the id belongs to another holder. */
   heldAfterLoss(heldUntilMs: Milliseconds): Milliseconds
 }
 
-/** The speeds of two clocks are assumed to differ by less than this share. */
+/** The assumed bound on the relative drift of two clocks. */
 const driftShare = 0.1
 
 /** The correct rules. */
 export const soundLease: LeaseRules = {
-  // The lender counts from the moment of lending, which is after the request. So the lender's lease
-  // ends later than this.
+  // The store counts from the grant, which follows the request, so the lease expires later there.
   heldUntil: (askedMs, _answeredMs, forMs) => askedMs + forMs * (1 - driftShare),
   heldAfterLoss: () => Number.NEGATIVE_INFINITY,
 }
 
-/** A rule of leases that is broken on purpose, by name. */
+/** A named, deliberate bug in one lease rule. */
 export interface LeaseFlaw {
   readonly name: string
   /** One sentence that says what is wrong. */
@@ -27,7 +26,7 @@ export interface LeaseFlaw {
   readonly breaks: Partial<LeaseRules>
 }
 
-/** One flaw for each rule. They prove that the judges and the properties can fail. */
+/** One flaw for each rule. They prove that the checkers and the properties can fail. */
 export const leaseFlaws: readonly LeaseFlaw[] = [
   {
     name: 'lease-from-answer',

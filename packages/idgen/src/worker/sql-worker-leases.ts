@@ -2,7 +2,7 @@ import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { type Milliseconds, type Randomness, systemRandomness } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import type { HighWaterMark } from '../high-water-mark.ts'
 import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
@@ -26,44 +26,44 @@ import {
 import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts'
 
 const defaultTable = 'lockstep_workers'
-const askAgainMs: Milliseconds = 200
+const retryDelayMs: Milliseconds = 200
 
-/** The parts of the statements that differ between dialects. Values are numbered from 1. */
-interface Words {
+/** The SQL fragments that differ between dialects. Parameters are numbered from 1. */
+interface DialectFragments {
   readonly text: (value: number) => string
-  readonly whole: (value: number) => string
+  readonly integer: (value: number) => string
   /** The clock of the database in milliseconds of Unix time. This one clock measures all leases. */
   readonly nowMs: string
   readonly insert: string
-  readonly unlessThere: string
+  readonly onConflict: string
   readonly changed: string
   readonly tableOptions?: string
 }
 
-const words: Readonly<Record<SqlDialect, Words>> = {
+const fragments: Readonly<Record<SqlDialect, DialectFragments>> = {
   postgres: {
     text: (value) => `$${value}`,
-    whole: (value) => `$${value}::bigint`,
+    integer: (value) => `$${value}::bigint`,
     nowMs: '(extract(epoch from clock_timestamp()) * 1000)::bigint',
     insert: 'insert into',
-    unlessThere: 'on conflict (worker_id) do nothing',
+    onConflict: 'on conflict (worker_id) do nothing',
     changed: 'returning 1 as changed',
   },
   sqlite: {
     text: () => '?',
-    whole: () => 'cast(? as integer)',
+    integer: () => 'cast(? as integer)',
     nowMs: "cast(unixepoch('now', 'subsec') * 1000 as integer)",
     insert: 'insert into',
-    unlessThere: 'on conflict (worker_id) do nothing',
+    onConflict: 'on conflict (worker_id) do nothing',
     changed: 'returning 1 as changed',
   },
   mysql: {
     text: () => '?',
-    whole: () => 'cast(? as signed)',
-    // `now()` is in the zone of the session, where one hour comes twice when summer time ends.
+    integer: () => 'cast(? as signed)',
+    // `now()` uses the session's time zone, in which an hour repeats when daylight saving time ends.
     nowMs: "(timestampdiff(microsecond, '1970-01-01', utc_timestamp(3)) div 1000)",
     insert: 'insert ignore into',
-    unlessThere: '',
+    onConflict: '',
     changed: '',
     tableOptions: crashSafe,
   },
@@ -87,9 +87,9 @@ type Statements = Readonly<
   >
 >
 
-/** Returns the statements for a table of leases. The comment on each statement lists its values. */
+/** Returns the statements for a table of leases. The comment on each statement lists its parameters. */
 function statementsOf(
-  { text, whole, nowMs, insert, unlessThere, changed, tableOptions = '' }: Words,
+  { text, integer, nowMs, insert, onConflict, changed, tableOptions = '' }: DialectFragments,
   table: string,
 ): Statements {
   return {
@@ -100,65 +100,65 @@ function statementsOf(
       mark_ms bigint
     ) ${tableOptions}`,
     /**
-     * Values: the number of workers, the latest mark with which an id can be used soon. Returns the
+     * Parameters: the number of workers, the latest mark with which an id can be used soon. Returns the
      * worker id that has been free for the longest time. Ids with later marks come last.
      */
     free: `select worker_id, mark_ms from ${table}
-      where worker_id >= 0 and worker_id < ${whole(1)} and until_ms <= ${nowMs}
-      order by case when mark_ms > ${whole(2)} then 1 else 0 end, until_ms limit 1`,
-    /** Returns the lowest number that was never lent. */
+      where worker_id >= 0 and worker_id < ${integer(1)} and until_ms <= ${nowMs}
+      order by case when mark_ms > ${integer(2)} then 1 else 0 end, until_ms limit 1`,
+    /** Returns the lowest number that was never leased. */
     unused: `select min(n) as worker_id
       from (select 0 as n union all select worker_id + 1 from ${table} where worker_id >= 0) candidates
       where not exists (select 1 from ${table} where worker_id = n)`,
-    /** Values: worker. */
-    end: `select until_ms from ${table} where worker_id = ${whole(1)}`,
+    /** Parameters: worker. */
+    end: `select until_ms from ${table} where worker_id = ${integer(1)}`,
     layouts: `select worker_id, holder as layout from ${table} where worker_id < 0`,
-    /** Values: a negative number, layout. The lease of such a row never ends. */
+    /** Parameters: a negative number, layout. The lease of such a row never ends. */
     addLayout: `${insert} ${table} (worker_id, holder, until_ms)
-      values (${whole(1)}, ${text(2)}, ${Number.MAX_SAFE_INTEGER}) ${unlessThere}`,
-    /** Values: worker, holder, length of the lease. */
+      values (${integer(1)}, ${text(2)}, ${Number.MAX_SAFE_INTEGER}) ${onConflict}`,
+    /** Parameters: worker, holder, length of the lease. */
     add: `${insert} ${table} (worker_id, holder, until_ms)
-      values (${whole(1)}, ${text(2)}, ${nowMs} + ${whole(3)}) ${unlessThere} ${changed}`,
-    /** Values: holder, length of the lease, worker. */
-    take: `update ${table} set holder = ${text(1)}, until_ms = ${nowMs} + ${whole(2)}
-      where worker_id = ${whole(3)} and until_ms <= ${nowMs} ${changed}`,
-    /** Values: length of the lease, worker, holder. */
-    renew: `update ${table} set until_ms = ${nowMs} + ${whole(1)}
-      where worker_id = ${whole(2)} and holder = ${text(3)} ${changed}`,
-    /** Values: worker, holder. */
+      values (${integer(1)}, ${text(2)}, ${nowMs} + ${integer(3)}) ${onConflict} ${changed}`,
+    /** Parameters: holder, length of the lease, worker. */
+    take: `update ${table} set holder = ${text(1)}, until_ms = ${nowMs} + ${integer(2)}
+      where worker_id = ${integer(3)} and until_ms <= ${nowMs} ${changed}`,
+    /** Parameters: length of the lease, worker, holder. */
+    renew: `update ${table} set until_ms = ${nowMs} + ${integer(1)}
+      where worker_id = ${integer(2)} and holder = ${text(3)} ${changed}`,
+    /** Parameters: worker, holder. */
     release: `update ${table} set until_ms = ${nowMs}, holder = ''
-      where worker_id = ${whole(1)} and holder = ${text(2)} ${changed}`,
-    /** Values: worker. */
-    mark: `select mark_ms from ${table} where worker_id = ${whole(1)}`,
-    /** Values: mark, worker, holder. */
-    saveMark: `update ${table} set mark_ms = ${whole(1)}
-      where worker_id = ${whole(2)} and holder = ${text(3)} ${changed}`,
+      where worker_id = ${integer(1)} and holder = ${text(2)} ${changed}`,
+    /** Parameters: worker. */
+    mark: `select mark_ms from ${table} where worker_id = ${integer(1)}`,
+    /** Parameters: mark, worker, holder. */
+    saveMark: `update ${table} set mark_ms = ${integer(1)}
+      where worker_id = ${integer(2)} and holder = ${text(3)} ${changed}`,
   }
 }
 
 const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + changed > 0
 
-/** Says where to keep the leases. */
+/** Options of `SqlWorkerLeases`. */
 export interface SqlWorkerLeasesOptions extends LeaseSettings, SqlStoreOptions {
   /** Default: `lockstep_workers`. */
   readonly table?: string
   /**
-   * Lends only this worker id, so that a process with a fixed number and those that lease theirs exclude each other.
-   * Default: any free one.
+   * Leases only this worker id, so that a process with a fixed number and those that lease theirs exclude
+   * each other. Default: any free one.
    */
   readonly workerId?: number
-  /** Draws the names of holders. Default: the system's secure source. */
+  /** Generates holder names. Default: the system's secure source. */
   readonly randomness?: Randomness
 }
 
-/** Lends worker ids from a table with one row for each id, by the clock of the database. */
+/** Leases worker ids from a table with one row for each id, timed by the database's clock. */
 export class SqlWorkerLeases implements WorkerLeases {
   readonly #database: DurableSql
   readonly #statements: Statements
   readonly #workers: number
   readonly #leaseMs: Milliseconds
   readonly #fixedId: number | undefined
-  /** The end of another holder's lease of the fixed worker id, at the last attempt. */
+  /** The expiry of another holder's lease of the fixed worker id, at the last attempt. */
   #seenEndMs: number | undefined
   readonly #randomness: Randomness
   readonly #settings: LeaseSettings
@@ -181,7 +181,7 @@ export class SqlWorkerLeases implements WorkerLeases {
     } = options
     const { workers, leaseMs } = leaseSettings(settings)
     this.#database = new DurableSql(database, { checksServer, table })
-    this.#statements = statementsOf(words[this.#database.dialect], identifier(table))
+    this.#statements = statementsOf(fragments[this.#database.dialect], identifier(table))
     this.#workers = workers
     this.#leaseMs = leaseMs
     this.#fixedId = workerId
@@ -198,7 +198,7 @@ export class SqlWorkerLeases implements WorkerLeases {
     const holder = holderName(this.#randomness)
     if (this.#fixedId !== undefined) return this.#lendFixed(this.#fixedId, holder)
     const workers = Math.min(this.#workers, workersMax)
-    const lent = await untilWon('the table of worker leases', async () => {
+    const lent = await retryOnConflict('the table of worker leases', async () => {
       const latestMs = latestMark(this.#settings)
       const { rows } = await this.#query(this.#statements.free, [workers, latestMs].map(String))
       const [free] = rows
@@ -230,7 +230,7 @@ export class SqlWorkerLeases implements WorkerLeases {
     if (seenMs !== undefined && endMs > seenMs) return undefined
     this.#seenEndMs = endMs
     const text = `worker id ${workerId} is leased to another holder: wait until that lease expires`
-    throw new IdError('unavailable', text, { retryAfterMs: askAgainMs })
+    throw new IdError('unavailable', text, { retryAfterMs: retryDelayMs })
   }
 
   #lent(workerId: number, holder: string): LentWorker {

@@ -2,7 +2,7 @@ import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import type { HighWaterMark } from '../high-water-mark.ts'
-import { untilWon } from '../contention.ts'
+import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
 import { checkIdOptions } from '../options.ts'
 import { sqlFailure } from '../sql/failure.ts'
@@ -24,16 +24,16 @@ const defaultTable = 'lockstep_nodes'
 /** The SQL statements for a table of nodes in one dialect. */
 interface Statements {
   readonly createTable: string
-  /** Values: node. */
-  readonly look: string
-  /** Returns the number after the highest one that was ever given. */
+  /** Parameters: node. */
+  readonly select: string
+  /** Returns the number after the highest one that was ever assigned. */
   readonly unused: string
-  /** Values: node, the number of workers. Adds nothing if the node or its number exists. */
+  /** Parameters: node, the number of workers. Adds nothing if the node or its number exists. */
   readonly add: string
-  /** Values: mark, node. */
+  /** Parameters: mark, node. */
   readonly saveMark: string
   readonly layouts: string
-  /** Values: layout, a negative number. */
+  /** Parameters: layout, a negative number. */
   readonly addLayout: string
 }
 
@@ -44,41 +44,41 @@ const layouts = (table: string): string =>
   `select worker_id, node as layout from ${table} where worker_id < 0`
 const unused = (table: string): string =>
   `select coalesce(max(worker_id) + 1, 0) as worker_id from ${table} where worker_id >= 0`
-const adding = (table: string, node: string, workers: string): string =>
+const insertClause = (table: string, node: string, workers: string): string =>
   `into ${table} (node, worker_id) select ${node}, coalesce(max(worker_id) + 1, 0) from ${table}
     where worker_id >= 0 having coalesce(max(worker_id) + 1, 0) < ${workers}`
 
 const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = {
   postgres: (table) => ({
     createTable: createTable(table, 'varchar(128)'),
-    look: `select node, worker_id, mark_ms from ${table} where node = $1`,
+    select: `select node, worker_id, mark_ms from ${table} where node = $1`,
     unused: unused(table),
-    add: `insert ${adding(table, '$1', '$2::int')} on conflict do nothing`,
+    add: `insert ${insertClause(table, '$1', '$2::int')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = $1::bigint where node = $2`,
     layouts: layouts(table),
     addLayout: `insert into ${table} (node, worker_id) values ($1, $2::int) on conflict do nothing`,
   }),
   sqlite: (table) => ({
     createTable: createTable(table, 'text'),
-    look: `select node, worker_id, mark_ms from ${table} where node = ?`,
+    select: `select node, worker_id, mark_ms from ${table} where node = ?`,
     unused: unused(table),
-    add: `insert ${adding(table, '?', 'cast(? as integer)')} on conflict do nothing`,
+    add: `insert ${insertClause(table, '?', 'cast(? as integer)')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = cast(? as integer) where node = ?`,
     layouts: layouts(table),
     addLayout: `insert into ${table} (node, worker_id) values (?, cast(? as integer)) on conflict do nothing`,
   }),
   mysql: (table) => ({
     createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
-    look: `select node, worker_id, mark_ms from ${table} where node = ?`,
+    select: `select node, worker_id, mark_ms from ${table} where node = ?`,
     unused: unused(table),
-    add: `insert ignore ${adding(table, '?', 'cast(? as signed)')}`,
+    add: `insert ignore ${insertClause(table, '?', 'cast(? as signed)')}`,
     saveMark: `update ${table} set mark_ms = cast(? as signed) where node = ?`,
     layouts: layouts(table),
     addLayout: `insert ignore into ${table} (node, worker_id) values (?, cast(? as signed))`,
   }),
 }
 
-/** Says where the nodes are kept. */
+/** Options of `SqlWorkerRegistry`. */
 export interface SqlWorkerRegistryOptions extends SqlStoreOptions {
   /** Default: `lockstep_nodes`. */
   readonly table?: string
@@ -113,7 +113,7 @@ export class SqlWorkerRegistry implements WorkerRegistry {
     node: string,
   ): Promise<{ readonly workerId: number; readonly mark: HighWaterMark }> {
     checkedName('a node', node)
-    return untilWon('the registry of workers', async () => {
+    return retryOnConflict('the registry of workers', async () => {
       const row = await this.#row(node)
       if (row !== undefined) return { workerId: Number(row['worker_id']), mark: this.#markOf(node) }
       const { rows } = await this.#query(this.#statements.unused)
@@ -147,7 +147,7 @@ export class SqlWorkerRegistry implements WorkerRegistry {
   }
 
   async #row(node: string): Promise<SqlResult['rows'][number] | undefined> {
-    const { rows } = await this.#query(this.#statements.look, [node])
+    const { rows } = await this.#query(this.#statements.select, [node])
     const [row] = rows
     if (row === undefined || row['node'] === node) return row
     const text = `this table takes node '${node}' for '${String(row['node'])}': give its column 'node' a binary collation`

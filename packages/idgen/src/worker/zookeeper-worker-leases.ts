@@ -6,21 +6,21 @@ import { checkIdOptions } from '../options.ts'
 import { leaseLost } from './lease-settings.ts'
 import type { LentWorker, WorkerLeases } from './worker-leases.ts'
 
-/** Says where to keep the leases. */
+/** Options of `ZooKeeperWorkerLeases`. */
 export interface ZooKeeperWorkerLeasesOptions {
   /** A connected client of `node-zookeeper-client`. */
   readonly zooKeeper: ZooKeeperClient
   /** The number of worker ids, counted from 0. Default: 1,024. */
   readonly workers?: number
-  /** The node above all others. Default: `/lockstep/workers`. */
+  /** The root znode. Default: `/lockstep/workers`. */
   readonly path?: string
 }
 
 /**
- * Lends worker ids with ephemeral sequential nodes of ZooKeeper.
+ * Leases worker ids through ephemeral sequential znodes.
  *
- * The id is the number of the node, and it starts again from 0 after the last one. So an id rests
- * as long as possible before it is lent again. All ids of a client end with its session.
+ * The id is the znode's sequence number modulo the worker count, so an id is reused as late as possible. All
+ * of a client's leases end with its session.
  */
 export class ZooKeeperWorkerLeases implements WorkerLeases {
   readonly #zooKeeper: ZooKeeperDriver
@@ -43,9 +43,9 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
 
   lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const fitting = Math.min(this.#workers, workersMax)
-    // Without an alias, earlier releases understand only the numbers that they would divide themselves.
+    // Without an alias, earlier releases decode the id correctly only if the modulus is their own.
     const workers = this.#zooKeeper.createEphemeral === undefined ? this.#workers : fitting
-    return this.#asked(async () => {
+    return this.#translateErrors(async () => {
       await this.#zooKeeper.ensure(this.#leases)
       for (let attempt = 0; attempt <= workers; attempt++) {
         const path = await this.#zooKeeper.createEphemeralSequential(`${this.#leases}/w${workers}-`)
@@ -67,10 +67,11 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
   }
 
   /**
-   * The worker ids that another node keeps from the node `number`. Of two nodes with one id, the later gives way.
+   * The worker ids that another znode denies to the znode `number`. Of two znodes with one id, the earlier
+   * wins.
    *
-   * A name says by how many workers its number is divided. Those of earlier releases do not: it was their `workers`,
-   * which had to fit the layout. Such a node counts even if it is later, because it may have missed the alias.
+   * A name includes its modulus, except in earlier releases: theirs was `workers`, which had to fit the
+   * layout. Such a znode counts even if it is later, because it may have missed the alias.
    */
   #idsOf(name: string, number: number, fitting: number): readonly number[] {
     const [, workers] = /^w(\d*)-/.exec(name) ?? []
@@ -80,8 +81,9 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
   }
 
   /**
-   * Earlier releases divide the last ten digits of each name by their own `workers`. So a holder adds a node whose
-   * digits are its worker id, which they all read rightly. Resolves with the nodes that it has added.
+   * Earlier releases take the last ten digits of each name modulo their own `workers`. A holder therefore
+   * adds a znode whose digits are its worker id, which they all decode correctly. Resolves with the added
+   * znodes.
    */
   async #alias(number: number, workerId: number): Promise<readonly string[]> {
     if (number === workerId || this.#zooKeeper.createEphemeral === undefined) return []
@@ -99,8 +101,8 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
       workerId,
       forMs: this.#zooKeeper.sessionMs(),
       // Any request of the client keeps its session alive.
-      renew: () => this.#asked(() => this.#zooKeeper.exists(path)),
-      release: () => this.#asked(() => this.#remove(own)),
+      renew: () => this.#translateErrors(() => this.#zooKeeper.exists(path)),
+      release: () => this.#translateErrors(() => this.#remove(own)),
       mark: this.#markOf(workerId, path),
     }
   }
@@ -111,29 +113,30 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     const layouts = `${this.#path}/marks/layouts`
     return {
       load: () =>
-        this.#asked(async () => {
+        this.#translateErrors(async () => {
           await this.#zooKeeper.ensure(path)
           const text = await this.#zooKeeper.read(path)
           return text === '' ? undefined : Number(text)
         }),
       save: (markMs) =>
-        this.#asked(async () => {
+        this.#translateErrors(async () => {
           await this.#zooKeeper.ensure(path)
           const mark = String(Math.ceil(markMs))
           if (!(await this.#zooKeeper.writeIf(holder, path, mark))) throw leaseLost(workerId)
         }),
       layouts: {
         list: () =>
-          this.#asked(async () => {
+          this.#translateErrors(async () => {
             await this.#zooKeeper.ensure(layouts)
             return this.#zooKeeper.children(layouts)
           }),
-        add: (layout) => this.#asked(() => this.#zooKeeper.ensure(`${layouts}/${layout}`)),
+        add: (layout) =>
+          this.#translateErrors(() => this.#zooKeeper.ensure(`${layouts}/${layout}`)),
       },
     }
   }
 
-  async #asked<T>(work: () => Promise<T>): Promise<T> {
+  async #translateErrors<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work()
     } catch (error) {
@@ -146,7 +149,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
   }
 }
 
-/** Returns the ten digits that the server added. */
+/** The sequence number that the server appended. */
 function numberOf(path: string): number {
   return Number(path.slice(-10))
 }

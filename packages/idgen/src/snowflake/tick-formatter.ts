@@ -1,12 +1,12 @@
 import { inBase62 } from './forms.ts'
 
-/** Writes numbers. Their last digits come from a table. */
+/** A number format whose low digits come from a lookup table. */
 interface Notation {
   /** The last digits of every number below `table.length`, with leading zeros. */
   readonly table: readonly string[]
-  /** Writes the digits before the last ones. */
+  /** Formats the high digits. */
   head(number: bigint): string
-  /** Writes a number that has only the last digits. */
+  /** Formats a number that has no high digits. */
   alone(number: number): string
 }
 
@@ -37,18 +37,17 @@ export function base62Notation(): Notation {
 }
 
 /**
- * Writes the ids of one tick as text.
+ * Formats the ids of one tick as strings.
  *
- * These ids differ only in their last digits. So the first digits are computed once, and again only
- * when the last digits start over.
+ * They differ only in their low digits, so the prefix is cached until those wrap around.
  */
-export class BlockText {
+export class TickFormatter {
   readonly #notation: Notation
   readonly #size: number
   /** The first id of the tick is `#head * #size + #rest`. */
   #head = 0n
   #rest = 0
-  /** How often the last digits have started over in this tick, and the current first digits. */
+  /** How often the low digits have wrapped in this tick, and the current prefix. */
   #block = -1
   #prefix = ''
 
@@ -65,17 +64,17 @@ export class BlockText {
     this.#block = -1
   }
 
-  /** Returns the text of the id with this sequence number. */
+  /** Formats the id with this sequence number. */
   text(sequence: number): string {
     const number = this.#rest + sequence
     const block = Math.trunc(number / this.#size)
-    if (block !== this.#block) this.#turnTo(block)
+    if (block !== this.#block) this.#enterBlock(block)
     const last = number - block * this.#size
     if (this.#prefix === '') return this.#notation.alone(last)
     return this.#prefix + this.#notation.table[last]!
   }
 
-  #turnTo(block: number): void {
+  #enterBlock(block: number): void {
     const head = this.#head + BigInt(block)
     this.#prefix = head === 0n ? '' : this.#notation.head(head)
     this.#block = block

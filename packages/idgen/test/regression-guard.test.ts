@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { CounterMemory, type IdRange } from '../src/counter-memory.ts'
+import { RegressionGuard, type IdRange } from '../src/regression-guard.ts'
 
 const known: IdRange = { first: 1n, last: 5n }
 const behind = { code: 'store-behind' }
 
 /** Two requests that are under way together. They are answered in the given order. */
 async function answered(one: IdRange, other: IdRange): Promise<readonly [IdRange, unknown]> {
-  const given = new CounterMemory()
+  const given = new RegressionGuard()
   await given.take('it', async () => known)
   const answers = [Promise.withResolvers<IdRange>(), Promise.withResolvers<IdRange>()] as const
   const [first, second] = answers.map(({ promise }) => given.take('it', () => promise))
@@ -35,7 +35,7 @@ test.for<readonly [string, IdRange]>([
 })
 
 test('what was refused or not answered is not remembered', async () => {
-  const given = new CounterMemory()
+  const given = new RegressionGuard()
   expect(given.last).toBeUndefined()
   expect(await given.take('it', async () => undefined)).toBeUndefined()
   await given.take('it', async () => known)

@@ -15,16 +15,13 @@ import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
 import type { ClockBack } from './clock-back.ts'
 import type { MarkKeeper } from './mark-keeper.ts'
-import type { Patience } from './options.ts'
+import type { WaitLimits } from './options.ts'
 import type { Shortage, Ticks } from './ticks.ts'
 
 /** The longest time that a synchronous caller spins. */
 const spinMsMax = 1
 
-/**
- * The most readings of the clock in one spin. A clock that stands still must not block the caller
- * forever.
- */
+/** The maximum clock reads per spin, so that a frozen clock cannot block the caller forever. */
 const spinReadsMax = 200_000
 
 /** A timer can fire before the wall clock shows its time, and a clock can stand still. */
@@ -34,23 +31,23 @@ const sleepsMax = 5
 const borrowableMs: Milliseconds = 1_000
 
 /** Claims ids for callers, and waits if there are none. */
-export class Pace {
+export class Pacer {
   readonly #ticks: Ticks
   readonly #clock: InterruptibleClock
   readonly #keeper: MarkKeeper | undefined
-  readonly #patience: Patience
+  readonly #waitLimits: WaitLimits
   readonly #observer: IdObserver | undefined
 
   constructor(
     ticks: Ticks,
     parts: { readonly clock: InterruptibleClock; readonly keeper: MarkKeeper | undefined },
-    patience: Patience,
+    waitLimits: WaitLimits,
     observer: IdObserver | undefined,
   ) {
     this.#ticks = ticks
     this.#clock = parts.clock
     this.#keeper = parts.keeper
-    this.#patience = patience
+    this.#waitLimits = waitLimits
     this.#observer = observer
   }
 
@@ -61,15 +58,15 @@ export class Pace {
    */
   claim(): void {
     const nowMs = this.#clock.wall()
-    if (!this.#ticks.claim(nowMs, spinMsMax)) this.#insist(nowMs)
+    if (!this.#ticks.claim(nowMs, spinMsMax)) this.#spinAndClaim(nowMs)
   }
 
   /**
-   * Claims the next id if there is one now. A patient caller prefers to wait for a small step of
-   * the clock, so that no turn is used up.
+   * Claims the next id if one is available. With `mayWait`, it fails on a small rollback instead of using up
+   * a turn.
    */
-  tryClaim(patiently: boolean): boolean {
-    return this.#ticks.claim(this.#clock.wall(), patiently ? this.#patience.smallStepMs : 0)
+  tryClaim(mayWait: boolean): boolean {
+    return this.#ticks.claim(this.#clock.wall(), mayWait ? this.#waitLimits.smallStepMs : 0)
   }
 
   /** Claims the next id as soon as there is one, and returns the result of `make`. */
@@ -80,7 +77,7 @@ export class Pace {
   }
 
   /**
-   * Waits for the reason that the last claim gave.
+   * Waits out the shortage that failed the last claim.
    *
    * @throws {IdError} if this would take longer than a caller may wait.
    */
@@ -90,7 +87,7 @@ export class Pace {
     if (forMs === undefined) {
       await orAborted(this.#keeper?.extend(this.#ticks.lastMs()) ?? Promise.resolve(), signal)
     } else {
-      if (why === 'clock-behind' && forMs > this.#patience.waitMaxMs) throw this.#refusal()
+      if (why === 'clock-behind' && forMs > this.#waitLimits.waitMaxMs) throw this.#refusal()
       await this.#clock.sleep(forMs, signal === undefined ? {} : { signal })
     }
     this.#observer?.waited?.(this.#clock.elapsed() - start, why)
@@ -98,17 +95,17 @@ export class Pace {
   }
 
   /** Waits until the clock shows `untilMs`. A clock that is behind by more than `aheadMs` has gone back. */
-  async outlast(untilMs: Milliseconds, aheadMs: Milliseconds): Promise<void> {
+  async sleepUntil(untilMs: Milliseconds, aheadMs: Milliseconds): Promise<void> {
     for (let sleeps = 0; sleeps < sleepsMax; sleeps++) {
       const leftMs = untilMs - this.#clock.wall()
       if (leftMs <= 0 || leftMs > aheadMs) return
-      // A generator that is only asked with `nextSync` may have a clock that cannot sleep.
+      // A generator that is only used through `nextSync` may have a clock that cannot sleep.
       await ('sleep' in this.#clock ? this.#clock : systemClock).sleep(leftMs)
     }
   }
 
   /** Claims a second time, after a spin if a spin can help. */
-  #insist(nowMs: Milliseconds): void {
+  #spinAndClaim(nowMs: Milliseconds): void {
     const { why, forMs = Number.POSITIVE_INFINITY } = this.#ticks.shortage
     if (forMs > spinMsMax) throw this.#refusal()
     const start = this.#clock.elapsed()
@@ -132,7 +129,7 @@ export class Pace {
   #refusal(): IdError {
     const { why, forMs } = this.#ticks.shortage
     this.#observer?.refused?.(why)
-    return refusalOf({ why, forMs }, this.#patience.policy)
+    return refusalOf({ why, forMs }, this.#waitLimits.policy)
   }
 }
 
@@ -148,7 +145,7 @@ function refusalOf({ why, forMs }: Shortage, policy: ClockBack['policy']): IdErr
   return new IdError(why, text, { retryAfterMs })
 }
 
-/** Says what else helps. Borrowed ids are ahead by a second at most, unless that is changed. */
+/** Further advice for the error message. Borrowed ids are ahead by a second at most, unless that is changed. */
 function adviceFor({ why, forMs = 0 }: Shortage, policy: ClockBack['policy']): string {
   if (forMs > borrowableMs) {
     return ', correct the clock, or use another worker id if an earlier reading of the clock was wrong'

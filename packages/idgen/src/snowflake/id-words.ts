@@ -1,21 +1,21 @@
 import type { Ticks } from './ticks.ts'
 
-/** Where the two halves of a 64-bit number are in the memory of this machine. */
+/** The indexes of the two 32-bit words of a 64-bit number, by this machine's endianness. */
 const lowFirst = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1
 const lowAt = lowFirst ? 0 : 1
 const highAt = lowFirst ? 1 : 0
 
 /**
- * Builds ids as numbers from two halves of 32 bits. The ids of one tick differ only in the low
- * half. Writing that half is several times as fast as arithmetic with bigints.
+ * Builds ids from two 32-bit words. The ids of one tick differ only in the low word, and writing it is
+ * several times faster than bigint arithmetic.
  */
-export class Words {
+export class IdWords {
   readonly #ticks: Ticks
   readonly #id = new BigUint64Array(1)
   readonly #halves = new Uint32Array(this.#id.buffer)
   #low = 0
   #high = 0
-  #begun = 0
+  #tickCount = 0
   /** The low half of `#id` belongs to the id with this sequence number. */
   #written = 0
 
@@ -26,11 +26,11 @@ export class Words {
   /**
    * Returns the last claimed id.
    *
-   * It also writes the low half of the next id in advance. Reading both halves directly after a
-   * write makes the processor wait.
+   * It also writes the low half of the next id in advance. Reading both halves directly after a write stalls
+   * the CPU.
    */
   id(): bigint {
-    if (this.#begun !== this.#ticks.begun) this.#turnTo()
+    if (this.#tickCount !== this.#ticks.tickCount) this.#enterTick()
     const { sequence } = this.#ticks
     if (sequence !== this.#written) this.#halves[lowAt] = this.#low + sequence
     const id = this.#id[0]!
@@ -39,9 +39,9 @@ export class Words {
     return id
   }
 
-  /** Returns the last claimed id as eight bytes, the highest first. */
+  /** Returns the last claimed id as eight big-endian bytes. */
   bytes(): Uint8Array {
-    if (this.#begun !== this.#ticks.begun) this.#turnTo()
+    if (this.#tickCount !== this.#ticks.tickCount) this.#enterTick()
     const low = this.#low + this.#ticks.sequence
     const high = this.#high
     const bytes = new Uint8Array(8)
@@ -58,7 +58,7 @@ export class Words {
 
   /** Writes `count` ids of this tick into `ids`, beginning with `sequence`. */
   write(ids: BigUint64Array, from: number, sequence: number, count: number): void {
-    if (this.#begun !== this.#ticks.begun) this.#turnTo()
+    if (this.#tickCount !== this.#ticks.tickCount) this.#enterTick()
     const halves = new Uint32Array(ids.buffer, ids.byteOffset + from * 8, count * 2)
     const high = this.#high
     const low = this.#low + sequence
@@ -68,11 +68,11 @@ export class Words {
     }
   }
 
-  #turnTo(): void {
+  #enterTick(): void {
     this.#id[0] = this.#ticks.firstId
     this.#low = this.#halves[lowAt]!
     this.#high = this.#halves[highAt]!
-    this.#begun = this.#ticks.begun
+    this.#tickCount = this.#ticks.tickCount
     this.#written = 0
   }
 }
