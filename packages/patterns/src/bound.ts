@@ -1,8 +1,8 @@
 /**
- * Refuses a bound that would never be reached by mistake. A comparison with `NaN` is always false,
- * so an unchecked bound of `NaN` is no bound at all.
+ * Validates a limit. A comparison with `NaN` is always false, so an unchecked bound of `NaN` is no bound at
+ * all.
  *
- * @throws {RangeError} unless `value` is a whole number from `least` on, or `Infinity` for no bound.
+ * @throws {RangeError} unless `value` is an integer of at least `least`, or `Infinity` for no bound.
  *
  * @example
  * ```ts

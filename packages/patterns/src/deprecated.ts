@@ -1,9 +1,9 @@
 /**
- * What the sub-paths exported that are no longer entry points. `package.json` leads them here,
- * or to `lab/deprecated.ts`.
+ * The exports of sub-paths that are no longer entry points. `package.json` maps those here, or to
+ * `lab/deprecated.ts`.
  *
- * An old name of an open sub-path stands at the end of its own module instead, because the module and
- * this file would otherwise import each other.
+ * Deprecated aliases of a current sub-path are at the end of its own module instead, to avoid an import
+ * cycle.
  */
 import { Budget } from './behavioral/interpreter/budget.ts'
 import {

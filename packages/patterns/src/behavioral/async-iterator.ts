@@ -1,31 +1,31 @@
 /**
- * Iterator, asynchronous: a lazy sequence whose elements take time, with a bound on the work under
- * way.
+ * Iterator, asynchronous: a lazy sequence whose elements arrive over time, with a bound on the work in
+ * flight.
  *
  * ```text
  * source ──▶ a, b, c ──▶ mapConcurrent(work, 2): a and b at work, c waits ──▶ a, b, c in order
  * ```
  *
- * `mapConcurrent` does more than a plain loop can. It works on several elements at once, but never
- * on more than `concurrency`. Its results keep the order of the source.
+ * `mapConcurrent` does more than a plain loop can. It works on several elements at once, but never on more
+ * than `concurrency`. Its results keep the order of the source.
  *
- * A reader may leave early, or an element may fail. Then the sequence closes the source and waits
- * for the work under way. The reader gets the first failure at the place of the failed element.
+ * A consumer may stop early, or an element may fail. Then the sequence closes the source and waits for the
+ * work in flight. The consumer gets the first failure at the position of the failed element.
  *
- * The source may have no element at that moment, for example because no event comes. It hears of
- * the end at once, and the sequence does not wait for its next element.
+ * The source may have no element at that moment, for example because no event comes. It is closed
+ * immediately, and the sequence does not wait for its next element.
  *
- * When not to use it: for a few elements that are all there, `Promise.all` is enough. For events
- * that must not wait for a reader, use a bus (see observer).
+ * When not to use it: for a few elements that are all there, `Promise.all` is enough. For events that must
+ * not wait for a reader, use a bus (see observer).
  *
- * Lockstep has the idea in `apps/cli/src/swarm-pool.ts`: workers run blocks of seeds
- * side by side, and the pool joins their reports in order.
+ * Lockstep has the idea in `apps/cli/src/swarm-pool.ts`: workers run blocks of seeds side by side, and the
+ * pool joins their reports in order.
  */
 
 import { checkBound } from '../bound.ts'
 
 /**
- * A lazy sequence of elements that take time.
+ * A lazy asynchronous sequence.
  *
  * @example
  * ```ts
@@ -49,14 +49,14 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
   static from<T>(source: AsyncIterable<T> | Iterable<T>): AsyncSequence<T> {
     if (Symbol.asyncIterator in source)
       return new AsyncSequence(() => source[Symbol.asyncIterator]())
-    return new AsyncSequence(() => new Arriving(source[Symbol.iterator]()))
+    return new AsyncSequence(() => new AsyncFromSyncIterator(source[Symbol.iterator]()))
   }
 
   [Symbol.asyncIterator](): AsyncIterator<T> {
     return this.#source()
   }
 
-  /** Changes the elements one at a time. */
+  /** Maps the elements one at a time. */
   map<R>(change: (element: T) => R | Promise<R>): AsyncSequence<R> {
     return this.#then(async function* (elements) {
       for await (const element of elements) yield await change(element)
@@ -70,9 +70,9 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
   }
 
   /**
-   * Ends after `count` elements. The source is not asked for one more.
+   * Ends after `count` elements, without pulling another.
    *
-   * @throws {RangeError} if `count` is not a whole number from 0 on.
+   * @throws {RangeError} if `count` is not a non-negative integer.
    */
   take(count: number): AsyncSequence<T> {
     checkBound('count', count, 0)
@@ -88,12 +88,12 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
   }
 
   /**
-   * Changes up to `concurrency` elements at the same time, and keeps their order.
+   * Maps up to `concurrency` elements concurrently, and keeps their order.
    *
-   * At most `concurrency` elements are pulled ahead of the reader. With `Infinity` the source is
-   * pulled as fast as it gives elements.
+   * At most `concurrency` elements are pulled ahead of the consumer. With `Infinity` the source is pulled as
+   * fast as it yields elements.
    *
-   * @throws {RangeError} if `concurrency` is not a whole number from 1 on.
+   * @throws {RangeError} if `concurrency` is not a positive integer.
    */
   mapConcurrent<R>(change: (element: T) => R | Promise<R>, concurrency: number): AsyncSequence<R> {
     checkBound('concurrency', concurrency, 1)
@@ -106,14 +106,16 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
     return all
   }
 
-  #then<R>(step: (elements: Pulled<T>) => AsyncGenerator<R, void, undefined>): AsyncSequence<R> {
+  #then<R>(
+    step: (elements: ClosableIterator<T>) => AsyncGenerator<R, void, undefined>,
+  ): AsyncSequence<R> {
     return new AsyncSequence(() => {
-      const elements = new Pulled(this)
+      const elements = new ClosableIterator(this)
       const results = step(elements)
       return {
         next: () => results.next(),
-        // A generator that waits for its source hears of the end only after that wait. So the
-        // source is closed first, which ends the wait.
+        // A generator that awaits its source handles `return` only afterwards. Closing the source first ends
+        // that wait.
         return: async () => {
           await elements.return()
           return results.return()
@@ -126,7 +128,7 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
 /**
  * Gives a synchronous iterator the asynchronous interface, and awaits promises among its elements.
  */
-class Arriving<T> implements AsyncIterator<T> {
+class AsyncFromSyncIterator<T> implements AsyncIterator<T> {
   readonly #source: Iterator<T>
 
   constructor(source: Iterator<T>) {
@@ -139,7 +141,8 @@ class Arriving<T> implements AsyncIterator<T> {
     try {
       return { done: false, value: await next.value }
     } catch (error) {
-      // The source itself has not failed, so it is still open. An error of its closing is the lesser one.
+      // The source itself has not failed, so it is still open. The element's error takes precedence over one
+      // from closing.
       await this.return().catch(() => undefined)
       throw error
     }
@@ -151,15 +154,15 @@ class Arriving<T> implements AsyncIterator<T> {
   }
 }
 
-const over = { done: true, value: undefined } as const
+const finished = { done: true, value: undefined } as const
 
-/** One pass over a source. It can be closed while the source has not answered `next`. */
-class Pulled<T> implements AsyncIterableIterator<T, undefined> {
+/** One pass over a source. It can be closed while a `next` is pending. */
+class ClosableIterator<T> implements AsyncIterableIterator<T, undefined> {
   readonly #elements: AsyncIterable<T>
   #source: AsyncIterator<T> | undefined
-  #isOver = false
+  #isDone = false
   /** Ends the wait for the next element. */
-  #leave: (() => void) | undefined
+  #cancelWait: (() => void) | undefined
 
   constructor(elements: AsyncIterable<T>) {
     this.#elements = elements
@@ -170,20 +173,20 @@ class Pulled<T> implements AsyncIterableIterator<T, undefined> {
   }
 
   next(): Promise<IteratorResult<T, undefined>> {
-    if (this.#isOver) return Promise.resolve(over)
+    if (this.#isDone) return Promise.resolve(finished)
     this.#source ??= this.#elements[Symbol.asyncIterator]()
-    const asked = this.#source.next()
+    const pending = this.#source.next()
     return new Promise((resolve, reject) => {
-      this.#leave = () => resolve(over)
-      asked.then(
+      this.#cancelWait = () => resolve(finished)
+      pending.then(
         (next) => {
-          this.#leave = undefined
-          this.#isOver ||= next.done === true
-          resolve(next.done === true ? over : next)
+          this.#cancelWait = undefined
+          this.#isDone ||= next.done === true
+          resolve(next.done === true ? finished : next)
         },
         (error: unknown) => {
-          this.#leave = undefined
-          this.#isOver = true
+          this.#cancelWait = undefined
+          this.#isDone = true
           reject(error)
         },
       )
@@ -192,45 +195,44 @@ class Pulled<T> implements AsyncIterableIterator<T, undefined> {
 
   /** Closes the source once. Waits for that only if the source is not busy with an element. */
   async return(): Promise<IteratorResult<T, undefined>> {
-    if (this.#isOver) return over
-    this.#isOver = true
+    if (this.#isDone) return finished
+    this.#isDone = true
     const closing = this.#source?.return?.()
-    if (this.#leave === undefined) await closing
+    if (this.#cancelWait === undefined) await closing
     else {
-      this.#leave()
-      // The reader has left, so nobody is there for an error of the closing.
+      this.#cancelWait()
+      // The consumer is gone, so an error from closing has no recipient.
       closing?.catch(() => undefined)
     }
-    return over
+    return finished
   }
 }
 
 async function* inOrder<T, R>(
-  source: Pulled<T>,
+  source: ClosableIterator<T>,
   change: (element: T) => R | Promise<R>,
   concurrency: number,
 ): AsyncGenerator<R, void, undefined> {
-  const underWay: Promise<{ readonly result: R } | undefined>[] = []
-  const pulls = { isWaiting: false, isOver: false }
+  const inFlight: Promise<{ readonly result: R } | undefined>[] = []
+  const pulls = { isWaiting: false, isDone: false }
   /** Pulls one element after the other, up to the bound. */
   const pull = (): void => {
-    if (pulls.isWaiting || pulls.isOver || underWay.length >= concurrency) return
+    if (pulls.isWaiting || pulls.isDone || inFlight.length >= concurrency) return
     pulls.isWaiting = true
     const work = begin(source.next())
-    // The reader gets a failure when its turn comes. Until then the rejection must not count as
-    // unhandled.
+    // The consumer gets a failure when its turn comes. Until then the rejection must not count as unhandled.
     work.catch(() => undefined)
-    underWay.push(work)
+    inFlight.push(work)
   }
   const begin = async (
-    asked: Promise<IteratorResult<T, undefined>>,
+    pending: Promise<IteratorResult<T, undefined>>,
   ): Promise<{ readonly result: R } | undefined> => {
-    const next = await asked.catch((error: unknown) => {
-      pulls.isOver = true
+    const next = await pending.catch((error: unknown) => {
+      pulls.isDone = true
       throw error
     })
     pulls.isWaiting = false
-    pulls.isOver ||= next.done === true
+    pulls.isDone ||= next.done === true
     if (next.done === true) return undefined
     pull()
     return { result: await change(next.value) }
@@ -238,15 +240,15 @@ async function* inOrder<T, R>(
   try {
     for (;;) {
       pull()
-      const first = await underWay[0]
+      const first = await inFlight[0]
       if (first === undefined) return
-      void underWay.shift()
+      void inFlight.shift()
       yield first.result
     }
   } finally {
-    pulls.isOver = true
+    pulls.isDone = true
     const closing = source.return()
-    await Promise.allSettled([closing, ...underWay])
+    await Promise.allSettled([closing, ...inFlight])
     await closing
   }
 }

@@ -1,8 +1,8 @@
 /**
  * Load balancing: two ways to choose one target of many.
  *
- * `roundRobin` spreads calls evenly. `rendezvous` sends equal keys to the same target, so a cache
- * there is used again. When a target leaves, only its keys move (Thaler and Ravishankar 1998).
+ * `roundRobin` spreads calls evenly. `rendezvous` sends equal keys to the same target, so a cache there is
+ * reused. When a target leaves, only its keys move (Thaler and Ravishankar 1998).
  */
 
 /** One of the targets that a balancer chooses from. */
@@ -65,7 +65,7 @@ export function rendezvous(key: string): <T extends Target>(all: readonly T[]) =
   }
 }
 
-/** FNV-1a with the last steps of MurmurHash3, so that similar names give distant numbers. */
+/** FNV-1a with MurmurHash3's finalizer, so that similar names hash far apart. */
 function hashOf(text: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at += 1) {

@@ -1,30 +1,29 @@
 /**
- * Chain of responsibility: each link answers a request, or hands it to the next link.
+ * Chain of responsibility: each link handles a request, or passes it to the next link.
  *
  * ```text
- * request ──▶ link 1 ──▶ link 2 ──▶ link 3
- * answer  ◀── link 1 ◀── link 2 ◀──┘
+ * request  ──▶ link 1 ──▶ link 2 ──▶ link 3
+ * response ◀── link 1 ◀── link 2 ◀──┘
  * ```
  *
- * A handler often needs a log, a permission check, a cache and retries around it. Each of these
- * steps becomes a link of its own. Requests pass the links in order, and answers come back in
- * reverse order. Errors take the same way back: a link sees them as a rejection of `next`.
+ * A handler often needs logging, authorization, caching and retries around it. Each of these steps becomes a
+ * link of its own. Requests pass the links in order, and responses come back in reverse order. Errors take
+ * the same way back: a link sees them as a rejection of `next`.
  *
- * When not to use it: if every step always runs and no step looks at the answer, use a list of
- * functions. If the kind of the request decides, use a map.
+ * When not to use it: if every step always runs and no step looks at the response, use a list of functions.
+ * If the kind of the request decides, use a map.
  *
- * Lockstep has the idea in `apps/playground/src/server/server.ts`: headers, method, static files
- * and 'not found'. Each step answers a request or hands it on.
+ * Lockstep has the idea in `apps/playground/src/server/server.ts`: headers, method, static files and 'not
+ * found'. Each step answers a request or hands it on.
  */
 
-/** Answers a request. */
+/** Handles a request. */
 export type Handler<Request, Answer> = (request: Request) => Promise<Answer>
 
 /**
- * One step of a chain.
+ * One step of a chain, also known as middleware.
  *
- * A link answers by itself, or calls `next` once and may change the answer, or throws. A link may
- * give `next` another request.
+ * A link responds itself, throws, or calls `next` once. It may change both the request and the response.
  */
 export type Link<Request, Answer> = (
   request: Request,
@@ -32,10 +31,10 @@ export type Link<Request, Answer> = (
 ) => Promise<Answer> | Answer
 
 /**
- * A chain was used wrongly.
+ * A chain was misused.
  *
  * - `next-twice`: a link called `next` again, and the rest of the chain would have run twice.
- * - `unhandled`: no link answered.
+ * - `unhandled`: no link responded.
  *
  * @example
  * ```ts
@@ -61,10 +60,9 @@ export class ChainError extends Error {
 }
 
 /**
- * Joins several links into one.
+ * Composes several links into one.
  *
- * A chain of chains behaves like one chain of all their links. An empty chain hands every request
- * on.
+ * A chain of chains behaves like one chain of all their links. An empty chain passes every request on.
  *
  * @example
  * ```ts
@@ -109,7 +107,7 @@ function nextTwice(index: number): ChainError {
 }
 
 /**
- * Makes a handler of a chain. The handler rejects with `unhandled` if no link answers.
+ * Turns a chain into a handler. The handler rejects with `unhandled` if no link responds.
  *
  * @example
  * ```ts

@@ -20,7 +20,7 @@
  */
 
 /**
- * The queue is full. The refused task has not begun and will not begin.
+ * The queue is full. The rejected task never starts.
  *
  * @example
  * ```ts
@@ -42,7 +42,7 @@ export class QueueFull extends Error {
 }
 
 /**
- * Runs tasks in the order of their arrival, one at a time.
+ * Runs tasks in FIFO order, one at a time.
  *
  * @example
  * ```ts
@@ -69,7 +69,7 @@ export class CommandQueue {
     this.#sizeMax = sizeMax
   }
 
-  /** The number of tasks that wait or run. */
+  /** The number of queued and running tasks. */
   get size(): number {
     return this.#size
   }

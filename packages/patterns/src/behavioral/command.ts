@@ -19,7 +19,7 @@
 
 import { checkBound } from '../bound.ts'
 
-/** The state after a command, and the command that leads back. */
+/** The state after a command, and the inverse command. */
 export interface CommandResult<State, Command> {
   readonly state: State
   readonly inverse: Command
@@ -65,15 +65,12 @@ export class NothingLeft extends Error {
 
 /** Options of a history. */
 export interface HistoryOptions {
-  /**
-   * How many steps can be undone. The history forgets older steps, and their commands leave the log.
-   * No bound by default.
-   */
+  /** How many steps can be undone. Older steps are dropped, also from the log. No bound by default. */
   readonly undoMax?: number
 }
 
 /**
- * A state with the steps that led to it and the steps that were undone.
+ * A state with its undo and redo stacks.
  *
  * @example
  * ```ts
@@ -96,7 +93,7 @@ export class CommandHistory<State, Command> {
   #log: Command[] = []
   /** For each step in the log: the state before it, and its number of commands. Only with a bound. */
   readonly #logged: { readonly before: State; readonly count: number }[] = []
-  /** Steps that undo and steps that redo, the latest last. A step is a list of commands. */
+  /** The undo and redo stacks, the latest last. A step is a list of commands. */
   #past: (readonly Command[])[] = []
   #future: (readonly Command[])[] = []
 
@@ -134,10 +131,7 @@ export class CommandHistory<State, Command> {
     return this.#future.length > 0
   }
 
-  /**
-   * Applies commands as one step and forgets the undone steps. If one command throws, none is
-   * applied.
-   */
+  /** Applies commands as one step and clears the redo stack. If one command throws, none is applied. */
   execute(...commands: readonly Command[]): void {
     if (commands.length === 0) return
     this.#past.push(this.#step(commands))
@@ -153,7 +147,7 @@ export class CommandHistory<State, Command> {
     this.#past.pop()
   }
 
-  /** Applies the step again that was undone last. @throws {NothingLeft} */
+  /** Redoes the most recently undone step. @throws {NothingLeft} */
   redo(): void {
     const step = this.#future.at(-1)
     if (step === undefined) throw new NothingLeft('redo')
@@ -161,7 +155,7 @@ export class CommandHistory<State, Command> {
     this.#future.pop()
   }
 
-  /** Applies and logs commands, and returns the step that leads back. */
+  /** Applies and logs commands, and returns the inverse step. */
   #step(commands: readonly Command[]): readonly Command[] {
     const before = this.#state
     const back = this.#run(commands)
@@ -188,7 +182,7 @@ export class CommandHistory<State, Command> {
     return inverses.toReversed()
   }
 
-  /** Most steps have one command. They need no list on the way. */
+  /** The fast path for a single command, which needs no intermediate array. */
   #one(command: Command): Command {
     const { state, inverse } = this.#apply(this.#state, command)
     this.#state = state

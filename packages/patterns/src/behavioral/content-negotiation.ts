@@ -18,7 +18,7 @@ const QUALITY = /^(?:0(?:\.\d{0,3})?|1(?:\.0{0,3})?)$/
 
 const QUOTED = /"(?:\\[\s\S]|[^"\\])*"/y
 
-/** Cuts a text at a separator, but not within quotes. A quote that never closes is a plain character. */
+/** Splits a string at a separator, but not within quotes. A quote that never closes is a plain character. */
 function partsOf(text: string, separator: ',' | ';'): readonly string[] {
   const parts: string[] = []
   let start = 0
@@ -42,7 +42,7 @@ function unquoted(value: string): string {
   return value.replace(/^"(.*)"$/, '$1').replaceAll(/\\(.)/g, '$1')
 }
 
-/** Reads one media range. Returns `undefined` if the range is malformed, so that it is ignored. */
+/** Parses one media range. Returns `undefined` if the range is malformed, so that it is ignored. */
 function rangeOf(text: string): Range | undefined {
   const [media = '', ...rest] = partsOf(text, ';').map((part) => part.trim())
   const [type = '', subtype = '', extra] = media.toLowerCase().split('/')
@@ -60,8 +60,8 @@ function rangeOf(text: string): Range | undefined {
   return { type, subtype, parameters, quality: Number(quality) }
 }
 
-/** How closely a range describes an offer: higher is closer, `undefined` is no match. */
-function closeness(range: Range, offer: Range): number | undefined {
+/** How specifically a range matches an offer: higher is more specific, `undefined` is no match. */
+function specificity(range: Range, offer: Range): number | undefined {
   if (range.type === '*') return range.parameters.size === 0 ? 0 : undefined
   if (range.type !== offer.type) return undefined
   if (range.subtype !== '*' && range.subtype !== offer.subtype) return undefined
@@ -111,7 +111,7 @@ function qualityOf(text: string, ranges: readonly Range[]): number {
   let closest = -1
   let quality = 0
   for (const range of offer === undefined ? [] : ranges) {
-    const close = closeness(range, offer as Range)
+    const close = specificity(range, offer as Range)
     if (close === undefined || close <= closest) continue
     closest = close
     quality = range.quality

@@ -5,15 +5,14 @@
  * for … of ◀── take ◀── map ◀── filter ◀── source        one element at a time, on demand
  * ```
  *
- * A `Sequence` is a pipeline over anything iterable. The pipeline does nothing until somebody
- * reads. It pulls no more elements than it needs. If the reader leaves early, the pipeline closes
- * its source.
+ * A `Sequence` is a pipeline over anything iterable. The pipeline does nothing until it is iterated. It pulls
+ * no more elements than it needs. If the consumer stops early, the pipeline closes its source.
  *
- * When not to use it: the methods of small arrays are clearer and faster. For elements that take
- * time, see `AsyncSequence`.
+ * When not to use it: the methods of small arrays are clearer and faster. For elements that take time, see
+ * `AsyncSequence`.
  *
- * Lockstep has the idea in `packages/sim/src/leave-out.ts`: the search for a smaller scenario makes
- * the next candidate only when it needs one.
+ * Lockstep has the idea in `packages/sim/src/leave-out.ts`: the search for a smaller scenario makes the next
+ * candidate only when it needs one.
  */
 import { checkBound } from '../bound.ts'
 
@@ -70,7 +69,7 @@ export class Sequence<T> implements Iterable<T> {
     })
   }
 
-  /** Ends after `count` elements. The source is not asked for one more. */
+  /** Ends after `count` elements, without pulling another. */
   take(count: number): Sequence<T> {
     checkBound('count', count, 0)
     return this.#then(function* (elements) {
@@ -84,7 +83,7 @@ export class Sequence<T> implements Iterable<T> {
     })
   }
 
-  /** Ends before the first element that does not fit. */
+  /** Ends before the first element that fails the predicate. */
   takeWhile(fits: (element: T) => boolean): Sequence<T> {
     return this.#then(function* (elements) {
       for (const element of elements) {
@@ -94,7 +93,7 @@ export class Sequence<T> implements Iterable<T> {
     })
   }
 
-  /** Leaves out the first `count` elements. */
+  /** Skips the first `count` elements. */
   drop(count: number): Sequence<T> {
     checkBound('count', count, 0)
     return this.#then(function* (elements) {
@@ -109,7 +108,7 @@ export class Sequence<T> implements Iterable<T> {
   /**
    * Groups the elements into arrays of `size`; the last array may be shorter.
    *
-   * @throws {RangeError} if `size` is not a whole number from 1 on.
+   * @throws {RangeError} if `size` is not a positive integer.
    */
   chunk(size: number): Sequence<readonly T[]> {
     checkBound('size', size, 1)

@@ -1,28 +1,27 @@
 /**
- * Mediator: services find each other through a registry, and no service knows another (service
- * discovery).
+ * Mediator: services find each other through a registry, and no service knows another (service discovery).
  *
  * ```text
  * instance ── register, renew ──▶ ServiceRegistry ── changes ──▶ watcher
  * caller ──── pick(service) ────▶                ── an address ──▶ caller
  * ```
  *
- * Each instance registers and then sends heartbeats. After `ttlMs` without a heartbeat its lease
- * expires, and no caller gets it any more. An instance can also report that it is unhealthy. A
- * watcher first sees the instances that are there, and then every change once, in order. If a
- * watcher throws, its own `onError` gets the error. Instances, callers and other watchers go on.
+ * Each instance registers and then sends heartbeats. After `ttlMs` without a heartbeat its lease expires, and
+ * no caller gets it any more. An instance can also report that it is unhealthy. A watcher first sees the
+ * existing instances, and then every change once, in order. If a watcher throws, its own `onError` gets the
+ * error. Instances, callers and other watchers are unaffected.
  *
- * Time comes from a `Clock`, as in Lockstep's worlds. The next call of any kind notices an expired
- * lease. To notice it without a call, run `every(clock, ms, () => registry.sweep())`.
+ * Time comes from a `Clock`, as in Lockstep's runtimes. The next call of any kind notices an expired lease.
+ * To notice it without a call, run `every(clock, ms, () => registry.sweep())`.
  *
- * When not to use it: within one process, pass the collaborator as a parameter. This is one
- * registry. Several registries that must agree need a consensus protocol.
+ * When not to use it: within one process, pass the collaborator as a parameter. This is one registry. Several
+ * registries that must agree need a consensus protocol.
  *
- * Lockstep has the idea in `packages/cluster/src/cluster.ts`: the supervisor tells every
- * node the addresses of all others. No node searches for another.
+ * Lockstep has the idea in `packages/cluster/src/cluster.ts`: the supervisor tells every node the addresses
+ * of all others. No node searches for another.
  */
 
-import { onRejection } from '../answers.ts'
+import { onRejection } from '../callback-results.ts'
 import { roundRobin } from './balancing.ts'
 
 /** The time that the registry and its heartbeats use. */
@@ -95,7 +94,7 @@ interface Watcher<Address> {
 }
 
 /**
- * Knows which instances of each service are alive.
+ * Tracks which instances of each service are alive.
  *
  * @example
  * ```ts
@@ -117,12 +116,9 @@ export class ServiceRegistry<Address> {
   readonly #services = new Map<string, Map<string, Lease<Address>>>()
   readonly #picks = new Map<string, number>()
   #watchers: readonly Watcher<Address>[] = []
-  /**
-   * Changes that the watchers have not seen yet. Each has the watchers of the moment when it
-   * happened.
-   */
-  readonly #untold: [Change<Address>, readonly Watcher<Address>[]][] = []
-  #telling = false
+  /** Undelivered changes, each with the watchers that were registered when it happened. */
+  readonly #undelivered: [Change<Address>, readonly Watcher<Address>[]][] = []
+  #isNotifying = false
 
   /** @param ttlMs how long a lease lasts without a heartbeat. */
   constructor(clock: Pick<Clock, 'elapsed'>, ttlMs: number) {
@@ -139,14 +135,11 @@ export class ServiceRegistry<Address> {
     const instance = Object.freeze({ service, id, address })
     const expiresAt = this.#clock.elapsed() + this.#ttlMs
     leases.set(id, { instance, expiresAt, healthy: true })
-    this.#note({ type: 'up', instance })
-    this.#tell()
+    this.#enqueue({ type: 'up', instance })
+    this.#notify()
   }
 
-  /**
-   * Takes a heartbeat and renews the lease. Returns false if there is no lease: then register
-   * again.
-   */
+  /** Handles a heartbeat and renews the lease. Returns false if there is no lease: then register again. */
   renew(service: string, id: string): boolean {
     this.sweep()
     const lease = this.#services.get(service)?.get(id)
@@ -168,8 +161,8 @@ export class ServiceRegistry<Address> {
     const { instance } = lease
     const changed = lease.healthy !== healthy
     lease.healthy = healthy
-    if (changed) this.#note(healthy ? { type: 'up', instance } : downOf(instance, 'unhealthy'))
-    this.#tell()
+    if (changed) this.#enqueue(healthy ? { type: 'up', instance } : downOf(instance, 'unhealthy'))
+    this.#notify()
     return true
   }
 
@@ -177,7 +170,7 @@ export class ServiceRegistry<Address> {
   deregister(service: string, id: string): boolean {
     this.#expire()
     const dropped = this.#drop(service, id, 'deregistered')
-    this.#tell()
+    this.#notify()
     return dropped
   }
 
@@ -188,7 +181,7 @@ export class ServiceRegistry<Address> {
     return leases.filter(({ healthy }) => healthy).map(({ instance }) => instance)
   }
 
-  /** Picks one healthy instance, by default each in its turn. @throws {NoInstance} */
+  /** Picks one healthy instance, round-robin by default. @throws {NoInstance} */
   pick(service: string, balance: Balance = roundRobin): Instance<Address> {
     const alive = this.instances(service)
     if (alive.length === 0) throw new NoInstance(service)
@@ -198,10 +191,10 @@ export class ServiceRegistry<Address> {
   }
 
   /**
-   * Shows a service to `see`: first the healthy instances as `up`, and then every change.
+   * Calls `see` with each healthy instance as `up`, and then with every change.
    *
-   * `onError` gets what `see` throws or rejects with. The watch goes on after an error. `onError` itself must not
-   * throw: nobody would hear of that. A watch without `onError` is deprecated: then the call that
+   * `onError` gets what `see` throws or rejects with. The watch continues after an error. `onError` itself
+   * must not throw: its errors are swallowed. A watch without `onError` is deprecated: then the call that
    * causes a change throws.
    *
    * @returns a function that ends the watch.
@@ -213,20 +206,20 @@ export class ServiceRegistry<Address> {
   ): () => void {
     const watcher = { service, see, onError, active: true }
     for (const instance of this.instances(service)) {
-      this.#untold.push([{ type: 'up', instance }, [watcher]])
+      this.#undelivered.push([{ type: 'up', instance }, [watcher]])
     }
     this.#watchers = [...this.#watchers, watcher]
-    this.#tell()
+    this.#notify()
     return () => {
       watcher.active = false
       this.#watchers = this.#watchers.filter((other) => other !== watcher)
     }
   }
 
-  /** Ends expired leases and tells the watchers. */
+  /** Removes expired leases and notifies the watchers. */
   sweep(): void {
     this.#expire()
-    this.#tell()
+    this.#notify()
   }
 
   #expire(): void {
@@ -244,52 +237,59 @@ export class ServiceRegistry<Address> {
     if (lease === undefined) return false
     leases?.delete(id)
     // An unhealthy instance went down for the watchers when it became unhealthy.
-    if (lease.healthy) this.#note(downOf(lease.instance, reason))
+    if (lease.healthy) this.#enqueue(downOf(lease.instance, reason))
     return true
   }
 
-  #note(change: Change<Address>): void {
+  #enqueue(change: Change<Address>): void {
     const { service } = change.instance
-    this.#untold.push([change, this.#watchers.filter((watcher) => watcher.service === service)])
+    this.#undelivered.push([
+      change,
+      this.#watchers.filter((watcher) => watcher.service === service),
+    ])
   }
 
   /**
-   * Tells the watchers all changes in order.
+   * Delivers all pending changes in order.
    *
-   * A watcher may call the registry while it sees a change. Its own changes wait in the queue.
-   * Without the queue, two watchers could see different orders:
+   * A watcher may call the registry reentrantly. Its own changes wait in the queue. Without the queue, two
+   * watchers could see different orders:
    *
    * 1. `n1` comes up, and watcher A sees `n1 up`.
    * 2. A deregisters `n1` at once, and watcher B sees `n1 down`.
    * 3. B then sees `n1 up`, and believes that `n1` is alive.
    */
-  #tell(): void {
-    if (this.#telling) return
-    this.#telling = true
-    const unheard: unknown[] = []
-    for (let next = this.#untold.shift(); next !== undefined; next = this.#untold.shift()) {
+  #notify(): void {
+    if (this.#isNotifying) return
+    this.#isNotifying = true
+    const unhandled: unknown[] = []
+    for (
+      let next = this.#undelivered.shift();
+      next !== undefined;
+      next = this.#undelivered.shift()
+    ) {
       const [change, watchers] = next
       for (const watcher of watchers) {
-        if (watcher.active) show(change, watcher, unheard)
+        if (watcher.active) deliver(change, watcher, unhandled)
       }
     }
-    this.#telling = false
-    if (unheard.length > 0) throw new WatchersFailed(unheard)
+    this.#isNotifying = false
+    if (unhandled.length > 0) throw new WatchersFailed(unhandled)
   }
 }
 
-/** Shows a change to one watcher. Its errors stay with it, if it has an `onError`. */
-function show<Address>(
+/** Delivers a change to one watcher. Its errors go to its `onError`, if it has one. */
+function deliver<Address>(
   change: Change<Address>,
   { see, onError }: Watcher<Address>,
-  unheard: unknown[],
+  unhandled: unknown[],
 ): void {
   const failed = (error: unknown): void => {
     try {
-      if (onError === undefined) unheard.push(error)
+      if (onError === undefined) unhandled.push(error)
       else onError(error)
     } catch {
-      // A watcher that cannot bear its own errors must not end the heartbeats of others.
+      // A throwing `onError` must not break the heartbeats of others.
     }
   }
   try {

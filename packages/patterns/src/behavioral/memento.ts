@@ -1,19 +1,19 @@
 /**
- * Memento: an object gives out its state and takes it back, and nobody else can read it.
+ * Memento: an object saves its state in an opaque snapshot, and restores it later.
  *
  * ```text
- * Originator ── snapshot() ──▶ Memento (shows nothing) ── restore ──▶ Originator
+ * Originator ── snapshot() ──▶ Memento (opaque) ── restore ──▶ Originator
  * ```
  *
- * The originator can undo by snapshot. Within a piece of work it can set savepoints, as SQL does.
- * The state is one immutable value, so a snapshot is only a reference. Taking a snapshot costs
- * nothing, and snapshots share everything that did not change between them.
+ * The originator can undo by snapshot. Within a piece of work it can set savepoints, as SQL does. The state
+ * is one immutable value, so a snapshot is only a reference. Taking a snapshot costs nothing, and snapshots
+ * share everything that did not change between them.
  *
- * When not to use it: if the state is mutable or holds sockets and files, a snapshot cannot bring
- * them back. If the change is small and known, its inverse is cheaper (see command).
+ * When not to use it: if the state is mutable or holds sockets and files, a snapshot cannot bring them back.
+ * If the change is small and known, its inverse is cheaper (see command).
  *
- * Lockstep has the idea in `packages/raft/src/core/snapshot.ts`: a node puts a snapshot on its disk in
- * place of its log.
+ * Lockstep has the idea in `packages/raft/src/core/snapshot.ts`: a node puts a snapshot on its disk in place
+ * of its log.
  */
 
 declare const opaque: unique symbol
@@ -99,7 +99,7 @@ export class Originator<State> {
     return memento
   }
 
-  /** Goes back to a snapshot and ends all savepoints. @throws {MementoError} `foreign-memento` */
+  /** Restores a snapshot and releases all savepoints. @throws {MementoError} `foreign-memento` */
   restore(memento: Memento): void {
     if (!this.#mementos.has(memento)) {
       throw new MementoError('foreign-memento', 'this originator did not make this memento')
@@ -115,14 +115,14 @@ export class Originator<State> {
     this.#savepoints.push({ name, state: this.#state })
   }
 
-  /** Goes back to a savepoint and keeps it. Later savepoints end. @throws {MementoError} */
+  /** Rolls back to a savepoint and keeps it. Later savepoints are released. @throws {MementoError} */
   rollbackTo(name: string): void {
     const index = this.#indexOf(name)
     this.#state = (this.#savepoints[index] as { readonly state: State }).state
     this.#savepoints.length = index + 1
   }
 
-  /** Ends a savepoint and all later ones, and keeps the state. @throws {MementoError} */
+  /** Releases a savepoint and all later ones, and keeps the state. @throws {MementoError} */
   release(name: string): void {
     this.#savepoints.length = this.#indexOf(name)
   }

@@ -1,5 +1,5 @@
 /**
- * State, nested: a state may contain states, so a common transition is written once, around them.
+ * State, nested: a state may contain states, so a common transition is written once, on their parent.
  *
  * ```text
  *   ┌ on ──────────────────────────┐
@@ -8,10 +8,9 @@
  *   └──────────────────────────────┘
  * ```
  *
- * An object is always in one innermost state, named by its path (`on.playing`). An event starts at
- * the innermost state and moves outwards until a state takes it. Entering an outer state enters its
- * initial state. An outer state that `remembers` enters the state that was left last (deep
- * history).
+ * An object is always in one innermost state, named by its path (`on.playing`). An event starts at the
+ * innermost state and bubbles up until a state handles it. Entering an outer state enters its initial state.
+ * An outer state that `remembers` enters the state that was left last (deep history).
  *
  * | in | event | exits | enters |
  * |---|---|---|---|
@@ -21,14 +20,14 @@
  *
  * A transition from a state to itself leaves the state and enters it again.
  *
- * When not to use it: without nesting, use `Machine` of `behavioral/state`, which the compiler
- * checks more closely. A chart has no parallel regions and no timers. Instead, run two instances,
- * and let a clock send events.
+ * When not to use it: without nesting, use `Machine` of `behavioral/state`, which the compiler checks more
+ * closely. A chart has no parallel regions and no timers. Instead, run two instances, and let a clock send
+ * events.
  *
- * Lockstep has the idea in `packages/sim/src/node.ts`: a node is down, up or paused. Its process
- * has a role only while the node is not down.
+ * Lockstep has the idea in `packages/sim/src/node.ts`: a node is down, up or paused. Its process has a role
+ * only while the node is not down.
  */
-import { isAbsent, isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../callback-results.ts'
 import { TransitionRefused } from './state.ts'
 
 /** The states on one level of a chart. Targets of `on` are paths from the root of the chart. */
@@ -52,7 +51,7 @@ export type PathOf<N> = N extends { readonly states: infer S }
   ? { [K in keyof S & string]: K | `${K}.${PathOf<S[K]>}` }[keyof S & string]
   : never
 
-/** The events that some state of a chart takes. */
+/** The events that some state of a chart handles. */
 export type ChartEvent<N> =
   | (N extends { readonly on: infer O } ? keyof O & string : never)
   | (N extends { readonly states: infer S }
@@ -100,18 +99,18 @@ export interface ChartSnapshot {
   readonly history: Readonly<Record<string, string>>
 }
 
-interface Place {
+interface StateNode {
   readonly path: string
-  readonly around: Place | undefined
+  readonly parent: StateNode | undefined
   readonly remembers: boolean
   readonly initial: string | undefined
   readonly on: ReadonlyMap<string, string>
 }
 
-/** A place and all places around it, the innermost first. */
-function outwards(place: Place): readonly Place[] {
-  const all: Place[] = []
-  for (let at: Place | undefined = place; at !== undefined; at = at.around) all.push(at)
+/** A state and its ancestors, innermost first. */
+function withAncestors(node: StateNode): readonly StateNode[] {
+  const all: StateNode[] = []
+  for (let at: StateNode | undefined = node; at !== undefined; at = at.parent) all.push(at)
   return all
 }
 
@@ -143,32 +142,32 @@ function outwards(place: Place): readonly Place[] {
  * ```
  */
 export class Chart<const C extends Region> {
-  readonly #places = new Map<string, Place>()
-  readonly #initial: Place
+  readonly #nodes = new Map<string, StateNode>()
+  readonly #initial: StateNode
 
   constructor(chart: C & SoundChart<C, C>) {
     this.#add(chart.states, undefined)
-    for (const { path, initial, on } of this.#places.values()) {
-      if (initial !== undefined) this.#place(`${path}.${initial}`)
-      for (const target of on.values()) this.#place(target)
+    for (const { path, initial, on } of this.#nodes.values()) {
+      if (initial !== undefined) this.#node(`${path}.${initial}`)
+      for (const target of on.values()) this.#node(target)
     }
-    this.#initial = this.#place(chart.initial)
+    this.#initial = this.#node(chart.initial)
   }
 
   /** The paths of all states. An outer state comes before its inner states. */
   get states(): readonly PathOf<C>[] {
-    return [...this.#places.keys()] as PathOf<C>[]
+    return [...this.#nodes.keys()] as PathOf<C>[]
   }
 
-  /** Innermost states that no events lead to. They are mistakes of the chart. */
+  /** The leaf states that no event sequence reaches, which indicate a bug in the chart. */
   unreachable(): readonly PathOf<C>[] {
     const reached = new Set([this.#innermost(this.#initial)])
     for (const leaf of reached) {
-      for (const { on } of outwards(leaf)) {
-        for (const target of on.values()) reached.add(this.#innermost(this.#place(target)))
+      for (const { on } of withAncestors(leaf)) {
+        for (const target of on.values()) reached.add(this.#innermost(this.#node(target)))
       }
     }
-    const leaves = [...this.#places.values()].filter(({ initial }) => initial === undefined)
+    const leaves = [...this.#nodes.values()].filter(({ initial }) => initial === undefined)
     return leaves.filter((leaf) => !reached.has(leaf)).map(({ path }) => path) as PathOf<C>[]
   }
 
@@ -184,14 +183,14 @@ export class Chart<const C extends Region> {
   ): ChartInstance<C> {
     const snapshot = 'history' in saved ? saved : { state: saved.state, history: saved.left }
     for (const state of [snapshot.state, ...Object.values(snapshot.history)]) {
-      if (this.#place(state).initial === undefined) continue
+      if (this.#node(state).initial === undefined) continue
       throw new TransitionRefused('unknown-state', state, 'it is not an innermost state')
     }
-    return new ChartInstance<C>(this.#taking(context, behaviour), snapshot)
+    return new ChartInstance<C>(this.#transitions(context, behaviour), snapshot)
   }
 
   /** Binds the hooks to a context and returns the functions that check and take transitions. */
-  #taking<Context>(context: Context, behaviour: ChartBehaviour<C, Context>): Taking {
+  #transitions<Context>(context: Context, behaviour: ChartBehaviour<C, Context>): Transitions {
     const hooks = <F>(all: PerPath<C, F> | undefined): ReadonlyMap<string, F> =>
       new Map(Object.entries(all ?? {}) as [string, F][])
     const perEvent = <F>(all: PerTransition<C, F> | undefined) => {
@@ -207,11 +206,11 @@ export class Chart<const C extends Region> {
       const own = guard(path, event)
       return isAbsent(own) || isAllowing(own(context))
     }
-    const chosen = (from: Place, event: string): readonly [Place, Place] => {
-      const able = outwards(from).filter(({ on }) => on.has(event))
-      const source = able.find(({ path }) => isAllowed(path, event))
-      if (source !== undefined) return [source, this.#place(source.on.get(event) ?? '')]
-      const code = able.length === 0 ? 'undefined' : 'guarded'
+    const chosen = (from: StateNode, event: string): readonly [StateNode, StateNode] => {
+      const candidates = withAncestors(from).filter(({ on }) => on.has(event))
+      const source = candidates.find(({ path }) => isAllowed(path, event))
+      if (source !== undefined) return [source, this.#node(source.on.get(event) ?? '')]
+      const code = candidates.length === 0 ? 'undefined' : 'guarded'
       const why =
         code === 'undefined'
           ? 'neither this state nor an outer one takes it'
@@ -220,17 +219,17 @@ export class Chart<const C extends Region> {
     }
     return {
       may: ({ state }, event) => {
-        const able = outwards(this.#place(state)).filter(({ on }) => on.has(event))
-        return able.some(({ path }) => isAllowed(path, event))
+        const candidates = withAncestors(this.#node(state)).filter(({ on }) => on.has(event))
+        return candidates.some(({ path }) => isAllowed(path, event))
       },
-      take: ({ state, history }, event, stand) => {
-        const from = this.#place(state)
+      take: ({ state, history }, event, commit) => {
+        const from = this.#node(state)
         const [source, target] = chosen(from, event)
-        const stays = new Set(outwards(target).slice(1))
-        const shared = outwards(source)
+        const stays = new Set(withAncestors(target).slice(1))
+        const shared = withAncestors(source)
           .slice(1)
-          .find((place) => stays.has(place))
-        const leaving = outwards(from)
+          .find((node) => stays.has(node))
+        const leaving = withAncestors(from)
         const exits = leaving.slice(0, shared === undefined ? undefined : leaving.indexOf(shared))
         for (const { path } of exits) exit.get(path)?.(context)
         action(source.path, event)?.(context)
@@ -240,19 +239,19 @@ export class Chart<const C extends Region> {
           ...Object.fromEntries(remembering.map(({ path }) => [path, state])),
         }
         const leaf = this.#innermost(target, new Map(Object.entries(known)))
-        stand({ state: leaf.path, history: known })
-        const within = outwards(leaf)
+        commit({ state: leaf.path, history: known })
+        const within = withAncestors(leaf)
         const entries = within.slice(0, shared === undefined ? undefined : within.indexOf(shared))
         for (const { path } of entries.toReversed()) entry.get(path)?.(context)
       },
     }
   }
 
-  #add(states: Readonly<Record<string, ChartState>>, around: Place | undefined): void {
+  #add(states: Readonly<Record<string, ChartState>>, parent: StateNode | undefined): void {
     for (const [name, { on = {}, initial, states: within, remembers = false }] of Object.entries(
       states,
     )) {
-      const path = around === undefined ? name : `${around.path}.${name}`
+      const path = parent === undefined ? name : `${parent.path}.${name}`
       if (initial === undefined && Object.keys(within ?? {}).length > 0)
         throw new TransitionRefused(
           'unknown-state',
@@ -265,35 +264,35 @@ export class Chart<const C extends Region> {
         const problem = `the dot in its name makes it look like a state within ${outer}, so rename it`
         throw new TransitionRefused('unknown-state', path, problem)
       }
-      const place = { path, around, remembers, initial, on: new Map(Object.entries(on)) }
-      this.#places.set(path, place)
-      if (within !== undefined) this.#add(within, place)
+      const node = { path, parent, remembers, initial, on: new Map(Object.entries(on)) }
+      this.#nodes.set(path, node)
+      if (within !== undefined) this.#add(within, node)
     }
   }
 
-  #place(path: string): Place {
-    const place = this.#places.get(path)
-    if (place !== undefined) return place
+  #node(path: string): StateNode {
+    const node = this.#nodes.get(path)
+    if (node !== undefined) return node
     throw new TransitionRefused('unknown-state', path, 'the chart has no such state')
   }
 
-  /** The innermost state that an object reaches when it enters a place. */
-  #innermost(place: Place, history?: ReadonlyMap<string, string>): Place {
-    const known = place.remembers ? history?.get(place.path) : undefined
-    if (known !== undefined) return this.#place(known)
-    if (place.initial === undefined) return place
-    return this.#innermost(this.#place(`${place.path}.${place.initial}`), history)
+  /** The leaf state that entering a state resolves to. */
+  #innermost(node: StateNode, history?: ReadonlyMap<string, string>): StateNode {
+    const known = node.remembers ? history?.get(node.path) : undefined
+    if (known !== undefined) return this.#node(known)
+    if (node.initial === undefined) return node
+    return this.#innermost(this.#node(`${node.path}.${node.initial}`), history)
   }
 }
 
-interface Taking {
+interface Transitions {
   may(snapshot: ChartSnapshot, event: string): boolean
-  /** `stand` is called between the action and the entries. */
-  take(snapshot: ChartSnapshot, event: string, stand: (after: ChartSnapshot) => void): void
+  /** `commit` is called between the action and the entry hooks. */
+  take(snapshot: ChartSnapshot, event: string, commit: (after: ChartSnapshot) => void): void
 }
 
 /**
- * One object that goes through the states of a chart. `Chart.start` makes it.
+ * A running instance of a chart, created by `Chart.start`.
  *
  * @example
  * ```ts
@@ -308,12 +307,12 @@ interface Taking {
  * ```
  */
 export class ChartInstance<C> {
-  readonly #taking: Taking
+  readonly #transitions: Transitions
   #snapshot: ChartSnapshot
   #busy = false
 
-  constructor(taking: Taking, snapshot: ChartSnapshot) {
-    this.#taking = taking
+  constructor(transitions: Transitions, snapshot: ChartSnapshot) {
+    this.#transitions = transitions
     this.#snapshot = snapshot
   }
 
@@ -334,9 +333,9 @@ export class ChartInstance<C> {
     return state === outer || state.startsWith(`${outer}.`)
   }
 
-  /** Whether `send` would take this event now. */
+  /** Whether `send` would accept this event now. */
   can(event: ChartEvent<C>): boolean {
-    return !this.#busy && this.#taking.may(this.#snapshot, event)
+    return !this.#busy && this.#transitions.may(this.#snapshot, event)
   }
 
   /**
@@ -351,7 +350,7 @@ export class ChartInstance<C> {
     }
     this.#busy = true
     try {
-      this.#taking.take(this.#snapshot, event, (after) => {
+      this.#transitions.take(this.#snapshot, event, (after) => {
         this.#snapshot = after
       })
     } finally {

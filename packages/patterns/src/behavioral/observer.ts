@@ -5,26 +5,24 @@
  * emit(event) ──▶ the listeners subscribed at this moment, by priority, then in order
  * ```
  *
- * An `EventBus` is a typed bus for the events of one component. Each `emit` reaches exactly the
- * listeners that were subscribed when it began. If a listener throws, the others still hear the
- * event. `emit` then throws all failures together. A weak subscription does not keep its object
- * alive.
+ * An `EventBus` is a typed bus for the events of one component. Each `emit` reaches exactly the listeners
+ * that were subscribed when it began. If a listener throws, the others still receive the event. `emit` then
+ * throws all failures together. A weak subscription does not keep its object alive.
  *
- * When not to use it: if there is one receiver, or the sender needs an answer, call the receiver.
- * Events hide dependencies. Between processes, delivery needs a protocol and not a bus.
+ * When not to use it: if there is one receiver, or the sender needs a response, call the receiver. Events
+ * hide dependencies. Between processes, delivery needs a protocol and not a bus.
  *
- * Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans hear the events of their
- * program.
+ * Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans receive application events.
  */
-import { onRejection } from '../answers.ts'
+import { onRejection } from '../callback-results.ts'
 
 /** Options of a subscription. */
 export interface SubscribeOptions {
-  /** Listeners of a higher priority hear first. 0 by default. */
+  /** Listeners of a higher priority are called first. 0 by default. */
   readonly priority?: number
   /** Whether the subscription ends with the first event. */
   readonly once?: boolean
-  /** Gets what the listener throws or rejects with. Without it, a thrown error reaches the caller of `emit`. */
+  /** Called with what the listener throws or rejects with. Without it, a thrown error reaches the caller of `emit`. */
   readonly onError?: (error: unknown) => void
 }
 
@@ -32,7 +30,7 @@ export interface SubscribeOptions {
 export type Unsubscribe = () => void
 
 /**
- * Some listeners threw, and all others have heard the event. `errors` holds the reasons in order.
+ * Some listeners threw, and all others have received the event. `errors` holds the reasons in order.
  *
  * @example
  * ```ts
@@ -62,7 +60,7 @@ export class ListenersFailed extends AggregateError {
 interface Subscription {
   /** `undefined` subscribes to every event. */
   readonly event: string | undefined
-  readonly hear: (payload: unknown, event: string) => unknown
+  readonly callback: (payload: unknown, event: string) => unknown
   readonly priority: number
   readonly once: boolean
   readonly onError: ((error: unknown) => void) | undefined
@@ -73,7 +71,7 @@ interface Subscription {
 interface Route {
   /** May change in place only while `readers` is 0. An `emit` keeps the list that it began with. */
   list: Subscription[]
-  /** How many calls of `emit` go through the list now. */
+  /** The number of `emit` calls that are iterating over the list. */
   readers: number
 }
 
@@ -100,9 +98,9 @@ export class EventBus<Events extends object> {
   /** Only events with listeners of their own have a route. */
   readonly #routes = new Map<string, Route>()
   /** The listeners of every event. Each of them is also in every route. */
-  readonly #everywhere: Route = { list: [], readers: 0 }
+  readonly #wildcard: Route = { list: [], readers: 0 }
   /** Made with the first weak subscription. */
-  #gone: FinalizationRegistry<Unsubscribe> | undefined
+  #finalizer: FinalizationRegistry<Unsubscribe> | undefined
 
   /** Subscribes to one event. A listener may subscribe any number of times. */
   on<E extends keyof Events & string>(
@@ -134,21 +132,21 @@ export class EventBus<Events extends object> {
     options: SubscribeOptions = {},
   ): Unsubscribe {
     const held = new WeakRef(target)
-    const hear = (payload: Events[E]): unknown => {
+    const callback = (payload: Events[E]): unknown => {
       const alive = held.deref()
       // The target may be collected already, before the registry ends the subscription.
       return alive === undefined ? undefined : listener(alive, payload)
     }
-    const end = this.on(event, hear, options)
-    const gone = (this.#gone ??= new FinalizationRegistry((endOfTarget) => endOfTarget()))
-    gone.register(target, end, held)
+    const end = this.on(event, callback, options)
+    const finalizer = (this.#finalizer ??= new FinalizationRegistry((endOfTarget) => endOfTarget()))
+    finalizer.register(target, end, held)
     return () => {
       end()
-      gone.unregister(held)
+      finalizer.unregister(held)
     }
   }
 
-  /** How many listeners would hear this event now. */
+  /** How many listeners would receive this event now. */
   listenerCount(event: keyof Events & string): number {
     return this.#routeOf(event).list.length
   }
@@ -166,11 +164,11 @@ export class EventBus<Events extends object> {
     route.readers += 1
     for (let at = 0; at < list.length; at += 1) {
       const subscription = list[at] as Subscription
-      if (subscription.once && !this.#spend(subscription)) continue
+      if (subscription.once && !this.#consume(subscription)) continue
       try {
-        onRejection(subscription.hear(payload, event), subscription.onError)
+        onRejection(subscription.callback(payload, event), subscription.onError)
       } catch (error) {
-        errors = [...(errors ?? []), ...unheard(subscription, error)]
+        errors = [...(errors ?? []), ...handleError(subscription, error)]
       }
     }
     route.readers -= 1
@@ -192,11 +190,11 @@ export class EventBus<Events extends object> {
     const errors: unknown[] = []
     route.readers += 1
     for (const subscription of route.list) {
-      if (subscription.once && !this.#spend(subscription)) continue
+      if (subscription.once && !this.#consume(subscription)) continue
       try {
-        await subscription.hear(payload, event)
+        await subscription.callback(payload, event)
       } catch (error) {
-        errors.push(...unheard(subscription, error))
+        errors.push(...handleError(subscription, error))
       }
     }
     route.readers -= 1
@@ -205,25 +203,25 @@ export class EventBus<Events extends object> {
 
   #add(
     event: string | undefined,
-    hear: Subscription['hear'],
+    callback: Subscription['hear'],
     { priority = 0, once = false, onError }: SubscribeOptions,
   ): Unsubscribe {
-    const subscription = { event, hear, priority, once, onError, spent: false }
+    const subscription = { event, callback, priority, once, onError, spent: false }
     if (event === undefined) {
-      insert(ownList(this.#everywhere), subscription)
-      for (const route of this.#routes.values()) insert(ownList(route), subscription)
+      insert(writableList(this.#wildcard), subscription)
+      for (const route of this.#routes.values()) insert(writableList(route), subscription)
     } else {
-      insert(ownList(this.#routes.get(event) ?? this.#newRoute(event)), subscription)
+      insert(writableList(this.#routes.get(event) ?? this.#newRoute(event)), subscription)
     }
     return () => this.#remove(subscription)
   }
 
   #routeOf(event: string): Route {
-    return this.#routes.get(event) ?? this.#everywhere
+    return this.#routes.get(event) ?? this.#wildcard
   }
 
   #newRoute(event: string): Route {
-    const route = { list: [...this.#everywhere.list], readers: 0 }
+    const route = { list: [...this.#wildcard.list], readers: 0 }
     this.#routes.set(event, route)
     return route
   }
@@ -231,19 +229,19 @@ export class EventBus<Events extends object> {
   #remove(subscription: Subscription): void {
     const { event } = subscription
     if (event === undefined) {
-      take(ownList(this.#everywhere), subscription)
-      for (const route of this.#routes.values()) take(ownList(route), subscription)
+      remove(writableList(this.#wildcard), subscription)
+      for (const route of this.#routes.values()) remove(writableList(route), subscription)
       return
     }
     const route = this.#routes.get(event)
     if (route === undefined) return
-    take(ownList(route), subscription)
+    remove(writableList(route), subscription)
     // An event may have a name that is used only once, such as `reply:17`.
-    if (route.list.length === this.#everywhere.list.length) this.#routes.delete(event)
+    if (route.list.length === this.#wildcard.list.length) this.#routes.delete(event)
   }
 
-  /** Ends a subscription for one event. Returns false if an earlier event has ended it already. */
-  #spend(subscription: Subscription): boolean {
+  /** Consumes a one-shot subscription. Returns false if an earlier event already did. */
+  #consume(subscription: Subscription): boolean {
     if (subscription.spent) return false
     subscription.spent = true
     this.#remove(subscription)
@@ -251,8 +249,8 @@ export class EventBus<Events extends object> {
   }
 }
 
-/** Gives an error to the listener that threw it. Returns what is left for the caller of `emit`. */
-function unheard({ onError }: Subscription, error: unknown): readonly unknown[] {
+/** Passes an error to its listener's `onError`. Returns the errors that remain for the caller of `emit`. */
+function handleError({ onError }: Subscription, error: unknown): readonly unknown[] {
   if (onError === undefined) return [error]
   try {
     onError(error)
@@ -262,10 +260,8 @@ function unheard({ onError }: Subscription, error: unknown): readonly unknown[] 
   }
 }
 
-/**
- * The list of a route, ready for a change. It is a copy while an `emit` goes through the old list.
- */
-function ownList(route: Route): Subscription[] {
+/** A route's list for modification: copy-on-write while an `emit` iterates over it. */
+function writableList(route: Route): Subscription[] {
   if (route.readers > 0) {
     route.list = [...route.list]
   }
@@ -280,7 +276,7 @@ function insert(list: Subscription[], subscription: Subscription): void {
   else list.splice(at, 0, subscription)
 }
 
-function take(list: Subscription[], subscription: Subscription): void {
+function remove(list: Subscription[], subscription: Subscription): void {
   const at = list.lastIndexOf(subscription)
   if (at === list.length - 1) list.pop()
   else if (at >= 0) list.splice(at, 1)

@@ -1,23 +1,21 @@
 /**
- * State: the behaviour of an object depends on its state, and a table lists the allowed
- * transitions.
+ * State: the behaviour of an object depends on its state, and a table lists the allowed transitions.
  *
  * ```text
  * created ──pay──▶ paid ──ship──▶ shipped        guard, exit, action, entry
  *    └──cancel──▶ cancelled
  * ```
  *
- * A life cycle is a table of states, events and targets. If the compiler knows the state, a wrong
- * event is a type error. Otherwise it is a typed refusal at run time. Guards, actions and hooks are
- * given at the start of an instance. So the table stays plain data that a program can check.
+ * A life cycle is a table of states, events and targets. If the compiler knows the state, a wrong event is a
+ * type error. Otherwise it is a typed error at run time. Guards, actions and hooks are given at the start of
+ * an instance. So the table stays plain data that a program can check.
  *
- * When not to use it: for two states, use a boolean. For states within states, use
- * `behavioral/nested-state`.
+ * When not to use it: for two states, use a boolean. For states within states, use `behavioral/nested-state`.
  *
- * Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions
- * between them.
+ * Lockstep has the idea in `packages/raft/src/core/raft.ts`: the roles of a node and the transitions between
+ * them.
  */
-import { isAbsent, isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../callback-results.ts'
 
 /** For each state its events, and for each event the next state. */
 export type Table = Readonly<Record<string, Readonly<Record<string, string>>>>
@@ -30,7 +28,7 @@ type ClosedTable<T extends Table> = {
 /** The states of a table. */
 export type StateOf<T extends Table> = keyof T & string
 
-/** The events that a state takes; without a state, all events. */
+/** The events that a state accepts; without a state, all events. */
 export type EventOf<T extends Table, S extends StateOf<T> = StateOf<T>> =
   S extends StateOf<T> ? keyof T[S] & string : never
 
@@ -40,7 +38,7 @@ type PayloadOf<Payloads, E> = E extends keyof Payloads ? [payload: Payloads[E]] 
 type Hook<Context, Result> = (context: Context, payload: unknown) => Result
 
 /** An event with its own payload. */
-type Sent<Payloads, E> = E extends string ? [event: E, ...PayloadOf<Payloads, E>] : never
+type EventArguments<Payloads, E> = E extends string ? [event: E, ...PayloadOf<Payloads, E>] : never
 
 /** One function for each of some transitions. */
 type PerTransition<T extends Table, Context, Payloads, Result> = {
@@ -114,20 +112,20 @@ export class TransitionRefused extends Error {
 export class Machine<const T extends Table> {
   readonly initial: StateOf<T>
   /** Maps and not objects, so that an event named `constructor` finds nothing by accident. */
-  readonly #ways: ReadonlyMap<string, ReadonlyMap<string, StateOf<T>>>
+  readonly #transitions: ReadonlyMap<string, ReadonlyMap<string, StateOf<T>>>
 
   constructor(initial: StateOf<T>, table: T & ClosedTable<T>) {
     this.initial = initial
-    this.#ways = new Map(
+    this.#transitions = new Map(
       Object.entries<Readonly<Record<string, string>>>(table).map(
-        ([state, ways]) => [state, new Map(Object.entries(ways))] as const,
+        ([state, transitions]) => [state, new Map(Object.entries(transitions))] as const,
       ),
     )
   }
 
   /** The states in the order of the table. */
   get states(): readonly StateOf<T>[] {
-    return [...this.#ways.keys()] as StateOf<T>[]
+    return [...this.#transitions.keys()] as StateOf<T>[]
   }
 
   /** Returns the state after an event, where the compiler knows both. */
@@ -141,15 +139,15 @@ export class Machine<const T extends Table> {
    * @throws {TransitionRefused} `undefined` or `unknown-state`
    */
   target(state: string, event: string): StateOf<T> {
-    const target = this.#waysFrom(state).get(event)
+    const target = this.#transitionsFrom(state).get(event)
     if (target !== undefined) return target
-    const known = [...this.#waysFrom(state).keys()].join(', ')
+    const known = [...this.#transitionsFrom(state).keys()].join(', ')
     throw new TransitionRefused('undefined', state, `${event} is not one of [${known}]`)
   }
 
-  /** Returns the events that a state takes. @throws {TransitionRefused} `unknown-state` */
+  /** Returns the events that a state accepts. @throws {TransitionRefused} `unknown-state` */
   eventsFrom(state: string): readonly EventOf<T>[] {
-    return [...this.#waysFrom(state).keys()] as EventOf<T>[]
+    return [...this.#transitionsFrom(state).keys()] as EventOf<T>[]
   }
 
   /**
@@ -161,13 +159,13 @@ export class Machine<const T extends Table> {
     return events.reduce<StateOf<T>>((state, event) => this.target(state, event), this.initial)
   }
 
-  /** States that no events lead to. They are mistakes of the table. */
+  /** The states that no event sequence reaches, which indicate a bug in the table. */
   unreachable(): readonly StateOf<T>[] {
     const reached = this.#reachableFrom(this.initial)
     return this.states.filter((state) => !reached.has(state))
   }
 
-  /** States that cannot reach any state of `final`. They are mistakes, or traps on purpose. */
+  /** States that cannot reach any state of `final`. They are bugs, or deliberate dead ends. */
   trapped(final: readonly StateOf<T>[]): readonly StateOf<T>[] {
     return this.states.filter((state) => {
       const reached = this.#reachableFrom(state)
@@ -185,21 +183,21 @@ export class Machine<const T extends Table> {
     behaviour: Behaviour<T, Context, Payloads> = {},
     state: string = this.initial,
   ): MachineInstance<T, Context, Payloads> {
-    this.#waysFrom(state)
+    this.#transitionsFrom(state)
     return new MachineInstance(this, context, behaviour, state)
   }
 
-  #waysFrom(state: string): ReadonlyMap<string, StateOf<T>> {
-    const ways = this.#ways.get(state)
-    if (ways === undefined)
+  #transitionsFrom(state: string): ReadonlyMap<string, StateOf<T>> {
+    const transitions = this.#transitions.get(state)
+    if (transitions === undefined)
       throw new TransitionRefused('unknown-state', state, 'the table has no such state')
-    return ways
+    return transitions
   }
 
   #reachableFrom(start: StateOf<T>): ReadonlySet<string> {
     const reached = new Set<string>([start])
     for (const state of reached) {
-      for (const target of this.#waysFrom(state).values()) reached.add(target)
+      for (const target of this.#transitionsFrom(state).values()) reached.add(target)
     }
     return reached
   }
@@ -217,7 +215,7 @@ function ownOf<Hooks extends object, K extends keyof Hooks>(
 }
 
 /**
- * One object that goes through the states of a machine. `Machine.start` makes it.
+ * A running instance of a state machine, created by `Machine.start`.
  *
  * @example
  * ```ts
@@ -255,13 +253,13 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
     return this.#state
   }
 
-  /** Whether `send` would take this event now. */
-  can(...sent: Sent<Payloads, EventOf<T>>): boolean {
+  /** Whether `send` would accept this event now. */
+  can(...sent: EventArguments<Payloads, EventOf<T>>): boolean {
     const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
     return (
       !this.#busy &&
       this.#machine.eventsFrom(this.#state).includes(event) &&
-      this.#may(event, payload)
+      this.#passesGuard(event, payload)
     )
   }
 
@@ -270,19 +268,19 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
    *
    * @throws {TransitionRefused} and the errors of hooks
    */
-  send(...sent: Sent<Payloads, EventOf<T>>): StateOf<T> {
+  send(...sent: EventArguments<Payloads, EventOf<T>>): StateOf<T> {
     const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
     const from = this.#state
     if (this.#busy) {
       throw new TransitionRefused('busy', from, `${event} came in the middle of a transition`)
     }
     const target = this.#machine.target(from, event)
-    if (!this.#may(event, payload))
+    if (!this.#passesGuard(event, payload))
       throw new TransitionRefused('guarded', from, `the guard refuses ${event}`)
     this.#busy = true
     try {
       ownOf(this.#behaviour.exit, from)?.(this.#context)
-      this.#per(this.#behaviour.action, event)?.(this.#context, payload)
+      this.#hookFor(this.#behaviour.action, event)?.(this.#context, payload)
       this.#state = target
       ownOf(this.#behaviour.entry, target)?.(this.#context)
     } finally {
@@ -291,12 +289,12 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
     return target
   }
 
-  #may(event: EventOf<T>, payload: unknown): boolean {
-    const guard = this.#per(this.#behaviour.guard, event)
+  #passesGuard(event: EventOf<T>, payload: unknown): boolean {
+    const guard = this.#hookFor(this.#behaviour.guard, event)
     return isAbsent(guard) || isAllowing(guard(this.#context, payload))
   }
 
-  #per<Result>(
+  #hookFor<Result>(
     functions: PerTransition<T, Context, Payloads, Result> | undefined,
     event: EventOf<T>,
   ): Hook<Context, Result> | undefined {

@@ -2,26 +2,23 @@
  * Strategy: there are several ways to do one thing, and the input decides which one is used.
  *
  * ```text
- * input ──▶ StrategySelector ── supports? ──▶ the way of the highest priority
+ * input ──▶ StrategySelector ── supports? ──▶ the strategy with the highest priority
  * ```
  *
- * Each candidate says which inputs it supports. The selector takes the candidate with the highest
- * priority. A new way is one more entry in the list, and nothing else changes.
+ * Each candidate says which inputs it supports. The selector takes the candidate with the highest priority. A
+ * new strategy is one more entry in the list, and nothing else changes.
  *
  * When not to use it: if a key decides, use a map. If there is only one way, call it.
  *
  * Lockstep has the idea in `packages/raft/src/core/rules.ts`: the protocol gets its safety rules as a
  * parameter. A flaw (`packages/raft/src/lab/flaws.ts`) is the same set with one rule replaced.
  */
-import { isAllowing } from '../answers.ts'
+import { isAllowing } from '../callback-results.ts'
 
-/** One way to do the thing, and the inputs that it supports. */
+/** A strategy (`way`) and the inputs that it supports. */
 export interface Candidate<Input, Way> {
   readonly name: string
-  /**
-   * Candidates of a higher priority are asked first, equal ones in the order of the list. 0 by
-   * default.
-   */
+  /** Candidates of a higher priority are tried first, equal ones in the order of the list. 0 by default. */
   readonly priority?: number
   supports(input: Input): boolean
   readonly way: Way
@@ -52,7 +49,7 @@ export class NoStrategy extends Error {
 }
 
 /**
- * Finds the way for an input.
+ * Selects the strategy for an input.
  *
  * @example
  * ```ts
@@ -85,7 +82,7 @@ export class StrategySelector<Input, Way> {
     throw new NoStrategy(this.#candidates.map(({ name }) => name))
   }
 
-  /** Returns the way for an input. @throws {NoStrategy} */
+  /** Returns the strategy for an input. @throws {NoStrategy} */
   select(input: Input): Way {
     return this.find(input).way
   }

@@ -7,16 +7,15 @@
  *        └──────────┴─── filled in by a subclass ────────────┘
  * ```
  *
- * A `Procedure` works on a resource that must be given back. `run` acquires and prepares the
- * resource, and performs the work. Then it commits or rolls back, and releases the resource. The
- * steps always run in this order. A subclass says what each step does, but it cannot change the
- * order.
+ * A `Procedure` works on a resource that must be released. `run` acquires and prepares the resource, and
+ * performs the work. Then it commits or rolls back, and releases the resource. The steps always run in this
+ * order. A subclass says what each step does, but it cannot change the order.
  *
- * When not to use it: if the steps come from different places, pass functions to a function. For
- * one step, a callback is enough.
+ * When not to use it: if the steps come from different places, pass functions to a function. For one step, a
+ * callback is enough.
  *
- * Lockstep has the idea in `packages/sim/src/execution.ts`: faults, heal, quiet, final reads,
- * judgement. A lab fills in these phases.
+ * Lockstep has the idea in `packages/sim/src/execution.ts`: faults, heal, quiet, final reads, judgement. A
+ * lab fills in these phases.
  */
 
 /**
@@ -115,11 +114,11 @@ export abstract class Procedure<Input, Resource, Output> {
     Object.defineProperty(this, 'run', { value: (input: Input) => this.#run(input) })
   }
 
-  /** Takes the resource. If this fails, no other step runs. */
+  /** Acquires the resource. If this fails, no other step runs. */
   protected abstract acquire(input: Input): Resource | Promise<Resource>
   /** Does the work. */
   protected abstract perform(resource: Resource, input: Input): Output | Promise<Output>
-  /** Gives the resource back. It runs exactly once for each resource. */
+  /** Releases the resource. It runs exactly once for each resource. */
   protected abstract release(resource: Resource): void | Promise<void>
 
   /** Makes the resource ready for the work. Does nothing by default. */

@@ -1,5 +1,5 @@
 /**
- * Token bucket: limits how often something happens, and allows short bursts.
+ * Token bucket: a rate limiter that allows short bursts.
  *
  * ```text
  *   perSecond new tokens ──▶ [ ● ● ● ○ ○ ]  never more than burst
@@ -8,20 +8,20 @@
  *                                       false: the bucket is empty, so the caller is refused
  * ```
  *
- * A limit of ten a second must not refuse three calls that come at once after a quiet minute. The
- * bucket saves the calls of quiet times, up to `burst`. Over a long time no more than `perSecond` pass.
+ * A limit of ten a second must not refuse three calls that come at once after a quiet minute. The bucket
+ * accumulates tokens while idle, up to `burst`. Over a long time no more than `perSecond` pass.
  *
  * When not to use it: for callers that should wait for their turn instead of being refused (see
  * `CommandQueue`).
  *
  * Lockstep uses it in `apps/playground/src/server/connection.ts` for the requests of a page, in
- * `packages/cluster/src/log/node-log.ts` for lines of one text, and in
+ * `packages/cluster/src/log/node-log.ts` for repeated log lines, and in
  * `apps/cli/src/idgen/service/id-service.ts` for ids over HTTP.
  */
 
 /**
- * Gives `burst` tokens at first and `perSecond` new ones every second. It never holds more than `burst`.
- * The caller says the time, in milliseconds of any clock that does not jump back.
+ * Starts with `burst` tokens and gains `perSecond` new ones every second. It never holds more than `burst`.
+ * The caller passes the time, in milliseconds of a monotonic clock.
  *
  * @example
  * ```ts

@@ -1,17 +1,16 @@
 /**
- * Visitor: an operation on a structure stands apart from the structure and from the walk through
- * it.
+ * Visitor: an operation on a structure is separate from the structure and from its traversal.
  *
  * ```text
  * walk ──▶ preVisitDirectory ──▶ visitFile, visitFile, … ──▶ postVisitDirectory
  *      ◀── continue, skip-subtree, skip-siblings, terminate
  * ```
  *
- * One `walk` serves any number of operations on a tree of files. The walk handles order, links,
- * loops and errors. The visitor says what to do at each place, and where the walk goes next.
+ * One `walk` serves any number of operations on a tree of files. The walk handles order, links, loops and
+ * errors. The visitor says what to do at each node, and where the walk goes next.
  *
- * When not to use it: for a plain list of files, use an iterator. If new kinds of nodes come more
- * often than new operations, a method on each kind is easier to extend.
+ * When not to use it: for a plain list of files, use an iterator. If new kinds of nodes come more often than
+ * new operations, a method on each kind is easier to extend.
  *
  * Lockstep uses it in `packages/framework/src/decorators/component-scanner.ts`, which looks for beans in the
  * modules of a folder.
@@ -28,19 +27,16 @@
  */
 export type Step = 'continue' | 'skip-subtree' | 'skip-siblings' | 'terminate'
 
-/** The kind and identity of the thing at a path. */
+/** The kind and identity of a file system entry. */
 export interface Node {
   readonly type: 'file' | 'directory' | 'link' | 'other'
-  /** Equal for two paths to the same thing. Device and inode make a good id. */
+  /** Equal for two paths to the same entry. Device and inode make a good id. */
   readonly id: string
 }
 
 /** The port to any store of files. Paths are joined by `/`. */
 export interface FileTree {
-  /**
-   * Describes the thing at `path`; with `follow`, the target of a link. Rejects if nothing is
-   * there.
-   */
+  /** Describes the entry at `path`; with `follow`, the target of a link. Rejects if nothing is there. */
   stat(path: string, follow: boolean): Promise<Node>
   /** Lists the names in a directory, in the order of the walk. */
   list(path: string): Promise<readonly string[]>
@@ -48,16 +44,16 @@ export interface FileTree {
 
 /** An operation on a tree. A missing method, or one that returns nothing, means `continue`. */
 export interface Visitor {
-  preVisitDirectory?(path: string, node: Node): Answer
+  preVisitDirectory?(path: string, node: Node): VisitResult
   /** Visits a file. Unfollowed links and directories at the greatest depth also count as files. */
-  visitFile?(path: string, node: Node): Answer
-  /** Takes the error of an unreadable path or of a loop. Without this method, the walk rejects. */
-  visitFailed?(path: string, error: unknown): Answer
+  visitFile?(path: string, node: Node): VisitResult
+  /** Called with the error of an unreadable path or of a loop. Without this method, the walk rejects. */
+  visitFailed?(path: string, error: unknown): VisitResult
   /** Runs after everything in the directory was visited. */
-  postVisitDirectory?(path: string, node: Node): Answer
+  postVisitDirectory?(path: string, node: Node): VisitResult
 }
 
-type Answer = Step | void | Promise<Step | void>
+type VisitResult = Step | void | Promise<Step | void>
 
 /** Options of a walk. */
 export interface WalkOptions {
@@ -91,11 +87,11 @@ export class TreeLoop extends Error {
   }
 }
 
-interface Place {
+interface Position {
   readonly path: string
   readonly depth: number
   /** The ids and paths of the directories above. */
-  readonly above: ReadonlyMap<string, string>
+  readonly ancestors: ReadonlyMap<string, string>
 }
 
 class Walk {
@@ -111,13 +107,13 @@ class Walk {
     this.#depthMax = options.depthMax ?? Number.POSITIVE_INFINITY
   }
 
-  async visit(place: Place): Promise<Step> {
-    const { path, depth, above } = place
+  async visit(position: Position): Promise<Step> {
+    const { path, depth, ancestors } = position
     let node: Node
     let names: readonly string[] | undefined
     try {
       node = await this.#tree.stat(path, this.#followLinks)
-      const ancestor = above.get(node.id)
+      const ancestor = ancestors.get(node.id)
       if (node.type === 'directory' && ancestor !== undefined) throw new TreeLoop(path, ancestor)
       if (node.type === 'directory' && depth < this.#depthMax) names = await this.#tree.list(path)
     } catch (error) {
@@ -125,16 +121,16 @@ class Walk {
       return (await this.#visitor.visitFailed(path, error)) ?? 'continue'
     }
     if (names === undefined) return (await this.#visitor.visitFile?.(path, node)) ?? 'continue'
-    return this.#directory(place, node, names)
+    return this.#directory(position, node, names)
   }
 
-  async #directory(place: Place, node: Node, names: readonly string[]): Promise<Step> {
-    const { path, depth } = place
+  async #directory(position: Position, node: Node, names: readonly string[]): Promise<Step> {
+    const { path, depth } = position
     const before = (await this.#visitor.preVisitDirectory?.(path, node)) ?? 'continue'
     if (before !== 'continue') return before
-    const above = new Map([...place.above, [node.id, path]])
+    const ancestors = new Map([...position.ancestors, [node.id, path]])
     for (const name of names) {
-      const step = await this.visit({ path: `${path}/${name}`, depth: depth + 1, above })
+      const step = await this.visit({ path: `${path}/${name}`, depth: depth + 1, ancestors })
       if (step === 'terminate') return step
       if (step === 'skip-siblings') break
     }
@@ -170,5 +166,5 @@ export async function walk(
   visitor: Visitor,
   options: WalkOptions = {},
 ): Promise<void> {
-  await new Walk(tree, visitor, options).visit({ path: root, depth: 0, above: new Map() })
+  await new Walk(tree, visitor, options).visit({ path: root, depth: 0, ancestors: new Map() })
 }

@@ -7,17 +7,17 @@
  *               └─ mariadb ──▶ name `a`, placeholder ?, ON DUPLICATE KEY
  * ```
  *
- * A `Dialect` makes the SQL of one database: quoted names, placeholders, an insert that updates,
- * and the verbs of two-phase commit. A script written for `Dialect<F>` runs on every database.
+ * A `Dialect` makes the SQL of one database: quoted names, placeholders, upserts, and the verbs of two-phase
+ * commit. A script written for `Dialect<F>` runs on every database.
  *
- * The type of each product names its family. So a PostgreSQL name in a MariaDB statement does not
- * compile. Without types, it throws.
+ * The type of each product names its family. So a PostgreSQL name in a MariaDB statement does not compile.
+ * Without types, it throws.
  *
- * When not to use it: for a single product, use a factory method. If the products need not fit each
- * other, use separate functions.
+ * When not to use it: for a single product, use a factory method. If the products need not fit each other,
+ * use separate functions.
  *
  * Lockstep has the idea in `packages/sim/src/lab/lab.ts`: a lab makes processes, clients, invariants,
- * judges and views that fit each other.
+ * checkers and views that fit each other.
  */
 import { Sql, type SqlValue } from './sql-text.ts'
 
@@ -33,7 +33,7 @@ export interface TwoPhase<F extends string> {
 /** The family of products of one database. */
 export interface Dialect<F extends string> {
   readonly family: F
-  /** Quotes a name. The text may contain anything but NUL. */
+  /** Quotes an identifier, which may contain anything but NUL. */
   name(text: string): Sql<F>
   /** Makes a placeholder bound to a value. */
   value(value: SqlValue): Sql<F>
@@ -50,7 +50,7 @@ export interface Dialect<F extends string> {
 }
 
 /** The differences between the dialects. */
-interface Ways<F extends string> {
+interface DialectSpec<F extends string> {
   readonly family: F
   readonly quote: string
   readonly placeholder: (index: number) => string
@@ -61,15 +61,15 @@ interface Ways<F extends string> {
   }
 }
 
-function dialect<F extends string>(ways: Ways<F>): Dialect<F> {
-  const { family, quote } = ways
+function dialect<F extends string>(spec: DialectSpec<F>): Dialect<F> {
+  const { family, quote } = spec
   const quoted = (text: string): string => {
     if (text.includes('\0')) throw new RangeError('a name must not contain a NUL character')
     return quote + text.replaceAll(quote, quote + quote) + quote
   }
   const raw = (text: string): Sql<F> => Sql.raw(family, text)
   const statements = (make: (id: string) => readonly string[]) => (id: string) => make(id).map(raw)
-  const verbs = ways.twoPhase?.(literal)
+  const verbs = spec.twoPhase?.(literal)
   return Object.freeze({
     family,
     name: (text: string) => raw(quoted(text)),
@@ -91,7 +91,7 @@ function dialect<F extends string>(ways: Ways<F>): Dialect<F> {
         ...(at === 0 ? [] : [raw(', ')]),
         Sql.value(family, value),
       ])
-      const tail = `) ${ways.onConflict(key.map(quoted), others.map(quoted))}`
+      const tail = `) ${spec.onConflict(key.map(quoted), others.map(quoted))}`
       return raw(head).with(...values, raw(tail))
     },
     twoPhase: verbs && {
@@ -100,7 +100,7 @@ function dialect<F extends string>(ways: Ways<F>): Dialect<F> {
       commit: statements(verbs.commit),
       rollback: statements(verbs.rollback),
     },
-    render: (statement: Sql<F>) => raw('').with(statement).render(ways.placeholder),
+    render: (statement: Sql<F>) => raw('').with(statement).render(spec.placeholder),
   })
 }
 

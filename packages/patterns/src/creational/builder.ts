@@ -23,7 +23,7 @@
  * one by one and takes them out as a whole.
  */
 
-/** The mistakes that a builder refuses. */
+/** The error codes of a builder. */
 export type BuilderFault = 'out-of-order' | 'missing' | 'invalid' | 'reserved'
 
 /**
@@ -70,11 +70,11 @@ export type FinalStage<T> = {
 }
 
 /** The fields without a default. */
-type Due<T, Defaults> = Exclude<keyof T, keyof Defaults>
+type RequiredKeys<T, Defaults> = Exclude<keyof T, keyof Defaults>
 
 /** Is `never` if `Order` leaves out a required field. */
 type CheckedOrder<T, Defaults, Order extends readonly PropertyKey[]> =
-  Exclude<Due<T, Defaults>, Order[number]> extends never ? Order : never
+  Exclude<RequiredKeys<T, Defaults>, Order[number]> extends never ? Order : never
 
 /** Starts builders for one kind of object. */
 export interface Builders<T, Order extends readonly PropertyKey[]> {
@@ -87,12 +87,11 @@ export interface Builders<T, Order extends readonly PropertyKey[]> {
 /**
  * Declares the builders of `T`: the required fields in order, defaults for the others, and a check.
  *
- * Each built object gets default arrays, maps, sets and plain objects of its own. Other objects
- * among the defaults are shared.
+ * Each built object gets default arrays, maps, sets and plain objects of its own. Other objects among the
+ * defaults are shared.
  *
- * `check` returns a complaint about an invalid result. The call has two steps, because the caller
- * names `T` and the compiler infers the rest. Throws `BuilderError` 'reserved' if a field is named
- * `build`.
+ * `check` returns an error message for an invalid result. The call has two steps, because the caller names
+ * `T` and the compiler infers the rest. Throws `BuilderError` 'reserved' if a field is named `build`.
  *
  * @example
  * ```ts
@@ -121,16 +120,21 @@ export function stagedBuilder<T extends object>(): <
     const names: readonly string[] = order
     const all = new Set([...names, ...Object.keys(defaults)])
     if (all.has('build')) throw new BuilderError('reserved', "a field cannot be named 'build'")
-    const kind: Kind = { order: names, all, defaults: {}, check: (object) => check(object as T) }
-    const begun: Kind = { ...kind, defaults: { ...defaults } }
+    const spec: BuilderSpec = {
+      order: names,
+      all,
+      defaults: {},
+      check: (object) => check(object as T),
+    }
+    const withDefaults: BuilderSpec = { ...spec, defaults: { ...defaults } }
     return {
-      start: () => builderAt(begun, {}, 0) as ReturnType<Builders<T, typeof order>['start']>,
-      from: (object) => builderAt(kind, { ...(object as Fields) }, names.length) as FinalStage<T>,
+      start: () => builderAt(withDefaults, {}, 0) as ReturnType<Builders<T, typeof order>['start']>,
+      from: (object) => builderAt(spec, { ...(object as Fields) }, names.length) as FinalStage<T>,
     }
   }
 }
 
-interface Kind {
+interface BuilderSpec {
   readonly order: readonly string[]
   readonly all: ReadonlySet<string>
   readonly defaults: Fields
@@ -140,37 +144,37 @@ interface Kind {
 type Fields = Readonly<Record<string, unknown>>
 
 /** A builder that holds `fields`, including the first `stage` required ones. */
-function builderAt(kind: Kind, fields: Fields, stage: number): unknown {
-  const next = kind.order[stage]
+function builderAt(spec: BuilderSpec, fields: Fields, stage: number): unknown {
+  const next = spec.order[stage]
   const set = (name: string, value: unknown): unknown => {
     if (next !== undefined && name !== next)
       throw new BuilderError('out-of-order', `'${name}' was set too early; set '${next}' first`)
-    return builderAt(kind, { ...fields, [name]: value }, Math.min(stage + 1, kind.order.length))
+    return builderAt(spec, { ...fields, [name]: value }, Math.min(stage + 1, spec.order.length))
   }
-  const names = new Set([...kind.all, ...Object.keys(fields)])
+  const names = new Set([...spec.all, ...Object.keys(fields)])
   return Object.freeze({
     ...Object.fromEntries([...names].map((name) => [name, (value: unknown) => set(name, value)])),
-    build: () => built(kind, fields, next),
+    build: () => built(spec, fields, next),
   })
 }
 
-function built(kind: Kind, fields: Fields, next: string | undefined): Fields {
+function built(spec: BuilderSpec, fields: Fields, next: string | undefined): Fields {
   if (next !== undefined)
     throw new BuilderError('missing', `'${next}' is missing; set it before build`)
-  const object = { ...(fresh(kind.defaults) as Fields), ...fields }
-  const complaint = kind.check(object)
-  if (complaint !== undefined) throw new BuilderError('invalid', complaint)
+  const object = { ...(copyData(spec.defaults) as Fields), ...fields }
+  const problem = spec.check(object)
+  if (problem !== undefined) throw new BuilderError('invalid', problem)
   return object
 }
 
 /** Copies data, so that a change of one built object does not show in the next one. */
-function fresh(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(fresh)
-  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, fresh(item)]))
-  if (value instanceof Set) return new Set([...value].map(fresh))
+function copyData(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyData)
+  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, copyData(item)]))
+  if (value instanceof Set) return new Set([...value].map(copyData))
   if (typeof value !== 'object' || value === null) return value
   if (Object.getPrototypeOf(value) !== Object.prototype) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, fresh(item)]))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copyData(item)]))
 }
 
 /** @deprecated Use `FinalStage`. */

@@ -7,15 +7,15 @@
  *                               MemoryLoader ───────────┘ makes a MemoryResource
  * ```
  *
- * `ResourceLoader.load` reads a location such as `memory:conf/app.json`. It checks the scheme,
- * resolves `.` and `..`, and refuses paths outside of the root. A subclass writes one method,
- * `resourceAt`, which creates the resource. Every resource keeps the contract of `Resource`.
+ * `ResourceLoader.load` reads a location such as `memory:conf/app.json`. It checks the scheme, resolves `.`
+ * and `..`, and refuses paths outside of the root. A subclass writes one method, `resourceAt`, which creates
+ * the resource. Every resource keeps the contract of `Resource`.
  *
- * When not to use it: if nothing but the creation is needed, pass the creating function as a
- * parameter. `Build` in `@lockstep/process` is such a function.
+ * When not to use it: if nothing but the creation is needed, pass the creating function as a parameter.
+ * `Build` in `@lockstep/process` is such a function.
  *
- * Lockstep has the idea in `packages/process/src/process.ts`: a world runs any protocol. The
- * protocol gives the function that makes each incarnation.
+ * Lockstep has the idea in `packages/process/src/process.ts`: a runtime runs any protocol. The protocol
+ * supplies the function that creates each incarnation.
  */
 
 /** The reasons for refusing a location or a read. */

@@ -6,24 +6,23 @@
  *                                   a', b' ──▶ shared'    a, b as they are
  * ```
  *
- * `shallowClone` copies the object and shares everything that it refers to. `deepClone` copies
- * everything that can change. It keeps aliases and cycles: two references to one object become two
- * references to one copy. Both keep the class of an object, and both turn its own getters and
- * setters into data, as `structuredClone` does.
+ * `shallowClone` copies the object and shares everything that it refers to. `deepClone` copies everything
+ * that can change. It keeps aliases and cycles: two references to one object become two references to one
+ * copy. Both keep the class of an object, and both turn its own getters and setters into data, as
+ * `structuredClone` does.
  *
- * Unlike `structuredClone`, both keep classes, and they share functions instead of refusing them.
- * Private `#fields` cannot be copied from outside. A class with private fields writes a method
- * `[cloneOf]`.
+ * Unlike `structuredClone`, both keep classes, and they share functions instead of refusing them. Private
+ * `#fields` cannot be copied from outside. A class with private fields writes a method `[cloneOf]`.
  *
- * A built-in object is known by what it is, also if it comes from another realm, such as a frame or
- * a `vm` context. Objects of the platform without a known content, such as a `URL`, are shared.
- * So are those of a library's class that has the tag of such a class and private content, such as undici's `Headers`.
+ * A built-in object is recognized even if it comes from another realm, such as a frame or a `vm` context.
+ * Opaque platform objects, such as a `URL`, are shared. So are their polyfills with private state, such as
+ * undici's `Headers`.
  *
- * When not to use it: share values that nobody changes. The call stack limits the nesting to some
- * thousand levels. Named properties of an array are not copied. Time and memory are linear.
+ * When not to use it: share values that nobody changes. The call stack limits the nesting to some thousand
+ * levels. Named properties of an array are not copied. Time and memory are linear.
  *
- * Lockstep does without: messages and states are immutable, so worlds pass them on uncopied. In
- * tests they are frozen (`packages/sim/src/freeze.ts`).
+ * Lockstep does without: messages and states are immutable, so runtimes pass them on uncopied. In tests they
+ * are frozen (`packages/sim/src/freeze.ts`).
  */
 
 /** Copies a value as part of the current deep copy, and keeps aliases. */
@@ -102,8 +101,8 @@ export function deepClone<T>(value: T): T {
     if (typeof part !== 'object' || part === null) return part
     const known = copies.get(part)
     if (known !== undefined) return known as V
-    // The copy is noted before its parts are copied, so that a cycle finds it.
-    if (isUsualArray(part)) {
+    // The copy is registered before its parts are copied, so that a cycle finds it.
+    if (isPlainArray(part)) {
       const list: unknown[] = part.slice()
       copies.set(part, list)
       return cloneItems(list, clone) as V
@@ -120,8 +119,8 @@ export function deepClone<T>(value: T): T {
   return clone(value)
 }
 
-/** `slice` asks the constructor of an array for the new array. So only plain arrays may use it. */
-function isUsualArray(source: unknown): source is unknown[] {
+/** `slice` calls the array's constructor, so only plain arrays may use it. */
+function isPlainArray(source: unknown): source is unknown[] {
   return (
     Array.isArray(source) &&
     source.constructor === Array &&
@@ -152,34 +151,34 @@ function cloneValues(copy: object, clone: Cloner): object {
   return plain
 }
 
-function copyOf<T>(value: T, clone: Cloner, note: (copy: object) => void): T {
+function copyOf<T>(value: T, clone: Cloner, register: (copy: object) => void): T {
   if (typeof value !== 'object' || value === null) return value
   const source: object = value
-  if (Array.isArray(source)) return copyArray(source, clone, note) as T
+  if (Array.isArray(source)) return copyArray(source, clone, register) as T
   const prototype: unknown = Object.getPrototypeOf(source)
   if (prototype !== Object.prototype && prototype !== null) {
     const own: unknown = (source as { [cloneOf]?: unknown })[cloneOf]
     if (typeof own === 'function') return own.call(source, clone) as T
-    const copy = copyBuiltIn(source, clone, note)
+    const copy = copyBuiltIn(source, clone, register)
     if (copy === source) return value
     if (copy !== undefined) {
       if (Object.getPrototypeOf(copy) !== prototype)
         Object.setPrototypeOf(copy, prototype as object)
-      note(copy)
+      register(copy)
       return (ArrayBuffer.isView(copy) ? copy : copyAll(source, copy, clone)) as T
     }
   }
   if (prototype === Object.prototype) {
     const copy = {}
-    note(copy)
+    register(copy)
     return copyPlain(source, copy, clone) as T
   }
   const copy = Object.create(prototype as object | null) as object
-  note(copy)
+  register(copy)
   return copyAll(source, copy, clone) as T
 }
 
-/** The fast way for plain objects: enumerable names and symbols. */
+/** The fast path for plain objects: enumerable names and symbols. */
 function copyPlain(source: object, copy: Record<PropertyKey, unknown>, clone: Cloner): object {
   const values = source as Record<PropertyKey, unknown>
   for (const key of Object.keys(source)) {
@@ -207,12 +206,12 @@ function define(copy: object, key: PropertyKey, value: unknown, enumerable: bool
   Object.defineProperty(copy, key, { value, enumerable, writable: true, configurable: true })
 }
 
-function copyArray(source: unknown[], clone: Cloner, note: (copy: object) => void): unknown[] {
+function copyArray(source: unknown[], clone: Cloner, register: (copy: object) => void): unknown[] {
   const copy: unknown[] = []
   copy.length = source.length
   if (Object.getPrototypeOf(source) !== Array.prototype)
     Object.setPrototypeOf(copy, Object.getPrototypeOf(source) as object)
-  note(copy)
+  register(copy)
   // Holes in an array stay holes, because only existing elements are written.
   for (let at = 0; at < source.length; at++) if (at in source) copy[at] = clone(source[at])
   return copy
@@ -259,7 +258,7 @@ function isBuiltIn(prototype: object, tag: string): boolean {
   })
 }
 
-/** Whether an object belongs to the platform. Its content may lie where no copy can reach it. */
+/** Whether a class belongs to the platform, whose internal state may be impossible to copy. */
 function isOfPlatform(kind: string): boolean {
   const [root = ''] = kind.split('.')
   return typeof classes[root] === 'function' || /^Intl\b|(?:Iterator|Generator)$/.test(kind)
@@ -286,7 +285,7 @@ function isPolyfill(source: object): boolean {
 function copyBuiltIn(
   source: object,
   clone: Cloner,
-  note: (copy: object) => void,
+  register: (copy: object) => void,
 ): object | undefined {
   if (ArrayBuffer.isView(source)) return copyView(source, clone)
   const kind = kindOf(source)
@@ -296,13 +295,13 @@ function copyBuiltIn(
   if (kind === 'ArrayBuffer') return (source as ArrayBuffer).slice(0)
   if (kind === 'Map') {
     const copy = new Map<unknown, unknown>()
-    note(copy)
+    register(copy)
     for (const [key, item] of source as Map<unknown, unknown>) copy.set(clone(key), clone(item))
     return copy
   }
   if (kind === 'Set') {
     const copy = new Set<unknown>()
-    note(copy)
+    register(copy)
     for (const item of source as Set<unknown>) copy.add(clone(item))
     return copy
   }
@@ -325,7 +324,7 @@ const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object
 function copyView(source: ArrayBufferView, clone: Cloner): ArrayBufferView {
   // A shallow copy shares objects but not bytes, so its elements are its own.
   const buffer = clone === shared ? source.buffer.slice(0) : clone(source.buffer)
-  // A view tells its kind even if its class is a subclass or one of another realm.
+  // A view reports its kind even if its class is a subclass or one of another realm.
   const kind: unknown = Reflect.get(typedArray, Symbol.toStringTag, source)
   if (typeof kind !== 'string') return new DataView(buffer, source.byteOffset, source.byteLength)
   const View = classes[kind] as ViewOf

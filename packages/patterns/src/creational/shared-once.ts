@@ -45,11 +45,11 @@ export const sharedOnceCells = 2
 /**
  * Runs `make` if no thread has finished it yet. Returns whether `make` ran in this call.
  *
- * `cells` has `sharedOnceCells` elements on shared memory. If `make` throws, the error comes
- * through and the next caller tries again.
+ * `cells` has `sharedOnceCells` elements on shared memory. If `make` throws, the error propagates and the
+ * next caller tries again.
  *
- * `make` must not call `sharedOnce` on the same cells, because it would wait for itself. A thread
- * that is terminated during `make` leaves the lock taken.
+ * `make` must not call `sharedOnce` on the same cells, because it would wait for itself. A thread that is
+ * terminated during `make` leaves the lock taken.
  *
  * @example
  * ```ts

@@ -6,31 +6,30 @@
  * new Class() anywhere else ──▶ SingletonError
  * ```
  *
- * The class extends `Singleton`, and only `singleton(name, Class)` can run its constructor. These
- * attacks are known from Java:
+ * The class extends `Singleton`, and only `singleton(name, Class)` can run its constructor. These attacks are
+ * known from Java:
  *
  * | attack | defence |
  * |---|---|
  * | `new`, `Reflect.construct`, a subclass, `instance.constructor` | the constructor compares `new.target` with the class under construction |
  * | a forged `Object.create(Class.prototype)` | `is` compares identity, and a forgery is another object |
  * | spread, `structuredClone` | the copy is another object too |
- * | serialisation | `toJSON` writes a mark, and `reviveSingleton` turns the mark back into the instance |
+ * | serialisation | `toJSON` writes a marker, and `reviveSingleton` turns the marker back into the instance |
  * | changing the instance | the instance is frozen, and its changing state lives in `#private` fields |
  * | a second copy of the module | the realm keeps the instance by name (`registered`) |
  *
- * When not to use it: as protection against hostile code. Code that runs earlier can replace
- * `Reflect` or the class itself.
+ * When not to use it: as protection against hostile code. Code that runs earlier can replace `Reflect` or the
+ * class itself.
  *
  * Lockstep does without: it passes shared objects as parameters, so that each test has its own.
  */
 import { registered } from './singleton.ts'
 
-/** The mistakes that a singleton class refuses. */
+/** The error codes of singleton classes. */
 export type SingletonFault = 'constructed' | 'unknown-name'
 
 /**
- * Code constructed a `Singleton` directly, or a text names a singleton that this program does not
- * have.
+ * Code constructed a `Singleton` directly, or serialized data names an undeclared singleton.
  *
  * @example
  * ```ts
@@ -87,7 +86,7 @@ export abstract class Singleton {
   }
 }
 
-/** Returns the one instance, and tells it from objects that look like it. */
+/** Returns the one instance, and distinguishes it from copies. */
 export interface SingletonAccess<T extends Singleton> {
   (): T
   /** Whether a value is the instance itself, and not a copy or a forgery. */
@@ -100,7 +99,7 @@ const known = new Map<string, () => Singleton>()
 /**
  * Declares the one instance of a class, under a name that is unique in the realm.
  *
- * The first use makes and freezes the instance. In JSON the instance becomes a mark with its name.
+ * The first use makes and freezes the instance. In JSON the instance becomes a marker with its name.
  *
  * @example
  * ```ts
@@ -134,9 +133,9 @@ export function singleton<T extends Singleton>(
 }
 
 /**
- * A reviver for `JSON.parse` that turns marks back into their instances.
+ * A reviver for `JSON.parse` that turns markers back into their instances.
  *
- * Throws `SingletonError` 'unknown-name' if no singleton was declared under the name of a mark.
+ * Throws `SingletonError` 'unknown-name' if no singleton was declared under a marker's name.
  *
  * @example
  * ```ts

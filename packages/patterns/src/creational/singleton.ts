@@ -27,7 +27,7 @@
  */
 
 /**
- * The creator of an instance asked for this same instance.
+ * A singleton's factory requested its own instance.
  *
  * @example
  * ```ts
@@ -50,7 +50,7 @@ export class SingletonCycleError extends Error {
 }
 
 /**
- * Makes the instance now and returns a function that gives it.
+ * Creates the instance now and returns its accessor.
  *
  * @example
  * ```ts
@@ -66,7 +66,7 @@ export function eager<T>(create: () => T): () => T {
 }
 
 /**
- * Makes the instance on first use. If the creation throws, the next call tries again.
+ * Creates the instance on first use. If the creation throws, the next call tries again.
  *
  * Throws `SingletonCycleError` if the creator asks for its own instance.
  *
@@ -99,16 +99,16 @@ export function lazy<T>(create: () => T): () => T {
 }
 
 /**
- * Makes the instance asynchronously, once for all callers.
+ * Creates the instance asynchronously, once for all callers.
  *
  * The simple check `if (x === undefined) x = await create()` can make two instances:
  *
  * 1. Caller A finds nothing, calls `create` and waits.
  * 2. Caller B still finds nothing and calls `create` again.
  *
- * `once` keeps the promise and not the instance, so caller B finds the promise of A. If the
- * creation fails, all waiting callers see the error, and the next call tries again. A creator that
- * awaits its own instance waits for ever.
+ * `once` keeps the promise and not the instance, so caller B finds the promise of A. If the creation fails,
+ * all waiting callers see the error, and the next call tries again. A creator that awaits its own instance
+ * waits for ever.
  *
  * @example
  * ```ts
@@ -123,8 +123,7 @@ export function once<T>(create: () => Promise<T>): () => Promise<T> {
   let pending: Promise<T> | undefined
   return () => {
     if (pending === undefined) {
-      // `create` starts one turn later. Then `pending` is set, and `create` cannot start itself
-      // again.
+      // `create` starts one microtask later. Then `pending` is set, and `create` cannot start itself again.
       pending = Promise.resolve()
         .then(create)
         .catch((error: unknown) => {
@@ -200,13 +199,13 @@ function realmClaim(): Claim {
 }
 
 /**
- * Makes the instance of a name on first use, once for the whole realm.
+ * Creates the instance of a name on first use, once for the whole realm.
  *
- * A module can be loaded twice: in two versions, by a `?query` import, or after its cache was
- * cleared. Each copy has its own variables, but all copies share this registry.
+ * A module can be loaded twice: in two versions, by a `?query` import, or after its cache was cleared. Each
+ * copy has its own variables, but all copies share this registry.
  *
- * Each worker thread is a realm of its own. The first creator of a name wins, so a name should
- * begin with its package.
+ * Each worker thread is a realm of its own. The first creator of a name wins, so a name should begin with its
+ * package.
  *
  * @example
  * ```ts

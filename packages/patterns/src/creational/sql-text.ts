@@ -1,7 +1,7 @@
 /** SQL text with the values of its placeholders. Parts of different dialects cannot be joined. */
 
 /**
- * Parts of two dialects met in one text.
+ * Fragments of two dialects were combined in one statement.
  *
  * @example
  * ```ts
@@ -51,7 +51,7 @@ export class Sql<F extends string> {
     this.values = values
   }
 
-  /** Takes text unchanged. Never pass text from outside. */
+  /** Wraps raw SQL without escaping. Never pass untrusted input. */
   static raw<F extends string>(family: F, text: string): Sql<F> {
     return new Sql(family, [text], [])
   }

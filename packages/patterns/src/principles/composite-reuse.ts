@@ -6,18 +6,18 @@
  *                                                └──holds──▶ b
  * ```
  *
- * `compose` makes one object of several parts without a common base class. Each member belongs to
- * one part, and calls go to that part. If two parts have a member of the same name, the compiler
- * and the run-time check refuse them.
+ * `compose` makes one object of several parts without a common base class. Each member belongs to one part,
+ * and calls go to that part. If two parts have a member of the same name, the compiler and the run-time check
+ * refuse them.
  *
- * `inheritanceReport` shows where code reuses by inheritance: how deep, and where two ways lead to
- * the same base type.
+ * `inheritanceReport` shows where code reuses by inheritance: how deep, and where two paths lead to the same
+ * base type.
  *
- * When not to use it: if the parts must call back into the whole, write one object or pass a
- * strategy. A subtype that keeps every promise of its base may inherit.
+ * When not to use it: if the parts must call back into the whole, write one object or pass a strategy. A
+ * subtype that keeps every promise of its base may inherit.
  *
- * Lockstep uses it in `test/principles.test.ts`: in its worlds and protocols, only errors extend a
- * class of the project. A node holds its log, its progress and its store.
+ * Lockstep uses it in `test/principles.test.ts`: in its runtimes and protocols, only errors extend a class of
+ * the project. A node holds its log, its progress and its store.
  */
 import { view } from './interface-segregation.ts'
 
@@ -145,26 +145,29 @@ export interface InheritanceReport {
 export function inheritanceReport(types: readonly TypeDeclaration[]): InheritanceReport {
   const parents = new Map(types.map((type) => [type.name, [...new Set(type.extends)]]))
   const depths = new Map<string, number>()
-  const lines = new Map<string, ReadonlySet<string>>()
+  const lineages = new Map<string, ReadonlySet<string>>()
   /** The type and all its ancestors. */
-  const lineOf = (name: string, way: readonly string[]): ReadonlySet<string> => {
-    if (way.includes(name))
-      throw new RangeError(`types extend each other in a cycle: ${[...way, name].join(' > ')}`)
-    const known = lines.get(name)
+  const lineageOf = (name: string, trail: readonly string[]): ReadonlySet<string> => {
+    if (trail.includes(name))
+      throw new RangeError(`types extend each other in a cycle: ${[...trail, name].join(' > ')}`)
+    const known = lineages.get(name)
     if (known !== undefined) return known
     const above = parents.get(name) ?? []
-    const line = new Set([name, ...above.flatMap((next) => [...lineOf(next, [...way, name])])])
+    const lineage = new Set([
+      name,
+      ...above.flatMap((next) => [...lineageOf(next, [...trail, name])]),
+    ])
     depths.set(name, Math.max(0, ...above.map((next) => 1 + (depths.get(next) ?? 0))))
-    lines.set(name, line)
-    return line
+    lineages.set(name, lineage)
+    return lineage
   }
   const diamonds = [...parents].flatMap(([name, above]) => {
-    const upwards = [...lineOf(name, [])].filter((one) => one !== name)
+    const upwards = [...lineageOf(name, [])].filter((one) => one !== name)
     const shared = upwards.filter(
-      (one) => above.filter((parent) => lineOf(parent, []).has(one)).length > 1,
+      (one) => above.filter((parent) => lineageOf(parent, []).has(one)).length > 1,
     )
     const ancestors = shared.filter(
-      (one) => !shared.some((other) => other !== one && lineOf(other, []).has(one)),
+      (one) => !shared.some((other) => other !== one && lineageOf(other, []).has(one)),
     )
     return ancestors.length === 0 ? [] : [{ name, ancestors }]
   })

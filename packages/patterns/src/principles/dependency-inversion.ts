@@ -5,15 +5,15 @@
  * policy ──▶ abstraction ◀── detail          an import in the other direction is found
  * ```
  *
- * In a code base this is a rule for imports. Each layer has a name, its modules, and the layers
- * that it may import. `forbiddenImports` lists every import against these rules. Modules are plain
- * data, so any parser and any language will do.
+ * In a code base this is a rule for imports. Each layer has a name, its modules, and the layers that it may
+ * import. `forbiddenImports` lists every import that violates these rules. Modules are plain data, so any
+ * parser and any language will do.
  *
- * When not to use it: if the compiler already refuses such imports, as between unlinked packages. A
- * program of ten files does not need a rule that nobody would break.
+ * When not to use it: if the compiler already refuses such imports, as between unlinked packages. A program
+ * of ten files does not need a rule that nobody would break.
  *
- * Lockstep uses it in `test/arrows.test.ts`, which checks the imports between its packages. The
- * simulator and the host import the contract of a process, but no area.
+ * Lockstep uses it in `test/arrows.test.ts`, which checks the imports between its packages. The simulator and
+ * the host import the contract of a process, but no area.
  */
 
 /** One import of a module, or an export from another module. */
@@ -41,7 +41,7 @@ export interface Layer {
   readonly may: readonly string[]
 }
 
-/** An import against the rules. */
+/** An import that violates the rules. */
 export interface ForbiddenImport {
   readonly path: string
   readonly specifier: string
@@ -60,7 +60,7 @@ export interface ImportOptions {
  *
  * - `duplicate-layer`: two layers have the same name.
  * - `unknown-layer`: a layer may import a layer that does not exist.
- * - `layer-cycle`: layers may import each other in a circle.
+ * - `layer-cycle`: layers may import each other in a cycle.
  * - `module-without-layer`: no layer holds a module.
  *
  * @example
@@ -112,7 +112,7 @@ export function forbiddenImports(
   { typeImports = 'bound' }: ImportOptions = {},
 ): readonly ForbiddenImport[] {
   checkRules(layers)
-  const rules = layers.map((layer) => ({ layer, holds: layer.holds.map(expressionOf) }))
+  const rules = layers.map((layer) => ({ layer, holds: layer.holds.map(globToRegExp) }))
   const layerOf = (name: string): Layer | undefined =>
     rules.find(({ holds }) => holds.some((glob) => glob.test(name)))?.layer
   return modules.flatMap(({ path, imports }) => {
@@ -135,22 +135,22 @@ function checkRules(layers: readonly Layer[]): void {
     throw new LayerError('duplicate-layer', 'two layers have the same name')
   }
   const done = new Set<string>()
-  const visit = (name: string, way: readonly string[]): void => {
-    if (way.includes(name)) {
+  const visit = (name: string, trail: readonly string[]): void => {
+    if (trail.includes(name)) {
       throw new LayerError(
         'layer-cycle',
-        `layers may import each other in a cycle: ${[...way, name].join(' > ')}`,
+        `layers may import each other in a cycle: ${[...trail, name].join(' > ')}`,
       )
     }
     const layer = byName.get(name)
     if (layer === undefined) {
       throw new LayerError(
         'unknown-layer',
-        `${way.at(-1)} may import ${name}, but there is no such layer`,
+        `${trail.at(-1)} may import ${name}, but there is no such layer`,
       )
     }
     if (done.has(name)) return
-    for (const next of layer.may) if (next !== name) visit(next, [...way, name])
+    for (const next of layer.may) if (next !== name) visit(next, [...trail, name])
     done.add(name)
   }
   for (const { name } of layers) visit(name, [])
@@ -166,7 +166,7 @@ function resolved(path: string, specifier: string): string {
   return segments.join('/')
 }
 
-function expressionOf(glob: string): RegExp {
+function globToRegExp(glob: string): RegExp {
   const parts = glob.split(/(\*\*|\*)/).map((part) => {
     if (part === '**') return '.*'
     return part === '*' ? '[^/]*' : part.replace(/[.+?^${}()|[\]\\]/g, '\\$&')

@@ -5,16 +5,15 @@
  * wide: list, read, write, sync ── view(wide, ['list', 'read']) ──▶ a client that only reads
  * ```
  *
- * `view` gives a client the named members and nothing else, also at run time. So a program can pass
- * on a powerful object without its power. `rolesOf` compares the clients of a wide interface, and
- * splits it into small interfaces.
+ * `view` gives a client the named members and nothing else, also at run time. So a program can pass on a
+ * powerful object without its power. `rolesOf` compares the clients of a wide interface, and splits it into
+ * small interfaces.
  *
- * When not to use it: for plain data, or if all clients use all members. Then there is only one
- * role, however many members it has.
+ * When not to use it: for plain data, or if all clients use all members. Then there is only one role, however
+ * many members it has.
  *
- * Lockstep uses it in `test/principles.test.ts`: a process sees a `Context` and never the world
- * behind it. The write-ahead log sees `Files` and not the file system. `Clock`, `Random` and `Port`
- * are one role each.
+ * Lockstep uses it in `test/principles.test.ts`: a process sees a `Context` and never the runtime behind it.
+ * The write-ahead log sees `Files` and not the file system. `Clock`, `Random` and `Port` are one role each.
  */
 
 /**

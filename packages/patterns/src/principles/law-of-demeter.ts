@@ -19,7 +19,7 @@
  * Lockstep does not hold all of its code to this law. A fixed limit rewards detours, such as a field
  * that only shortens a chain.
  */
-import { isAllowing } from '../answers.ts'
+import { isAllowing } from '../callback-results.ts'
 
 /** One step of a chain: a member that is read or called. */
 export interface Link {

@@ -6,9 +6,8 @@
  *                      └──▶ subtype: must keep all of it
  * ```
  *
- * A contract states the promises of a base type: a model, and operations with their preconditions,
- * postconditions and errors. A program of such operations runs against the base and against the
- * subtype.
+ * A contract states the guarantees of a base type: a model, and operations with their preconditions,
+ * postconditions and errors. A program of such operations runs against the base and against the subtype.
  *
  * | a subtype may | a subtype must not |
  * |---|---|
@@ -16,17 +15,17 @@
  * | ensure more | ensure less, or break an invariant |
  * | throw fewer errors | throw new errors |
  *
- * Generate the programs with fast-check (`fc.array(fc.oneof(...))`). It shrinks a breach to the few
- * calls that show it.
+ * Generate the programs with fast-check (`fc.array(fc.oneof(...))`). It shrinks a breach to the few calls
+ * that show it.
  *
- * When not to use it: for types that only look alike. If there is a single implementation, its own
- * tests are simpler.
+ * When not to use it: for types that only look alike. If there is a single implementation, its own tests are
+ * simpler.
  *
- * Lockstep uses it in `test/principles.test.ts`: a flaw of Raft is a subtype of the paper's rules
- * that breaks their contract. The conformance cases of `@lockstep/process` are a contract for
- * worlds. The simulator and the host both keep it.
+ * Lockstep uses it in `test/principles.test.ts`: a flaw of Raft is a subtype of the paper's rules that breaks
+ * their contract. The conformance cases of `@lockstep/process` are a contract for runtimes. The simulator and
+ * the host both keep it.
  */
-import { isAbsent, isAllowing } from '../answers.ts'
+import { isAbsent, isAllowing } from '../callback-results.ts'
 
 type ErrorClass = abstract new (...args: never) => Error
 
@@ -37,9 +36,7 @@ export interface Operation<Model, Subject> {
   /** The base's precondition. If it is false, the program skips the call. Default: always true. */
   readonly requires?: (model: Model) => boolean
   readonly call: (subject: Subject) => unknown
-  /**
-   * The base's postcondition: whether the base promises this answer in the state before the call.
-   */
+  /** The base's postcondition: whether this result is valid, given the state before the call. */
   readonly ensures: (model: Model, answer: unknown) => boolean
   /** Returns the model after the call. By default the call changes nothing. */
   readonly after?: (model: Model) => Model
@@ -50,7 +47,7 @@ export interface Operation<Model, Subject> {
   readonly mayThrow?: (model: Model) => readonly ErrorClass[]
 }
 
-/** The promises of a base type. */
+/** The guarantees of a base type. */
 export interface Contract<Model, Subject> {
   readonly start: Model
   /** Must be true before and after every call. */
@@ -59,19 +56,19 @@ export interface Contract<Model, Subject> {
   readonly refusals?: readonly ErrorClass[]
 }
 
-/** The kinds of broken promises. */
+/** The kinds of contract violations. */
 export type BreachKind =
   | 'stronger-precondition'
   | 'weaker-postcondition'
   | 'new-exception'
   | 'broken-invariant'
 
-/** The first broken promise in a program. */
+/** The first contract violation in a sequence of calls. */
 export interface Breach {
   readonly kind: BreachKind
-  /** The calls up to the one that broke the promise. */
+  /** The calls up to the violating one. */
   readonly calls: readonly string[]
-  /** The answer or the error of the last call, unchanged. */
+  /** The result or the error of the last call, unchanged. */
   readonly saw: unknown
 }
 
@@ -166,7 +163,7 @@ function attempt(call: () => unknown): Outcome {
 /**
  * Runs a program against a new base and then against a new subtype.
  *
- * @throws {NotSubstitutable} at the first broken promise of either one.
+ * @throws {NotSubstitutable} at the first contract violation by either one.
  *
  * @example
  * ```ts

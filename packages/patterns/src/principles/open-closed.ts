@@ -2,27 +2,26 @@
  * Open–closed: new features extend a system, and existing behaviour stays the same.
  *
  * ```text
- * build(present)         ── inputs ──▶ answers
- * build(present + added) ── inputs ──▶ the same answers, and perhaps more
+ * build(present)         ── inputs ──▶ outputs
+ * build(present + added) ── inputs ──▶ the same outputs, and perhaps more
  * ```
  *
- * A design is open for one kind of extension at a time, and a test can check it. `extensionReport`
- * builds a system with and without a new extension and compares the answers. Earlier answers must
- * stay the same. An input that was refused before may get an answer now.
+ * A design is open for one kind of extension at a time, and a test can check it. `extensionReport` builds a
+ * system with and without a new extension and compares the outputs. Earlier outputs must stay the same. An
+ * input that was rejected before may succeed now.
  *
- * `editedFiles` checks the same for source files. An extension adds files, and it edits only lists
- * of extensions.
+ * `editedFiles` checks the same for source files. An extension adds files, and it edits only lists of
+ * extensions.
  *
- * When not to use it: for code that has changed only once. An extension point without extensions
- * only confuses its readers.
+ * When not to use it: for code that has changed only once. An extension point without extensions only
+ * confuses its readers.
  *
- * Lockstep uses it in `test/principles.test.ts`: a new stream of draws shifts no other stream. A
- * new fault changes nothing before its time. A new area is one package and one line in each of two
- * lists.
+ * Lockstep uses it in `test/principles.test.ts`: a new stream of draws shifts no other stream. A new fault
+ * changes nothing before its time. A new area is one package and one line in each of two lists.
  */
-import { isAllowing } from '../answers.ts'
+import { isAllowing } from '../callback-results.ts'
 
-/** An input whose answer an extension has changed. */
+/** An input whose output an extension has changed. */
 export interface ChangedAnswer<Input, Output> {
   readonly input: Input
   readonly before: Output
@@ -34,7 +33,7 @@ export interface ChangedAnswer<Input, Output> {
 export interface ExtensionReport<Input, Output> {
   /** Must be empty. */
   readonly changed: readonly ChangedAnswer<Input, Output>[]
-  /** Inputs that threw an error before and get an answer now. */
+  /** Inputs that threw an error before and succeed now. */
   readonly gained: readonly Input[]
 }
 
@@ -78,10 +77,10 @@ export function extensionReport<Extension, Input, Output>(
   extending: ExtensionTrial<Extension, Input, Output>,
 ): ExtensionReport<Input, Output> {
   const { build, present, added, inputs, isSame = Object.is } = extending
-  const answers = (extensions: readonly Extension[]): readonly Answer<Output>[] =>
-    inputs.map(answering(build(extensions)))
-  const before = answers(present)
-  const after = answers([...present, added])
+  const outcomesOf = (extensions: readonly Extension[]): readonly Outcome<Output>[] =>
+    inputs.map(catching(build(extensions)))
+  const before = outcomesOf(present)
+  const after = outcomesOf([...present, added])
   const changed: ChangedAnswer<Input, Output>[] = []
   const gained: Input[] = []
   for (const [i, input] of inputs.entries()) {
@@ -97,10 +96,10 @@ export function extensionReport<Extension, Input, Output>(
 }
 
 /** `undefined` if the system threw an error. */
-type Answer<Output> = { readonly output: Output } | undefined
+type Outcome<Output> = { readonly output: Output } | undefined
 
-function answering<Input, Output>(system: (input: Input) => Output) {
-  return (input: Input): Answer<Output> => {
+function catching<Input, Output>(system: (input: Input) => Output) {
+  return (input: Input): Outcome<Output> => {
     try {
       return { output: system(input) }
     } catch {
@@ -112,8 +111,8 @@ function answering<Input, Output>(system: (input: Input) => Output) {
 /**
  * Returns the paths of the closed files that a change edits or removes.
  *
- * `before` and `after` map paths to texts or digests. `isOpen` accepts the lists that every
- * extension adds a line to. Linear in the files.
+ * `before` and `after` map paths to contents or digests. `isOpen` accepts the lists that every extension adds
+ * a line to. Linear in the files.
  *
  * @example
  * ```ts

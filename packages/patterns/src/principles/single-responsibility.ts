@@ -6,15 +6,15 @@
  * count, total ──▶ #sum
  * ```
  *
- * A program cannot count reasons, but it can measure cohesion. `cohesionOf` joins methods that use
- * the same field or call each other (LCOM4, Hitz and Montazeri 1995). Clusters that share nothing
- * could be separate classes. Each can move out without a change to the others.
+ * A program cannot count reasons, but it can measure cohesion. `cohesionOf` joins methods that use the same
+ * field or call each other (LCOM4, Hitz and Montazeri 1995). Clusters that share nothing could be separate
+ * classes. Each can move out without a change to the others.
  *
- * When not to use it: as a proof. One shared field can join two responsibilities into one cluster.
- * Records, adapters and fakes follow an interface, so their methods need not share anything.
+ * When not to use it: as a proof. One shared field can join two responsibilities into one cluster. Records,
+ * adapters and fakes follow an interface, so their methods need not share anything.
  *
- * Lockstep uses it in `test/principles.test.ts`: no class in its worlds and protocols has two
- * clusters of several methods.
+ * Lockstep uses it in `test/principles.test.ts`: no class in its runtimes and protocols has two clusters of
+ * several methods.
  */
 
 /** A method and the members of its own object that it uses. */

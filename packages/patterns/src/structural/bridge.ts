@@ -7,19 +7,18 @@
  *                             └─ …
  * ```
  *
- * A cache has two sides. One side is its behaviour: entries expire, or missing values are loaded.
- * The other side is its storage: a map, a bounded map, or a remote store. A class for each pair
- * would need n × m classes. Here n caches use a `Storage`, and m storages know nothing about
- * caches.
+ * A cache has two sides. One side is its behaviour: entries expire, or missing values are loaded. The other
+ * side is its storage: a map, a bounded map, or a remote store. A class for each pair would need n × m
+ * classes. Here n caches use a `Storage`, and m storages know nothing about caches.
  *
  * When not to use it: while one side has only one form. Split the two when the second form comes.
  *
- * Lockstep has the idea in `packages/process/src/context.ts`: any protocol on one side, any world
- * on the other.
+ * Lockstep has the idea in `packages/process/src/context.ts`: any protocol on one side, any runtime on the
+ * other.
  */
 import { checkBound } from '../bound.ts'
 
-/** The storage side: a place for values by key. */
+/** The implementation side: a key-value store. */
 export interface Storage<V> {
   get(key: string): V | undefined
   set(key: string, value: V): void
@@ -28,7 +27,7 @@ export interface Storage<V> {
 }
 
 /**
- * Keeps at most `sizeMax` entries and drops the least recently used one. All calls are O(1).
+ * An LRU store of at most `sizeMax` entries. All calls are O(1).
  *
  * Throws `RangeError` if `sizeMax` is below 1.
  *
@@ -169,7 +168,7 @@ export class LoadingCache<V extends object | string | number | bigint | boolean 
     return loaded
   }
 
-  /** Drops a value, so that the next call loads it again. */
+  /** Invalidates a value, so that the next call loads it again. */
   forget(key: string): void {
     this.#storage.delete(key)
   }

@@ -6,17 +6,17 @@
  *       └──▶ Branch ──▶ Leaf, Leaf        fold goes from the leaves up
  * ```
  *
- * A `Component` is a leaf with a value, or a branch with a value and children. Menus, permissions
- * and folders are such trees. `fold` computes a value from the leaves up. A branch counts its
- * leaves on the first request and keeps the count until something below it changes.
+ * A `Component` is a leaf with a value, or a branch with a value and children. Menus, permissions and folders
+ * are such trees. `fold` computes a value from the leaves up. A branch counts its leaves on the first request
+ * and keeps the count until something below it changes.
  *
- * A component stands in one place at most, and never within itself. `add` refuses both mistakes.
+ * A component has at most one parent, and never contains itself. `add` enforces both.
  *
- * When not to use it: for data that never changes, nested arrays are simpler. `fold` needs one call
- * on the stack for each level.
+ * When not to use it: for data that never changes, nested arrays are simpler. `fold` needs one stack frame
+ * for each level.
  *
- * Lockstep has the idea in `packages/sim/src/verdicts.ts`: the verdicts of all judges together are
- * again a verdict.
+ * Lockstep has the idea in `packages/sim/src/verdicts.ts`: the verdicts of all checkers together are again a
+ * verdict.
  */
 
 /** The reasons for which a branch refuses a component. */
@@ -70,7 +70,7 @@ export type Component<B, L = B> = Branch<B, L> | Leaf<B, L>
 export class Leaf<B, L = B> {
   readonly kind = 'leaf'
   value: L
-  /** The branch above. The branch sets it. */
+  /** The parent branch, which sets this field. */
   parent: Branch<B, L> | undefined = undefined
 
   constructor(value: L) {
@@ -99,7 +99,7 @@ export class Leaf<B, L = B> {
 export class Branch<B, L = B> {
   readonly kind = 'branch'
   value: B
-  /** The branch above. That branch sets it. */
+  /** The parent branch, which sets this field. */
   parent: Branch<B, L> | undefined = undefined
   readonly #children: Component<B, L>[] = []
   #leafCount: number | undefined

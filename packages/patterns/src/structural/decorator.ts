@@ -5,19 +5,19 @@
  * caller ──▶ retrying ──▶ limited ──▶ metered ──▶ the function itself
  * ```
  *
- * A wrapper takes a function and returns one of the same type. `compose` joins wrappers. `decorate`
- * applies a wrapper, keeps name and length, and remembers the inner function for `unwrap`. The
- * module has four common wrappers: `retrying`, `limited` (in time), `cached` and `metered`. They
- * get their clock as a parameter, so they also work in virtual time.
+ * A wrapper takes a function and returns one of the same type. `compose` joins wrappers. `decorate` applies a
+ * wrapper, keeps name and length, and remembers the inner function for `unwrap`. The module has four common
+ * wrappers: `retrying`, `limited` (a timeout), `cached` and `metered`. They get their clock as a parameter,
+ * so they also work in virtual time.
  *
- * The order matters. `compose(retrying(…), limited(…))` gives each attempt its own time limit. The
- * reverse order gives one limit to all attempts together.
+ * The order matters. `compose(retrying(…), limited(…))` gives each attempt its own timeout. The reverse order
+ * gives one timeout to all attempts together.
  *
- * When not to use it: for a whole object, use a proxy. If the caller must know the inner function,
- * call it directly.
+ * When not to use it: for a whole object, use a proxy. If the caller must know the inner function, call it
+ * directly.
  *
- * Lockstep has the idea in `packages/cluster/src/watched-port.ts`: it wraps a port, has the
- * same interface, and reports each message.
+ * Lockstep has the idea in `packages/cluster/src/watched-port.ts`: it wraps a port, has the same interface,
+ * and reports each message.
  */
 import { checkBound } from '../bound.ts'
 
@@ -85,19 +85,18 @@ export function unwrap<F extends AnyFunction>(wrapped: F): F | undefined {
   return inners.get(wrapped) as F | undefined
 }
 
-/** Says when `retrying` tries again. */
+/** The retry policy of `retrying`. */
 export interface RetryPolicy {
-  /** The greatest number of calls; at least 1. */
+  /** The maximum number of calls; at least 1. */
   readonly attemptsMax: number
   /** Waits before an attempt. The second call is attempt 2. No wait by default. */
   readonly wait?: (attempt: number) => Promise<void>
-  /** Whether to try again after this error. Always by default. */
+  /** Whether an error is retryable. By default all are. */
   readonly worthwhile?: (error: unknown) => boolean
 }
 
 /**
- * Calls again after a failure and finally throws the last error. Throws `RangeError` below one
- * attempt.
+ * Retries after a failure and finally throws the last error. Throws `RangeError` below one attempt.
  *
  * @example
  * ```ts
@@ -123,7 +122,7 @@ export function retrying<P extends readonly unknown[], R>(
         try {
           return await inner(...parameters)
         } catch (error) {
-          // Plain JavaScript may answer with a promise, which is truthy whatever it resolves with.
+          // Plain JavaScript may return a promise, which is truthy whatever it resolves with.
           if (attempt >= attemptsMax || !(await Promise.resolve(worthwhile(error)))) throw error
           await wait?.(attempt + 1)
         }
@@ -132,7 +131,7 @@ export function retrying<P extends readonly unknown[], R>(
 }
 
 /**
- * A call took longer than its limit. The call may still take effect.
+ * A call timed out. The call may still take effect.
  *
  * @example
  * ```ts
@@ -178,10 +177,9 @@ export function limited<P extends readonly unknown[], R>(
 }
 
 /**
- * Calls once per key and keeps the result. Callers share a running call. Failures are not kept.
+ * Memoizes by key. Callers share an in-flight call, and failures are not cached.
  *
- * The cache grows by one entry for each key. So bound the number of keys, or drop the function in
- * time.
+ * The cache grows by one entry for each key. So bound the number of keys, or drop the function in time.
  *
  * @example
  * ```ts

@@ -16,7 +16,7 @@
  * Lockstep has the idea in `apps/cli/src/swarm-pool.ts`: a pool gives ranges of seeds to
  * its workers.
  */
-import { isAllowing } from '../answers.ts'
+import { isAllowing } from '../callback-results.ts'
 import { checkBound } from '../bound.ts'
 
 /** A worker that does tasks of some kinds. */
@@ -24,7 +24,7 @@ export interface Worker<Task, Result> {
   readonly name: string
   /** How many tasks the worker does at the same time; 1 by default. */
   readonly concurrency?: number
-  /** Whether the worker can do this task. The answer for one task never changes. */
+  /** Whether the worker can do this task. The result for one task never changes. */
   can(task: Task): boolean
   work(task: Task): Result | Promise<Result>
 }
@@ -48,13 +48,13 @@ export class NoWorkerError extends Error {
   }
 }
 
-interface Post<Task, Result> {
+interface WorkerSlot<Task, Result> {
   readonly worker: Worker<Task, Result>
   readonly concurrency: number
   busy: number
 }
 
-interface Waiting<Task, Result> {
+interface QueuedTask<Task, Result> {
   readonly task: Task
   readonly settle: (result: Promise<Result>) => void
 }
@@ -77,12 +77,12 @@ interface Waiting<Task, Result> {
  * ```
  */
 export class Dispatcher<Task, Result> {
-  readonly #posts: readonly Post<Task, Result>[]
-  #waiting: Waiting<Task, Result>[] = []
+  readonly #slots: readonly WorkerSlot<Task, Result>[]
+  #waiting: QueuedTask<Task, Result>[] = []
 
-  /** Throws `RangeError` unless the concurrency of each worker is a whole number from 1 on. */
+  /** Throws `RangeError` unless the concurrency of each worker is a positive integer. */
   constructor(workers: readonly Worker<Task, Result>[]) {
-    this.#posts = workers.map((worker) => {
+    this.#slots = workers.map((worker) => {
       const { concurrency = 1 } = worker
       checkBound(`concurrency of ${worker.name}`, concurrency, 1)
       return { worker, concurrency, busy: 0 }
@@ -99,29 +99,29 @@ export class Dispatcher<Task, Result> {
    * worker.
    */
   dispatch(task: Task): Promise<Result> {
-    const able = this.#posts.filter(({ worker }) => isAllowing(worker.can(task)))
-    if (able.length === 0)
-      return Promise.reject(new NoWorkerError(this.#posts.map(({ worker }) => worker.name)))
-    const free = able.filter(({ busy, concurrency }) => busy < concurrency)
+    const capable = this.#slots.filter(({ worker }) => isAllowing(worker.can(task)))
+    if (capable.length === 0)
+      return Promise.reject(new NoWorkerError(this.#slots.map(({ worker }) => worker.name)))
+    const free = capable.filter(({ busy, concurrency }) => busy < concurrency)
     const [first] = free.toSorted((a, b) => a.busy / a.concurrency - b.busy / b.concurrency)
     if (first !== undefined) return this.#begin(first, task)
     return new Promise((resolve) => this.#waiting.push({ task, settle: resolve }))
   }
 
-  async #begin(post: Post<Task, Result>, task: Task): Promise<Result> {
-    post.busy += 1
+  async #begin(slot: WorkerSlot<Task, Result>, task: Task): Promise<Result> {
+    slot.busy += 1
     try {
-      return await post.worker.work(task)
+      return await slot.worker.work(task)
     } finally {
-      post.busy -= 1
-      this.#next(post)
+      slot.busy -= 1
+      this.#next(slot)
     }
   }
 
-  #next(post: Post<Task, Result>): void {
-    const next = this.#waiting.find(({ task }) => isAllowing(post.worker.can(task)))
+  #next(slot: WorkerSlot<Task, Result>): void {
+    const next = this.#waiting.find(({ task }) => isAllowing(slot.worker.can(task)))
     if (next === undefined) return
     this.#waiting = this.#waiting.filter((other) => other !== next)
-    next.settle(this.#begin(post, next.task))
+    next.settle(this.#begin(slot, next.task))
   }
 }

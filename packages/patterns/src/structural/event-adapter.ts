@@ -1,21 +1,19 @@
 /**
- * Adapter, for events: a source that pushes events becomes an iterator that a reader pulls from,
- * and back.
+ * Adapter, for events: a source that pushes events becomes an iterator that a reader pulls from, and back.
  *
  * ```text
  *   source ──next, failed, ended──▶ buffer ──▶ for await      toIterable
  *   elements ──for await──▶ next, failed, ended ──▶ listener  toSource
  * ```
  *
- * A source decides when it calls, and a reader decides when it reads. So a buffer with a bound lies
- * between them. If the source overruns the buffer, the reader gets an error. Elements, their order,
- * the error and the end do not change. `stop` is called exactly once, however the reading ends.
+ * A source decides when it calls, and a reader decides when it reads. So a bounded buffer lies between them.
+ * If the source overflows the buffer, the reader gets an error. Elements, their order, the error and the end
+ * do not change. `stop` is called exactly once, however the reading ends.
  *
- * When not to use it: if the source can wait for its reader, write it as an iterator from the
- * start.
+ * When not to use it: if the source can wait for its reader, write it as an iterator from the start.
  *
- * Lockstep has the idea in `packages/cluster/src/signals.ts`: a signal of the operating system
- * becomes a promise.
+ * Lockstep has the idea in `packages/cluster/src/signals.ts`: a signal of the operating system becomes a
+ * promise.
  */
 import { checkBound } from '../bound.ts'
 
@@ -178,9 +176,8 @@ export function toIterable<T>(
 /**
  * Turns an iterable into a source, which reads one element after the other.
  *
- * `stop` closes the iterator, and the listener hears nothing more. If `next` throws, the source
- * also closes the iterator, and calls `failed` with the error. Errors of `failed` and `ended` are
- * unhandled rejections.
+ * `stop` closes the iterator, and the listener is not called again. If `next` throws, the source also closes
+ * the iterator, and calls `failed` with the error. Errors of `failed` and `ended` are unhandled rejections.
  *
  * @example
  * ```ts
@@ -199,10 +196,10 @@ export function toSource<T>(elements: AsyncIterable<T>): Source<T> {
   return (listener) => {
     const iterator = elements[Symbol.asyncIterator]()
     const pass = { over: false }
-    const end = (tell: () => void): void => {
+    const end = (notify: () => void): void => {
       if (pass.over) return
       pass.over = true
-      tell()
+      notify()
     }
     const read = async (): Promise<void> => {
       for (let next = await iterator.next(); !pass.over; next = await iterator.next()) {
@@ -219,7 +216,7 @@ export function toSource<T>(elements: AsyncIterable<T>): Source<T> {
       () => end(() => listener.ended()),
       (error: unknown) => end(() => listener.failed(error)),
     )
-    // After `stop` the listener hears nothing more, not even an error of the closing.
+    // After `stop` the listener is not called again, even if closing fails.
     const close = async (): Promise<unknown> => iterator.return?.()
     return () => end(() => void close().catch(() => undefined))
   }

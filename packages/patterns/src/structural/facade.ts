@@ -35,7 +35,7 @@ export interface Connection {
   begin(): Promise<void>
   commit(): Promise<void>
   rollback(): Promise<void>
-  /** Gives the connection back to its pool. */
+  /** Returns the connection to its pool. */
   release(): Promise<void>
 }
 
@@ -121,7 +121,7 @@ export class SqlOperations {
   #prepared<R>(sql: string, use: (statement: Statement) => Promise<R>): Promise<R> {
     return this.#withConnection(async (connection) => {
       const statement = await connection.prepare(sql)
-      return finishing(
+      return withCleanup(
         () => use(statement),
         () => statement.close(),
       )
@@ -132,7 +132,7 @@ export class SqlOperations {
 /**
  * The facade of a database. Each call gets its own connection and releases it.
  *
- * Errors of the driver come through unchanged. If closing fails too, the first error counts.
+ * Driver errors propagate unchanged. If closing fails too, the first error wins.
  *
  * @example
  * ```ts
@@ -181,15 +181,15 @@ export class SqlTemplate extends SqlOperations {
 
   async #connected<R>(use: (connection: Connection) => Promise<R>): Promise<R> {
     const connection = await this.#acquire()
-    return finishing(
+    return withCleanup(
       () => use(connection),
       () => connection.release(),
     )
   }
 }
 
-/** Runs `end` in any case. If both fail, the error of `work` counts. */
-async function finishing<R>(work: () => Promise<R>, end: () => Promise<void>): Promise<R> {
+/** Runs `end` in any case. If both fail, the error of `work` wins. */
+async function withCleanup<R>(work: () => Promise<R>, end: () => Promise<void>): Promise<R> {
   let result: R
   try {
     result = await work()

@@ -21,7 +21,7 @@
  * object.
  */
 
-/** A text or number. Two values have the same key if and only if they are equal. */
+/** A string or number. Two values have the same key if and only if they are equal. */
 export type InternKey = string | number | bigint
 
 /**
@@ -44,11 +44,11 @@ export type InternKey = string | number | bigint
 export class InternPool<T extends object> {
   readonly #keyOf: (value: T) => InternKey
   readonly #shared = new Map<InternKey, WeakRef<T>>()
-  readonly #gone: FinalizationRegistry<InternKey>
+  readonly #finalizer: FinalizationRegistry<InternKey>
 
   constructor(keyOf: (value: T) => InternKey) {
     this.#keyOf = keyOf
-    this.#gone = new FinalizationRegistry((key) => {
+    this.#finalizer = new FinalizationRegistry((key) => {
       // A new object may have the same key already.
       if (this.#shared.get(key)?.deref() === undefined) this.#shared.delete(key)
     })
@@ -80,16 +80,15 @@ export class InternPool<T extends object> {
 
   #add(key: InternKey, value: T): T {
     this.#shared.set(key, new WeakRef(Object.freeze(value)))
-    this.#gone.register(value, key)
+    this.#finalizer.register(value, key)
     return value
   }
 }
 
 /**
- * Returns a function that makes values by number. Values from `min` to `max` are made once and
- * shared.
+ * Returns a function that makes values by number. Values from `min` to `max` are made once and shared.
  *
- * Throws `RangeError` if the range is empty, or if its ends are not whole numbers.
+ * Throws `RangeError` if the range is empty, or if its ends are not integers.
  *
  * @example
  * ```ts

@@ -1,5 +1,5 @@
 /**
- * Bridge, for logs: a log chooses the records, and a sink chooses their place.
+ * Bridge, for logs: a log chooses the records, and a sink chooses their destination.
  *
  * ```text
  *   caller ──▶ LevelLog ────┐            ┌──▶ RecentSink
@@ -7,15 +7,15 @@
  *                                        └──▶ fanOut ──▶ Sink, Sink, …
  * ```
  *
- * A `LevelLog` writes the records from one level on. A `BlackBoxLog` keeps its records and writes
- * them only before an error. So a run without errors writes no lines, and a failed run shows its
- * last steps. Sinks keep records, turn them into lines, or pass them to several other sinks.
+ * A `LevelLog` writes the records at or above a level. A `BlackBoxLog` buffers its records and writes them
+ * only before an error. So a run without errors writes no lines, and a failed run shows its last steps. Sinks
+ * keep records, turn them into lines, or pass them to several other sinks.
  *
- * When not to use it: for a simple line on the console, and for records that must survive a crash.
- * Records that a log still keeps are lost with the process.
+ * When not to use it: for a simple line on the console, and for records that must survive a crash. Records
+ * that a log still keeps are lost with the process.
  *
- * Lockstep has the idea in `packages/host/src/tracer.ts`: a node reports its events, and any number
- * of observers may listen.
+ * Lockstep has the idea in `packages/host/src/tracer.ts`: a node reports its events, and any number of
+ * observers may listen.
  */
 import { checkBound } from '../bound.ts'
 

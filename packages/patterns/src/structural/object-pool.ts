@@ -15,7 +15,7 @@
  */
 import { checkBound } from '../bound.ts'
 
-/** The mistakes that a pool refuses. */
+/** The error codes of a pool. */
 export type PoolFault = 'exhausted' | 'not-lent'
 
 /**
@@ -53,7 +53,7 @@ export interface PoolOptions<T extends object> {
   readonly create: () => T
   /** Clears the state that the last user left. If `reset` throws, the pool drops the object. */
   readonly reset: (object: T) => void
-  /** The greatest number of objects. */
+  /** The maximum number of objects. */
   readonly sizeMax: number
 }
 
@@ -110,14 +110,14 @@ export class ObjectPool<T extends object> {
    */
   use<R>(work: (object: T) => R): R {
     const object = this.acquire()
-    let isAtWork = false
+    let isPending = false
     try {
       const result = work(object)
       if (!(result instanceof Promise)) return result
-      isAtWork = true
+      isPending = true
       return result.finally(() => this.release(object)) as R
     } finally {
-      if (!isAtWork) this.release(object)
+      if (!isPending) this.release(object)
     }
   }
 }

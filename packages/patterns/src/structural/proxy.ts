@@ -20,7 +20,7 @@
  * advice (`packages/framework/src/aop/stand-ins.ts`) and added methods
  * (`packages/framework/src/aop/introduction.ts`).
  */
-import { isAllowing } from '../answers.ts'
+import { isAllowing } from '../callback-results.ts'
 
 /** One call on its way to the target. */
 export interface Invocation {
@@ -30,7 +30,7 @@ export interface Invocation {
   readonly proceed: (...parameters: readonly unknown[]) => unknown
 }
 
-/** Answers a call in place of the target. */
+/** Handles a call in place of the target. */
 export type InvocationHandler = (invocation: Invocation) => unknown
 
 /**
@@ -43,7 +43,7 @@ export type CallbackFilter = (
 
 type Method = (...parameters: unknown[]) => unknown
 
-/** A method of a target, and the function that a proxy gives out in its place. */
+/** A target's method and the wrapper that the proxy returns for it. */
 interface WrappedMethod {
   readonly key: PropertyKey
   readonly method: Method
@@ -76,9 +76,9 @@ export function proxied<T extends object>(
   handler: InvocationHandler,
   filter?: CallbackFilter,
 ): T {
-  const stand = standIn(() => target, handler, target, filter)
-  targets.set(stand, target)
-  return stand
+  const proxy = createProxy(() => target, handler, target, filter)
+  targets.set(proxy, target)
+  return proxy
 }
 
 /**
@@ -115,14 +115,14 @@ export function targetOf<T extends object>(proxy: T): T | undefined {
  */
 export function virtual<T extends object>(create: () => T): T {
   let target: T | undefined
-  return standIn(
+  return createProxy(
     () => (target ??= create()),
     ({ proceed }) => proceed(),
   )
 }
 
 /**
- * Returns a proxy that asks for its target at every use, because the target may change.
+ * Returns a proxy that resolves its target at every use, because the target may change.
  *
  * @example
  * ```ts
@@ -135,7 +135,7 @@ export function virtual<T extends object>(create: () => T): T {
  * ```
  */
 export function forwarding<T extends object>(find: () => T): T {
-  return standIn(find, ({ proceed }) => proceed())
+  return createProxy(find, ({ proceed }) => proceed())
 }
 
 /**
@@ -231,15 +231,15 @@ export function remote<T extends object>(
  * `shape` is the object for which the engine checks its invariants: the target, if it exists
  * already.
  */
-function standIn<T extends object>(
+function createProxy<T extends object>(
   target: () => T,
   handler: InvocationHandler,
   shape: object = {},
   filter?: CallbackFilter,
 ): T {
-  // By name, because one function can have two names, and the handler must hear the right one.
+  // By name, because one function can have two names, and the handler must get the right one.
   const methods = new Map<PropertyKey, WrappedMethod>()
-  // A loop calls one method again and again, and needs no search for it.
+  // Caches the last lookup, because loops call one method repeatedly.
   let last: WrappedMethod | undefined
   const wrapped = (key: PropertyKey, method: Method): WrappedMethod => {
     const known = methods.get(key)

@@ -35,14 +35,17 @@ export class AccessError extends Error {
  */
 export type Access = 'safe' | 'open'
 
-const NEVER: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype'])
+const FORBIDDEN_NAMES: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype'])
 
 /** Methods as they were at load time. Later changes of the prototypes have no effect here. */
-function taken(prototype: object, ...names: readonly string[]): ReadonlyMap<string, unknown> {
+function captureMethods(
+  prototype: object,
+  ...names: readonly string[]
+): ReadonlyMap<string, unknown> {
   return new Map(names.map((name) => [name, Reflect.get(prototype, name) as unknown]))
 }
 
-const TEXT_METHODS = taken(
+const STRING_METHODS = captureMethods(
   String.prototype,
   'at',
   'endsWith',
@@ -54,12 +57,12 @@ const TEXT_METHODS = taken(
   'toUpperCase',
   'trim',
 )
-const LIST_METHODS = taken(Array.prototype, 'at', 'includes', 'indexOf', 'slice')
-const MAP_METHODS = taken(Map.prototype, 'get', 'has')
-const SET_METHODS = taken(Set.prototype, 'has')
+const LIST_METHODS = captureMethods(Array.prototype, 'at', 'includes', 'indexOf', 'slice')
+const MAP_METHODS = captureMethods(Map.prototype, 'get', 'has')
+const SET_METHODS = captureMethods(Set.prototype, 'has')
 
-function listed(target: unknown): ReadonlyMap<string, unknown> | undefined {
-  if (typeof target === 'string') return TEXT_METHODS
+function allowedMethods(target: unknown): ReadonlyMap<string, unknown> | undefined {
+  if (typeof target === 'string') return STRING_METHODS
   if (Array.isArray(target)) return LIST_METHODS
   if (target instanceof Map) return MAP_METHODS
   return target instanceof Set ? SET_METHODS : undefined
@@ -75,7 +78,7 @@ function isObject(value: unknown): value is object {
 
 /** Reads an own data property; in `open` mode, any property. */
 function member(target: unknown, name: string, access: Access): unknown {
-  if (NEVER.has(name)) throw new AccessError('refused', `${name} leads to prototypes`)
+  if (FORBIDDEN_NAMES.has(name)) throw new AccessError('refused', `${name} leads to prototypes`)
   if (!isObject(target)) return undefined
   const own = Object.getOwnPropertyDescriptor(target, name)
   if (own !== undefined && 'value' in own) return own.value as unknown
@@ -145,7 +148,7 @@ export function callMethod(
   args: readonly unknown[],
   access: Access,
 ): unknown {
-  const callee = listed(target)?.get(name) ?? member(target, name, access)
+  const callee = allowedMethods(target)?.get(name) ?? member(target, name, access)
   return call(callee, target, name, args)
 }
 
@@ -190,7 +193,7 @@ export function elementsOf(target: unknown, access: Access): readonly unknown[] 
   }
   if (!isObject(target)) throw new AccessError('type', 'only collections have elements')
   const keys = Object.keys(target).filter(
-    (key) => !NEVER.has(key) && isValue(member(target, key, access)),
+    (key) => !FORBIDDEN_NAMES.has(key) && isValue(member(target, key, access)),
   )
   return keys.map((key) => ({ key, value: member(target, key, access) }))
 }

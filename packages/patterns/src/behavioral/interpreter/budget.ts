@@ -1,12 +1,12 @@
-/** The most steps that one evaluation may take, if nothing else is said. */
+/** The default step limit of one evaluation. */
 const STEPS_MAX = 1_000_000
 
 /** A method or a comparison reads this many characters or elements in the time of a step. */
 const READ_PER_STEP = 100
 
 /**
- * Counts the work of one evaluation, or of several that share it. A short text can ask for work without end, because nested
- * projections multiply: `{0,0}.![{0,0}.![…]]`.
+ * Counts the work of one evaluation, or of several that share it. A short expression can demand unbounded
+ * work, because nested projections multiply: `{0,0}.![{0,0}.![…]]`.
  *
  * @example
  * ```ts
@@ -24,13 +24,13 @@ export class Budget {
     this.#left = steps
   }
 
-  /** Takes steps. Returns false if the budget has too few. */
+  /** Charges steps. Returns false if the budget has too few. */
   take(steps: number): boolean {
     this.#left -= steps
     return this.#left >= 0
   }
 
-  /** Takes the steps of a method or a comparison that may read `length` parts. */
+  /** Charges for a method or comparison that may read `length` characters or elements. */
   read(length: number): boolean {
     return this.take(Math.floor(length / READ_PER_STEP))
   }

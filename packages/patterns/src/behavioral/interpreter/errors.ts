@@ -1,6 +1,6 @@
-/** The errors of expressions, with the place of each mistake. */
+/** Expression errors, with their source positions. */
 
-/** The kinds of mistakes in an expression, or in the values that it reads. */
+/** The kinds of errors in an expression, or in the values that it reads. */
 export type ExpressionErrorCode =
   | 'syntax'
   | 'too-long'
@@ -11,7 +11,7 @@ export type ExpressionErrorCode =
   | 'call-failed'
 
 /**
- * An expression cannot be read or evaluated.
+ * An expression cannot be parsed or evaluated.
  *
  * The message ends with the expression and a caret under the column.
  *

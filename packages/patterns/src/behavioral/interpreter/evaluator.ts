@@ -17,27 +17,27 @@ export interface Scope {
   /** The values of `#name` and `#name(…)`. An expression can call the functions among them. */
   readonly variables: ReadonlyMap<string, unknown>
   readonly access: Access
-  /** The work that is left. The parts of a template share it. */
+  /** The remaining budget. The parts of a template share it. */
   readonly budget: Budget
   /** Whether a missing property is null and not an `unknown-name`. */
   readonly lenient: boolean
   readonly root: unknown
 }
 
-function isNothing(value: unknown): value is null | undefined {
+function isNullish(value: unknown): value is null | undefined {
   return value === null || value === undefined
 }
 
 function nameOf(value: unknown): string {
-  return isNothing(value) ? 'null' : Array.isArray(value) ? 'a list' : `a ${typeof value}`
+  return isNullish(value) ? 'null' : Array.isArray(value) ? 'a list' : `a ${typeof value}`
 }
 
-function isText(value: unknown): value is string {
+function isString(value: unknown): value is string {
   return typeof value === 'string'
 }
 
 /**
- * Whether the text of a value says everything about it.
+ * Whether a value is a string, number or boolean.
  *
  * @example
  * ```ts
@@ -47,7 +47,7 @@ function isText(value: unknown): value is string {
  * ```
  */
 export function isPlain(value: unknown): value is string | number | boolean {
-  return isText(value) || typeof value === 'number' || typeof value === 'boolean'
+  return isString(value) || typeof value === 'number' || typeof value === 'boolean'
 }
 
 function calculate(operator: BinaryOperator, left: number, right: number): number | undefined {
@@ -63,7 +63,7 @@ function isNumeric(value: unknown): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint'
 }
 
-/** A bigint is the number of its value, if there is one. A larger one can only be compared. */
+/** Converts a bigint to a number if it is a safe integer. A larger one can only be compared. */
 function operandOf(value: unknown): unknown {
   const isExact = typeof value === 'bigint' && Number.isSafeInteger(Number(value))
   return isExact ? Number(value) : (value ?? null)
@@ -87,17 +87,17 @@ function compare<T extends string | number | bigint>(
   return operator === '>=' ? left >= right : undefined
 }
 
-/** Whether a name stands alone, as in `leader`. People forget the quotes of a text. */
+/** Whether a name stands alone, as in `leader`. That is often a string with forgotten quotes. */
 function isBare({ target, column }: Step & { readonly type: 'property' }): boolean {
   return target.type === 'variable' && target.column === column
 }
 
-/** Walks a tree. Bare names are properties of `here`, which expressions call `#this`. */
+/** Walks a tree. Bare names are properties of `current`, which expressions call `#this`. */
 class Evaluator {
   readonly #text: string
   readonly #scope: Scope
   /** The collections that this evaluation has made. One of them can hold another many times. */
-  readonly #made = new Set<unknown>()
+  readonly #created = new Set<unknown>()
 
   constructor(text: string, scope: Scope) {
     this.#text = text
@@ -111,34 +111,34 @@ class Evaluator {
     return value
   }
 
-  value(tree: Tree, here: unknown): unknown {
-    this.#afford(this.#scope.budget.take(1), tree)
+  value(tree: Tree, current: unknown): unknown {
+    this.#checkBudget(this.#scope.budget.take(1), tree)
     switch (tree.type) {
       case 'literal':
         return tree.value
       case 'variable':
-        return this.#variable(tree.name, here, tree)
+        return this.#variable(tree.name, current, tree)
       case 'list':
-        return this.#making(this.#all(tree.elements, here))
+        return this.#track(this.#all(tree.elements, current))
       case 'map': {
         const map = Object.create(null) as Record<string, unknown>
-        for (const [key, value] of tree.entries) map[key] = this.value(value, here)
-        return this.#making(map)
+        for (const [key, value] of tree.entries) map[key] = this.value(value, current)
+        return this.#track(map)
       }
       case 'unary':
-        return this.#unary(tree, here)
+        return this.#unary(tree, current)
       case 'binary':
-        return this.#binary(tree, here)
+        return this.#binary(tree, current)
       case 'ternary':
-        return this.#holds(tree.condition, here)
-          ? this.value(tree.whenTrue, here)
-          : this.value(tree.whenFalse, here)
+        return this.#holds(tree.condition, current)
+          ? this.value(tree.whenTrue, current)
+          : this.value(tree.whenFalse, current)
       case 'elvis': {
-        const value = this.value(tree.value, here)
-        return isNothing(value) || value === '' ? this.value(tree.otherwise, here) : value
+        const value = this.value(tree.value, current)
+        return isNullish(value) || value === '' ? this.value(tree.otherwise, current) : value
       }
       case 'call':
-        return this.#call(tree.name, this.#all(tree.args, here), tree)
+        return this.#call(tree.name, this.#all(tree.args, current), tree)
       case 'property':
       case 'method':
       case 'index':
@@ -146,41 +146,43 @@ class Evaluator {
       case 'projection':
         break
     }
-    return this.#step(tree, here)
+    return this.#step(tree, current)
   }
 
-  /** Ends the evaluation if the budget could not give the steps. */
-  #afford(able: boolean, at: Tree): void {
-    if (!able) throw this.#error('too-long', 'this takes too long; read fewer elements', at)
+  /** Aborts the evaluation if the budget is exhausted. */
+  #checkBudget(isWithinBudget: boolean, at: Tree): void {
+    if (!isWithinBudget)
+      throw this.#error('too-long', 'this takes too long; read fewer elements', at)
   }
 
-  /** A sum makes all characters of both texts. A comparison reads the shorter text at most. */
-  #affordTexts(operator: BinaryOperator, left: unknown, right: unknown, at: Tree): void {
-    const one = isText(left) ? left.length : 0
-    const other = isText(right) ? right.length : 0
+  /** Concatenation costs the length of both strings, and a comparison at most that of the shorter. */
+  #chargeStrings(operator: BinaryOperator, left: unknown, right: unknown, at: Tree): void {
+    const one = isString(left) ? left.length : 0
+    const other = isString(right) ? right.length : 0
     const { budget } = this.#scope
-    const able = operator === '+' ? budget.take(one + other) : budget.read(Math.min(one, other))
-    this.#afford(able, at)
+    const isWithinBudget =
+      operator === '+' ? budget.take(one + other) : budget.read(Math.min(one, other))
+    this.#checkBudget(isWithinBudget, at)
   }
 
-  #making<T>(collection: T): T {
-    this.#made.add(collection)
+  #track<T>(collection: T): T {
+    this.#created.add(collection)
     return collection
   }
 
   /**
-   * Counts the parts that a reader of the value meets. In `{0}.![{#this, #this}].![{#this, #this}]`
-   * and so on, the number of parts doubles at each level, and the number of objects does not.
+   * Charges for the size of the fully expanded value. In `{0}.![{#this, #this}].![{#this, #this}]` and so on,
+   * the size doubles at each level, and the number of objects does not.
    */
   #measure(value: unknown, at: Tree): void {
-    if (!this.#made.has(value)) return
+    if (!this.#created.has(value)) return
     const parts = Object.values(value as object) as unknown[]
-    this.#afford(this.#scope.budget.take(parts.length), at)
+    this.#checkBudget(this.#scope.budget.take(parts.length), at)
     for (const part of parts) this.#measure(part, at)
   }
 
-  #all(trees: readonly Tree[], here: unknown): readonly unknown[] {
-    return trees.map((tree) => this.value(tree, here))
+  #all(trees: readonly Tree[], current: unknown): readonly unknown[] {
+    return trees.map((tree) => this.value(tree, current))
   }
 
   #error(code: ExpressionError['code'], problem: string, at: Tree, cause?: unknown): Error {
@@ -198,16 +200,16 @@ class Evaluator {
     }
   }
 
-  #holds(tree: Tree, here: unknown): boolean {
-    const value = this.value(tree, here)
-    if (isNothing(value)) return false
+  #holds(tree: Tree, current: unknown): boolean {
+    const value = this.value(tree, current)
+    if (isNullish(value)) return false
     if (typeof value === 'boolean') return value
     throw this.#error('type', `a condition is true or false, not ${nameOf(value)}`, tree)
   }
 
-  #variable(name: string, here: unknown, at: Tree): unknown {
+  #variable(name: string, current: unknown, at: Tree): unknown {
     const { variables, root } = this.#scope
-    const value = name === 'this' ? here : name === 'root' ? root : variables.get(name)
+    const value = name === 'this' ? current : name === 'root' ? root : variables.get(name)
     const isKnown = name === 'this' || name === 'root' || variables.has(name)
     if (value === undefined && !isKnown) {
       throw this.#error('unknown-name', `there is no variable #${name}`, at)
@@ -221,20 +223,22 @@ class Evaluator {
     return this.#located(at, () => call(callee, undefined, `#${name}`, args)) ?? null
   }
 
-  #unary(tree: Tree & { readonly type: 'unary' }, here: unknown): unknown {
-    if (tree.operator === '!') return !this.#holds(tree.operand, here)
-    const value = operandOf(this.value(tree.operand, here))
+  #unary(tree: Tree & { readonly type: 'unary' }, current: unknown): unknown {
+    if (tree.operator === '!') return !this.#holds(tree.operand, current)
+    const value = operandOf(this.value(tree.operand, current))
     if (typeof value === 'number') return tree.operator === '-' ? -value : value
     throw this.#error('type', `${tree.operator} needs a number, not ${nameOf(value)}`, tree)
   }
 
-  #binary(tree: Tree & { readonly type: 'binary' }, here: unknown): unknown {
+  #binary(tree: Tree & { readonly type: 'binary' }, current: unknown): unknown {
     const { operator } = tree
-    if (operator === '&&') return this.#holds(tree.left, here) && this.#holds(tree.right, here)
-    if (operator === '||') return this.#holds(tree.left, here) || this.#holds(tree.right, here)
-    const left = operandOf(this.value(tree.left, here))
-    const right = operandOf(this.value(tree.right, here))
-    this.#affordTexts(operator, left, right, tree)
+    if (operator === '&&')
+      return this.#holds(tree.left, current) && this.#holds(tree.right, current)
+    if (operator === '||')
+      return this.#holds(tree.left, current) || this.#holds(tree.right, current)
+    const left = operandOf(this.value(tree.left, current))
+    const right = operandOf(this.value(tree.right, current))
+    this.#chargeStrings(operator, left, right, tree)
     if (operator === '==') return areEqual(left, right)
     if (operator === '!=') return !areEqual(left, right)
     let result: unknown
@@ -242,9 +246,9 @@ class Evaluator {
       result = calculate(operator, left, right) ?? compare(operator, left, right)
     } else if (isNumeric(left) && isNumeric(right)) {
       result = compare(operator, left, right)
-    } else if (isText(left) && isText(right)) {
+    } else if (isString(left) && isString(right)) {
       result = operator === '+' ? left + right : compare(operator, left, right)
-    } else if (operator === '+' && (isText(left) || isText(right))) {
+    } else if (operator === '+' && (isString(left) || isString(right))) {
       if (isPlain(left) && isPlain(right)) return `${left}${right}`
     }
     if (result !== undefined) return result
@@ -252,16 +256,20 @@ class Evaluator {
     throw this.#error('type', problem, tree)
   }
 
-  #step(tree: Exclude<Step, { readonly type: 'call' }>, here: unknown): unknown {
-    const target = this.value(tree.target, here)
-    if (isNothing(target)) {
+  #step(tree: Exclude<Step, { readonly type: 'call' }>, current: unknown): unknown {
+    const target = this.value(tree.target, current)
+    if (isNullish(target)) {
       if (tree.safe) return null
       throw this.#error('null-access', 'this reads a part of null', tree)
     }
-    return this.#located(tree, () => this.#part(tree, target, here)) ?? null
+    return this.#located(tree, () => this.#part(tree, target, current)) ?? null
   }
 
-  #part(tree: Exclude<Step, { readonly type: 'call' }>, target: unknown, here: unknown): unknown {
+  #part(
+    tree: Exclude<Step, { readonly type: 'call' }>,
+    target: unknown,
+    current: unknown,
+  ): unknown {
     const { access } = this.#scope
     if (tree.type === 'property') {
       const value = readProperty(target, tree.name, access)
@@ -271,26 +279,26 @@ class Evaluator {
       throw this.#error('unknown-name', `there is no property ${name}${hint}`, tree)
     }
     if (tree.type === 'method') {
-      const args = this.#all(tree.args, here)
-      const listed = isText(target) || Array.isArray(target)
-      this.#afford(this.#scope.budget.read(listed ? target.length : 0), tree)
+      const args = this.#all(tree.args, current)
+      const hasLength = isString(target) || Array.isArray(target)
+      this.#checkBudget(this.#scope.budget.read(hasLength ? target.length : 0), tree)
       const result = callMethod(target, tree.name, args, access)
-      return this.#made.has(target) && Array.isArray(result) ? this.#making(result) : result
+      return this.#created.has(target) && Array.isArray(result) ? this.#track(result) : result
     }
-    if (tree.type === 'index') return readIndex(target, this.value(tree.index, here), access)
+    if (tree.type === 'index') return readIndex(target, this.value(tree.index, current), access)
     const elements = elementsOf(target, access)
-    this.#afford(this.#scope.budget.take(elements.length), tree)
+    this.#checkBudget(this.#scope.budget.take(elements.length), tree)
     if (tree.type === 'projection')
-      return this.#making(elements.map((element) => this.value(tree.value, element)))
+      return this.#track(elements.map((element) => this.value(tree.value, element)))
     const chosen = (element: unknown): boolean => this.#holds(tree.condition, element)
     if (tree.pick === 'first') return elements.find(chosen)
     if (tree.pick === 'last') return elements.findLast(chosen)
-    return this.#making(elements.filter(chosen))
+    return this.#track(elements.filter(chosen))
   }
 }
 
 /**
- * Evaluates a tree that was read from `text`.
+ * Evaluates a tree that was parsed from `text`.
  *
  * @example
  * ```ts

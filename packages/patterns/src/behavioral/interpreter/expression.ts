@@ -1,12 +1,12 @@
 /**
- * Interpreter: a small language for conditions and texts over data, similar to SpEL.
+ * Interpreter: a small language for conditions and templates over data, similar to SpEL.
  *
  * ```text
  * text ── tokens ──▶ parser ──▶ tree ── evaluator ──▶ value      an error knows its column
  * ```
  *
- * A person or a configuration gives a condition as text. The text is read once into a tree, and the
- * tree is evaluated against many values.
+ * A user or a configuration supplies a condition as a string. It is parsed once into a tree, which is
+ * evaluated against many values.
  *
  * ```text
  * values      1, 'text', true, null, {1, 2}, {key: value}, #variable, #this, #root
@@ -15,25 +15,24 @@
  * lists       list.?[condition], list.^[…] the first, list.$[…] the last, list.![value]
  * ```
  *
- * Words can replace signs: `and or not eq ne lt le gt ge div mod`.
+ * Operators also have textual forms: `and or not eq ne lt le gt ge div mod`.
  *
- * A condition is true, false or null. No other value is converted. Comparisons and sums refuse
- * types that do not fit, and the error names the column.
+ * A condition is true, false or null. No other value is converted. Comparisons and sums reject mismatched
+ * types, and the error names the column.
  *
- * Numbers are doubles, and a whole number that a double would round cannot be written. A bigint
- * compares by its value, and counts as a number up to 2^53.
+ * Numbers are doubles, and an integer literal that a double would round is rejected. A bigint compares by its
+ * value, and counts as a number up to 2^53.
  *
- * When not to use it: if code can say the same. TypeScript is typed, faster and easier to debug. A
- * language is useful where the text comes from outside, as in a watch or a breakpoint.
+ * When not to use it: if code can say the same. TypeScript is typed, faster and easier to debug. A language
+ * is useful where the text comes from outside, as in a watch or a breakpoint.
  *
- * By default an expression reads only own data properties, and neither getters nor prototypes. It
- * can call a function, but cannot read the function as a value. The owner of a function is
- * responsible for its effects. An evaluation has a budget, because a short text can ask for endless
- * work. An expression that needs more is refused as `too-long`.
+ * By default an expression reads only own data properties, and neither getters nor prototypes. It can call a
+ * function, but cannot read the function as a value. The owner of a function is responsible for its effects.
+ * An evaluation has a budget, because a short expression can demand unbounded work. An expression that needs
+ * more is refused as `too-long`.
  *
- * Lockstep uses it for conditions: people watch them on the page
- * (`apps/playground/src/page/app/watches.ts`) and stop at them
- * (`apps/playground/src/page/conditions/stops.ts`), and guides find their moments by them
+ * Lockstep uses it for conditions: people watch them on the page (`apps/playground/src/page/app/watches.ts`)
+ * and stop at them (`apps/playground/src/page/conditions/stops.ts`), and guides find their moments by them
  * (`apps/playground/src/page/guide/places.ts`). The command line has them too
  * (`apps/playground/src/conditions/run-until.ts`, `apps/cli/src/run.ts`,
  * `apps/cli/src/terminal/arguments.ts`). In `packages/framework/src/ioc/dependency.ts`, expressions read
@@ -56,7 +55,7 @@ export interface EvaluateOptions {
   readonly access?: Access
   /** Whether a missing property is null and not an error. False by default. */
   readonly lenient?: boolean
-  /** The work that the evaluation may take. Evaluations that share it end together. */
+  /** The limit on the evaluation's work. Several evaluations may share one. */
   readonly budget?: Budget
 }
 
@@ -71,7 +70,7 @@ function scopeOf(root: unknown, options: EvaluateOptions): Scope {
 }
 
 /**
- * An expression that is read once and evaluated many times.
+ * An expression that is parsed once and evaluated many times.
  *
  * @example
  * ```ts
@@ -119,7 +118,7 @@ export class Expression {
 }
 
 /**
- * A text with expressions in it, each in `#{…}`.
+ * A string with embedded expressions, each in `#{…}`.
  *
  * @example
  * ```ts
@@ -159,13 +158,13 @@ export class Template {
     const texts = this.#parts.map((part) => {
       if (typeof part === 'string') return part
       const value = evaluateTree(part, this.text, scope) ?? ''
-      if (isPlain(value)) return this.#affordable(String(value), part, scope)
+      if (isPlain(value)) return this.#chargeOutput(String(value), part, scope)
       throw new ExpressionError('type', 'an object cannot become text', this.text, part.column)
     })
     return texts.join('')
   }
 
-  #affordable(value: string, { column }: Tree, { budget }: Scope): string {
+  #chargeOutput(value: string, { column }: Tree, { budget }: Scope): string {
     if (budget.take(value.length)) return value
     throw new ExpressionError('too-long', 'the text becomes too long', this.text, column)
   }

@@ -1,10 +1,10 @@
-/** Reads tokens into a tree. */
+/** Parses tokens into a syntax tree. */
 import { ExpressionError } from './errors.ts'
 import { type Token, tokenize } from './tokens.ts'
 import type { BinaryOperator, Pick, Tree } from './tree.ts'
 
-/** How closely each operator binds. As in SpEL, a sign binds closer than a power: `-2 ^ 2` is 4. */
-const BINDING: ReadonlyMap<string, readonly [BinaryOperator, number]> = new Map(
+/** Operator precedence. As in SpEL, a sign binds tighter than a power: `-2 ^ 2` is 4. */
+const PRECEDENCE: ReadonlyMap<string, readonly [BinaryOperator, number]> = new Map(
   (
     [
       ['||'],
@@ -103,12 +103,12 @@ class Parser {
     return { type: 'ternary', condition: value, whenTrue, whenFalse: this.#expression(), column }
   }
 
-  #binary(weakest: number): Tree {
+  #binary(precedenceMin: number): Tree {
     let left = this.#unary()
     for (;;) {
       const { type, text, column } = this.#peek()
-      const [operator, level] = (type === 'operator' && BINDING.get(text)) || []
-      if (operator === undefined || level === undefined || level < weakest) return left
+      const [operator, level] = (type === 'operator' && PRECEDENCE.get(text)) || []
+      if (operator === undefined || level === undefined || level < precedenceMin) return left
       this.#next()
       const right = this.#binary(operator === '^' ? level : level + 1)
       left = { type: 'binary', operator, left, right, column }
@@ -121,7 +121,7 @@ class Parser {
       this.#next()
       return { type: 'unary', operator: text, operand: this.#unary(), column }
     }
-    return this.#steppedFrom(this.#primary())
+    return this.#postfix(this.#primary())
   }
 
   #primary(): Tree {
@@ -195,7 +195,7 @@ class Parser {
     return { type: 'method', target, name, args: this.#arguments(), safe, column }
   }
 
-  #steppedFrom(start: Tree): Tree {
+  #postfix(start: Tree): Tree {
     let target = start
     for (;;) {
       const { type, text } = this.#peek()
@@ -226,10 +226,10 @@ class Parser {
 }
 
 /**
- * Reads one expression from `start` to the end of `text`, or to a `}` without an opening `{`.
+ * Parses one expression from `start` to the end of `text`, or to a `}` without an opening `{`.
  *
- * @returns the tree, and the offset where reading stopped.
- * @throws {ExpressionError} `syntax` or `too-long`, at the token that does not fit.
+ * @returns the tree, and the offset where parsing stopped.
+ * @throws {ExpressionError} `syntax` or `too-long`, at the offending token.
  *
  * @example
  * ```ts

@@ -1,4 +1,4 @@
-/** Writes a tree as text, with every operation in parentheses. */
+/** Prints a syntax tree, with every operation in parentheses. */
 import { isReserved } from './tokens.ts'
 import type { Pick, Tree } from './tree.ts'
 
@@ -8,15 +8,15 @@ function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }
 
-/** `String` rounds the last digits of a large whole number, and the parser refuses such digits. */
+/** `String` rounds the last digits of a large integer, and the parser refuses such digits. */
 function literal(value: number | string | boolean | null): string {
   if (typeof value === 'string') return quoted(value)
   const text = String(value)
   return typeof value === 'number' && /^\d{16,}$/.test(text) ? String(BigInt(value)) : text
 }
 
-/** Writes a tree, with parentheses around an operation. */
-function closed(tree: Tree): string {
+/** Prints a tree, with parentheses around an operation. */
+function parenthesized(tree: Tree): string {
   const open = /^(?:unary|binary|ternary|elvis)$/.test(tree.type)
   return open ? `(${print(tree)})` : print(tree)
 }
@@ -28,11 +28,11 @@ function list(trees: readonly Tree[]): string {
 function member(target: Tree, safe: boolean, name: string): string {
   const bare = target.type === 'variable' && target.name === 'this' && !safe
   if (bare && !isReserved(/^[^(]*/.exec(name)?.[0] ?? '')) return name
-  return `${closed(target)}${safe ? '?' : ''}.${name}`
+  return `${parenthesized(target)}${safe ? '?' : ''}.${name}`
 }
 
 /**
- * Writes a tree as an expression. Reading the expression gives the same tree again.
+ * Prints a tree as an expression. Parsing the expression gives the same tree again.
  *
  * @example
  * ```ts
@@ -56,13 +56,13 @@ export function print(tree: Tree): string {
       return `{${entries.join(', ') || ':'}}`
     }
     case 'unary':
-      return `${tree.operator}${closed(tree.operand)}`
+      return `${tree.operator}${parenthesized(tree.operand)}`
     case 'binary':
-      return `${closed(tree.left)} ${tree.operator} ${closed(tree.right)}`
+      return `${parenthesized(tree.left)} ${tree.operator} ${parenthesized(tree.right)}`
     case 'ternary':
-      return `${closed(tree.condition)} ? ${closed(tree.whenTrue)} : ${closed(tree.whenFalse)}`
+      return `${parenthesized(tree.condition)} ? ${parenthesized(tree.whenTrue)} : ${parenthesized(tree.whenFalse)}`
     case 'elvis':
-      return `${closed(tree.value)} ?: ${closed(tree.otherwise)}`
+      return `${parenthesized(tree.value)} ?: ${parenthesized(tree.otherwise)}`
     case 'property':
       return member(tree.target, tree.safe, tree.name)
     case 'method':
@@ -70,13 +70,13 @@ export function print(tree: Tree): string {
     case 'call':
       return `#${tree.name}(${list(tree.args)})`
     case 'index':
-      return `${closed(tree.target)}${tree.safe ? '?.' : ''}[${print(tree.index)}]`
+      return `${parenthesized(tree.target)}${tree.safe ? '?.' : ''}[${print(tree.index)}]`
     case 'selection': {
       const opening = `${tree.safe ? '?.' : '.'}${SIGNS[tree.pick]}`
-      return `${closed(tree.target)}${opening}[${print(tree.condition)}]`
+      return `${parenthesized(tree.target)}${opening}[${print(tree.condition)}]`
     }
     case 'projection':
       break
   }
-  return `${closed(tree.target)}${tree.safe ? '?.' : '.'}![${print(tree.value)}]`
+  return `${parenthesized(tree.target)}${tree.safe ? '?.' : '.'}![${print(tree.value)}]`
 }

@@ -1,4 +1,4 @@
-/** Splits a text into tokens, each with its column. */
+/** Splits an expression into tokens, each with its column. */
 import { ExpressionError } from './errors.ts'
 
 /** One token of an expression. `column` is counted from 1. */
@@ -15,7 +15,7 @@ const OPERATORS: readonly string[] = (
   '+ - * / % ^ < > ! ? : . , ( ) [ ] { }'
 ).split(' ')
 
-/** Names for operators, for places where the signs would need escapes. */
+/** Textual forms of operators, for contexts in which the symbols would need escaping. */
 const WORDS: ReadonlyMap<string, string> = new Map([
   ['and', '&&'],
   ['or', '||'],
@@ -49,7 +49,7 @@ const NUMBER = /0[xX][0-9a-fA-F]+|\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 const NAME = /#?[\p{L}_$](?:[\p{L}\p{M}\p{N}_$]|\u200c|\u200d)*/uy
 const STRING = /'(?:[^']|'')*'|"(?:[^"]|"")*"/y
 
-/** Longer texts can overflow the stack of regular expressions. */
+/** Longer input can overflow the stack of regular expressions. */
 const LENGTH_MAX = 1_000_000
 
 function match(pattern: RegExp, text: string, at: number): string | undefined {

@@ -1,4 +1,4 @@
-/** The grammar as types: the tree that an expression is read into. */
+/** The abstract syntax tree of expressions. */
 
 /** Operators between two values. */
 export type BinaryOperator =
@@ -43,7 +43,7 @@ export type Tree = { readonly column: number } & (
   | Step
 )
 
-/** Steps from a value to a part of it. With `safe`, a part of null is null. */
+/** Navigation from a value to a part of it. With `safe`, navigating from null yields null. */
 export type Step = { readonly column: number } & (
   | {
       readonly type: 'property'

@@ -3,11 +3,11 @@ import type { Translations } from '../../../translations.ts'
 /** The words beside behavioral patterns. */
 export const behavioral: Translations = [
   [
-    'Chain of responsibility: each link answers a request, or hands it to the next link.',
+    'Chain of responsibility: each link handles a request, or passes it to the next link.',
     '责任链模式（Chain of Responsibility）：每个处理者要么处理请求，要么把它传给下一个处理者。',
   ],
   [
-    'If every step always runs and no step looks at the answer, use a list of functions. If the kind of the request decides, use a map.',
+    'If every step always runs and no step looks at the response, use a list of functions. If the kind of the request decides, use a map.',
     '如果每一步都要执行，而且都不关心响应，依次调用即可。如果只是按请求类型分发，用 Map 即可。',
   ],
   [
@@ -27,7 +27,7 @@ export const behavioral: Translations = [
     'Lockstep 在 `apps/playground/src/session/simulated-run.ts` 中使用它：人可以撤销对场景的每次编辑。复制日志中的条目也是命令。',
   ],
   [
-    'Interpreter: a small language for conditions and texts over data, similar to SpEL.',
+    'Interpreter: a small language for conditions and templates over data, similar to SpEL.',
     '解释器模式（Interpreter）：一种小语言，用来写关于数据的条件和文本，类似 SpEL。',
   ],
   [
@@ -51,7 +51,7 @@ export const behavioral: Translations = [
     'Lockstep 在 `packages/sim/src/leave-out.ts` 中用了这个思想：搜索更小的场景时，只在需要时才生成下一个候选。',
   ],
   [
-    'Iterator, asynchronous: a lazy sequence whose elements take time, with a bound on the work under way.',
+    'Iterator, asynchronous: a lazy sequence whose elements arrive over time, with a bound on the work in flight.',
     '异步迭代器（asynchronous iterator）：惰性的序列，它的元素需要时间才能得到，同时进行的工作有上限。',
   ],
   [
@@ -75,7 +75,7 @@ export const behavioral: Translations = [
     'Lockstep 在 `packages/cluster/src/cluster.ts` 中用了这个思想：管理进程把所有节点的地址告诉每个节点，节点不用自己寻找别的节点。',
   ],
   [
-    'Memento: an object gives out its state and takes it back, and nobody else can read it.',
+    'Memento: an object saves its state in an opaque snapshot, and restores it later.',
     '备忘录模式（Memento）：对象交出自己的状态，以后再收回，别人都读不到它。',
   ],
   [
@@ -91,11 +91,11 @@ export const behavioral: Translations = [
     '观察者模式（Observer）：监听器向主题订阅，主题不依赖具体的监听器。',
   ],
   [
-    'If there is one receiver, or the sender needs an answer, call the receiver. Events hide dependencies. Between processes, delivery needs a protocol and not a bus.',
+    'If there is one receiver, or the sender needs a response, call the receiver. Events hide dependencies. Between processes, delivery needs a protocol and not a bus.',
     '如果只有一个接收者，或者发送者需要返回值，就直接调用接收者。事件会隐藏依赖。在进程之间传递消息，需要的是协议，而不是事件总线。',
   ],
   [
-    'Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans hear the events of their program.',
+    'Lockstep uses it in `packages/framework/src/ioc/context/events.ts`: beans receive application events.',
     'Lockstep 在 `packages/framework/src/ioc/context/events.ts` 中使用它：各个 bean 听到自己程序的事件。',
   ],
   [
@@ -135,7 +135,7 @@ export const behavioral: Translations = [
     'Lockstep 在 `packages/sim/src/execution.ts` 中用了这个思想：故障、修复、平静、最后的读取、判定。实验室填写这些阶段的内容。',
   ],
   [
-    'Visitor: an operation on a structure stands apart from the structure and from the walk through it.',
+    'Visitor: an operation on a structure is separate from the structure and from its traversal.',
     '访问者模式（Visitor）：对一个结构的操作，与结构本身和遍历它的代码分开。',
   ],
   [

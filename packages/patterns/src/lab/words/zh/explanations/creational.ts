@@ -11,7 +11,7 @@ export const creational: Translations = [
     '如果只有一种产品，用工厂方法模式。如果产品之间不必配套，用几个独立的函数。',
   ],
   [
-    'Lockstep has the idea in `packages/sim/src/lab/lab.ts`: a lab makes processes, clients, invariants, judges and views that fit each other.',
+    'Lockstep has the idea in `packages/sim/src/lab/lab.ts`: a lab makes processes, clients, invariants, checkers and views that fit each other.',
     'Lockstep 在 `packages/sim/src/lab/lab.ts` 中用了这个思想：一个实验室创建互相配套的进程、客户端、不变式、裁判和视图。',
   ],
   [
@@ -35,7 +35,7 @@ export const creational: Translations = [
     '如果只需要创建对象，把创建函数作为参数传入。`@lockstep/process` 中的 `Build` 就是这样的函数。',
   ],
   [
-    'Lockstep has the idea in `packages/process/src/process.ts`: a world runs any protocol. The protocol gives the function that makes each incarnation.',
+    'Lockstep has the idea in `packages/process/src/process.ts`: a runtime runs any protocol. The protocol supplies the function that creates each incarnation.',
     'Lockstep 在 `packages/process/src/process.ts` 中用了这个思想：一个世界可以运行任何协议，由协议给出创建每次运行的函数。',
   ],
   [
@@ -47,7 +47,7 @@ export const creational: Translations = [
     '没有人会修改的值，直接共享就行。调用栈限制嵌套最多几千层。数组的命名属性不会被复制。时间和内存都是线性的。',
   ],
   [
-    'Lockstep does without: messages and states are immutable, so worlds pass them on uncopied. In tests they are frozen (`packages/sim/src/freeze.ts`).',
+    'Lockstep does without: messages and states are immutable, so runtimes pass them on uncopied. In tests they are frozen (`packages/sim/src/freeze.ts`).',
     'Lockstep 没有使用：消息和状态都不可变，所以各个世界不复制就直接传递。在测试中，它们是冻结的（`packages/sim/src/freeze.ts`）。',
   ],
   [

@@ -11,7 +11,7 @@ export const principles: Translations = [
     '如果各部分必须反过来调用整体，就写成一个对象，或者传入策略。子类完全遵守父类的约定时，可以使用继承。',
   ],
   [
-    'Lockstep uses it in `test/principles.test.ts`: in its worlds and protocols, only errors extend a class of the project. A node holds its log, its progress and its store.',
+    'Lockstep uses it in `test/principles.test.ts`: in its runtimes and protocols, only errors extend a class of the project. A node holds its log, its progress and its store.',
     'Lockstep 在 `test/principles.test.ts` 中使用它：在它的世界和协议中，只有错误类继承项目中的类。节点持有自己的日志、进度和存储。',
   ],
   [
@@ -35,7 +35,7 @@ export const principles: Translations = [
     '如果只是普通数据，或者所有客户端都用到所有成员，就不需要它。这时不管有多少成员，都只有一个角色。',
   ],
   [
-    'Lockstep uses it in `test/principles.test.ts`: a process sees a `Context` and never the world behind it. The write-ahead log sees `Files` and not the file system. `Clock`, `Random` and `Port` are one role each.',
+    'Lockstep uses it in `test/principles.test.ts`: a process sees a `Context` and never the runtime behind it. The write-ahead log sees `Files` and not the file system. `Clock`, `Random` and `Port` are one role each.',
     'Lockstep 在 `test/principles.test.ts` 中使用它：进程看到的是 `Context`，从不看到背后的世界。预写日志看到的是 `Files`，而不是文件系统。`Clock`、`Random` 和 `Port` 各是一个角色。',
   ],
   [
@@ -59,7 +59,7 @@ export const principles: Translations = [
     '只是看起来相似的类型，不适用。如果只有一个实现，它自己的测试更简单。',
   ],
   [
-    "Lockstep uses it in `test/principles.test.ts`: a flaw of Raft is a subtype of the paper's rules that breaks their contract. The conformance cases of `@lockstep/process` are a contract for worlds. The simulator and the host both keep it.",
+    "Lockstep uses it in `test/principles.test.ts`: a flaw of Raft is a subtype of the paper's rules that breaks their contract. The conformance cases of `@lockstep/process` are a contract for runtimes. The simulator and the host both keep it.",
     'Lockstep 在 `test/principles.test.ts` 中使用它：Raft 的一个缺陷是论文规则的子类型，它违反了规则的契约。`@lockstep/process` 的一致性测试是各个世界的契约，模拟器和宿主都遵守它。',
   ],
   [
@@ -83,7 +83,7 @@ export const principles: Translations = [
     '它不能当作证明。一个共享的字段就能把两个职责连成一组。记录、适配器和测试替身按接口编写，所以它们的方法不必共享任何东西。',
   ],
   [
-    'Lockstep uses it in `test/principles.test.ts`: no class in its worlds and protocols has two clusters of several methods.',
+    'Lockstep uses it in `test/principles.test.ts`: no class in its runtimes and protocols has two clusters of several methods.',
     'Lockstep 在 `test/principles.test.ts` 中使用它：在它的世界和协议中，没有一个类含有两组各自独立的多个方法。',
   ],
 ]

@@ -23,7 +23,7 @@ export const structural: Translations = [
     '只要其中一边只有一种形式，就不需要它。等第二种形式出现时，再把两边分开。',
   ],
   [
-    'Lockstep has the idea in `packages/process/src/context.ts`: any protocol on one side, any world on the other.',
+    'Lockstep has the idea in `packages/process/src/context.ts`: any protocol on one side, any runtime on the other.',
     'Lockstep 在 `packages/process/src/context.ts` 中用了这个思想：一边是任何协议，另一边是任何世界。',
   ],
   [
@@ -31,11 +31,11 @@ export const structural: Translations = [
     '组合模式（Composite）：在一棵树中，单个部分和一组部分具有相同的接口。',
   ],
   [
-    'For data that never changes, nested arrays are simpler. `fold` needs one call on the stack for each level.',
+    'For data that never changes, nested arrays are simpler. `fold` needs one stack frame for each level.',
     '对从不改变的数据，嵌套数组更简单。`fold` 每深入一层，就在调用栈上多一次调用。',
   ],
   [
-    'Lockstep has the idea in `packages/sim/src/verdicts.ts`: the verdicts of all judges together are again a verdict.',
+    'Lockstep has the idea in `packages/sim/src/verdicts.ts`: the verdicts of all checkers together are again a verdict.',
     'Lockstep 在 `packages/sim/src/verdicts.ts` 中用了这个思想：所有裁判的结论合起来，仍然是一个结论。',
   ],
   [

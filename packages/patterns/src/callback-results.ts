@@ -1,7 +1,8 @@
-/** Reads what the callbacks of an application return. */
+/** Interprets the return values of application callbacks. */
 
 /**
- * Reads what a guard has returned. A truthy value allows, and any other one blocks, also a forgotten `return`.
+ * Interprets a guard's result. A truthy value allows, and any other one blocks, including a forgotten
+ * `return`.
  *
  * @throws {TypeError} for a promise, which is truthy whatever it resolves with.
  *
@@ -10,10 +11,10 @@
  * if (!isAllowing('yes') || isAllowing(undefined)) throw new Error('only a truthy value allows')
  * ```
  */
-export function isAllowing(answer: unknown): boolean {
-  if (!isThenable(answer)) return Boolean(answer)
-  // The error below reports the mistake. A rejection must not end the program as well.
-  answer.then(undefined, () => undefined)
+export function isAllowing(result: unknown): boolean {
+  if (!isThenable(result)) return Boolean(result)
+  // The error below reports the bug. An unhandled rejection must not crash the process as well.
+  result.then(undefined, () => undefined)
   throw new TypeError(
     'a guard must decide at once, but it returned a promise: await the answer first',
   )
@@ -32,7 +33,7 @@ export function isAbsent(guard: unknown): guard is null | undefined {
 }
 
 /**
- * Gives the rejection of a listener that is not awaited to its `onError`.
+ * Forwards the rejection of a listener that is not awaited to its `onError`.
  *
  * @example
  * ```ts
@@ -41,10 +42,10 @@ export function isAbsent(guard: unknown): guard is null | undefined {
  * ```
  */
 export function onRejection(
-  answer: unknown,
+  result: unknown,
   onError: ((error: unknown) => void) | undefined,
 ): void {
-  if (onError !== undefined && isThenable(answer)) answer.then(undefined, onError)
+  if (onError !== undefined && isThenable(result)) result.then(undefined, onError)
 }
 
 function isThenable(value: unknown): value is PromiseLike<unknown> {
