@@ -1,4 +1,4 @@
-/** What only Lockstep's own packages use. It may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { Child } from './children/child.ts'
 export { commandOf } from './children/command.ts'
 export { latencyDistributions, nemesisNames, topologyNames, workloadNames } from './options.ts'

@@ -20,7 +20,7 @@ export const latencyDistributions = ['constant', 'uniform', 'exponential'] as co
 export const nemesisNames = ['partition', 'kill'] as const
 export const topologyNames = ['grid', 'line', 'total', 'tree', 'tree2', 'tree3', 'tree4'] as const
 
-/** What a test does. The names and defaults are those of Maelstrom's flags. */
+/** The settings of a test. The names and defaults are those of Maelstrom's flags. */
 export interface TestSettings {
   readonly workload: (typeof workloadNames)[number]
   /** Default: 5. */
@@ -41,7 +41,7 @@ export interface TestSettings {
   readonly nemesisIntervalMs: Milliseconds
   /** The neighbours that `broadcast` suggests. Default: `grid`. */
   readonly topology: (typeof topologyNames)[number]
-  /** The share of the requests that must succeed. Default: 0. */
+  /** The fraction of the requests that must succeed. Default: 0. */
   readonly availability: number
   /** For transactions. Default: `strict-serializable`. */
   readonly consistencyModels: readonly IsolationLevel[]

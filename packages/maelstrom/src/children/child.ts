@@ -3,12 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { clipped } from '../clipped.ts'
 import { ProgramError } from '../program-error.ts'
 import { type Command, startErrorOf } from './command.ts'
-import { Lines } from './lines.ts'
+import { LineSplitter } from './lines.ts'
 import { StderrTail } from './stderr-tail.ts'
 
 const lineLengthMax = 4_000_000
 const logLengthMax = 2_000
-/** How much input may wait for a program that does not read. */
+/** The limit on buffered input for a program that does not read. */
 const unreadLengthMax = 64_000_000
 /** Go's `bufio.Scanner`, and so Maelstrom's Go library, gives up on a longer line. */
 const scannerLengthMax = 65_536
@@ -16,7 +16,7 @@ const scannerLengthMax = 65_536
 const drainMs = 1_000
 const isWindows = process.platform === 'win32'
 
-/** Hears what a child does. */
+/** Callbacks for a child process's output and failure. */
 export interface ChildListener {
   printed(line: string): void
   logged(line: string): void
@@ -35,27 +35,27 @@ export class Child {
   readonly #name: string
   readonly #process: ChildProcessWithoutNullStreams
   readonly #closed: Promise<unknown>
-  readonly #stdout: Lines
+  readonly #stdout: LineSplitter
   readonly #tail = new StderrTail()
   #listener: ChildListener | undefined
   #unwritten = ''
   #longestInput = 0
   #printedLength = 0
 
-  /** `name` begins the sentences about this child. */
+  /** `name` identifies this child in error messages. */
   constructor(name: string, command: Command, listener: ChildListener) {
     this.#name = name
     this.#listener = listener
-    const child = spawned(command)
+    const child = spawnChild(command)
     this.#process = child
     if (Child.#running.size === 0) process.on('exit', Child.#killAll)
     Child.#running.add(this)
-    this.#stdout = new Lines(lineLengthMax, (line, isCut) => {
+    this.#stdout = new LineSplitter(lineLengthMax, (line, isCut) => {
       if (!isCut) return this.#listener?.printed(line)
       const text = `${name} printed a line of more than ${lineLengthMax} characters: ${clipped(line)}`
       this.#fail(new ProgramError('bad-output', text))
     })
-    const stderr = new Lines(logLengthMax, (line, isCut) => {
+    const stderr = new LineSplitter(logLengthMax, (line, isCut) => {
       this.#tail.push(line)
       this.#listener?.logged(isCut ? `${line}…` : line)
     })
@@ -65,7 +65,7 @@ export class Child {
       this.#killGroup()
       void this.#drained().then(() => this.#exited(signal ?? `code ${code}`))
     })
-    // A write to a program that has ended fails, and its exit says more.
+    // Writing to an exited program fails, but its exit gives the better error.
     child.stdin.on('error', () => undefined)
     child.stdout.setEncoding('utf8').on('data', (text: string) => {
       this.#printedLength += text.length
@@ -92,8 +92,8 @@ export class Child {
   }
 
   /**
-   * Finds out why an answer is overdue. It closes the program's input, because most programs then exit and flush
-   * their output. `overdue` follows the name: 'did not answer init'.
+   * Diagnoses why a reply is overdue. It closes the program's input, because most programs then exit and
+   * flush their output. `overdue` follows the name: 'did not answer init'.
    */
   async explainSilence(overdue: string): Promise<ProgramError> {
     const [{ partial }, printedLength, stderr] = [
@@ -113,7 +113,7 @@ export class Child {
     return new ProgramError('silent', `${this.#name} ${overdue}: ${reason}`, stderr)
   }
 
-  /** Ends the program and all that it started. */
+  /** Kills the program and its descendants. */
   async kill(): Promise<void> {
     this.#listener = undefined
     this.#killGroup()
@@ -158,7 +158,7 @@ export class Child {
 }
 
 /** `spawn` emits the common errors, and throws the others. */
-function spawned([file, ...args]: Command): ChildProcessWithoutNullStreams {
+function spawnChild([file, ...args]: Command): ChildProcessWithoutNullStreams {
   try {
     return spawn(file, args, { detached: !isWindows, windowsHide: true })
   } catch (error) {

@@ -2,10 +2,13 @@ import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { ProgramError } from '../program-error.ts'
 
-/** A program and its arguments. No shell reads them. */
+/** A program and its arguments. They are not passed through a shell. */
 export type Command = readonly [file: string, ...args: string[]]
 
-/** Reads the value of `--bin`: the path of a file, or a command line such as `java Main.java`, with quotes if needed. */
+/**
+ * Parses the value of `--bin`: the path of a file, or a command line such as `java Main.java`, with quotes if
+ * needed.
+ */
 export function commandOf(text: string): Command {
   if (isFile(text)) return [resolve(text)]
   // A wrong path with spaces is reported whole, and not by its first word.

@@ -1,9 +1,9 @@
 /** Splits a stream of text into lines, and holds at most one line of bounded length. */
-export class Lines {
+export class LineSplitter {
   readonly #lengthMax: number
   readonly #onLine: (line: string, isCut: boolean) => void
   #partial = ''
-  /** Whether the current line was reported as cut, so that its rest is dropped. */
+  /** Whether the current line was truncated, so that its remainder is dropped. */
   #isSkipping = false
 
   constructor(lengthMax: number, onLine: (line: string, isCut: boolean) => void) {
@@ -11,7 +11,7 @@ export class Lines {
     this.#onLine = onLine
   }
 
-  /** What has come since the last newline. */
+  /** The input since the last newline. */
   get partial(): string {
     return this.#partial
   }

@@ -23,7 +23,7 @@ export class StderrTail {
     return this.#lines.slice(-shownMax).map((line) => clipped(line))
   }
 
-  /** The error with its place in the source, or else the last line. */
+  /** The error with its source location, or else the last line. */
   get reason(): string | undefined {
     const lines = this.#lines
     const at = lines.findIndex((line) => headline.test(line))

@@ -21,7 +21,7 @@ export function isInteger(value: unknown): value is number | bigint {
 }
 
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
-/** While a text is parsed, a long integer is an object with only this key. */
+/** During parsing, a long integer is an object with only this key. */
 const integerKey = '\0integer'
 
 /** Parses a valid JSON text without rounding its integers. Node 20 gives a reviver no source text. */
@@ -40,7 +40,7 @@ function isLongInteger(token: string): boolean {
   return /^-?\d{16,}$/.test(token) && !Number.isSafeInteger(Number(token))
 }
 
-/** The text of a value. Keys are sorted, so equal values have equal texts. */
+/** Serializes a value as canonical JSON: keys are sorted, so equal values yield equal strings. */
 export function jsonText(value: Json | undefined): string {
   if (typeof value === 'bigint') return String(value)
   if (isList(value)) return `[${value.map(jsonText).join(',')}]`

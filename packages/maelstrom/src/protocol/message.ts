@@ -31,7 +31,7 @@ export type Packet = LinePacket | RequestPacket
 
 const typeLengthMax = 64
 
-/** Reads a line that a node printed. If it is no message, returns what is wrong, to follow 'The line'. */
+/** Parses a line that a node printed. If it is invalid, returns the problem as a clause to follow 'The line'. */
 export function readEnvelope(line: string): Envelope | string {
   let parsed: unknown
   try {
@@ -53,7 +53,7 @@ export function readEnvelope(line: string): Envelope | string {
   return parsed as unknown as Envelope
 }
 
-/** Reads a line that `readEnvelope` accepted, with exact integers. */
+/** Parses a line that `readEnvelope` accepted, with exact integers. */
 export function exactEnvelope(line: string): Envelope {
   return parseJson(line) as unknown as Envelope
 }
@@ -63,14 +63,17 @@ export function typeOf({ type }: JsonObject): string {
   return typeof type === 'string' ? type.slice(0, typeLengthMax) : 'message'
 }
 
-/** The line of a client or a service. Maelstrom numbers all messages, and some programs require that `id`. */
+/**
+ * Serializes a message from a client or a service. Maelstrom numbers all messages, and some programs require
+ * that `id`.
+ */
 export function lineOf(id: number, src: NodeId, dest: NodeId, body: JsonObject): string {
   const [from, to] = [JSON.stringify(src), JSON.stringify(dest)]
   return `{"id":${id},"src":${from},"dest":${to},"body":${jsonText(body)}}`
 }
 
-/** A node's line with an `id`, unless it has one. */
-export function numbered(id: number, line: string, envelope: Envelope): string {
+/** Adds an `id` to a node's line, unless it has one. */
+export function withId(id: number, line: string, envelope: Envelope): string {
   return envelope.id === undefined ? `{"id":${id},${line.trimStart().slice(1)}` : line
 }
 
@@ -86,7 +89,7 @@ export const errorCodes = {
   preconditionFailed: 22,
 } as const
 
-/** Whether an error code promises that the request had no effect. */
+/** Whether an error code guarantees that the request had no effect. */
 export function isDefinite(code: Json | undefined): boolean {
   return typeof code === 'number' && [1, 10, 11, 12, 14, 20, 21, 22, 30].includes(code)
 }

@@ -6,11 +6,11 @@ import type { Overload } from '../run/verdict.ts'
 const lagMaxMs = 250
 const stallMs = 1_000
 const sampleMs = 500
-/** The processors count as saturated in a sample in which they were idle for less than this share. */
+/** A sample counts as saturated if the CPUs were idle for less than this fraction. */
 const idleShareMin = 0.05
 const saturatedShareMax = 0.25
 
-/** The times of all processors together, since any fixed moment. */
+/** Cumulative CPU times, summed over all cores. */
 export interface CpuTimes {
   readonly idle: number
   readonly all: number
@@ -18,7 +18,7 @@ export interface CpuTimes {
 
 /** Finds out whether the machine kept up with a run. The runner mostly sleeps, so it can be on time while nodes starve. */
 export class LoadMonitor {
-  /** The longest time by which the runner handled an event too late. */
+  /** The runner's maximum delay in handling an event. */
   lagMs: Milliseconds = 0
   readonly #read: () => CpuTimes
   #last: { readonly atMs: Milliseconds; readonly times: CpuTimes } | undefined

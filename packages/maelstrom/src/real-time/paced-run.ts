@@ -33,7 +33,7 @@ export class PacedRun {
   }
 
   /**
-   * Runs to the end, and kills the programs. Resolves with a verdict if the run had to be given up.
+   * Runs to the end, and kills the programs. Resolves with a verdict if the run had to be abandoned.
    *
    * @throws `ProgramError`, or the reason of the signal.
    */
@@ -44,7 +44,7 @@ export class PacedRun {
         signal?.throwIfAborted()
         const hasEnded = await this.#catchUp()
         if (this.#readyAtMs !== undefined) this.monitor.observe(this.#nowMs(), dueMs)
-        if (this.#state.mistake !== undefined) throw this.#state.mistake
+        if (this.#state.programError !== undefined) throw this.#state.programError
         if (hasEnded) return undefined
         if (programs.printedLength > printedLengthMax) {
           const text = `Unknown: the run was ended, because the nodes had printed more than ${printedLengthMax / 1e6} MB`
@@ -59,7 +59,7 @@ export class PacedRun {
     }
   }
 
-  /** Virtual time stands still until all programs are ready. */
+  /** Virtual time is paused until all programs are ready. */
   #nowMs(): Milliseconds {
     return this.#readyAtMs === undefined ? 0 : setupMs + performance.now() - this.#readyAtMs
   }
@@ -78,7 +78,7 @@ export class PacedRun {
     return hasEnded
   }
 
-  /** Waits for the next event or output. Resolves with the virtual time at which the runner should have gone on. */
+  /** Waits for the next event or output. Resolves with the virtual time at which the runner should have resumed. */
   async #sleep(): Promise<Milliseconds> {
     const nowMs = this.#nowMs()
     const nextMs = this.#readyAtMs === undefined ? Infinity : (this.execution.nextAt ?? 0) / 1_000

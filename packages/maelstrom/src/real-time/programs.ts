@@ -5,7 +5,7 @@ import type { ProgramError } from '../program-error.ts'
 import { NodeProcess } from '../run/node-process.ts'
 import type { TestState } from '../run/test-state.ts'
 
-interface Running {
+interface RunningProgram {
   readonly node: NodeProcess
   readonly child: Child
   readonly startedAtMs: Milliseconds
@@ -13,7 +13,7 @@ interface Running {
 
 export interface ProgramsOptions {
   readonly command: Command
-  /** How long a program may take to answer its setup. */
+  /** The timeout for a program's setup replies. */
   readonly initTimeoutMs: Milliseconds
   readonly onLog: (node: NodeId, line: string) => void
   /** Called when a program has printed something or failed. */
@@ -26,7 +26,7 @@ export class Programs {
   printedLength = 0
   readonly #state: TestState
   readonly #options: ProgramsOptions
-  readonly #running = new Map<NodeId, Running>()
+  readonly #running = new Map<NodeId, RunningProgram>()
   readonly #killed: Promise<void>[] = []
 
   constructor(state: TestState, options: ProgramsOptions) {
@@ -34,7 +34,7 @@ export class Programs {
     this.#options = options
   }
 
-  /** Whether every program has answered its setup. */
+  /** Whether every program has completed its setup. */
   get areReady(): boolean {
     return [...this.#running.values()].every(({ node }) => node.awaited === undefined)
   }
@@ -63,7 +63,7 @@ export class Programs {
         onLog(id, line)
       },
       failed: (error) => {
-        this.#state.mistake ??= error
+        this.#state.programError ??= error
         onOutput()
       },
     })
@@ -75,7 +75,7 @@ export class Programs {
     for (const { child } of this.#running.values()) child.flush()
   }
 
-  /** The error of a program that has not answered its setup in time, if there is one. */
+  /** The error of a program that has not completed its setup in time, if there is one. */
   overdue(): Promise<ProgramError> | undefined {
     const { initTimeoutMs } = this.#options
     for (const { node, child, startedAtMs } of this.#running.values()) {

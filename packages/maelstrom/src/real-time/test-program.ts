@@ -11,23 +11,23 @@ import { PacedRun } from './paced-run.ts'
 
 /** How the OS processes of a test are run and watched. */
 export interface RunOptions {
-  /** How long a node may take to answer `init`. Default: 10 seconds, and 2 more for each further node. */
+  /** How long a node may take to reply to `init`. Default: 10 seconds, and 2 more for each further node. */
   readonly initTimeoutMs?: Milliseconds | undefined
-  /** Gets each line of a node's stderr. */
+  /** Called with each line of a node's stderr. */
   readonly onLog?: (node: NodeId, line: string) => void
-  /** Ends the test and its programs. */
+  /** Aborts the test and kills its programs. */
   readonly signal?: AbortSignal
 }
 
-/** What a test found. */
+/** The result of a test. */
 export interface TestResult {
   readonly verdict: Verdict
   readonly figures: Figures
-  /** The longest time by which the runner handled an event too late. */
+  /** The runner's maximum delay in handling an event. */
   readonly lagMs: Milliseconds
-  /** What else a reader should know, as sentences. */
+  /** Warnings and hints for the user. */
   readonly notes: readonly string[]
-  /** The lab and the run with its whole trace, for pictures. Absent if the run was given up. */
+  /** The lab and the run with its whole trace, for pictures. Absent if the run was abandoned. */
   readonly simulation?: { readonly lab: Lab; readonly run: Run }
 }
 
@@ -63,13 +63,13 @@ export async function testProgram(
     signal,
   } = runOptions
   const paced = new PacedRun(state, { command, initTimeoutMs, onLog })
-  const givenUp = await paced.complete(signal)
+  const abandoned = await paced.complete(signal)
   const { lab, execution, monitor } = paced
   const { lagMs, overload } = monitor
-  const run = givenUp === undefined ? execution.finish() : undefined
+  const run = abandoned === undefined ? execution.finish() : undefined
   const calls = callsOf(execution.history)
   // The simulator's own verdicts say whether the run reached its end.
-  const cut = givenUp ?? run?.verdicts.find(({ is }) => is !== 'holds')
+  const cut = abandoned ?? run?.verdicts.find(({ is }) => is !== 'holds')
   const verdict = cut ?? judgeRun(state, calls, overload)
   const notes = [
     state.strayReply,
@@ -80,7 +80,7 @@ export async function testProgram(
     overload &&
       verdict.is !== 'unknown' &&
       `The machine was overloaded (${overload.text}), so the figures may be too high`,
-    ...ineffective(state, options),
+    ...unusedOptionNotes(state, options),
   ]
   return {
     verdict,
@@ -91,8 +91,11 @@ export async function testProgram(
   }
 }
 
-/** Maelstrom accepts options that do nothing, so scripts have them. */
-function ineffective({ workload, settings }: TestState, options: TestOptions): readonly string[] {
+/** Notes on options without effect. Maelstrom accepts them, so existing scripts pass them. */
+function unusedOptionNotes(
+  { workload, settings }: TestState,
+  options: TestOptions,
+): readonly string[] {
   const unread = specific.filter(
     (name) => options[name] !== undefined && workload.takes?.includes(name) !== true,
   )

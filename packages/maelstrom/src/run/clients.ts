@@ -5,21 +5,21 @@ import { ProgramError } from '../program-error.ts'
 import { type Json, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
 import { errorText, type Operation } from '../workloads/calls.ts'
-import type { Send, Sent } from '../workloads/workload.ts'
+import type { Send, CompletedRequest } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
 type Seat = ClientSeat<object, Operation, Json>
 
-/** A client leaves out requests that are later than this, so a timeout is not followed by a burst. */
+/** A client skips requests that are overdue by more than this, so that no burst follows a timeout. */
 const latenessMaxMs = 1_000
 
 /** The clients of one run. */
 export class Clients {
   readonly #state: TestState
   readonly #timeoutMs: Milliseconds
-  /** When each client last got a reply or gave up, or at the latest will. The final reads are not counted. */
+  /** When each client's last request ended, or its deadline if it is in flight. Excludes the final reads. */
   readonly #busyUntilMs = new Map<NodeId, Milliseconds>()
-  readonly #sent: Sent[] = []
+  readonly #sent: CompletedRequest[] = []
 
   constructor(state: TestState) {
     this.#state = state
@@ -71,7 +71,7 @@ export class Clients {
     const { body } = exactEnvelope(line)
     const wrong = (name: string, expected: string): OperationOutcome<Json> => {
       const text = `${node} answered ${clipped(jsonText(request))} with ${clipped(jsonText(body))}, but "${name}" must be ${expected}`
-      this.#state.mistake ??= new ProgramError('wrong-reply', text)
+      this.#state.programError ??= new ProgramError('wrong-reply', text)
       return { type: 'info', why: 'a wrong reply' }
     }
     const { type, code, text } = body

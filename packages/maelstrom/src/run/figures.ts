@@ -10,7 +10,7 @@ export interface Latencies {
   readonly maxMs: Milliseconds
 }
 
-/** What a run cost. */
+/** The statistics of a run. */
 export interface Figures {
   /** The requests of the clients, and how they ended: `fail` had no effect, and `info` is unknown. */
   readonly operations: Readonly<Record<'all' | 'ok' | 'fail' | 'info', number>>

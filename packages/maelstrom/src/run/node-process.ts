@@ -6,7 +6,7 @@ import {
   type Envelope,
   isClient,
   lineOf,
-  numbered,
+  withId,
   type Packet,
   readEnvelope,
   typeOf,
@@ -28,9 +28,9 @@ export class NodeProcess implements Process<Packet> {
   readonly #state: TestState
   readonly #write: (line: string) => void
   readonly #setup: readonly Body[]
-  /** How many requests of the setup the program has answered. */
-  #answered = 0
-  /** After a restart, the input that waits for the end of the setup. */
+  /** The number of setup requests that the program has acknowledged. */
+  #acknowledged = 0
+  /** Input buffered after a restart, until the setup completes. */
   #held: string[] = []
   #printed: string[] = []
   #logged: string[] = []
@@ -45,9 +45,9 @@ export class NodeProcess implements Process<Packet> {
     this.#setup = workload.setup === undefined ? [init] : [init, workload.setup(nodes, settings)]
   }
 
-  /** The type of the setup request that the program has yet to answer. */
+  /** The type of the pending setup request. */
   get awaited(): string | undefined {
-    return this.#setup[this.#answered]?.type
+    return this.#setup[this.#acknowledged]?.type
   }
 
   /** Whether `outputTimer` has work to do. */
@@ -55,12 +55,12 @@ export class NodeProcess implements Process<Packet> {
     return this.#printed.length > 0 || this.#logged.length > 0
   }
 
-  /** Takes a line of the program's stdout. */
+  /** Buffers a line of the program's stdout. */
   printed(line: string): void {
     this.#printed.push(line)
   }
 
-  /** Takes a line of the program's stderr. */
+  /** Buffers a line of the program's stderr. */
   logged(line: string): void {
     const count = ++this.#state.logCount
     if (count < tracedLogsMax) this.#logged.push(clipped(line, 300))
@@ -79,7 +79,7 @@ export class NodeProcess implements Process<Packet> {
         ? packet.line
         : lineOf(this.#state.nextId(), from, id, { ...packet.body, msg_id: packet.id })
     if (!('line' in packet)) this.#state.lastRequestIds.set(from, packet.id)
-    // A program may need a service to answer `init`.
+    // A program may need a service before it can reply to `init`.
     if (incarnation > 1 && this.awaited !== undefined && !services.has(from)) this.#held.push(line)
     else this.#write(line)
   }
@@ -107,7 +107,7 @@ export class NodeProcess implements Process<Packet> {
       return this.#refuse(line, 'has a "src" that is no node, client or service')
     }
     if (dest === setupClient) return this.#onSetupReply(line, envelope)
-    const packet = { type: typeOf(body), line: numbered(state.nextId(), line, envelope) }
+    const packet = { type: typeOf(body), line: withId(state.nextId(), line, envelope) }
     const re = body['in_reply_to']
     if (state.servers.has(dest)) {
       state.serverMessages++
@@ -116,46 +116,46 @@ export class NodeProcess implements Process<Packet> {
       this.#refuse(line, 'has a "dest" that is no node, client or service')
     } else if (typeof re === 'number') {
       if (re < 1 || re > (state.lastRequestIds.get(dest) ?? 0)) {
-        state.strayReply ??= `${this.#place()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${clipped(line)}`
+        state.strayReply ??= `${this.#location()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${clipped(line)}`
       }
       const reply: Packet = { ...packet, re }
       this.#context.send(dest, reply)
     } else {
-      state.strayReply ??= `${this.#place()} goes to a client, but has no number "in_reply_to": ${clipped(line)}`
+      state.strayReply ??= `${this.#location()} goes to a client, but has no number "in_reply_to": ${clipped(line)}`
     }
   }
 
   #onSetupReply(line: string, { body }: Envelope): void {
     const { awaited } = this
-    const [re, expected] = [body['in_reply_to'], this.#answered + 1]
+    const [re, expected] = [body['in_reply_to'], this.#acknowledged + 1]
     // Libraries that acknowledge `init` by themselves make some programs answer it twice.
     if (awaited === undefined || (typeof re === 'number' && re >= 1 && re < expected)) return
     if (re === expected && body['type'] === `${awaited}_ok`) {
-      this.#answered++
+      this.#acknowledged++
       this.#continueSetup()
       return
     }
-    const text = `${this.#place()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${clipped(line)}`
-    this.#state.mistake ??= new ProgramError('wrong-reply', text)
+    const text = `${this.#location()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${clipped(line)}`
+    this.#state.programError ??= new ProgramError('wrong-reply', text)
   }
 
   #continueSetup(): void {
-    const request = this.#setup[this.#answered]
+    const request = this.#setup[this.#acknowledged]
     if (request === undefined) {
       for (const line of this.#held) this.#write(line)
       this.#held = []
       return
     }
-    const body = { ...request, msg_id: this.#answered + 1 }
+    const body = { ...request, msg_id: this.#acknowledged + 1 }
     this.#write(lineOf(this.#state.nextId(), setupClient, this.#context.id, body))
   }
 
   #refuse(line: string, problem: string): void {
-    const text = `${this.#place()} ${problem}: ${clipped(line)}`
-    this.#state.mistake ??= new ProgramError('bad-output', text)
+    const text = `${this.#location()} ${problem}: ${clipped(line)}`
+    this.#state.programError ??= new ProgramError('bad-output', text)
   }
 
-  #place(): string {
+  #location(): string {
     return `Line ${this.#lineCount} of ${this.#context.id}'s stdout`
   }
 }

@@ -30,17 +30,17 @@ export function scenarioOf(state: TestState): Scenario<object, Operation> {
   }
 }
 
-/** Each client keeps to one node. */
+/** Each client is pinned to one node. */
 function requestsOf(
   { settings, workload, nodes }: TestState,
   stream: Stream,
 ): readonly ScriptedOperation<Operation>[] {
   const { rate, timeLimitMs, concurrency } = settings
-  const below = (bound: number): number => Math.floor(stream.next() * bound)
-  const next = workload.requests(below, settings)
+  const randomInt = (bound: number): number => Math.floor(stream.next() * bound)
+  const next = workload.requests(randomInt, settings)
   const script: ScriptedOperation<Operation>[] = []
   for (let atMs = 0; atMs < timeLimitMs; atMs += (stream.next() * 2_000) / rate) {
-    const client = below(concurrency)
+    const client = randomInt(concurrency)
     const operation = { node: nodes[client % nodes.length]!, request: next(), isFinal: false }
     script.push([client, setupMs + Math.floor(atMs), operation])
   }
@@ -60,7 +60,7 @@ function finalReadsOf(
   ])
 }
 
-/** Faults and pauses take turns. The first fault begins in the first half of even a short test. */
+/** Faults and pauses alternate. The first fault begins in the first half of even a short test. */
 function faultsOf(
   { settings, nodes }: TestState,
   kind: 'partition' | 'kill',

@@ -3,7 +3,7 @@ import { exactEnvelope, type LinePacket, lineOf } from '../protocol/message.ts'
 import type { Service } from '../services/stores.ts'
 import type { TestState } from './test-state.ts'
 
-/** A service in the simulator. It answers the `src` of a request, which is a client if a node has forwarded it. */
+/** A service in the simulator. It replies to the `src` of a request, which is a client if a node has forwarded it. */
 export function serviceProcess(
   context: Context,
   state: TestState,

@@ -5,7 +5,7 @@ import { services } from '../services/services.ts'
 import type { Workload } from '../workloads/workload.ts'
 import { workloads } from '../workloads/workloads.ts'
 
-/** What the nodes, services and clients of one run share. */
+/** The state shared by the nodes, services and clients of one run. */
 export class TestState {
   readonly settings: TestSettings
   readonly workload: Workload
@@ -17,9 +17,9 @@ export class TestState {
   readonly lastRequestIds: Map<NodeId, number> = new Map()
   /** The services that have got a request. */
   readonly usedServices: Set<NodeId> = new Set()
-  /** The first mistake of the program. It ends the run. */
-  mistake: ProgramError | undefined
-  /** A sentence about the first message to a client that answered none of its requests. */
+  /** The program's first error, which ends the run. */
+  programError: ProgramError | undefined
+  /** Describes the first message to a client that matched none of its requests. */
   strayReply: string | undefined
   /** How many messages were sent from one server to another. */
   serverMessages = 0

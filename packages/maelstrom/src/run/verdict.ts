@@ -7,9 +7,9 @@ import type { TestState } from './test-state.ts'
 const promptMs = 250
 const recoveryMinMs = 20 * promptMs
 
-/** How far the machine kept a run from its real time. */
+/** Evidence that the machine could not keep up with a run. */
 export interface Overload {
-  /** Whether the runner itself stood still, so that requests and faults did not happen as planned. */
+  /** Whether the runner itself stalled, so that requests and faults did not happen as planned. */
   readonly isStalled: boolean
   /** What was measured, as a clause. */
   readonly text: string
@@ -18,9 +18,9 @@ export interface Overload {
 /**
  * The verdict on the calls of a run.
  *
- * A contradiction between replies is true on any machine. A missing reply, or a value that had not spread by the
- * final reads, can also be the fault of an overloaded one, and is then `unknown`. But nodes that answer promptly after
- * a long recovery have no backlog, so what they lack then is lost.
+ * A contradiction between replies is true on any machine. A missing reply, or a value that had not propagated
+ * by the final reads, can also be the fault of an overloaded one, and is then `unknown`. But nodes that reply
+ * promptly after a long recovery have no backlog, so what they lack then is lost.
  */
 export function judgeRun(state: TestState, calls: readonly Call[], overload?: Overload): Verdict {
   const { workload, settings } = state
@@ -33,9 +33,9 @@ export function judgeRun(state: TestState, calls: readonly Call[], overload?: Ov
     if (hasSettled || !finals.some(({ id }) => culprits.has(id))) return checked
   }
   const missed = [
-    unanswered(workload, calls),
-    unreadNode(calls),
-    unavailable(calls, settings.availability),
+    checkProgress(workload, calls),
+    checkFinalReads(calls),
+    checkAvailability(calls, settings.availability),
   ]
   const verdict = worstOf([checked, ...missed.filter((one) => one !== undefined)])
   if (overload === undefined || (verdict.is === 'holds' && !overload.isStalled)) return verdict
@@ -43,7 +43,7 @@ export function judgeRun(state: TestState, calls: readonly Call[], overload?: Ov
   return { is: 'unknown', by: 'overload', text }
 }
 
-/** A pass can rest on a few of the nodes, because a node may leave requests unanswered. This says so. */
+/** A warning for a pass that rests on only some nodes, because the others gave no definite reply. */
 export function idleNodesNote(calls: readonly Call[]): string | undefined {
   const serving = new Set(calls.flatMap(({ node, outcome }) => (outcome === 'info' ? [] : [node])))
   const idle = new Set(calls.flatMap(({ node }) => (serving.has(node) ? [] : [node])))
@@ -55,10 +55,10 @@ function isPrompt({ outcome, invokedAt, endedAt }: Call): boolean {
   return outcome === 'ok' && endedAt - invokedAt <= promptMs * 1_000
 }
 
-/** A node that refuses or ignores everything breaks no rule of safety. */
-function unanswered(workload: Workload, calls: readonly Call[]): Verdict | undefined {
+/** The liveness check: a node that rejects or ignores everything violates no safety property. */
+function checkProgress(workload: Workload, calls: readonly Call[]): Verdict | undefined {
   const kindOf = ({ request }: Call): string => workload.kindOf?.(request) ?? request.type
-  const answered = calls.filter((call) => call.outcome === 'ok' || workload.isAnswer?.(call))
+  const answered = calls.filter((call) => call.outcome === 'ok' || workload.revealsState?.(call))
   const served = new Set(answered.flatMap((call) => [call.request.type, kindOf(call)]))
   const first = calls.find((call) => !served.has(kindOf(call)))
   if (first === undefined) return undefined
@@ -69,14 +69,14 @@ function unanswered(workload: Workload, calls: readonly Call[]): Verdict | undef
   return { is: 'violated', by: 'progress', text, operations: [first.id] }
 }
 
-function unreadNode(calls: readonly Call[]): Verdict | undefined {
+function checkFinalReads(calls: readonly Call[]): Verdict | undefined {
   const failed = calls.find(({ isFinal, outcome }) => isFinal && outcome !== 'ok')
   if (failed === undefined) return undefined
   const text = `The final ${failed.request.type} of ${failed.node} got ${failed.why}, although the faults had ended`
   return { is: 'violated', by: 'progress', text, operations: [failed.id] }
 }
 
-function unavailable(calls: readonly Call[], share: number): Verdict | undefined {
+function checkAvailability(calls: readonly Call[], share: number): Verdict | undefined {
   const failed = calls.filter(({ outcome }) => outcome !== 'ok')
   const [first] = failed
   const succeeded = calls.length - failed.length

@@ -8,7 +8,7 @@ import {
   sequentialStore,
 } from './stores.ts'
 
-/** Makes each of Maelstrom's services, by the name to which nodes send. */
+/** Factories for Maelstrom's services, by node id. */
 export const services: ReadonlyMap<NodeId, (random: () => number) => Service> = new Map([
   ['lin-kv', linearizableStore],
   ['seq-kv', sequentialStore],

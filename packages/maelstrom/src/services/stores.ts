@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/process'
 import { type Json, type JsonObject, jsonText } from '../protocol/json.ts'
 import { type Body, errorCodes } from '../protocol/message.ts'
 
-/** Answers one request. */
+/** Handles one request. */
 export type Service = (request: JsonObject, from: NodeId) => Body
 
 /** What a request does to the value of its key. */
@@ -59,7 +59,7 @@ export function sequentialStore(random: () => number): Service {
   }
 }
 
-/** `lww-kv`: each request goes to one of two replicas, which now and then takes over the other's later write. */
+/** `lww-kv`: each request goes to one of two replicas, which occasionally adopts the other's later write. */
 export function lastWriteWinsStore(random: () => number): Service {
   type Replica = Map<string, { readonly value: Json; readonly time: number }>
   const [first, second]: readonly [Replica, Replica] = [new Map(), new Map()]

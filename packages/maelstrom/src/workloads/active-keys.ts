@@ -1,14 +1,14 @@
-import type { Below } from './workload.ts'
+import type { RandomInt } from './workload.ts'
 
 /** The keys that requests use. A key is retired after some writes, which keeps values short and checks fast. */
 export class ActiveKeys {
-  readonly #below: Below
+  readonly #randomInt: RandomInt
   readonly #writesMax: number
   readonly #slots: { key: number; writes: number }[]
   #next: number
 
-  constructor(below: Below, count: number, writesMax: number) {
-    this.#below = below
+  constructor(randomInt: RandomInt, count: number, writesMax: number) {
+    this.#randomInt = randomInt
     this.#writesMax = writesMax
     this.#slots = Array.from({ length: count }, (_, key) => ({ key, writes: 0 }))
     this.#next = count
@@ -32,6 +32,6 @@ export class ActiveKeys {
   /** The first keys are drawn more often, so that requests conflict. */
   #draw(): { key: number; writes: number } {
     const count = this.#slots.length
-    return this.#slots[Math.min(this.#below(count), this.#below(count))]!
+    return this.#slots[Math.min(this.#randomInt(count), this.#randomInt(count))]!
   }
 }

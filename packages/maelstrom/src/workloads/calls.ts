@@ -53,7 +53,7 @@ export function callerOf({ client, node }: Call): string {
   return `${client} at ${node}`
 }
 
-/** The history of calls in the terms of a checker. `resultOf` is asked only for calls that succeeded. */
+/** Converts calls to a checker's history. `resultOf` is called only for those that succeeded. */
 export function historyOf<Op, Result>(
   calls: readonly Call[],
   opOf: (call: Call) => Op,
@@ -73,8 +73,8 @@ export function historyOf<Op, Result>(
   return events.sort((a, b) => a.at - b.at)
 }
 
-/** Judges calls by a model of `lockstep judge`. `argument` names the field of a request that has its value. */
-export function judgeByModel(model: ModelName, calls: readonly Call[], argument = ''): Verdict {
+/** Checks calls against a model of `lockstep judge`. `argument` names the field of a request that has its value. */
+export function checkByModel(model: ModelName, calls: readonly Call[], argument = ''): Verdict {
   const history = historyOf<Value, Value>(
     calls,
     ({ request, isFinal }) => ({

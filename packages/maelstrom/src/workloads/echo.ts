@@ -4,7 +4,7 @@ import type { Workload } from './workload.ts'
 
 /** Each reply repeats the string of its request. */
 export const echo: Workload = {
-  requests: (below) => () => ({ type: 'echo', echo: `Please echo ${below(128)}` }),
+  requests: (randomInt) => () => ({ type: 'echo', echo: `Please echo ${randomInt(128)}` }),
   results: {
     echo: { name: 'echo', expected: 'the string of the request', is: (text) => text !== undefined },
   },
@@ -14,8 +14,8 @@ export const echo: Workload = {
     if (wrong === undefined) {
       return { is: 'holds', text: `Echoed: ${answered.length} of ${calls.length} requests` }
     }
-    const [asked, got] = [jsonText(wrong.request['echo']), clipped(jsonText(wrong.result))]
-    const text = `Wrong echo: ${wrong.node} answered ${asked} with ${got}`
+    const [requested, got] = [jsonText(wrong.request['echo']), clipped(jsonText(wrong.result))]
+    const text = `Wrong echo: ${wrong.node} answered ${requested} with ${got}`
     return { is: 'violated', by: 'echo', text, operations: [wrong.id] }
   },
 }

@@ -48,7 +48,7 @@ export function polledOf(result: Json): readonly (readonly [string, readonly Pai
 }
 
 /** Each offset has one message and each message one offset, polls neither skip nor go back, and nothing is lost. */
-export function judgeLogs(calls: readonly Call[]): Verdict {
+export function checkLogs(calls: readonly Call[]): Verdict {
   const logs = logsOf(calls)
   const finals = calls.filter(({ isFinal }) => isFinal)
   const isComplete = finals.length > 0 && finals.every(({ outcome }) => outcome === 'ok')
@@ -126,12 +126,12 @@ function unexpectedIn(log: Log): Anomaly | undefined {
 
 function conflictIn(log: Log): Anomaly | undefined {
   const [byOffset, byMessage] = [new Map<number, Entry>(), new Map<number, Entry>()]
-  const said = ({ offset, message, call }: Entry): string =>
+  const describe = ({ offset, message, call }: Entry): string =>
     `a ${call.request.type} by ${callerOf(call)} has message ${message} at offset ${offset}`
   for (const entry of [...acknowledgedIn(log), ...polledIn(log)]) {
     const first = byOffset.get(entry.offset) ?? byMessage.get(entry.message) ?? entry
     if (first.offset !== entry.offset || first.message !== entry.message) {
-      return { text: `${said(first)}, but ${said(entry)}`, calls: [first.call, entry.call] }
+      return { text: `${describe(first)}, but ${describe(entry)}`, calls: [first.call, entry.call] }
     }
     byOffset.set(entry.offset, first)
     byMessage.set(entry.message, first)

@@ -1,8 +1,8 @@
 /** The workload `kafka`: append-only logs, which clients poll from their own offsets. */
 import { isList, isObject, type Json } from '../protocol/json.ts'
 import { ActiveKeys } from './active-keys.ts'
-import { judgeLogs, polledOf } from './kafka-checker.ts'
-import type { Send, Sent, Workload } from './workload.ts'
+import { checkLogs, polledOf } from './kafka-checker.ts'
+import type { Send, CompletedRequest, Workload } from './workload.ts'
 
 /** The next offset to poll, by key. */
 type Positions = Map<string, number>
@@ -12,10 +12,10 @@ const emptyPollsMax = 30
 
 export const kafka: Workload = {
   takes: ['keyCount', 'maxWritesPerKey'],
-  requests(below, { keyCount = 4, maxWritesPerKey = 1_024 }) {
-    const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+  requests(randomInt, { keyCount = 4, maxWritesPerKey = 1_024 }) {
+    const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
     return () => {
-      const drawn = below(10)
+      const drawn = randomInt(10)
       if (drawn < 5) {
         const [key, msg] = keys.forWrite()
         return { type: 'send', key: String(key), msg }
@@ -53,7 +53,7 @@ export const kafka: Workload = {
     const ends = endsOf(sent)
     const positions: Positions = new Map()
     const hasAll = (): boolean => [...ends].every(([key, end]) => (positions.get(key) ?? 0) >= end)
-    // A right node returns each message once, which bounds the polls that move.
+    // A correct node returns each message once, which bounds the number of polls that advance.
     for (let [moves, empties] = [0, 0]; moves <= sent.length && empties < emptyPollsMax; ) {
       const outcome = await poll([...ends.keys()], positions, send)
       if (outcome === 'failed' || (outcome === 'empty' && hasAll())) return
@@ -61,10 +61,10 @@ export const kafka: Workload = {
       empties = outcome === 'moved' ? 0 : empties + 1
     }
   },
-  judge: judgeLogs,
+  judge: checkLogs,
 }
 
-/** Polls the keys, and moves the positions behind what came. */
+/** Polls the keys, and advances the positions past the returned messages. */
 async function poll(
   keys: readonly string[],
   positions: Positions,
@@ -84,7 +84,7 @@ async function poll(
 }
 
 /** The offset after the last acknowledged message of each log. A node may refuse to poll a log that does not exist. */
-function endsOf(sent: readonly Sent[]): Positions {
+function endsOf(sent: readonly CompletedRequest[]): Positions {
   const ends: Positions = new Map()
   for (const { request, result } of sent) {
     const { key } = request

@@ -12,29 +12,31 @@ const valueCount = 5
 /** Reads, writes and compare-and-sets are linearizable. */
 export const linKv: Workload = {
   takes: ['keyCount', 'maxWritesPerKey'],
-  requests(below, { keyCount = 1, maxWritesPerKey = 16 }) {
-    const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+  requests(randomInt, { keyCount = 1, maxWritesPerKey = 16 }) {
+    const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
     return () => {
-      if (below(2) === 0) return { type: 'read', key: keys.forRead() }
+      if (randomInt(2) === 0) return { type: 'read', key: keys.forRead() }
       const [key] = keys.forWrite()
-      return below(2) === 0
-        ? { type: 'write', key, value: below(valueCount) }
-        : { type: 'cas', key, from: below(valueCount), to: below(valueCount) }
+      return randomInt(2) === 0
+        ? { type: 'write', key, value: randomInt(valueCount) }
+        : { type: 'cas', key, from: randomInt(valueCount), to: randomInt(valueCount) }
     }
   },
   results: {
     read: { name: 'value', expected: "the key's value", is: (value) => value !== undefined },
   },
   timeoutMs: ({ latencyMs }) => Math.max(1_000, 10 * latencyMs),
-  isAnswer,
+  revealsState,
   judge(calls) {
-    const answered = calls.map((call): Call => (isAnswer(call) ? { ...call, outcome: 'ok' } : call))
+    const answered = calls.map(
+      (call): Call => (revealsState(call) ? { ...call, outcome: 'ok' } : call),
+    )
     return judgeLinearizable(keyValue, historyOf(answered, opOf, resultOf))
   },
 }
 
 /** 'No such key' and 'another value' are reads of the key. If they were dropped, a store could lose keys and pass. */
-function isAnswer(call: Call): boolean {
+function revealsState(call: Call): boolean {
   const { type } = call.request
   if (hasError(call, errorCodes.keyDoesNotExist)) return type !== 'write'
   return type === 'cas' && hasError(call, errorCodes.preconditionFailed)
@@ -51,6 +53,6 @@ function resultOf(call: Call): KvValue {
   const { request, result } = call
   const { type } = request
   if (type === 'write') return { type: 'done' }
-  if (type === 'cas') return { type: 'swapped', swapped: !isAnswer(call) }
+  if (type === 'cas') return { type: 'swapped', swapped: !revealsState(call) }
   return { type: 'value', value: result === null ? null : clipped(jsonText(result)) }
 }

@@ -1,7 +1,7 @@
-/** The workloads `broadcast` and `g-set`: a set that only grows, under two sets of names. */
+/** The workloads `broadcast` and `g-set`: a grow-only set, under two sets of names. */
 import type { Milliseconds } from '@lockstep/process'
 import { isInteger, isList, type Json } from '../protocol/json.ts'
-import { type Call, judgeByModel } from './calls.ts'
+import { type Call, checkByModel } from './calls.ts'
 import { topologyOf } from './topology.ts'
 import type { Workload } from './workload.ts'
 
@@ -15,9 +15,9 @@ export const broadcast: Workload = {
 
 function growingSet(type: string, argument: string, result: string): Workload {
   return {
-    requests(below) {
+    requests(randomInt) {
       let next = 0
-      return () => (below(2) === 0 ? { type, [argument]: next++ } : { type: 'read' })
+      return () => (randomInt(2) === 0 ? { type, [argument]: next++ } : { type: 'read' })
     },
     results: {
       read: {
@@ -33,7 +33,7 @@ function growingSet(type: string, argument: string, result: string): Workload {
       const sets = calls.map((call) =>
         isList(call.result) ? { ...call, result: [...new Set(call.result)] } : call,
       )
-      return judgeByModel('set', sets, argument)
+      return checkByModel('set', sets, argument)
     },
     stableLatenciesMs: (calls) => stableLatenciesMs(calls, argument),
   }

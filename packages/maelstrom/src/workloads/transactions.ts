@@ -19,18 +19,18 @@ function transactions(
   content: string,
   isContent: (seen: Json | undefined) => boolean,
 ): Workload {
-  const answers = (asked: Json, step: Json | undefined): boolean => {
-    if (!isList(asked) || !isList(step) || step.length !== 3) return false
-    if (asked[0] !== 'r') return jsonText(asked) === jsonText(step)
-    return step[0] === 'r' && step[1] === asked[1] && (step[2] === null || isContent(step[2]))
+  const matches = (requested: Json, step: Json | undefined): boolean => {
+    if (!isList(requested) || !isList(step) || step.length !== 3) return false
+    if (requested[0] !== 'r') return jsonText(requested) === jsonText(step)
+    return step[0] === 'r' && step[1] === requested[1] && (step[2] === null || isContent(step[2]))
   }
   return {
     takes: ['consistencyModels', 'keyCount', 'maxTxnLength', 'maxWritesPerKey'],
-    requests(below, { keyCount = 10, maxWritesPerKey = 16, maxTxnLength }) {
-      const keys = new ActiveKeys(below, keyCount, maxWritesPerKey)
+    requests(randomInt, { keyCount = 10, maxWritesPerKey = 16, maxTxnLength }) {
+      const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
       const step = (): Json =>
-        below(2) === 0 ? ['r', keys.forRead(), null] : [write, ...keys.forWrite()]
-      return () => ({ type: 'txn', txn: Array.from({ length: 1 + below(maxTxnLength) }, step) })
+        randomInt(2) === 0 ? ['r', keys.forRead(), null] : [write, ...keys.forWrite()]
+      return () => ({ type: 'txn', txn: Array.from({ length: 1 + randomInt(maxTxnLength) }, step) })
     },
     results: {
       txn: {
@@ -40,7 +40,7 @@ function transactions(
           isList(steps) &&
           isList(txn) &&
           steps.length === txn.length &&
-          txn.every((asked, index) => answers(asked, steps[index])),
+          txn.every((requested, index) => matches(requested, steps[index])),
       },
     },
     kindOf: ({ txn }) =>

@@ -1,5 +1,5 @@
 import { jsonText } from '../protocol/json.ts'
-import { judgeByModel } from './calls.ts'
+import { checkByModel } from './calls.ts'
 import type { Workload } from './workload.ts'
 
 /** No two replies have the same id, which may be any JSON value. */
@@ -15,6 +15,6 @@ export const uniqueIds: Workload = {
     const compared = isPlain
       ? calls
       : calls.map((one) => ({ ...one, result: jsonText(one.result) }))
-    return judgeByModel('unique-ids', compared)
+    return checkByModel('unique-ids', compared)
   },
 }

@@ -4,8 +4,8 @@ import type { Json } from '../protocol/json.ts'
 import type { Body } from '../protocol/message.ts'
 import type { Call } from './calls.ts'
 
-/** Draws a whole number from 0 to below `bound`. */
-export type Below = (bound: number) => number
+/** Draws a random integer in [0, bound). */
+export type RandomInt = (bound: number) => number
 
 /** The field that carries the result of a reply. */
 interface ResultField {
@@ -18,31 +18,31 @@ interface ResultField {
 /** Sends a request. Resolves with the result field of its reply, or with `undefined` unless it succeeded. */
 export type Send = (request: Body) => Promise<Json | undefined>
 
-/** A request that has ended. */
-export interface Sent {
+/** A completed request. */
+export interface CompletedRequest {
   readonly request: Body
   /** The result field of its reply, or `undefined` unless it succeeded. */
   readonly result: Json | undefined
 }
 
-/** What the clients of a test ask, and how the replies are checked. */
+/** The requests that a test's clients send, and how the replies are checked. */
 export interface Workload {
   /** The settings that only some workloads read. */
   readonly takes?: readonly (keyof TestSettings)[]
   /** Makes the generator of all clients' requests. */
-  requests(below: Below, settings: TestSettings): () => Body
+  requests(randomInt: RandomInt, settings: TestSettings): () => Body
   /** By the type of the request. The replies to other types are only acknowledgements. */
   readonly results: Readonly<Record<string, ResultField>>
   /** How long a client waits for a reply. Default: 5 seconds. */
   timeoutMs?(settings: TestSettings): Milliseconds
   /** A request that every node gets after `init`. */
   setup?(nodes: readonly NodeId[], settings: TestSettings): Body
-  /** Makes the state of a client that turns each generated request into its own. By default it is sent as it is. */
+  /** Creates a stateful client that may rewrite each generated request. By default requests are sent unchanged. */
   session?(): (request: Body, send: Send) => Promise<unknown>
   /** Reads everything from one node after the recovery. `sent` are the requests before it. */
-  finalRead?(send: Send, sent: readonly Sent[]): Promise<unknown>
-  /** Whether a call that got an error still tells the state, as a compare-and-set that finds another value does. */
-  isAnswer?(call: Call): boolean
+  finalRead?(send: Send, sent: readonly CompletedRequest[]): Promise<unknown>
+  /** Whether a call that got an error still reveals the state, as a compare-and-set that finds another value does. */
+  revealsState?(call: Call): boolean
   /** A kind of request that is narrower than its type. Some request of each kind must be answered. */
   kindOf?(request: Body): string
   judge(calls: readonly Call[], settings: TestSettings): Verdict

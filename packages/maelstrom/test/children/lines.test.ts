@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Lines } from '../../src/children/lines.ts'
+import { LineSplitter } from '../../src/children/lines.ts'
 
 test('lines are the same however the stream is cut, and long ones are cut once', () => {
   const pieces = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', 'c', '\n') }))
   fc.assert(
     fc.property(pieces, (stream) => {
       const seen: (readonly [string, boolean])[] = []
-      const lines = new Lines(4, (line, isCut) => seen.push([line, isCut]))
+      const lines = new LineSplitter(4, (line, isCut) => seen.push([line, isCut]))
       for (const piece of [...stream, '\n']) lines.push(piece)
       const whole = stream.join('').split('\n')
       expect(seen).toEqual(whole.map((line) => [line.slice(0, 4), line.length > 4]))

@@ -21,7 +21,7 @@ test.for([
   [`{"src":"n0","dest":"n0","body":{"a":${'['.repeat(999)}${']'.repeat(999)}}}`, /levels/],
 ] as const)('a bad line on stdout is named: case %#', async ([line, said]) => {
   const { state } = await virtualRun(short, (_, print) => print(line))
-  expect(state.mistake?.message).toMatch(said)
+  expect(state.programError?.message).toMatch(said)
 })
 
 test.for([
@@ -34,11 +34,11 @@ test.for([
     peer.on('broadcast', () => ({}))
     peer.on('read', () => reply)
   })
-  expect(state.mistake).toMatchObject({
+  expect(state.programError).toMatchObject({
     code: 'wrong-reply',
     message: expect.stringContaining(said),
   })
-  expect(state.mistake?.message).toMatch(/^n0 answered \{/)
+  expect(state.programError?.message).toMatch(/^n0 answered \{/)
 })
 
 test('a reply without in_reply_to is noted', async () => {

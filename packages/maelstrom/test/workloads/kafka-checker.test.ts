@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Call } from '../../src/workloads/calls.ts'
-import { judgeLogs } from '../../src/workloads/kafka-checker.ts'
+import { checkLogs } from '../../src/workloads/kafka-checker.ts'
 
 type Step = Pick<Call, 'request' | 'result' | 'outcome'>
 
@@ -60,5 +60,5 @@ test.for([
     const times = { invokedAt: 2 * id, endedAt: 2 * id + 1, isFinal: id === steps.length - 1 }
     return { ...step, ...times, id, client: 'c1', node: 'n0', why: undefined }
   })
-  expect(judgeLogs(calls).text).toMatch(said)
+  expect(checkLogs(calls).text).toMatch(said)
 })

@@ -53,7 +53,7 @@ describe.each(workloadNames)('%s', (workload) => {
 
   test('a right node holds under partitions, and a planted result is found', async () => {
     const { state, calls } = await runOf(workload, false, 1)
-    expect([state.mistake, judgeRun(state, calls).is]).toEqual([undefined, 'holds'])
+    expect([state.programError, judgeRun(state, calls).is]).toEqual([undefined, 'holds'])
     expect(calls.length).toBeGreaterThan(50)
     const last = calls.at(-1)!
     const changed = [...calls.slice(0, -1), { ...last, ...planted(last, calls[0]) }]
