@@ -1,4 +1,4 @@
-/** Turns the waiting changesets into a version number and a section of the changelog: `npm run release:version`. */
+/** Turns the pending changesets into a version number and a section of the changelog: `npm run release:version`. */
 import { execSync } from 'node:child_process'
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { sectionOf, withSection } from './changelog.ts'
@@ -13,7 +13,7 @@ if (changesets.length === 0) {
 }
 // This refuses a malformed changeset before any is deleted.
 sectionOf('', changesets)
-// From now on, these names are promised.
+// Records the public names, which later releases must keep.
 run('npm run surface')
 run('changeset version')
 const { version } = JSON.parse(textOf('packages/process/package.json')) as {

@@ -1,4 +1,4 @@
-/** Our server for ZooKeeper's clients, as users start it. */
+/** Our ZooKeeper-compatible server, started as users start it. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -32,7 +32,7 @@ export async function startClientPorts(): Promise<Pick<ZooKeeperStore, 'pids' | 
   const clients = new ZooKeeperClients(ports.slice(0, 3).map((port) => `127.0.0.1:${port}`))
   return {
     pids: servers.map(({ pid }) => pid),
-    open: (connections, lanes) => clients.open(connections, lanes),
+    open: (connections, callers) => clients.open(connections, callers),
     stop: async () => {
       clients.close()
       await Promise.all(servers.map((server) => server.end('SIGTERM', 10_000)))

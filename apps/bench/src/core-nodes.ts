@@ -14,7 +14,7 @@ export interface RaftCoreRow {
   readonly messagesPerEntry: number
 }
 
-interface Sent {
+interface Envelope {
   readonly from: NodeId
   readonly to: NodeId
   readonly message: Message
@@ -23,26 +23,28 @@ interface Sent {
 const value = 'v'.repeat(232)
 const ids: readonly NodeId[] = ['n1', 'n2', 'n3']
 
-/** Three nodes in one thread. Messages arrive at once, and the disks are done when all nodes are. */
+/** Three nodes in one thread. Messages arrive instantly, and disks sync once all nodes have flushed. */
 export class CoreNodes {
   readonly #nodes: ReadonlyMap<NodeId, CoreNode>
   readonly #clients: number
   readonly #sessions: number[] = []
   readonly #seqs: number[] = []
-  #queue: Sent[] = []
+  #queue: Envelope[] = []
   #replies: Message[] = []
   #messages = 0
   #request = 0
-  #drawn = 1
+  #randomState = 1
 
-  /** Each of the `clients` has one open request. */
+  /** Each of the `clients` has one request in flight. */
   constructor(clients: number) {
     this.#clients = clients
-    this.#nodes = new Map(ids.map((id) => [id, new CoreNode(id, (sent) => this.#send(sent))]))
+    this.#nodes = new Map(
+      ids.map((id) => [id, new CoreNode(id, (envelope) => this.#send(envelope))]),
+    )
     this.#leader.process.timeout('election')
     this.#settle()
     for (let client = 0; client < clients; client++) {
-      this.#leader.process.receive(`c${client}`, this.#asked({ type: 'OpenSession' }))
+      this.#leader.process.receive(`c${client}`, this.#withId({ type: 'OpenSession' }))
       this.#settle()
       this.#sessions.push(sessionIn(this.#replies[0]))
       this.#seqs.push(0)
@@ -50,10 +52,10 @@ export class CoreNodes {
     }
   }
 
-  /** Puts a number of entries under drawn keys. */
+  /** Puts a number of entries under random keys. */
   put(entries: number, keys: number): void {
     for (let left = entries; left > 0; left -= this.#clients) {
-      this.#turn(Math.min(left, this.#clients), () => `key ${this.#draw(keys)}`)
+      this.#runBatch(Math.min(left, this.#clients), () => `key ${this.#draw(keys)}`)
     }
   }
 
@@ -61,7 +63,7 @@ export class CoreNodes {
   putAll(keys: number): void {
     for (let first = 0; first < keys; first += this.#clients) {
       let key = first
-      this.#turn(Math.min(keys - first, this.#clients), () => `key ${key++}`)
+      this.#runBatch(Math.min(keys - first, this.#clients), () => `key ${key++}`)
     }
   }
 
@@ -79,14 +81,14 @@ export class CoreNodes {
     return this.#nodes.get('n1') as CoreNode
   }
 
-  #turn(requests: number, keyOf: () => string): void {
+  #runBatch(requests: number, keyOf: () => string): void {
     for (let client = 0; client < requests; client++) {
       const seq = (this.#seqs[client] = (this.#seqs[client] ?? 0) + 1)
       const session = { client: this.#sessions[client], seq, received: seq - 1 }
       const op = { type: 'put', key: keyOf(), value }
       this.#leader.process.receive(
         `c${client}`,
-        this.#asked({ type: 'ClientRequest', session, op }),
+        this.#withId({ type: 'ClientRequest', session, op }),
       )
     }
     this.#settle()
@@ -94,11 +96,11 @@ export class CoreNodes {
     this.#replies = []
   }
 
-  #asked<Request extends Message>(request: Request): Request & { readonly id: number } {
+  #withId<Request extends Message>(request: Request): Request & { readonly id: number } {
     return { ...request, id: ++this.#request }
   }
 
-  /** Lets the nodes react until nothing is left to react to. */
+  /** Runs the nodes until they are quiescent. */
   #settle(): void {
     for (;;) {
       for (const node of this.#nodes.values()) node.flush()
@@ -110,35 +112,35 @@ export class CoreNodes {
     }
   }
 
-  #send(sent: Sent): void {
-    if (!this.#nodes.has(sent.to)) {
-      this.#replies.push(sent.message)
+  #send(envelope: Envelope): void {
+    if (!this.#nodes.has(envelope.to)) {
+      this.#replies.push(envelope.message)
       return
     }
     this.#messages++
-    this.#queue.push(sent)
+    this.#queue.push(envelope)
   }
 
   /** A linear congruential generator, so that every run has the same keys. */
   #draw(below: number): number {
-    this.#drawn = (Math.imul(this.#drawn, 1664525) + 1013904223) >>> 0
-    return Math.floor((this.#drawn / 2 ** 32) * below)
+    this.#randomState = (Math.imul(this.#randomState, 1664525) + 1013904223) >>> 0
+    return Math.floor((this.#randomState / 2 ** 32) * below)
   }
 }
 
 /** One node with a disk that only counts. */
 class CoreNode {
   readonly process: Process
-  readonly #send: (sent: Sent) => void
+  readonly #send: (envelope: Envelope) => void
   readonly #id: NodeId
   #position = 0
   #synced = 0
-  #held: Sent[] = []
+  #held: Envelope[] = []
 
-  constructor(id: NodeId, send: (sent: Sent) => void) {
+  constructor(id: NodeId, send: (envelope: Envelope) => void) {
     this.#id = id
     this.#send = send
-    // Everything that arrives together is here already, and no timer could bring more.
+    // No lingering: each batch arrives whole, and timers never fire here.
     this.process = replicatedStore({ nodes: ids, lingerMs: 0 })(this.#context())
     this.process.start({ snapshot: undefined, first: 1, entries: [] })
   }
@@ -153,7 +155,7 @@ class CoreNode {
     this.#synced = this.#position
     const held = this.#held
     this.#held = []
-    for (const sent of held) this.#send(sent)
+    for (const envelope of held) this.#send(envelope)
     this.process.synced?.(this.#synced)
     this.flush()
   }
@@ -168,9 +170,9 @@ class CoreNode {
       random: () => 0.5,
       send: (to, message) => this.#send({ from, to, message }),
       sendOnceSynced: (to, message) => {
-        const sent = { from, to, message }
-        if (this.#synced === this.#position) this.#send(sent)
-        else this.#held.push(sent)
+        const envelope = { from, to, message }
+        if (this.#synced === this.#position) this.#send(envelope)
+        else this.#held.push(envelope)
       },
       setTimer: () => {},
       clearTimer: () => {},

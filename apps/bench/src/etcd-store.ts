@@ -1,8 +1,9 @@
 /**
- * Three members of the etcd that is installed or of `lockstep etcd`, and lanes that share HTTP/2 connections to it.
+ * A three-member cluster of the installed etcd or of `lockstep etcd`, with callers that share HTTP/2
+ * connections to it.
  *
- * The bench has its own client for the four calls that it needs. The published clients for Node
- * spend more time on a call than etcd does, so the bench would measure them.
+ * The bench has its own client for the four calls that it needs. The published clients for Node spend more
+ * time on a call than etcd does, so the bench would measure them.
  */
 import type { ClientHttp2Session } from 'node:http2'
 import { join } from 'node:path'
@@ -15,7 +16,7 @@ import {
   type TemporaryDirectory,
   temporaryDirectory,
 } from '@lockstep/servers'
-import type { Lane } from './load.ts'
+import type { Caller } from './load.ts'
 import { bytesField, fieldsOf } from './grpc.ts'
 import { call, once, opened } from './grpc-calls.ts'
 
@@ -76,7 +77,7 @@ export class EtcdStore {
     })
     const store = new EtcdStore(members, directory)
     try {
-      await store.#answering()
+      await store.#waitUntilReady()
     } catch (error) {
       await store.stop()
       throw error
@@ -84,12 +85,12 @@ export class EtcdStore {
     return store
   }
 
-  /** Opens connections to the leader, and lanes that share them. */
-  async open(connections: number, lanes: number): Promise<readonly Lane[]> {
+  /** Opens connections to the leader, and callers that share them. */
+  async open(connections: number, callers: number): Promise<readonly Caller[]> {
     const { clientUrl } = await this.#leader()
     const sessions = Array.from({ length: connections }, () => opened(clientUrl))
     this.#sessions.push(...sessions)
-    return Array.from({ length: lanes }, (_, number) => {
+    return Array.from({ length: callers }, (_, number) => {
       const session = sessions[number % connections] as ClientHttp2Session
       return {
         put: async (key: string, value: string): Promise<void> => {
@@ -104,9 +105,9 @@ export class EtcdStore {
   }
 
   /**
-   * Kills the leader, and resolves with the time until another member acknowledged a put. A put
-   * that still went to the dead leader gets no answer. So a new one is sent every few milliseconds,
-   * and the first answer counts.
+   * Kills the leader, and resolves with the time until another member acknowledged a put. A put that still
+   * went to the dead leader gets no response. So a new one is sent every few milliseconds, and the first
+   * response counts.
    */
   async failOver(): Promise<number> {
     const leader = await this.#leader()
@@ -115,10 +116,10 @@ export class EtcdStore {
     const killed = leader.process.kill()
     const began = performance.now()
     await killed
-    const took = await firstAnswer(probes, began)
+    const took = await timeToFirstPut(probes, began)
     for (const probe of probes) probe.destroy()
     leader.process = ServerProcess.launch(leader.command)
-    await this.#answering()
+    await this.#waitUntilReady()
     return took
   }
 
@@ -132,14 +133,14 @@ export class EtcdStore {
     await this.#directory.remove()
   }
 
-  /** Waits until every member answers. */
-  async #answering(): Promise<void> {
+  /** Waits until every member responds. */
+  async #waitUntilReady(): Promise<void> {
     const began = performance.now()
     for (const { clientUrl } of this.#members) {
       for (let isUp = false; !isUp; ) {
         if (performance.now() - began > startWithinMs) throw new Error('etcd did not start')
         const session = opened(clientUrl)
-        isUp = await answers(session)
+        isUp = await acceptsPut(session)
         session.destroy()
         if (!isUp) await sleep(50)
       }
@@ -158,7 +159,7 @@ export class EtcdStore {
 
 const empty = Buffer.alloc(0)
 
-async function answers(session: ClientHttp2Session): Promise<boolean> {
+async function acceptsPut(session: ClientHttp2Session): Promise<boolean> {
   const request = Buffer.concat([bytesField(1, 'probe'), bytesField(2, 'x')])
   return call(session, '/etcdserverpb.KV/Put', request).then(
     () => true,
@@ -166,18 +167,18 @@ async function answers(session: ClientHttp2Session): Promise<boolean> {
   )
 }
 
-/** Asks all members again and again. Resolves with the time from `began` to the first answer. */
-function firstAnswer(probes: readonly ClientHttp2Session[], began: number): Promise<number> {
+/** Probes all members repeatedly. Resolves with the time from `began` to the first successful response. */
+function timeToFirstPut(probes: readonly ClientHttp2Session[], began: number): Promise<number> {
   return new Promise((resolve, reject) => {
-    const asking = setInterval(() => {
+    const probing = setInterval(() => {
       if (performance.now() - began > startWithinMs) {
-        clearInterval(asking)
+        clearInterval(probing)
         reject(new Error('etcd did not come back'))
       }
       for (const probe of probes) {
-        void answers(probe).then((isAnswered) => {
-          if (!isAnswered) return
-          clearInterval(asking)
+        void acceptsPut(probe).then((isAcknowledged) => {
+          if (!isAcknowledged) return
+          clearInterval(probing)
           resolve(performance.now() - began)
         })
       }

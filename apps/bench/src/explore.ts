@@ -1,7 +1,7 @@
-/** How soon a systematic search finds a flaw, beside a swarm. Both run on one thread, in processor time. */
+/** How soon a systematic search finds a flaw, compared with a swarm. Both run on one thread, in CPU time. */
 import { explore, type Lab, swarm } from '@lockstep/sim'
 
-/** Four mistakes that Raft's rules for lost disks once had. */
+/** Four bugs that Raft's rules for lost disks once had. */
 export const lostDiskFlaws: readonly string[] = [
   'blank-vote-after-adding',
   'blank-vote-after-removing',
@@ -59,7 +59,7 @@ export async function benchExplore(
   return rows
 }
 
-/** Returns what reads the seconds of processor time since now. */
+/** Starts a stopwatch, which reads CPU seconds. */
 function stopwatch(): () => number {
   const began = process.cpuUsage()
   return () => {

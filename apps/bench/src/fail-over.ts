@@ -26,16 +26,16 @@ export async function benchFailOvers(trials: number): Promise<FailOvers> {
     const defaults = noted(await LiveStore.start(raftProgram()))
     const equal = noted(await LiveStore.start(raftProgram(), etcdsTimeouts))
     const etcd = isInstalled('etcd') ? noted(await EtcdStore.start()) : undefined
-    const [lane] = await defaults.open(1, 1)
-    const [equalLane] = await equal.open(1, 1)
-    if (lane === undefined || equalLane === undefined) throw new Error('no lane was opened')
+    const [caller] = await defaults.open(1, 1)
+    const [equalCaller] = await equal.open(1, 1)
+    if (caller === undefined || equalCaller === undefined) throw new Error('no lane was opened')
     const times = { withDefaults: [], withEtcdsTimeouts: [], etcd: [] } as Record<
       keyof FailOvers,
       number[]
     >
     for (let trial = 0; trial < trials; trial++) {
-      times.withDefaults.push(await defaults.failOver(lane))
-      times.withEtcdsTimeouts.push(await equal.failOver(equalLane))
+      times.withDefaults.push(await defaults.failOver(caller))
+      times.withEtcdsTimeouts.push(await equal.failOver(equalCaller))
       if (etcd !== undefined) times.etcd.push(await etcd.failOver())
     }
     return times

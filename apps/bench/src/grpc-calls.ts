@@ -23,7 +23,7 @@ export function opened(url: string): ClientHttp2Session {
   return session
 }
 
-/** One unary call. Resolves with the bytes of the answer. */
+/** One unary call. Resolves with the bytes of the response. */
 export function call(
   session: ClientHttp2Session,
   path: string,

@@ -1,7 +1,4 @@
-/**
- * The fields of a protobuf message by number. Varints are bigints, and fields with a length are
- * bytes.
- */
+/** The fields of a protobuf message by number. Varints are bigints, and length-delimited fields are bytes. */
 export type Fields = ReadonlyMap<number, bigint | Uint8Array>
 
 /** Frames a request for gRPC: not compressed, with its length in four bytes. */
@@ -23,7 +20,7 @@ export function numberField(field: number, value: number | bigint): Buffer {
   return Buffer.concat([varint(field << 3), varint(value)])
 }
 
-/** Reads a message of varints and fields with a length. Throws a `RangeError` for any other field. */
+/** Parses a message of varints and length-delimited fields. Throws a `RangeError` for any other field. */
 export function fieldsOf(message: Uint8Array): Fields {
   const fields = new Map<number, bigint | Uint8Array>()
   let at = 0

@@ -1,7 +1,7 @@
 /** All benches by name. A bench loads its subject and the peers only when it runs. */
 import { labNamed, labs } from '@lockstep/playground/areas'
 
-/** Measures something. Each figure is a row. */
+/** A benchmark, which returns one row per figure. */
 export type Bench = () => Promise<readonly object[]>
 
 export const benches: Readonly<Record<string, Bench>> = {
@@ -95,7 +95,7 @@ export const benches: Readonly<Record<string, Bench>> = {
       rounds: 5,
       warmUpMs: 150,
       measureMs: 550,
-      // ZooKeeper needs its whole timeout to notice a leader that stands still.
+      // ZooKeeper needs its whole timeout to notice a paused leader.
       failOvers: { crash: 5, pause: 1 },
       sameClient: [64],
     })

@@ -3,7 +3,7 @@ import { type TemporaryDirectory, temporaryDirectory } from '@lockstep/servers'
 import type { Lab } from '@lockstep/sim'
 import { nodeProgram } from '@lockstep/playground/node'
 import { Cluster, holderOf } from '@lockstep/cluster'
-import type { Lane } from './load.ts'
+import type { Caller } from './load.ts'
 
 const nodes = 3
 
@@ -11,8 +11,8 @@ const nodes = 3
 export interface LiveProgram {
   readonly lab: Lab
   readonly shapes?: ClientOptions['shapes']
-  /** Makes a lane over a connection. */
-  laneOf(port: LiveClient, ids: readonly string[]): Lane
+  /** Creates a caller over a connection. */
+  callerOf(port: LiveClient, ids: readonly string[]): Caller
 }
 
 /** Three nodes as OS processes with synced logs, and clients for them. */
@@ -46,37 +46,34 @@ export class LiveStore {
     return new LiveStore(program, cluster, directory)
   }
 
-  /** Opens connections, and lanes that share them. */
-  async open(connections: number, lanes: number): Promise<readonly Lane[]> {
+  /** Opens connections, and callers that share them. */
+  async open(connections: number, callers: number): Promise<readonly Caller[]> {
     const ports = Array.from({ length: connections }, () => this.#connect())
-    const opened: Lane[] = []
-    for (let number = 0; number < lanes; number++) {
+    const opened: Caller[] = []
+    for (let number = 0; number < callers; number++) {
       const port = ports[number % connections] as LiveClient
-      const lane = this.#program.laneOf(port, this.#cluster.nodes)
-      await lane.put('lane', String(number))
-      opened.push(lane)
+      const caller = this.#program.callerOf(port, this.#cluster.nodes)
+      await caller.put('lane', String(number))
+      opened.push(caller)
     }
     return opened
   }
 
-  /**
-   * Kills the leader, or lets it stand still. Resolves with the time until the next put of a lane is
-   * acknowledged.
-   */
-  async failOver(lane: Pick<Lane, 'put'>, how: 'crash' | 'pause' = 'crash'): Promise<number> {
+  /** Kills or pauses the leader. Resolves with the time until a caller's next put is acknowledged. */
+  async failOver(caller: Pick<Caller, 'put'>, how: 'crash' | 'pause' = 'crash'): Promise<number> {
     const leader = await holderOf(this.#cluster, this.#program.lab, 'leader')
     if (leader === undefined) {
       // A busy machine has caused an election. A put ends when it is over.
-      await lane.put('before', how)
-      return this.failOver(lane, how)
+      await caller.put('before', how)
+      return this.failOver(caller, how)
     }
     const began = performance.now()
     await this.#cluster.apply({ do: how, node: leader })
-    await lane.put('after', how)
+    await caller.put('after', how)
     const took = performance.now() - began
     await this.#cluster.apply({ do: how === 'crash' ? 'restart' : 'resume', node: leader })
     for (const connection of this.#connections) connection.setNodes(this.#cluster.urls)
-    await lane.put('after', leader)
+    await caller.put('after', leader)
     return took
   }
 

@@ -1,14 +1,14 @@
-/** One caller of a replicated store. It has one operation under way at a time. */
-export interface Lane {
+/** A closed-loop client of a replicated store, with one operation in flight at a time. */
+export interface Caller {
   /** Resolves when the write is acknowledged, and rejects if that is unknown. */
   put(key: string, value: string): Promise<void>
-  /** The usual read of the store. */
+  /** A read at the store's default consistency. */
   get(key: string): Promise<void>
-  /** Adds a node whose name begins with the key. Only a tree has this. */
+  /** Creates a sequential znode with the key as its prefix. Only ZooKeeper-like stores have this. */
   create?(key: string, value: string): Promise<void>
 }
 
-export type Operation = keyof Lane
+export type Operation = keyof Caller
 
 /** How long a load runs. */
 export interface Span {
@@ -16,7 +16,7 @@ export interface Span {
   readonly measureMs: number
 }
 
-export interface Measured {
+export interface Measurement {
   readonly perSecond: number
   readonly p50Ms: number
   readonly p99Ms: number
@@ -25,32 +25,31 @@ export interface Measured {
 const value = 'v'.repeat(256)
 
 /** Writes every key once, so that later writes overwrite a key and reads find one. */
-export async function fill(lanes: readonly Lane[], keys: number): Promise<void> {
+export async function fill(callers: readonly Caller[], keys: number): Promise<void> {
   let next = 0
-  const work = async (lane: Lane): Promise<void> => {
-    while (next < keys) await lane.put(keyAt(next++), value)
+  const work = async (caller: Caller): Promise<void> => {
+    while (next < keys) await caller.put(keyAt(next++), value)
   }
-  await Promise.all(lanes.map(work))
+  await Promise.all(callers.map(work))
 }
 
-/** Is called when the measured time begins, and when it ends. */
-export interface Edges {
+/** Callbacks for the start and end of the measurement window. */
+export interface WindowHooks {
   begins(): void
   ends(): void
 }
 
 /**
- * Runs a closed loop in every lane, and counts the operations that end within the measured time,
- * whenever they began. To leave out those that began earlier would cost a slow store more than a quick
- * one.
+ * Runs a closed loop for every caller, and counts the operations that end within the measured time, whenever
+ * they began. Excluding those that began earlier would cost a slow store more than a fast one.
  */
 export async function measure(
-  lanes: readonly Lane[],
+  callers: readonly Caller[],
   operation: Operation,
   keys: number,
   { warmUpMs, measureMs }: Span,
-  edges: Edges,
-): Promise<Measured> {
+  hooks: WindowHooks,
+): Promise<Measurement> {
   const latencies: number[] = []
   const from = performance.now() + warmUpMs
   const until = from + measureMs
@@ -59,11 +58,11 @@ export async function measure(
     new Promise((resolve) => {
       timers.push(setTimeout(() => resolve(reached()), atMs))
     })
-  const begun = edge(warmUpMs, () => edges.begins())
-  const over = edge(warmUpMs + measureMs, () => edges.ends())
+  const begun = edge(warmUpMs, () => hooks.begins())
+  const over = edge(warmUpMs + measureMs, () => hooks.ends())
   let next = 0
-  const loop = async (lane: Lane): Promise<void> => {
-    const operate = lane[operation]?.bind(lane)
+  const loop = async (caller: Caller): Promise<void> => {
+    const operate = caller[operation]?.bind(caller)
     if (operate === undefined) throw new Error(`this store has no ${operation}`)
     for (let began = performance.now(); began < until; ) {
       // A fixed stride through the keys spreads them out, and is the same for every store.
@@ -75,7 +74,7 @@ export async function measure(
     }
   }
   try {
-    await Promise.all([begun, over, ...lanes.map(loop)])
+    await Promise.all([begun, over, ...callers.map(loop)])
   } finally {
     for (const timer of timers) clearTimeout(timer)
   }

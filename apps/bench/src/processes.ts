@@ -4,8 +4,8 @@ import { availableParallelism } from 'node:os'
 /** Linux counts processor time in ticks of a hundredth of a second. */
 const tickUs = 10_000
 
-/** Processor time up to now, in microseconds. */
-export interface Spent {
+/** Cumulative CPU time, in microseconds. */
+export interface CpuTimes {
   /** The time of this process and the named ones. */
   readonly own: number
   /** The time of all processes of the machine. */
@@ -14,20 +14,20 @@ export interface Spent {
 }
 
 /** Reads the processor time of the machine, of this process, and of some others. */
-export function spentBy(pids: readonly number[]): Spent {
+export function cpuTimesOf(pids: readonly number[]): CpuTimes {
   const { user, system } = process.cpuUsage()
-  const own = pids.reduce((sum, pid) => sum + spentByProcess(pid), user + system)
-  return { own, all: spentByAll(), at: performance.now() * 1000 }
+  const own = pids.reduce((sum, pid) => sum + cpuTimeOfProcess(pid), user + system)
+  return { own, all: cpuTimeOfMachine(), at: performance.now() * 1000 }
 }
 
 /** The processor time of this process, of the named ones and of their children, in microseconds. */
-export function spentByFamilies(pids: readonly number[]): number {
+export function cpuTimeOfTrees(pids: readonly number[]): number {
   const { user, system } = process.cpuUsage()
-  return pids.reduce((sum, pid) => sum + spentByFamily(pid), user + system)
+  return pids.reduce((sum, pid) => sum + cpuTimeOfTree(pid), user + system)
 }
 
 /** The time of children that have ended is in the fields 16 and 17 of their parent's `stat`. */
-function spentByFamily(pid: number): number {
+function cpuTimeOfTree(pid: number): number {
   try {
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
     const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
@@ -36,7 +36,7 @@ function spentByFamily(pid: number): number {
       .split(' ')
       .slice(11, 15)
     const own = ticks.reduce((sum, one) => sum + Number(one) * tickUs, 0)
-    return children.reduce((sum, child) => sum + spentByFamily(Number(child)), own)
+    return children.reduce((sum, child) => sum + cpuTimeOfTree(Number(child)), own)
   } catch {
     // A child has ended just now.
     return 0
@@ -44,13 +44,13 @@ function spentByFamily(pid: number): number {
 }
 
 /** How many processors other processes used between two readings. */
-export function foreignCores(before: Spent, after: Spent): number {
+export function foreignCores(before: CpuTimes, after: CpuTimes): number {
   const foreign = after.all - before.all - (after.own - before.own)
   const cores = foreign / (after.at - before.at)
   return Math.round(Math.min(availableParallelism(), Math.max(0, cores)) * 100) / 100
 }
 
-/** Resident memory of a process, by Linux: that of now, or with `VmHWM` the most since its start. */
+/** A process's resident memory on Linux: current, or the peak with `VmHWM`. */
 export function residentMegabytes(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8')
   const [, kilobytes] = new RegExp(`${field}:\\s+(\\d+)`).exec(status) ?? []
@@ -58,7 +58,7 @@ export function residentMegabytes(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS
 }
 
 /** Processor time of a process, in user and in kernel mode (proc(5), fields 14 and 15 of `stat`). */
-function spentByProcess(pid: number): number {
+function cpuTimeOfProcess(pid: number): number {
   const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
   // The second field, the name, may hold spaces; it ends with the last bracket.
   const behindName = line.slice(line.lastIndexOf(')') + 2).split(' ')
@@ -66,7 +66,7 @@ function spentByProcess(pid: number): number {
 }
 
 /** The busy time of all processors: all of the first line, except idle time and waiting for a disk. */
-function spentByAll(): number {
+function cpuTimeOfMachine(): number {
   const [first = ''] = readFileSync('/proc/stat', 'utf8').split('\n')
   const ticks = first.trim().split(/\s+/).slice(1, 9).map(Number)
   const [, , , idle = 0, ioWait = 0] = ticks

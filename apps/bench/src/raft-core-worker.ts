@@ -1,5 +1,5 @@
 /** One thread of the core's bench. It measures the load that it is given, and reports the figures. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { type CoreLoad, measured } from './raft-core.ts'
+import { type CoreLoad, measureLoad } from './raft-core.ts'
 
-parentPort?.postMessage(measured(workerData as CoreLoad))
+parentPort?.postMessage(measureLoad(workerData as CoreLoad))

@@ -1,7 +1,6 @@
 /**
- * Measures the protocol alone: three nodes in one thread, from a client's request to its answer,
- * without sockets, disks or a simulator. The unit is processor time, so other work on the machine
- * matters little.
+ * Measures the protocol alone: three nodes in one thread, from a client's request to its response, without
+ * sockets, disks or a simulator. The unit is processor time, so other work on the machine matters little.
  */
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
@@ -41,12 +40,12 @@ export async function benchRaftCore(options: RaftCoreOptions): Promise<readonly 
     { of: 'run', entries },
   ]
   const rows: RaftCoreRow[] = []
-  for (const load of loads) rows.push(...(await measuredApart(load)))
+  for (const load of loads) rows.push(...(await measureInWorker(load)))
   return rows
 }
 
-/** Measures one load, after its code is compiled and its nodes keep as much as they ever will. */
-export function measured(load: CoreLoad): readonly RaftCoreRow[] {
+/** Measures one load, after JIT warm-up, with the nodes' memory in steady state. */
+export function measureLoad(load: CoreLoad): readonly RaftCoreRow[] {
   const { entries } = load
   const nodes = new CoreNodes(load.of === 'batch' ? load.batch : batchOfKeys)
   const name = `batches of ${load.of === 'batch' ? load.batch : batchOfKeys}`
@@ -63,7 +62,7 @@ export function measured(load: CoreLoad): readonly RaftCoreRow[] {
   )
 }
 
-async function measuredApart(load: CoreLoad): Promise<readonly RaftCoreRow[]> {
+async function measureInWorker(load: CoreLoad): Promise<readonly RaftCoreRow[]> {
   const worker = new Worker(new URL('./raft-core-worker.ts', import.meta.url), {
     workerData: load,
     execArgv: ['--conditions=@lockstep/source'],

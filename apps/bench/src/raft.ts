@@ -3,7 +3,7 @@ import { median } from './rounds.ts'
 import {
   benchLoads,
   compared,
-  type Compared,
+  type Comparison,
   type LoadsOptions,
   rowsOf,
   type StoreRow,
@@ -41,7 +41,7 @@ export async function benchRaft(options: RaftBenchOptions): Promise<readonly Sto
 }
 
 /** Compares `lockstep etcd` with etcd, through the same client. */
-async function benchGateway(options: RaftBenchOptions): Promise<readonly Compared[]> {
+async function benchGateway(options: RaftBenchOptions): Promise<readonly Comparison[]> {
   const loads = { ...options, outstanding: [options.gatewayOutstanding] }
   const rows = await benchLoads('gateway', 'etcd', loads, { shapes: ['pipelined'], growing: [] })
   return rows.map((row) => ({ ...row, figure: `gateway: ${row.figure}` }))

@@ -1,4 +1,4 @@
-/** One way to do some work. */
+/** One implementation of a workload. */
 export interface Contender {
   readonly name: string
   /** Does the work a number of times, and returns the last result. */
@@ -11,8 +11,8 @@ export interface RoundOptions {
   readonly roundMs: number
 }
 
-/** What one contender spent in one round. */
-export interface Spent {
+/** The timing of one contender in one round. */
+export interface Timing {
   readonly times: number
   readonly processorMs: number
   readonly wallMs: number
@@ -22,10 +22,10 @@ export interface Spent {
 export async function inRounds(
   contenders: readonly Contender[],
   options: RoundOptions,
-): Promise<readonly (readonly Spent[])[]> {
+): Promise<readonly (readonly Timing[])[]> {
   const times: number[] = []
   for (const contender of contenders) times.push(await timesFor(contender, options.roundMs))
-  const spent: Spent[][] = contenders.map(() => [])
+  const spent: Timing[][] = contenders.map(() => [])
   for (let round = 0; round < options.rounds; round += 1) {
     for (let turn = 0; turn < contenders.length; turn += 1) {
       const at = (round + turn) % contenders.length
@@ -55,13 +55,10 @@ export function medianRatio(ours: readonly number[], theirs: readonly number[]):
   return median(theirs.map((their, round) => (ours[round] ?? Number.NaN) / their))
 }
 
-/**
- * How many rounds' time the contenders work before the first round, so that the compiler has
- * finished.
- */
+/** The length of the JIT warm-up, in rounds. */
 const warmUpRounds = 8
 
-/** How often a warm contender does its work in that time. */
+/** Warms a contender up, and returns how many iterations it runs in `ms`. */
 async function timesFor(contender: Contender, ms: number): Promise<number> {
   let times = 1
   for (;;) {
@@ -71,7 +68,7 @@ async function timesFor(contender: Contender, ms: number): Promise<number> {
   }
 }
 
-async function timed(contender: Contender, times: number): Promise<Spent> {
+async function timed(contender: Contender, times: number): Promise<Timing> {
   const start = performance.now()
   const before = process.cpuUsage()
   await contender.run(times)

@@ -1,16 +1,16 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import type { Measured, Operation, Span } from './load.ts'
+import type { Measurement, Operation, Span } from './load.ts'
 import type { StoreName } from './stores.ts'
 
 /** The options of a side. */
 export interface SideOptions {
   readonly of: StoreName
-  /** The most operations under way. */
-  readonly lanes: number
-  /** The most operations under way that each have a connection of their own. */
-  readonly ownLanes: number
+  /** The maximum number of operations in flight. */
+  readonly callers: number
+  /** The same maximum with one connection per operation. */
+  readonly ownCallers: number
   /** How many connections share the operations when they are pipelined. */
   readonly connections: number
   readonly keys: number
@@ -28,25 +28,27 @@ export interface Load {
 }
 
 /** The figures of a load from one round. */
-export interface Round extends Measured {
+export interface Round extends Measurement {
   /** Processor time per operation, of all nodes and the client together. */
   readonly cpuUs: number
   /** How many cores other processes used meanwhile. */
   readonly foreign: number
 }
 
-/** A question to the process of a side, after its options. */
-export type Asked = { readonly do: 'measure'; readonly load: Load } | { readonly do: 'memory' }
+/** A request to a side's process, sent after its options. */
+export type SideRequest =
+  | { readonly do: 'measure'; readonly load: Load }
+  | { readonly do: 'memory' }
 
-/** An answer from that process. */
-export type Answer =
+/** A response from that process. */
+export type SideResponse =
   | { readonly is: 'listening' }
   | { readonly is: 'ready'; readonly pids: readonly number[] }
   | { readonly is: 'round'; readonly round: Round }
   | { readonly is: 'memory'; readonly megabytes: readonly number[] }
   | { readonly is: 'failed'; readonly text: string }
 
-type AnswerThat<Is extends Answer['is']> = Extract<Answer, { readonly is: Is }>
+type ResponseOf<Is extends SideResponse['is']> = Extract<SideResponse, { readonly is: Is }>
 
 /**
  * A store with its clients, in a process of its own. In one process the clients of two stores would
@@ -70,48 +72,51 @@ export class Side {
       execArgv: ['--conditions=@lockstep/source'],
     })
     const ended = endOf(child)
-    // Everybody who waits for an answer gets this error.
+    // Every pending request rejects with this error.
     ended.catch(() => undefined)
     try {
-      await answered(child, ended, 'listening')
-      const ready = answered(child, ended, 'ready')
+      await nextResponse(child, ended, 'listening')
+      const ready = nextResponse(child, ended, 'ready')
       child.send(options)
       return new Side(child, ended, (await ready).pids)
     } catch (error) {
-      await stopped(child)
+      await stopChild(child)
       throw error
     }
   }
 
   async measure(load: Load): Promise<Round> {
-    return (await this.#ask({ do: 'measure', load }, 'round')).round
+    return (await this.#request({ do: 'measure', load }, 'round')).round
   }
 
   /** Resident memory of the nodes. */
   async memory(): Promise<readonly number[]> {
-    return (await this.#ask({ do: 'memory' }, 'memory')).megabytes
+    return (await this.#request({ do: 'memory' }, 'memory')).megabytes
   }
 
   async stop(): Promise<void> {
-    await stopped(this.#child)
+    await stopChild(this.#child)
   }
 
-  async #ask<Is extends Answer['is']>(asked: Asked, is: Is): Promise<AnswerThat<Is>> {
-    const answer = answered(this.#child, this.#ended, is)
-    this.#child.send(asked)
-    return await answer
+  async #request<Is extends SideResponse['is']>(
+    request: SideRequest,
+    is: Is,
+  ): Promise<ResponseOf<Is>> {
+    const reply = nextResponse(this.#child, this.#ended, is)
+    this.#child.send(request)
+    return await reply
   }
 }
 
-async function answered<Is extends Answer['is']>(
+async function nextResponse<Is extends SideResponse['is']>(
   child: ChildProcess,
   ended: Promise<never>,
   is: Is,
-): Promise<AnswerThat<Is>> {
-  const [answer] = (await Promise.race([once(child, 'message'), ended])) as [Answer]
-  if (answer.is === 'failed') throw new Error(answer.text)
-  if (answer.is !== is) throw new Error(`a side of the bench said '${answer.is}', not '${is}'`)
-  return answer as AnswerThat<Is>
+): Promise<ResponseOf<Is>> {
+  const [reply] = (await Promise.race([once(child, 'message'), ended])) as [SideResponse]
+  if (reply.is === 'failed') throw new Error(reply.text)
+  if (reply.is !== is) throw new Error(`a side of the bench said '${reply.is}', not '${is}'`)
+  return reply as ResponseOf<Is>
 }
 
 async function endOf(child: ChildProcess): Promise<never> {
@@ -120,7 +125,7 @@ async function endOf(child: ChildProcess): Promise<never> {
 }
 
 /** The process stops its store when its channel closes. */
-async function stopped(child: ChildProcess): Promise<void> {
+async function stopChild(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const exited = once(child, 'exit')
   if (child.connected) child.disconnect()

@@ -8,7 +8,7 @@ export interface SimulatorRow {
   readonly messagesPerOperation: number
   readonly milliseconds: number
   readonly stepsPerSecond: number
-  /** The speed beside that of the run with all parts. */
+  /** The speed relative to that of the run with all parts. */
   readonly ratio: number
 }
 
@@ -25,9 +25,8 @@ const variants: Readonly<Record<string, ExecutionOptions>> = {
 const rounds = 5
 
 /**
- * Runs five nodes of a lab under the load of sixteen clients, without faults. It times only the
- * steps, and neither drawing the work nor judging it. The best of five rounds counts; the variants
- * take turns.
+ * Runs five nodes of a lab under the load of sixteen clients, without faults. It times only the steps, and
+ * neither generating the workload nor checking it. The best of five rounds counts; the variants take turns.
  */
 export async function benchSimulator(lab: Lab): Promise<readonly SimulatorRow[]> {
   const scenario: Scenario = {

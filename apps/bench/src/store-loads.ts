@@ -5,7 +5,7 @@ import { type Load, type Round, Side } from './side.ts'
 import type { StoreName } from './stores.ts'
 
 /** One figure of two stores from the same run. */
-export interface Compared {
+export interface Comparison {
   readonly figure: string
   /** How many connections the operations used. */
   readonly connections: number | ''
@@ -20,7 +20,7 @@ export interface Compared {
 }
 
 /** A single figure of both sides. */
-export function compared(figure: string, ours: number, theirs: number | undefined): Compared {
+export function compared(figure: string, ours: number, theirs: number | undefined): Comparison {
   const ratio = theirs === undefined ? undefined : ours / theirs
   return { figure, connections: '', outstanding: '', ours, theirs, ratio, foreign: '' }
 }
@@ -40,17 +40,17 @@ export interface LoadsOptions extends Span {
 
 /** What differs between the benches. */
 interface Plan {
-  /** How more than one operation is under way. */
+  /** The connection modes for more than one operation in flight. */
   readonly shapes: readonly Load['shape'][]
-  /** Operations that make the store grow. They come after the memory, so both sides then hold the same. */
+  /** Operations that make the store grow. They run after memory is measured, so both sides then hold the same. */
   readonly growing: readonly Operation[]
 }
 
-type Measuring = Omit<Load, 'others'>
+type LoadSpec = Omit<Load, 'others'>
 
 /** The rounds of one load, for each side. */
 interface Outcome {
-  readonly load: Measuring
+  readonly load: LoadSpec
   readonly ours: Round[]
   readonly theirs: Round[]
 }
@@ -64,11 +64,11 @@ export async function benchLoads(
   theirs: StoreName & ServerKind,
   options: LoadsOptions,
   { shapes, growing }: Plan = { shapes: ['pipelined', 'own'], growing: [] },
-): Promise<readonly Compared[]> {
+): Promise<readonly Comparison[]> {
   const { outstanding: depths, connections, keys, warmUpMs, measureMs } = options
   const of = {
-    lanes: Math.max(...depths),
-    ownLanes: shapes.includes('own') ? Math.max(...depths) : 1,
+    callers: Math.max(...depths),
+    ownCallers: shapes.includes('own') ? Math.max(...depths) : 1,
     connections,
     keys,
     span: { warmUpMs, measureMs },
@@ -76,7 +76,7 @@ export async function benchLoads(
   const sides = [await Side.start({ of: ours, ...of })]
   try {
     if (isInstalled(theirs)) sides.push(await Side.start({ of: theirs, ...of }))
-    const compare = async (operations: readonly Operation[]): Promise<readonly Compared[]> => {
+    const compare = async (operations: readonly Operation[]): Promise<readonly Comparison[]> => {
       const outcomes = loadsOf(operations, depths, shapes).map(
         (load): Outcome => ({ load, ours: [], theirs: [] }),
       )
@@ -96,9 +96,9 @@ function loadsOf(
   operations: readonly Operation[],
   depths: readonly number[],
   shapes: Plan['shapes'],
-): readonly Measuring[] {
+): readonly LoadSpec[] {
   return operations.flatMap((operation) =>
-    depths.flatMap((outstanding): readonly Measuring[] => {
+    depths.flatMap((outstanding): readonly LoadSpec[] => {
       const own = { shape: 'own', operation, outstanding } as const
       // Both shapes are the same for one operation at a time.
       return outstanding === 1 ? [own] : shapes.map((shape) => ({ shape, operation, outstanding }))
@@ -121,11 +121,14 @@ async function measureOnce(
   }
 }
 
-function comparisonsOf({ load, ours, theirs }: Outcome, connections: number): readonly Compared[] {
+function comparisonsOf(
+  { load, ours, theirs }: Outcome,
+  connections: number,
+): readonly Comparison[] {
   const { shape, operation, outstanding } = load
   const rounds = [...ours, ...theirs]
   const foreign = rounds.reduce((sum, round) => sum + round.foreign, 0) / rounds.length
-  const figure = (name: string, of: (round: Round) => number): Compared => {
+  const figure = (name: string, of: (round: Round) => number): Comparison => {
     const [own, other] = [ours.map(of), theirs.map(of)]
     return {
       figure: name,
@@ -145,7 +148,7 @@ function comparisonsOf({ load, ours, theirs }: Outcome, connections: number): re
   ]
 }
 
-function memoryOf([ours = [], theirs = []]: readonly (readonly number[])[]): readonly Compared[] {
+function memoryOf([ours = [], theirs = []]: readonly (readonly number[])[]): readonly Comparison[] {
   const largestFirst = (memory: readonly number[]): number[] => memory.toSorted((a, b) => b - a)
   const others = largestFirst(theirs)
   return largestFirst(ours).map((own, index) => {
@@ -154,9 +157,9 @@ function memoryOf([ours = [], theirs = []]: readonly (readonly number[])[]): rea
   })
 }
 
-/** A comparison as people read it. The column of the other store has its name. */
+/** A printable comparison. The column of the other store has its name. */
 export type StoreRow<Other extends string> = {
-  readonly [Column in 'ours' | 'theirs' | keyof Compared as Column extends 'ours'
+  readonly [Column in 'ours' | 'theirs' | keyof Comparison as Column extends 'ours'
     ? 'lockstep'
     : Column extends 'theirs'
       ? Other
@@ -165,7 +168,7 @@ export type StoreRow<Other extends string> = {
 
 /** Rounds the figures. What the machine does not have stays empty. */
 export function rowsOf<Other extends StoreName>(
-  comparisons: readonly Compared[],
+  comparisons: readonly Comparison[],
   other: Other,
 ): readonly StoreRow<Other>[] {
   const shown = (value: number | '' | undefined): number | '' =>

@@ -6,7 +6,7 @@ import { orThrow, TreeClient, treeShapes } from '@lockstep/zab'
 import { startClientPorts } from './client-port.ts'
 import { EtcdStore } from './etcd-store.ts'
 import { type LiveProgram, LiveStore } from './live-store.ts'
-import type { Lane } from './load.ts'
+import type { Caller } from './load.ts'
 import { ZooKeeperStore } from './zookeeper-store.ts'
 
 const timeoutMs = 60_000
@@ -15,7 +15,7 @@ const timeoutMs = 60_000
 export const raftProgram = (): LiveProgram => ({
   lab: labNamed('raft'),
   shapes: storeShapes,
-  laneOf: (port, nodes) => {
+  callerOf: (port, nodes) => {
     const client = new StoreClient(port, { nodes, timeoutMs })
     return {
       put: (key, value) => client.put(key, value),
@@ -25,15 +25,15 @@ export const raftProgram = (): LiveProgram => ({
 })
 
 /**
- * The tree of ZAB, used as ZooKeeper is: each connection is one session at one server, and that server
- * answers reads from its own state.
+ * The tree of ZAB, used as ZooKeeper is: each connection is one session at one server, and that server serves
+ * reads from its own state.
  */
 export function treeProgram(): LiveProgram {
   const sessions = new Map<Port, TreeClient>()
   return {
     lab: labNamed('zk'),
     shapes: treeShapes,
-    laneOf: (port, nodes) => {
+    callerOf: (port, nodes) => {
       const options = {
         nodes: [inTurn(nodes, sessions.size)],
         timeoutMs,
@@ -41,12 +41,12 @@ export function treeProgram(): LiveProgram {
       }
       const client = sessions.get(port) ?? new TreeClient(port, options)
       sessions.set(port, client)
-      return laneOfTree(client)
+      return callerOfTree(client)
     },
   }
 }
 
-function laneOfTree(client: TreeClient): Lane {
+function callerOfTree(client: TreeClient): Caller {
   return {
     async put(key, value) {
       for (;;) {
@@ -66,14 +66,14 @@ function laneOfTree(client: TreeClient): Lane {
   }
 }
 
-/** Three processes of a store, and lanes to them. */
+/** A three-process store and its callers. */
 export interface Store {
   readonly pids: readonly number[]
-  open(connections: number, lanes: number): Promise<readonly Lane[]>
+  open(connections: number, callers: number): Promise<readonly Caller[]>
   stop(): Promise<void>
 }
 
-/** The stores that can be measured, ours and what people would use instead. */
+/** The stores that can be measured, ours and the alternatives. */
 export const stores = {
   raft: () => LiveStore.start(raftProgram()),
   etcd: () => EtcdStore.start(),

@@ -16,8 +16,8 @@ export interface SwarmBenchOptions {
 }
 
 /**
- * Times whole swarms in processor time: drawing each run, its faults, its invariants and its judges. Every
- * round runs the same seeds, after one round that warms the code. The median counts.
+ * Times whole swarms in processor time: generating each run, its faults, its invariants and its checkers.
+ * Every round runs the same seeds, after one round that warms the code. The median counts.
  *
  * @throws {Error} if a run violates, because the swarm then ends early.
  */

@@ -3,7 +3,7 @@ import { LiveStore } from './live-store.ts'
 import { median } from './rounds.ts'
 import {
   benchLoads,
-  type Compared,
+  type Comparison,
   compared,
   type LoadsOptions,
   rowsOf,
@@ -14,7 +14,7 @@ import { benchStarts } from './zookeeper-start.ts'
 import { ZooKeeperStore } from './zookeeper-store.ts'
 
 export interface ZabBenchOptions extends LoadsOptions {
-  /** How often the leader is killed, and how often it stands still. */
+  /** How often the leader is killed, and how often it is paused. */
   readonly failOvers: { readonly crash: number; readonly pause: number }
   /** The operations in flight when both sides have ZooKeeper's client. */
   readonly sameClient: readonly number[]
@@ -57,21 +57,21 @@ export async function benchSameClient(
   )
 }
 
-async function benchFailOvers(options: ZabBenchOptions): Promise<readonly Compared[]> {
+async function benchFailOvers(options: ZabBenchOptions): Promise<readonly Comparison[]> {
   const ours = await LiveStore.start(treeProgram())
   let theirs: ZooKeeperStore | undefined
   try {
     if (isInstalled('zookeeper')) theirs = await ZooKeeperStore.start()
-    // Each server has a client, and the first answer counts.
-    const lanes = await ours.open(3, 3)
-    const puts = (key: string, value: string) => lanes.map((one) => one.put(key, value))
-    const lane = { put: (key: string, value: string) => Promise.any(puts(key, value)) }
-    const rows: Compared[] = []
+    // Each server has a client, and the first response counts.
+    const callers = await ours.open(3, 3)
+    const puts = (key: string, value: string) => callers.map((one) => one.put(key, value))
+    const caller = { put: (key: string, value: string) => Promise.any(puts(key, value)) }
+    const rows: Comparison[] = []
     for (const failure of failures) {
       const own: number[] = []
       const other: number[] = []
       for (let trial = 0; trial < options.failOvers[failure.ours]; trial++) {
-        own.push(await ours.failOver(lane, failure.ours))
+        own.push(await ours.failOver(caller, failure.ours))
         await Promise.allSettled(puts('after', 'all are back'))
         if (theirs !== undefined) other.push(await theirs.failOver(failure.theirs))
       }

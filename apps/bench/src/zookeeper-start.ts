@@ -2,10 +2,10 @@ import { freePorts, inDirectory, isInstalled, startServer } from '@lockstep/serv
 import { startZooKeeper } from '@lockstep/zab/zookeeper'
 import { launchZooKeeper } from './client-port.ts'
 import { median } from './rounds.ts'
-import { type Compared, compared } from './store-loads.ts'
+import { type Comparison, compared } from './store-loads.ts'
 import { ZooKeeperClients } from './zookeeper-store.ts'
 
-/** Starts a single server on an empty disk, and lets it live while `use` lasts. */
+/** Starts a single server on an empty disk, and runs it for the duration of `use`. */
 type Start = (use: (address: string) => Promise<void>) => Promise<void>
 
 const inProcess: Start = async (use) => {
@@ -20,7 +20,7 @@ const asCommand: Start = (use) =>
     try {
       await use(`127.0.0.1:${port}`)
     } finally {
-      // Only a process that ends by itself fills the compile cache, which the next starts use.
+      // Only a process that exits gracefully fills the compile cache, which the next starts use.
       await server.end('SIGTERM', 10_000)
     }
   })
@@ -36,7 +36,7 @@ const apache: Start = async (use) => {
 }
 
 /** Measures the time from the start of a single server to its first acknowledged write. The sides take turns. */
-export async function benchStarts(rounds: number): Promise<readonly Compared[]> {
+export async function benchStarts(rounds: number): Promise<readonly Comparison[]> {
   const starts = [inProcess, asCommand, ...(isInstalled('zookeeper') ? [apache] : [])]
   const times = starts.map((): number[] => [])
   for (let round = 0; round < rounds; round++) {
@@ -44,8 +44,8 @@ export async function benchStarts(rounds: number): Promise<readonly Compared[]> 
       const began = performance.now()
       await start(async (address) => {
         const clients = new ZooKeeperClients([address])
-        const [lane] = await clients.open(1, 1)
-        await lane?.create?.('first', 'write')
+        const [caller] = await clients.open(1, 1)
+        await caller?.create?.('first', 'write')
         times[at]?.push(performance.now() - began)
         clients.close()
       })

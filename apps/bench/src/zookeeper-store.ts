@@ -1,9 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RunningServer, startZooKeepers, zooKeeperLeader } from '@lockstep/servers'
 import { type Client, CreateMode, createClient, Exception } from 'node-zookeeper-client'
-import type { Lane } from './load.ts'
+import type { Caller } from './load.ts'
 
-/** The pause between two attempts. By default the client waits up to a second, which is not ZooKeeper's time. */
+/**
+ * The pause between two attempts. By default the client waits up to a second, which should not count against
+ * ZooKeeper.
+ */
 const probeMs = 5
 
 /** Clients of `node-zookeeper-client`, for any servers that speak its protocol. */
@@ -15,14 +18,14 @@ export class ZooKeeperClients {
     this.#addresses = addresses
   }
 
-  /** Opens connections to the servers in turn, and lanes that share them. */
-  async open(connections: number, lanes: number): Promise<readonly Lane[]> {
+  /** Opens connections to the servers in turn, and callers that share them. */
+  async open(connections: number, callers: number): Promise<readonly Caller[]> {
     const clients: Client[] = []
     for (let number = 0; number < connections; number++) {
       clients.push(await this.connect(this.#addresses[number % this.#addresses.length] as string))
     }
-    return Array.from({ length: lanes }, (_, number) =>
-      laneOf(clients[number % connections] as Client),
+    return Array.from({ length: callers }, (_, number) =>
+      callerOf(clients[number % connections] as Client),
     )
   }
 
@@ -41,7 +44,7 @@ export class ZooKeeperClients {
   }
 }
 
-/** Three members of the ZooKeeper that is installed, and lanes that share connections to them. */
+/** Three members of the ZooKeeper that is installed, and callers that share connections to them. */
 export class ZooKeeperStore {
   readonly #members: readonly RunningServer[]
   readonly #clients: ZooKeeperClients
@@ -51,14 +54,14 @@ export class ZooKeeperStore {
     this.#clients = new ZooKeeperClients(members.map(({ url }) => url))
   }
 
-  /** The members have the timeouts of ZooKeeper's own example, and the Java of its own start script. */
+  /** The members have the timeouts of ZooKeeper's own example, and the JVM flags of its own start script. */
   static async start(): Promise<ZooKeeperStore> {
     const settings = { tickTime: '2000', initLimit: '10', syncLimit: '5', JVMFLAGS: '-Xmx1000m' }
     return new ZooKeeperStore(await startZooKeepers(3, { settings }))
   }
 
-  open(connections: number, lanes: number): Promise<readonly Lane[]> {
-    return this.#clients.open(connections, lanes)
+  open(connections: number, callers: number): Promise<readonly Caller[]> {
+    return this.#clients.open(connections, callers)
   }
 
   /** Stops the leader by a signal. Resolves with the time until another member acknowledged a write. */
@@ -66,19 +69,19 @@ export class ZooKeeperStore {
     const leader = await zooKeeperLeader(this.#members)
     if (leader === undefined) throw new Error('no ZooKeeper leads')
     const others = this.#members.filter((member) => member !== leader)
-    const lanes = await Promise.all(
-      others.map(async ({ url }) => laneOf(await this.#clients.connect(url))),
+    const callers = await Promise.all(
+      others.map(async ({ url }) => callerOf(await this.#clients.connect(url))),
     )
     const began = performance.now()
     process.kill(leader.pid, signal)
-    const writing = lanes.map(putAtLast)
+    const writing = callers.map(putWithRetry)
     await Promise.race(writing)
     const took = performance.now() - began
     if (signal === 'SIGSTOP') process.kill(leader.pid, 'SIGCONT')
     else await leader.restart()
     await Promise.all(writing)
     // The next trial begins with three members that agree on their leader.
-    await putAtLast(laneOf(await this.#clients.connect(leader.url)))
+    await putWithRetry(callerOf(await this.#clients.connect(leader.url)))
     this.#clients.close()
     return took
   }
@@ -93,17 +96,17 @@ export class ZooKeeperStore {
   }
 }
 
-async function putAtLast(lane: Lane): Promise<void> {
+async function putWithRetry(caller: Caller): Promise<void> {
   for (;;) {
     try {
-      return await lane.put('after', 'a failure')
+      return await caller.put('after', 'a failure')
     } catch {
       await sleep(probeMs)
     }
   }
 }
 
-function laneOf(client: Client): Lane {
+function callerOf(client: Client): Caller {
   const set = (path: string, value: Buffer): Promise<boolean> =>
     new Promise((resolve, reject) => {
       client.setData(path, value, -1, (error) => {

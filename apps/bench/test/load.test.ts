@@ -1,21 +1,21 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type Lane, measure } from '../src/load.ts'
+import { type Caller, measure } from '../src/load.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 /** A store whose operations take 70 ms. */
-const lane: Lane = {
+const caller: Caller = {
   put: () => new Promise((resolve) => void setTimeout(resolve, 70)),
   get: () => new Promise((resolve) => void setTimeout(resolve, 70)),
 }
 
 test('an operation counts where it ends, so a slow store loses nothing at the edges', async () => {
-  const edges: number[] = []
-  const note = (): void => void edges.push(performance.now())
+  const hooks: number[] = []
+  const note = (): void => void hooks.push(performance.now())
   const from = performance.now()
   const measuring = measure(
-    Array.from({ length: 8 }, () => lane),
+    Array.from({ length: 8 }, () => caller),
     'put',
     5,
     { warmUpMs: 100, measureMs: 200 },
@@ -23,8 +23,8 @@ test('an operation counts where it ends, so a slow store loses nothing at the ed
   )
   await vi.advanceTimersByTimeAsync(1_000)
   const { perSecond, p50Ms } = await measuring
-  // Of each lane the operations count that end after 140, 210 and 280 ms. The first one began before.
+  // Of each caller the operations count that end after 140, 210 and 280 ms. The first one began before.
   expect(perSecond).toBe((8 * 3 * 1000) / 200)
   expect(p50Ms).toBe(70)
-  expect(edges.map((at) => at - from)).toEqual([100, 300])
+  expect(hooks.map((at) => at - from)).toEqual([100, 300])
 })

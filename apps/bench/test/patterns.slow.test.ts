@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { type Contest, hold, UnequalWork } from '../src/patterns/contest.ts'
+import { type Contest, runContest, UnequalWork } from '../src/patterns/contest.ts'
 import { contests } from '../src/patterns/patterns.ts'
 
 describe('the bench of the patterns', () => {
   test.for(contests.map((contest) => [`${contest.component}: ${contest.work}`, contest] as const))(
     '%s: every package gives the same, and is timed',
     async ([, contest]) => {
-      const rows = await hold(contest, { rounds: 3, roundMs: 0.5 })
+      const rows = await runContest(contest, { rounds: 3, roundMs: 0.5 })
       expect(rows.map(({ peer }) => peer)).toEqual(contest.peers.map(({ name }) => name))
       for (const { oursNs, peerNs, ratio } of rows) {
         expect(Math.min(oursNs, peerNs)).toBeGreaterThanOrEqual(0)
@@ -30,7 +30,7 @@ describe('the bench of the patterns', () => {
       ours: counting('ours', 1),
       peers: [counting('same', 1), counting('other', 2)],
     }
-    await expect(hold(contest, { rounds: 1, roundMs: 1 })).rejects.toThrow(UnequalWork)
+    await expect(runContest(contest, { rounds: 1, roundMs: 1 })).rejects.toThrow(UnequalWork)
     expect(runs).toBe(3)
   })
 
@@ -45,7 +45,7 @@ describe('the bench of the patterns', () => {
     })
     const ours = adding('ours', 2000)
     const contest: Contest = { component: 'x', work: 'add', ours, peers: [adding('half', 1000)] }
-    const [row] = await hold(contest, { rounds: 15, roundMs: 4 })
+    const [row] = await runContest(contest, { rounds: 15, roundMs: 4 })
     expect(row?.ratio).toBeGreaterThan(1.2)
     expect(row?.ratio).toBeLessThan(3.5)
   })

@@ -21,13 +21,13 @@ import {
 } from '@lockstep/cluster'
 import { ClusterConsole } from './console.ts'
 import { wholeNumber } from './terminal/arguments.ts'
-import { type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
+import { type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
 import { counted, note, say, table } from './terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { messageOf } from '@lockstep/process/async'
 import { UsageError } from './terminal/usage.ts'
 
-interface ClusterCommandOptions extends LiveChoices {
+interface ClusterCommandOptions extends LiveFlags {
   readonly nodes: number
   readonly observers?: number
   readonly dir?: string
@@ -60,7 +60,7 @@ export function addCluster(program: Command): void {
       wholeNumber(0, 65_000),
     )
     .option('--no-gateway', 'serve no outside clients')
-  withLiveChoices(cluster)
+  withLiveFlags(cluster)
     .addHelpText('after', '\nExample:\n  lockstep cluster raft --nodes 5')
     .action(clusterCommand)
 }
@@ -81,7 +81,7 @@ async function clusterCommand(source: string, options: ClusterCommandOptions): P
   }
 }
 
-/** Runs a cluster until the person quits, or a signal comes. */
+/** Runs a cluster until the user quits or a signal arrives. */
 async function runCluster(
   lab: Lab,
   source: string,
@@ -95,7 +95,7 @@ async function runCluster(
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const secret = await readSecret(options.secretFile)
   const ending = endingSignal()
-  const watch = new Watch(options.restart === true)
+  const monitor = new NodeMonitor(options.restart === true)
   const cluster = await Cluster.start({
     program: nodeProgram(source),
     lab,
@@ -108,7 +108,7 @@ async function runCluster(
     gatewayPort: gatewayPortOf(lab, options),
     secret,
     logLevel: options.logLevel,
-    onChange: (change) => watch.onChange(change),
+    onChange: (change) => monitor.onChange(change),
   })
   const client = new ClusterClient({
     lab,
@@ -125,7 +125,7 @@ async function runCluster(
     id: `members-${process.pid}`,
     secret: secret?.text,
   })
-  watch.begin(cluster, (urls) => {
+  monitor.begin(cluster, (urls) => {
     client.setNodes(urls)
     administrator.changed()
   })
@@ -173,10 +173,10 @@ function sayAddresses(cluster: Cluster): void {
   say(`Try: ${gateway.command}`)
 }
 
-/** Waits a few seconds for the first election, so that the first table does not show a cluster in doubt. */
+/** Waits a few seconds for the first election, so that the first table does not show a leaderless cluster. */
 async function firstLeader(cluster: Cluster, lab: Lab): Promise<NodeId | undefined> {
   if (!lab.roles.includes('leader')) return undefined
-  for (let look = 0; look < 50; look++) {
+  for (let attempt = 0; attempt < 50; attempt++) {
     const leader = await holderOf(cluster, lab, 'leader')
     if (leader !== undefined) return leader
     await sleep(100)
@@ -184,8 +184,8 @@ async function firstLeader(cluster: Cluster, lab: Lab): Promise<NodeId | undefin
   return undefined
 }
 
-/** Reports what happens to the processes. With `--restart` it also starts dead nodes again. */
-class Watch {
+/** Reports node crashes, and with `--restart` restarts the nodes. */
+class NodeMonitor {
   readonly #restart: boolean
   #cluster: Cluster | undefined
   #setNodes: ((nodes: Readonly<Record<NodeId, string>>) => void) | undefined
@@ -194,7 +194,7 @@ class Watch {
     this.#restart = restart
   }
 
-  /** Hands the addresses of the nodes to `setNodes` whenever a node is up. */
+  /** Calls `setNodes` with the nodes' addresses whenever a node comes up. */
   begin(cluster: Cluster, setNodes: (nodes: Readonly<Record<NodeId, string>>) => void): void {
     this.#cluster = cluster
     this.#setNodes = setNodes
@@ -209,11 +209,11 @@ class Watch {
     const how = ended.signal ?? `exit code ${ended.code}`
     note(`${id} died (${how})${ended.said === '' ? '' : `: ${ended.said}`}`)
     if (ended.hasRefused === true) note(`${id} stays down, because a restart would not help.`)
-    else if (this.#restart) void this.#bringBack(cluster, id)
+    else if (this.#restart) void this.#restartNode(cluster, id)
     else note(`'restart ${id}' brings it back.`)
   }
 
-  async #bringBack(cluster: Cluster, id: NodeId): Promise<void> {
+  async #restartNode(cluster: Cluster, id: NodeId): Promise<void> {
     try {
       await cluster.apply({ do: 'restart', node: id })
       note(`${id} is back.`)
@@ -224,8 +224,8 @@ class Watch {
 }
 
 /**
- * Reads commands until the person quits. If commands are piped in, their end is the end of the
- * cluster. An empty input, as a service has, leaves the cluster running.
+ * Reads commands until the user quits. With piped commands, EOF stops the cluster. Empty input, as under a
+ * service manager, leaves it running.
  */
 async function prompt(console: ClusterConsole, leave: AbortSignal): Promise<void> {
   const lines = createInterface({
@@ -234,18 +234,18 @@ async function prompt(console: ClusterConsole, leave: AbortSignal): Promise<void
     prompt: '> ',
     signal: leave,
   })
-  let heard = false
+  let hasInput = false
   lines.on('SIGINT', () => process.kill(process.pid, 'SIGINT'))
   try {
     show(lines)
     for await (const line of lines) {
-      heard ||= line.trim() !== ''
+      hasInput ||= line.trim() !== ''
       const { rows, quit = false } = await console.execute(line)
       for (const row of table(rows)) say(row)
       if (quit) return
       show(lines)
     }
-    if (!heard && !leave.aborted) await once(leave, 'abort')
+    if (!hasInput && !leave.aborted) await once(leave, 'abort')
   } finally {
     lines.close()
   }

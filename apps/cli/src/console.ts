@@ -13,21 +13,21 @@ import {
 import { messageOf } from '@lockstep/process/async'
 import { clientRows } from './terminal/outside-clients.ts'
 
-/** The answer to a line at the prompt. */
-export interface Said {
+/** The response to a line typed at the prompt. */
+export interface ConsoleResponse {
   readonly rows: readonly (readonly string[])[]
-  /** Whether the person asked to leave. */
+  /** Whether the user asked to quit. */
   readonly quit?: boolean
 }
 
 interface Command {
   readonly usage: string
   readonly text: string
-  /** How many words follow the command, at least and at most. */
+  /** The minimum and maximum number of arguments. */
   readonly arity: readonly [least: number, most: number]
 }
 
-/** What can be typed at the prompt of every cluster. `A` and `B` stand for names of nodes. */
+/** The commands of every cluster. `A` and `B` stand for names of nodes. */
 const commands: Readonly<Record<string, Command>> = {
   status: { usage: 'status', text: 'shows the status of the nodes', arity: [0, 0] },
   kill: { usage: 'kill A', text: 'ends the process at once (SIGKILL)', arity: [1, 1] },
@@ -45,7 +45,7 @@ const commands: Readonly<Record<string, Command>> = {
   exit: { usage: 'exit', text: 'does the same as quit', arity: [0, 0] },
 }
 
-/** What can also be typed if nodes can join and leave. */
+/** Extra commands for labs that support membership changes. */
 const memberCommands: Readonly<Record<string, Command>> = {
   add: { usage: 'add A', text: 'starts a node and adds it to the cluster', arity: [1, 1] },
   remove: {
@@ -55,14 +55,12 @@ const memberCommands: Readonly<Record<string, Command>> = {
   },
 }
 
-/** What can also be typed if the nodes serve outside clients. */
+/** Extra commands for clusters with a gateway. */
 const gatewayCommands: Readonly<Record<string, Command>> = {
   clients: { usage: 'clients', text: 'shows the latest outside clients', arity: [0, 0] },
 }
 
 const logLinesShown = 20
-
-/** What the prompt works on. */
 export interface ClusterConsoleOptions {
   readonly cluster: Cluster
   readonly lab: Lab
@@ -70,7 +68,7 @@ export interface ClusterConsoleOptions {
   readonly administrator: Administrator
 }
 
-/** Carries out what a person types at a running cluster. A role, such as `leader`, may stand for a node's name. */
+/** Executes console commands against a running cluster. A role, such as `leader`, may stand for a node's name. */
 export class ClusterConsole {
   readonly #options: ClusterConsoleOptions
   readonly #commands: Readonly<Record<string, Command>>
@@ -85,8 +83,8 @@ export class ClusterConsole {
     }
   }
 
-  /** Does what a line says. If that fails, the answer says why; it never throws. */
-  async execute(line: string): Promise<Said> {
+  /** Executes one line. Never throws: a failure is reported in the response. */
+  async execute(line: string): Promise<ConsoleResponse> {
     const [name, ...rest] = consoleWords(line)
     if (name === undefined) return { rows: [] }
     try {
@@ -102,7 +100,7 @@ export class ClusterConsole {
     }
   }
 
-  async #command(name: string, words: readonly string[]): Promise<Said> {
+  async #command(name: string, words: readonly string[]): Promise<ConsoleResponse> {
     const { administrator, cluster } = this.#options
     const [first = ''] = words
     const verb = Object.hasOwn(administrator.verbs, name) ? administrator.verbs[name] : undefined
@@ -153,7 +151,7 @@ export class ClusterConsole {
     }
   }
 
-  /** The words, with the name of a node in place of a role. */
+  /** Resolves the roles among the arguments to node ids. */
   async #namesOf(words: readonly string[]): Promise<readonly string[]> {
     const { cluster, lab } = this.#options
     return Promise.all(
@@ -166,7 +164,7 @@ export class ClusterConsole {
     )
   }
 
-  async #logRows(id: string): Promise<Said['rows']> {
+  async #logRows(id: string): Promise<ConsoleResponse['rows']> {
     const path = this.#options.cluster.logOf(id)
     const lines = await lastLines(path, logLinesShown)
     return [...lines.map((line) => [line]), [lines.length === 0 ? `Nothing in ${path}.` : path]]
@@ -204,7 +202,7 @@ function faultOf(name: string, [first = '', second = '']: readonly string[]): Fa
   }
 }
 
-/** A hint for people who do this for the first time. */
+/** A hint on how to undo a fault. */
 function hintOf(fault: Fault): string {
   if (fault.do === 'crash' || fault.do === 'stop') return ` 'restart ${fault.node}' brings it back.`
   if (fault.do === 'pause') return ` 'resume ${fault.node}' resumes it.`

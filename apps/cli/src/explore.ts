@@ -25,7 +25,7 @@ const flagged = {
   lostDisks: 'the most lost disks of a run',
 } as const
 
-interface ExploreChoices extends Partial<Record<keyof typeof flagged, number>> {
+interface ExploreFlags extends Partial<Record<keyof typeof flagged, number>> {
   readonly bound?: Bounds
   readonly flaw?: readonly string[]
   readonly set?: Readonly<Record<string, unknown>>
@@ -68,7 +68,7 @@ function bound(text: string, before: Bounds = {}): Bounds {
   return { ...before, [name]: count(number) }
 }
 
-async function exploreCommand(source: string, choices: ExploreChoices): Promise<void> {
+async function exploreCommand(source: string, choices: ExploreFlags): Promise<void> {
   const { flaw: flaws = [] } = choices
   const lab = await loadLab(source)
   checkFlaws(lab, flaws)
@@ -94,7 +94,7 @@ async function exploreCommand(source: string, choices: ExploreChoices): Promise<
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
 
-function optionsOf(choices: ExploreChoices, began: number): ExploreOptions {
+function optionsOf(choices: ExploreFlags, began: number): ExploreOptions {
   const named = Object.entries(choices).filter(([name]) => name in flagged)
   let noteAt = began + progressEveryMs
   return {

@@ -5,7 +5,7 @@ import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
 import { port, wholeNumber } from './terminal/arguments.ts'
-import { bootstrapDelayOption, type LiveChoices, withLiveChoices } from './terminal/live-options.ts'
+import { bootstrapDelayOption, type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
 import { type Peers, peersOption } from './terminal/peers.ts'
 import { untilNodeEnds } from './terminal/refused-node.ts'
 import { type TlsFiles, tlsOf, withTlsFiles } from './terminal/tls-files.ts'
@@ -15,7 +15,7 @@ interface Address {
   readonly port: number
 }
 
-interface NodeCommandOptions extends LiveChoices, TlsFiles {
+interface NodeCommandOptions extends LiveFlags, TlsFiles {
   readonly id: NodeId
   readonly dir: string
   readonly listen?: Address
@@ -60,7 +60,7 @@ export function addNode(program: Command): void {
       'also serve outside clients there, if the lab can; they need no secret',
       address,
     )
-  withTlsFiles(withLiveChoices(node))
+  withTlsFiles(withLiveFlags(node))
     .option(
       '--metrics-port <number>',
       'serves /metrics, /health and /ready; port 0 takes any free one',

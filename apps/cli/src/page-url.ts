@@ -1,19 +1,19 @@
 /** The default port of `lockstep play`. */
 export const playPort = 8080
 
-const usualPage = `http://127.0.0.1:${playPort}/`
+const defaultPage = `http://127.0.0.1:${playPort}/`
 
-/** The address of a scenario on the page of `lockstep play`, from the fragment of its link. */
+/** The URL of a scenario on the page of `lockstep play`, from the fragment of its link. */
 export function pageUrl(fragment: string): string {
-  return `${usualPage}#${fragment}`
+  return `${defaultPage}#${fragment}`
 }
 
-/** The address of an answer to a challenge on the page of `lockstep play`, from the fragment of its link. */
+/** The URL of a solution to a challenge on the page of `lockstep play`, from the fragment of its link. */
 export function challengeUrl(id: string, fragment: string): string {
-  return `${usualPage}?challenge=${id}#${fragment}`
+  return `${defaultPage}?challenge=${id}#${fragment}`
 }
 
-/** The address of a listed experiment on the page of `lockstep play`. */
-export function experimentUrl(id: string, page = usualPage): string {
+/** The URL of a listed experiment on the page of `lockstep play`. */
+export function experimentUrl(id: string, page = defaultPage): string {
   return `${page}?experiment=${encodeURIComponent(id)}`
 }

@@ -3,8 +3,8 @@ import { Command } from 'commander'
 import { versionOf } from './version.ts'
 
 /**
- * Loads the function that adds each command. Only the called command is loaded, because loading
- * takes most of the start.
+ * Loads the function that adds each command. Only the called command is loaded, because loading dominates
+ * startup time.
  */
 const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>> = {
   play: async () => (await import('./play.ts')).addPlay,
@@ -29,7 +29,7 @@ const commands: Readonly<Record<string, () => Promise<(root: Command) => void>>>
   ...(isSource && { bench: async () => (await import('./bench.ts')).addBench }),
 }
 
-/** The command line with the command that is called, or with all of them if there is no such one. */
+/** Builds the CLI with only the invoked command, or with all of them if it is unknown. */
 export async function program(called: string | undefined): Promise<Command> {
   const root = new Command('lockstep')
     .description(
@@ -45,7 +45,7 @@ export async function program(called: string | undefined): Promise<Command> {
     })
   const one =
     called === undefined || !Object.hasOwn(commands, called) ? undefined : commands[called]
-  // The version asks git, which a command need not wait for.
+  // Finding the version runs git, which other commands need not wait for.
   if (one === undefined)
     root.version(versionOf(isSource), '-V, --version', 'print the version and the commit')
   if (called === '--version' || called === '-V') return root

@@ -6,7 +6,7 @@ import { pageUrl } from './page-url.ts'
 import { shellWord } from './terminal/shell-word.ts'
 import { UsageError } from './terminal/usage.ts'
 
-/** The ways to see a violating scenario again. */
+/** How to replay a violating scenario. */
 export interface Replay {
   readonly file: string
   readonly command: string

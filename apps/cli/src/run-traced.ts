@@ -3,7 +3,7 @@ import type { Verdict } from '@lockstep/process'
 import { tracedAreas } from '@lockstep/playground/areas'
 import { wordsIn } from '@lockstep/playground/experiments'
 import { verdictOf } from '@lockstep/playground/traced'
-import { shortfall } from './terminal/expectation.ts'
+import { mismatchOf } from './terminal/expectation.ts'
 import { experimentIdOf } from './target.ts'
 import { document, say, table } from './terminal/output.ts'
 import { experimentUrl } from './page-url.ts'
@@ -16,8 +16,8 @@ export function tracedTarget(target: string): TracedExperiment | undefined {
 }
 
 /**
- * Runs a traced experiment, prints its calls and judges them. `given` holds the options of the
- * call. Throws a `UsageError` for an option that a traced run cannot have.
+ * Runs a traced experiment, prints its calls and checks them. `given` holds the command's options. Throws a
+ * `UsageError` for an option that a traced run cannot have.
  */
 export async function runTraced(
   experiment: TracedExperiment,
@@ -32,10 +32,10 @@ export async function runTraced(
   }
   const run = await trace(experiment)
   const verdict = verdictOf(run)
-  const short = shortfall(verdict, { is: 'holds' }, new Map(), undefined)
+  const mismatch = mismatchOf(verdict, { is: 'holds' }, new Map(), undefined)
   if (json === true) document(report(experiment, run, verdict))
-  else for (const line of lines(experiment, run, verdict, short)) say(line)
-  process.exitCode = short === undefined ? exit.expected : exit.unexpected
+  else for (const line of lines(experiment, run, verdict, mismatch)) say(line)
+  process.exitCode = mismatch === undefined ? exit.expected : exit.unexpected
 }
 
 function report(experiment: TracedExperiment, run: TracedRun, verdict: Verdict): unknown {
@@ -57,7 +57,7 @@ function lines(
   { id }: TracedExperiment,
   { lines: calls }: TracedRun,
   verdict: Verdict,
-  short: string | undefined,
+  mismatch: string | undefined,
 ): string[] {
   return [
     `${wordsIn('en', [], tracedAreas).experiments[id]?.title} (${id})`,
@@ -65,7 +65,7 @@ function lines(
     ...calls.map((call) => `  ${call}`),
     '',
     ...table([
-      ['Verdict', `${verdict.is}, ${short === undefined ? 'as expected' : `but ${short}`}`],
+      ['Verdict', `${verdict.is}, ${mismatch === undefined ? 'as expected' : `but ${mismatch}`}`],
       ['', verdict.text],
       ['Link', experimentUrl(id)],
     ]),

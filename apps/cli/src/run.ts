@@ -17,7 +17,7 @@ import {
 import type { Command } from 'commander'
 import { type FirstHold, runUntil } from '@lockstep/playground/conditions'
 import { condition, repeated, seed } from './terminal/arguments.ts'
-import { type Expectation, expectationOf, shortfall } from './terminal/expectation.ts'
+import { type Expectation, expectationOf, mismatchOf } from './terminal/expectation.ts'
 import { document, note, say, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { runTraced, tracedTarget } from './run-traced.ts'
@@ -69,22 +69,22 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   if (options.trace !== undefined) await writeTrace(options.trace, result)
   const expected = expectationFor(options, scenario, experiment)
   const missed = options.until !== undefined && first === undefined
-  const unexpected = shortfall(result.verdict, expected, result.marks, experiment)
-  const short = unexpected ?? (missed ? 'the condition never held' : undefined)
+  const unexpected = mismatchOf(result.verdict, expected, result.marks, experiment)
+  const mismatch = unexpected ?? (missed ? 'the condition never held' : undefined)
   const isReplay = target.isStored && options.seed === undefined && options.flaw === undefined
   const caveat = isReplay && unexpected !== undefined ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
   if (options.json === true) {
-    document({ ...report(name, scenario, result, expected, short, until), note: caveat })
+    document({ ...report(name, scenario, result, expected, mismatch, until), note: caveat })
   } else {
-    for (const line of lines(titleOf(lab, name), scenario, result, short, until)) say(line)
+    for (const line of lines(titleOf(lab, name), scenario, result, mismatch, until)) say(line)
     if (caveat !== undefined) say(`\n${caveat}`)
   }
-  process.exitCode = short === undefined ? exit.expected : exit.unexpected
+  process.exitCode = mismatch === undefined ? exit.expected : exit.unexpected
 }
 
 /** A condition, and the first moment at which it holds. */
-interface Until {
+interface UntilResult {
   readonly condition: string
   readonly first: FirstHold | undefined
 }
@@ -141,8 +141,8 @@ function report(
   scenario: Scenario,
   result: Run,
   expected: Expectation,
-  short: string | undefined,
-  until: Until | undefined,
+  mismatch: string | undefined,
+  until: UntilResult | undefined,
 ): object {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   return {
@@ -153,8 +153,8 @@ function report(
     verdict,
     verdicts,
     expected,
-    asExpected: short === undefined,
-    ...(short === undefined ? {} : { because: short }),
+    asExpected: mismatch === undefined,
+    ...(mismatch === undefined ? {} : { because: mismatch }),
     ...(until === undefined
       ? {}
       : { until: { condition: until.condition, first: until.first ?? null } }),
@@ -173,12 +173,12 @@ function lines(
   title: string,
   scenario: Scenario,
   result: Run,
-  short: string | undefined,
-  until: Until | undefined,
+  mismatch: string | undefined,
+  until: UntilResult | undefined,
 ): string[] {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   const flaws = scenario.flaws ?? []
-  const judged = short === undefined ? 'as expected' : `but ${short}`
+  const judged = mismatch === undefined ? 'as expected' : `but ${mismatch}`
   const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   return [
     `${title}, seed ${scenario.seed}${flaws.length === 0 ? '' : `, flaw ${flaws.join(', ')}`}`,
@@ -207,7 +207,7 @@ function titleOf({ words }: Lab, target: string): string {
   return title === undefined ? target : `${title} (${target})`
 }
 
-function untilText({ condition: text, first }: Until): string {
+function untilText({ condition: text, first }: UntilResult): string {
   if (first === undefined) return `${text} never held`
   return `${text} held first at step ${first.step}, ${first.atMs.toFixed(3)} ms`
 }

@@ -1,4 +1,4 @@
-/** What `swarm` and `campaign` both take. */
+/** Options shared by `swarm` and `campaign`. */
 import { availableParallelism } from 'node:os'
 import { loadLab } from '@lockstep/playground/load-lab'
 import {
@@ -17,7 +17,7 @@ import { setOption } from './terminal/live-options.ts'
 import { note } from './terminal/output.ts'
 import { UsageError } from './terminal/usage.ts'
 
-export interface SwarmChoices {
+export interface SwarmFlags {
   readonly runs: number
   readonly seed: number
   readonly flaw?: readonly string[]
@@ -29,7 +29,7 @@ export interface SwarmChoices {
 }
 
 /** Adds the lab and the options of a search to a command. `runs` is their default number. */
-export function withSwarmChoices(command: Command, runs: number): Command {
+export function withSwarmFlags(command: Command, runs: number): Command {
   return command
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--runs <number>', 'how many runs', wholeNumber(1, 2 ** 32), runs)
@@ -61,10 +61,10 @@ function faultKind(text: string, before: readonly FaultKind[] | undefined): read
   return [...(before ?? []), kind]
 }
 
-/** The lab and the scenario to search. Throws a `UsageError` for choices that do not fit. */
+/** The lab and the scenario to search. Throws a `UsageError` for invalid options. */
 export async function chosenSwarm(
   source: string,
-  options: SwarmChoices,
+  options: SwarmFlags,
 ): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
   const { runs, flaw: flaws = [] } = options
   const lab = await loadLab(source)
@@ -72,14 +72,14 @@ export async function chosenSwarm(
   if (options.seed + runs > 2 ** 32) {
     throw new UsageError('Seeds end at 4294967295. Choose a smaller --seed or fewer --runs.')
   }
-  const usual = swarmScenario(lab, flaws, options.fault)
-  if (options.fault !== undefined && !('kinds' in usual.faults)) {
+  const defaults = swarmScenario(lab, flaws, options.fault)
+  if (options.fault !== undefined && !('kinds' in defaults.faults)) {
     note('--fault has no effect: this scenario lists its faults, and draws none.')
   }
   const { nodes, set } = options
-  if (nodes === undefined && set === undefined) return { lab, scenario: usual }
-  const config = { ...usual.config, ...set }
-  const chosen = { ...usual, ...(nodes !== undefined && { nodes }), config }
+  if (nodes === undefined && set === undefined) return { lab, scenario: defaults }
+  const config = { ...defaults.config, ...set }
+  const chosen = { ...defaults, ...(nodes !== undefined && { nodes }), config }
   try {
     return { lab, scenario: parseScenario(chosen, [lab]) }
   } catch (error) {

@@ -1,30 +1,37 @@
 import { Worker } from 'node:worker_threads'
 import { programAt } from '@lockstep/playground/node'
 import { emptySwarm, mergeSwarms, type Scenario, type SwarmReport } from '@lockstep/sim'
-import type { Crew, Example, RangeReport, RangeTask, ShrinkTask, Task } from './swarm-task.ts'
+import type {
+  TaskExecutor,
+  Example,
+  RangeReport,
+  RangeTask,
+  ShrinkTask,
+  Task,
+} from './swarm-task.ts'
 
-/** What the threads of a pool run. */
-export interface Subject {
+/** The lab and scenario that a pool's threads run. */
+export interface SwarmTarget {
   /** The name or the file of the lab. */
   readonly source: string
   readonly scenario: Scenario
 }
 
-interface Order {
+interface PendingTask {
   readonly task: Task
-  resolve(answer: unknown): void
+  resolve(response: unknown): void
   reject(error: unknown): void
 }
 
-/** Threads that carry out tasks. A thread that dies fails its task, and another thread takes its place. */
-export class SwarmPool implements Crew {
-  readonly #subject: Subject
-  readonly #waiting: Order[] = []
-  /** Each thread with the order that it works on. */
-  readonly #threads = new Map<Worker, Order | undefined>()
+/** A thread pool for swarm tasks. A thread that dies fails its task and is replaced. */
+export class SwarmPool implements TaskExecutor {
+  readonly #subject: SwarmTarget
+  readonly #waiting: PendingTask[] = []
+  /** Each thread with its current task. */
+  readonly #threads = new Map<Worker, PendingTask | undefined>()
   #threadsMax: number
 
-  constructor({ source, scenario }: Subject, threads: number) {
+  constructor({ source, scenario }: SwarmTarget, threads: number) {
     this.#subject = { source, scenario }
     this.#threadsMax = threads
   }
@@ -43,7 +50,7 @@ export class SwarmPool implements Crew {
     })
   }
 
-  /** Ends all threads. Open tasks get no answer. */
+  /** Terminates all threads. Pending tasks never settle. */
   async close(): Promise<void> {
     const threads = [...this.#threads.keys()]
     this.#threads.clear()
@@ -52,13 +59,13 @@ export class SwarmPool implements Crew {
   }
 
   #assign(): void {
-    const [idle] = [...this.#threads].find(([, order]) => order === undefined) ?? []
+    const [idle] = [...this.#threads].find(([, pending]) => pending === undefined) ?? []
     if (idle === undefined && this.#threads.size >= this.#threadsMax) return
-    const order = this.#waiting.shift()
-    if (order === undefined) return
+    const pending = this.#waiting.shift()
+    if (pending === undefined) return
     const thread = idle ?? this.#start()
-    this.#threads.set(thread, order)
-    thread.postMessage(order.task)
+    this.#threads.set(thread, pending)
+    thread.postMessage(pending.task)
   }
 
   #start(): Worker {
@@ -71,10 +78,10 @@ export class SwarmPool implements Crew {
     }
     thread.on('error', died)
     thread.on('exit', (code) => died(new Error(`the lab ended its thread with exit code ${code}`)))
-    thread.on('message', (answer) => {
-      const order = this.#threads.get(thread)
-      if (order === undefined) return
-      order.resolve(answer)
+    thread.on('message', (response) => {
+      const pending = this.#threads.get(thread)
+      if (pending === undefined) return
+      pending.resolve(response)
       this.#threads.set(thread, undefined)
       this.#assign()
     })
@@ -85,23 +92,23 @@ export class SwarmPool implements Crew {
 /** Consecutive seeds, and how they are divided. */
 interface Seeds extends Omit<RangeTask, 'type'> {
   readonly rangeRuns: number
-  /** How many ranges may be under way or wait for an earlier one. */
+  /** How many ranges may be in flight or wait for an earlier one. */
   readonly rangesAhead: number
 }
 
-/** Gives ranges to a crew, and yields their reports in the order of the seeds, whichever ends first. */
+/** Submits seed ranges to an executor, and yields their reports in seed order. */
 export async function* rangesInOrder(
-  crew: Crew,
+  executor: TaskExecutor,
   { firstSeed, runs, guided, goesOn, rangeRuns, rangesAhead }: Seeds,
 ): AsyncGenerator<RangeReport> {
   const ahead: Promise<RangeReport>[] = []
   for (let given = 0; ; ) {
     for (; given < runs && ahead.length < rangesAhead; given += rangeRuns) {
       const seeds = { firstSeed: firstSeed + given, runs: Math.min(rangeRuns, runs - given) }
-      const answer = crew.range({ type: 'range', ...seeds, guided, goesOn })
-      // An error is thrown when its range has its turn.
-      answer.catch(() => {})
-      ahead.push(answer)
+      const response = executor.range({ type: 'range', ...seeds, guided, goesOn })
+      // An error is rethrown when its range is yielded.
+      response.catch(() => {})
+      ahead.push(response)
     }
     const next = ahead.shift()
     if (next === undefined) return
@@ -109,7 +116,7 @@ export async function* rangesInOrder(
   }
 }
 
-interface PoolOptions extends Subject {
+interface PoolOptions extends SwarmTarget {
   readonly firstSeed: number
   readonly runs: number
   readonly workers: number

@@ -1,4 +1,4 @@
-/** The pieces of a swarm or a campaign. Each gives the same answer, wherever and however often it runs. */
+/** The tasks of a swarm or campaign. They are deterministic, so they can be rerun anywhere. */
 import type { Verdict } from '@lockstep/process'
 import {
   decodeLink,
@@ -18,7 +18,7 @@ export interface RangeTask {
   readonly firstSeed: number
   readonly runs: number
   readonly guided: boolean
-  /** Whether the range goes on after a violation, and lists its failures. */
+  /** Whether the range continues after a violation, and lists its failures. */
   readonly goesOn: boolean
 }
 
@@ -31,13 +31,13 @@ export interface ShrinkTask {
 
 export type Task = RangeTask | ShrinkTask
 
-/** A run that violates: the sentence of the judge, and the fragment of its link. */
+/** A violating run: the checker's message, and the fragment of its link. */
 export interface Example {
   readonly text: string
   readonly link: string
 }
 
-/** All violations of one judge that have one cause. */
+/** All violations of one checker that have one cause. */
 export interface Failure extends Example {
   readonly by: string
   readonly cause: string
@@ -52,22 +52,22 @@ export interface RangeReport {
   readonly failures: readonly Failure[]
 }
 
-/** Carries out tasks: threads of this process, or workers on other machines. */
-export interface Crew {
+/** Executes tasks: threads of this process, or workers on other machines. */
+export interface TaskExecutor {
   range(task: RangeTask): Promise<RangeReport>
-  /** Goes before the ranges that wait. `null` if the scenario does not fail again. */
+  /** Takes priority over queued ranges. `null` if the scenario does not fail again. */
   shrink(task: ShrinkTask): Promise<Example | null>
 }
 
-/** A judge may put anything into its sentences. Causes beyond this number count as one. */
+/** A checker's messages are arbitrary. Causes beyond this number count as one. */
 export const causesMax = 32
 export const textLengthMax = 1000
 const others = { by: 'any checker', cause: 'other causes' }
 
-/** The sentence of a violation without the parts that differ from run to run. */
+/** A violation's message without the parts that differ from run to run. */
 export function causeOfViolation(verdict: Verdict): string {
   const { text } = verdict
-  // After the colon, a judge of histories tells the story of its operations.
+  // After the colon, a history checker lists the operations involved.
   const [claim = ''] = 'operations' in verdict ? text.split(': ') : [text]
   return claim
     .slice(0, textLengthMax)
@@ -75,7 +75,7 @@ export function causeOfViolation(verdict: Verdict): string {
     .replaceAll(/…(?:(?:, |:| and )…)+/g, '…')
 }
 
-/** Counts a later failure with the one of the same judge and cause, or appends it. */
+/** Merges a later failure into the one with the same checker and cause, or appends it. */
 export function withFailure(failures: readonly Failure[], later: Failure): readonly Failure[] {
   const index = failures.findIndex(({ by, cause }) => by === later.by && cause === later.cause)
   const known = failures[index] ?? failures[causesMax]
@@ -85,8 +85,8 @@ export function withFailure(failures: readonly Failure[], later: Failure): reado
   return failures.map((one) => (one === known ? { ...one, count: one.count + later.count } : one))
 }
 
-/** Carries out the tasks of a scenario in this thread. */
-export function crewOfOne(lab: Lab, scenario: Scenario): Crew {
+/** Executes the tasks of a scenario in this thread. */
+export function inlineExecutor(lab: Lab, scenario: Scenario): TaskExecutor {
   return {
     async range({ firstSeed, runs, guided, goesOn }) {
       let failures: readonly Failure[] = []
@@ -112,7 +112,7 @@ function exampleOf({ verdict, scenario }: { verdict: Verdict; scenario: Scenario
   return { text: verdict.text.slice(0, textLengthMax), link: encodeLink(scenario) }
 }
 
-/** Gives a task of either kind to a crew. */
-export function perform(crew: Crew, task: Task): Promise<RangeReport | Example | null> {
-  return task.type === 'range' ? crew.range(task) : crew.shrink(task)
+/** Dispatches a task by its type. */
+export function perform(executor: TaskExecutor, task: Task): Promise<RangeReport | Example | null> {
+  return task.type === 'range' ? executor.range(task) : executor.shrink(task)
 }

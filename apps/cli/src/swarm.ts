@@ -14,15 +14,15 @@ import { counted, document, say, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
-import { chosenSwarm, type SwarmChoices, withSwarmChoices } from './swarm-options.ts'
+import { chosenSwarm, type SwarmFlags, withSwarmFlags } from './swarm-options.ts'
 import { exit } from './terminal/usage.ts'
 
-interface SwarmCommandOptions extends SwarmChoices {
+interface SwarmCommandOptions extends SwarmFlags {
   readonly out?: string
 }
 
 /** A violation that the swarm found, shrunk and written to a file. */
-interface Found extends Replay {
+interface ShrunkViolation extends Replay {
   readonly seed: number
   readonly verdict: Verdict
   readonly before: Size
@@ -31,7 +31,7 @@ interface Found extends Replay {
 }
 
 export function addSwarm(program: Command): void {
-  withSwarmChoices(program.command('swarm'), 300)
+  withSwarmFlags(program.command('swarm'), 300)
     .description('Runs a lab under many seeds with random faults, and checks every run.')
     .option('--out <file>', 'where to write a violating scenario')
     .addHelpText('after', '\nExample:\n  lockstep swarm raft --runs 1000 --flaw vote-twice')
@@ -52,7 +52,7 @@ async function swarmCommand(source: string, options: SwarmCommandOptions): Promi
     onProgress: (done) => bar.update(done),
   }).finally(() => bar.stop())
   const seconds = (performance.now() - began) / 1000
-  const found = await smallest(lab, source, scenario, report, options)
+  const found = await shrinkViolation(lab, source, scenario, report, options)
   const verdict = found?.verdict ?? swarmVerdict(report)
   const expected = expectationOf(flaws)
   const asExpected = verdict.is === expected.is
@@ -92,13 +92,13 @@ function summary(lab: Lab, options: SwarmCommandOptions, report: SwarmReport): o
 }
 
 /** Shrinks the first violation of a swarm and writes it to a file. */
-async function smallest(
+async function shrinkViolation(
   lab: Lab,
   source: string,
   scenario: Scenario,
   { violation }: SwarmReport,
   options: SwarmCommandOptions,
-): Promise<Found | undefined> {
+): Promise<ShrunkViolation | undefined> {
   if (violation === undefined) return undefined
   const bar = progressBar('shrinking', undefined)
   const shrunk = await shrink(
@@ -128,7 +128,7 @@ function lines(
   verdict: Verdict,
   expected: Verdict['is'],
   seconds: number,
-  found: Found | undefined,
+  found: ShrunkViolation | undefined,
 ): string[] {
   const judged = verdict.is === expected ? 'as expected' : `but it should be: ${expected}`
   const by = 'by' in verdict ? ` by ${verdict.by}` : ''
@@ -149,7 +149,7 @@ function lines(
   ]
 }
 
-function foundRows(found: Found): string[][] {
+function foundRows(found: ShrunkViolation): string[][] {
   const { seed: from, before, after } = found
   const sizeOf = ({ faults, operations, nodes }: Size): string =>
     [counted(faults, 'fault'), counted(operations, 'operation'), counted(nodes, 'node')].join(', ')

@@ -24,8 +24,8 @@ export interface Target {
 }
 
 /**
- * Finds an experiment by its id or by its address on the page, a scenario file by its path, or a scenario in a
- * link. The file of a lab stands for its usual scenario. `labFile` adds a lab to the areas.
+ * Finds an experiment by its id or by its page URL, a scenario file by its path, or a scenario in a link. The
+ * file of a lab stands for its default scenario. `labFile` adds a lab to the areas.
  */
 export async function resolveTarget(target: string, labFile: string | undefined): Promise<Target> {
   if (isLabFile(target)) {
@@ -41,7 +41,7 @@ export async function resolveTarget(target: string, labFile: string | undefined)
   return { lab, scenario, experiment, isStored: experiment === undefined }
 }
 
-/** The ID in an address of the page that has no scenario of its own, or else the target itself. */
+/** The ID in a page URL that has no scenario of its own, or else the target itself. */
 export function experimentIdOf(target: string): string {
   const inAddress = fragmentOf(target) ? undefined : /[?&]experiment=([\w-]+)/.exec(target)?.[1]
   return inAddress ?? target.trim()

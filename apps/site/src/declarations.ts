@@ -12,7 +12,7 @@ export interface Declaration {
   /** Without bodies and values. */
   readonly signature: string
   readonly comment: DocComment | undefined
-  /** The members of a class, an interface or an object type that others may use. */
+  /** The non-private members of a class, an interface or an object type. */
   readonly members: readonly Member[]
   /** The classes or interfaces that it extends, or of which it is an alias or an intersection. */
   readonly parents: readonly Parent[]
@@ -44,7 +44,7 @@ export interface ModuleDocs {
   readonly declarations: readonly Declaration[]
 }
 
-/** Reads modules, and the modules from which they export again. */
+/** Reads modules, following their re-exports. */
 export class ModuleReader {
   readonly #read: (file: string) => string
   /** Finds the file of a package's entry point, to follow exports from there. */
@@ -70,7 +70,7 @@ export class ModuleReader {
    */
   docsOf(file: string): ModuleDocs {
     const module = this.#parsed(file)
-    const names = [...module.own.keys(), ...module.again.keys()]
+    const names = [...module.own.keys(), ...module.reexports.keys()]
     const exported = names.filter((name) => module.exported.has(name))
     return {
       comment: module.comment,
@@ -95,7 +95,7 @@ export class ModuleReader {
     })
   }
 
-  /** What a name means in a file. `undefined` if it is not ours. */
+  /** Resolves a name in a file. `undefined` if it is declared outside the repository. */
   #typeNamed(file: string, name: string): Declaration | undefined {
     const { own, imported } = this.#parsed(file)
     const from = imported.get(name)
@@ -109,11 +109,12 @@ export class ModuleReader {
 
   #declaration(file: string, name: string): Declaration {
     const module = this.#parsed(file)
-    const again = module.again.get(name)
-    if (again !== undefined) {
-      const target = this.#targetOf(file, again.specifier)
-      if (target === undefined) throw new Error(`${file}: nothing is known of ${again.specifier}`)
-      const found = this.#declaration(target, again.name)
+    const reexports = module.reexports.get(name)
+    if (reexports !== undefined) {
+      const target = this.#targetOf(file, reexports.specifier)
+      if (target === undefined)
+        throw new Error(`${file}: nothing is known of ${reexports.specifier}`)
+      const found = this.#declaration(target, reexports.name)
       return { ...found, name, isHidden: found.isHidden || holdsDeprecated(file) }
     }
     const own = module.own.get(name)
@@ -134,7 +135,7 @@ interface ParsedModule {
   readonly comment: DocComment | undefined
   readonly own: ReadonlyMap<string, Declaration>
   readonly exported: ReadonlySet<string>
-  readonly again: ReadonlyMap<string, Origin>
+  readonly reexports: ReadonlyMap<string, Origin>
   readonly imported: ReadonlyMap<string, Origin>
 }
 
@@ -149,7 +150,7 @@ function parseModule(file: string, source: string): ParsedModule {
   const [error] = errors
   if (error !== undefined) throw new SyntaxError(`${file}: ${error.message}`)
   const docs = comments.filter(({ type, value }) => type === 'Block' && value.startsWith('*'))
-  /** The doc comment right before a place. Only line comments may stand between. */
+  /** The doc comment that precedes an offset, with only line comments in between. */
   const before = (start: number): DocComment | undefined => {
     const nearest = docs.findLast(({ end }) => end <= start)
     const between = source.slice(nearest?.end ?? 0, start).replaceAll(/\/\/.*/g, '')
@@ -159,19 +160,19 @@ function parseModule(file: string, source: string): ParsedModule {
   const context: Context = { file, source, before }
   const own = new Map<string, Declaration>()
   const exported = new Set<string>()
-  const again = new Map<string, Origin>()
+  const reexports = new Map<string, Origin>()
   for (const node of program.body) {
     const isExport = node.type === 'ExportNamedDeclaration'
     const declaration = isExport ? node.declaration : node
     for (const one of declarationsIn(context, declaration, node.start)) {
-      own.set(one.name, joined(own.get(one.name), one))
+      own.set(one.name, mergeOverloads(own.get(one.name), one))
       if (isExport) exported.add(one.name)
     }
     for (const { local, exported: name } of isExport ? node.specifiers : []) {
       exported.add(writtenName(name))
       const specifier = isExport ? node.source?.value : undefined
       if (specifier !== undefined) {
-        again.set(writtenName(name), { specifier, name: writtenName(local) })
+        reexports.set(writtenName(name), { specifier, name: writtenName(local) })
       }
     }
     if (node.type === 'ExportAllDeclaration') throw new Error(`${file}: export * names nothing`)
@@ -179,7 +180,7 @@ function parseModule(file: string, source: string): ParsedModule {
       throw new Error(`${file}: declare each export under its own name`)
   }
   const comment = moduleComment(docs[0], program.body, source)
-  return { comment, own, exported, again, imported: new Map(program.body.flatMap(importsIn)) }
+  return { comment, own, exported, reexports, imported: new Map(program.body.flatMap(importsIn)) }
 }
 
 function destructures(node: ESTree.Node | null): boolean {
@@ -217,7 +218,7 @@ function writtenName(name: ESTree.ModuleExportName): string {
 }
 
 /** Overloads of a function are one declaration, and the first comment counts. */
-function joined(before: Declaration | undefined, next: Declaration): Declaration {
+function mergeOverloads(before: Declaration | undefined, next: Declaration): Declaration {
   if (before === undefined) return next
   if (before.kind !== 'function' || next.kind !== 'function') return { ...next, namesake: before }
   const signature = `${before.signature}\n${next.signature}`

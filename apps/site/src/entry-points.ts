@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { pathsIn } from './paths.ts'
 
-/** One thing that others can import: a package, or a sub-path of it. */
+/** An importable module: a package, or one of its sub-paths. */
 interface EntryPoint {
-  /** The text of its import. */
+  /** The import specifier. */
   readonly specifier: string
   /** Its source, as a path from the repository's root. */
   readonly file: string
@@ -24,7 +24,7 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | null | Readonly<Record<string, string>>>>
 }
 
-/** Whether a file holds the names of earlier releases. */
+/** Whether a file holds deprecated aliases. */
 export function holdsDeprecated(file: string): boolean {
   return file.endsWith('/deprecated.ts')
 }

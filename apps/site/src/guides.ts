@@ -6,7 +6,7 @@ import { pathsIn } from './paths.ts'
 
 /** A document of the repository as a page of the site. */
 export interface Guide {
-  /** The path of its page, from the folder of all pages. */
+  /** The page's path, relative to the site root. */
   readonly page: string
   readonly title: string
   readonly language: 'en' | 'zh-Hans'
@@ -20,7 +20,7 @@ export function documentsOf(root: string): readonly string[] {
   return [...new Set(patterns.flatMap((pattern) => pathsIn(root, pattern)))]
 }
 
-/** The name by which links reach a heading. GitHub gives the same one. */
+/** A heading's anchor, the same as on GitHub. */
 export function anchorOf(heading: string): string {
   return heading
     .toLowerCase()

@@ -1,14 +1,14 @@
 import { Marked } from 'marked'
 
-/** Returns the address of a name, if the name has a page. */
+/** Returns the URL of a name, if the name has a page. */
 export type Resolve = (name: string) => string | undefined
 
-/** Escapes text, so that a page shows it as it is. */
+/** Escapes a string for HTML. */
 export function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
 }
 
-/** Turns Markdown into HTML. Names in code become links. Tags of HTML are shown and not used. */
+/** Renders Markdown as HTML. Names in code become links, and raw HTML is escaped. */
 export function html(markdown: string, resolve: Resolve): string {
   return renderer(resolve).parse(markdown, { async: false })
 }

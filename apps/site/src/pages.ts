@@ -11,13 +11,13 @@ export interface DocumentedPackage extends Package {
 
 const scope = '@lockstep/'
 
-/** The path of an entry point's page, from the folder of all pages. */
+/** The path of an entry point's page, relative to the site root. */
 export function pageOf(specifier: string): string {
   const path = specifier.slice(scope.length)
   return path.includes('/') ? `${path}.html` : `${path}/index.html`
 }
 
-/** What a page has inside the layout that all share. */
+/** A page's content, without the shared layout. */
 interface Content {
   readonly title: string
   readonly body: string
@@ -37,7 +37,7 @@ export function pagesOf(
   for (const { page, title, html: body, language } of guides) {
     pages.set(page, { title, body, language })
   }
-  const names = new Names(packages)
+  const names = new NameIndex(packages)
   for (const { modules } of packages) {
     for (const [specifier, docs] of modules) {
       pages.set(pageOf(specifier), entryPointPage(specifier, docs, names))
@@ -49,16 +49,16 @@ export function pagesOf(
 }
 
 /** The page of each exported name. */
-class Names {
-  /** By specifier and then by name: the specifier whose page has the name. */
-  readonly #places = new Map<string, string[]>()
+class NameIndex {
+  /** For each name, the specifiers that export it. */
+  readonly #exporters = new Map<string, string[]>()
 
   constructor(packages: readonly DocumentedPackage[]) {
     for (const { modules } of packages) {
       for (const [specifier, { declarations }] of modules) {
         for (const { name } of declarations) {
-          const places = this.#places.get(name) ?? []
-          this.#places.set(name, [...places, specifier])
+          const exporters = this.#exporters.get(name) ?? []
+          this.#exporters.set(name, [...exporters, specifier])
         }
       }
     }
@@ -69,20 +69,20 @@ class Names {
    * that could mean several things gets no link.
    */
   from(specifier: string, except?: string): Resolve {
-    const [, room = ''] = specifier.split('/')
+    const [, packageName = ''] = specifier.split('/')
     const up = upFrom(pageOf(specifier))
     return (name) => {
-      const places = this.#places.get(name)
-      if (places === undefined || name === except) return undefined
-      if (places.includes(specifier)) return `#${name}`
-      const near = places.filter((place) => place.split('/')[1] === room)
-      const [only, ...others] = near.length > 0 ? near : places
+      const exporters = this.#exporters.get(name)
+      if (exporters === undefined || name === except) return undefined
+      if (exporters.includes(specifier)) return `#${name}`
+      const near = exporters.filter((exporter) => exporter.split('/')[1] === packageName)
+      const [only, ...others] = near.length > 0 ? near : exporters
       return only === undefined || others.length > 0 ? undefined : `${up}${pageOf(only)}#${name}`
     }
   }
 }
 
-/** The way from a page to the folder of all pages. */
+/** The relative path from a page to the site root. */
 function upFrom(page: string): string {
   return '../'.repeat(page.split('/').length - 1)
 }
@@ -114,15 +114,15 @@ ${body}
 `
 }
 
-const nowhere: Resolve = () => undefined
+const noLinks: Resolve = () => undefined
 
 function indexPage(packages: readonly DocumentedPackage[], guides: readonly Guide[]): Content {
   const links = guides.map(({ page, title }) => `<li><a href="${page}">${escaped(title)}</a></li>`)
   const sections = packages.map(({ name, description, modules }) => {
     const rows = Array.from(modules, ([specifier, { comment }]) => {
-      const said = firstSentence(comment?.text ?? '') ?? ''
+      const summary = firstSentence(comment?.text ?? '') ?? ''
       const link = `<a href="${pageOf(specifier)}"><code>${escaped(specifier)}</code></a>`
-      return `<tr><td>${link}</td><td>${inlineHtml(said, nowhere)}</td></tr>`
+      return `<tr><td>${link}</td><td>${inlineHtml(summary, noLinks)}</td></tr>`
     })
     return `<section>
 <h2>${escaped(name)}</h2>
@@ -140,13 +140,13 @@ ${sections.join('\n')}`
 function entryPointPage(
   specifier: string,
   { comment, declarations }: ModuleDocs,
-  names: Names,
+  names: NameIndex,
 ): Content {
   const resolve = names.from(specifier)
   const rows = declarations.map(({ name, kind, comment: own }) => {
-    const said = firstSentence(own?.text ?? '') ?? ''
+    const summary = firstSentence(own?.text ?? '') ?? ''
     const link = `<a href="#${name}"><code>${escaped(name)}</code></a>`
-    return `<tr><td>${link}</td><td>${kind}</td><td>${inlineHtml(said, resolve)}</td></tr>`
+    return `<tr><td>${link}</td><td>${kind}</td><td>${inlineHtml(summary, resolve)}</td></tr>`
   })
   const body = `<h1>${escaped(specifier)}</h1>
 ${comment === undefined ? '' : commentHtml(comment, resolve)}
@@ -173,12 +173,12 @@ ${comment === undefined ? '' : commentHtml(comment, resolve)}
 }
 
 function commentHtml({ text, tags, examples }: DocComment, resolve: Resolve): string {
-  const said = tags.map(({ name, text: what }) => {
+  const summary = tags.map(({ name, text: what }) => {
     const [, type, rest = ''] = /^\{(\w+)\}\s*([\s\S]*)$/.exec(what) ?? [undefined, undefined, what]
     const of = type === undefined ? '' : `<code>${linkedCode(type, resolve)}</code> `
     return `<dt>${name}</dt><dd>${of}${inlineHtml(rest, resolve)}</dd>`
   })
-  const list = said.length === 0 ? '' : `<dl>${said.join('')}</dl>`
+  const list = summary.length === 0 ? '' : `<dl>${summary.join('')}</dl>`
   const shown = examples.map((code) => `<pre class="example"><code>${escaped(code)}</code></pre>`)
   return `${html(text, resolve)}${list}${shown.join('\n')}`
 }

@@ -1,9 +1,9 @@
 import { anchorOf, type Guide } from './guides.ts'
 import { type DocumentedPackage, pageOf } from './pages.ts'
 
-/** Something that the search can find: a section of a guide, or an export. */
+/** An entry of the search index: a section of a guide, or an export. */
 interface Passage {
-  /** From the folder of all pages. */
+  /** Relative to the site root. */
   readonly address: string
   readonly title: string
   /** The guide or the entry point. */
@@ -11,7 +11,7 @@ interface Passage {
   readonly text: string
 }
 
-/** Everything that the search can find. */
+/** Builds the search index. */
 export function passagesOf(
   packages: readonly DocumentedPackage[],
   guides: readonly Guide[],

@@ -12,7 +12,7 @@ export interface Parent {
   select<Member extends Selectable>(this: void, members: readonly Member[]): readonly Member[]
 }
 
-/** The members that an object type, or an intersection with some, has in its own text. */
+/** The members declared inline in an object type or an intersection. */
 export function writtenMembersOf(type: ESTree.TSType | undefined): readonly ESTree.TSSignature[] {
   if (type?.type === 'TSIntersectionType') return type.types.flatMap(writtenMembersOf)
   return type?.type === 'TSTypeLiteral' ? type.members : []

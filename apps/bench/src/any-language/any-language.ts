@@ -1,4 +1,4 @@
-/** What it costs to test a node that runs in another process. */
+/** Measures the overhead of testing a node that runs in another process. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -32,8 +32,9 @@ export async function benchAnyLanguage(): Promise<readonly (RoutingRow | Grading
 }
 
 /**
- * Five nodes pass messages on, with 10 ms of latency. Only messages between nodes count, but the CPU time is all that
- * the runner spends, on the clients and the checker too. Under little load, it mostly goes to waking up.
+ * Five nodes relay messages, with 10 ms of latency. Only messages between nodes count, but the CPU time is
+ * all that the runner spends, on the clients and the checker too. Under little load, it mostly goes to waking
+ * up.
  */
 export async function benchRouting(
   loadsPerSecond: readonly number[],

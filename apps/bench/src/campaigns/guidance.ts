@@ -1,4 +1,4 @@
-/** Guided seeds beside plain ones. These are counts of runs, so the machine does not matter. */
+/** Compares guided seeds with plain ones. These are counts of runs, so the machine does not matter. */
 import { labNamed } from '@lockstep/playground/areas'
 import { type Lab, swarm } from '@lockstep/sim'
 
@@ -11,7 +11,7 @@ const flaws = [
   ['tx', 'abort-after-decision'],
 ] as const
 
-/** The seeds of one search. */
+/** The maximum number of seeds per search. */
 const runsMax = 20_000
 const rangeRuns = 1_000
 

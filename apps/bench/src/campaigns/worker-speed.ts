@@ -21,8 +21,8 @@ function onOneCore(...args: readonly string[]) {
 }
 
 /**
- * Steps a second of `lockstep swarm`, and of one worker of a campaign over Redis. Both times begin before the
- * thread starts. That of the worker ends when the coordinator prints the results. The best round counts.
+ * Steps per second of `lockstep swarm`, and of one worker of a campaign over Redis. Both times begin before
+ * the thread starts. That of the worker ends when the coordinator prints the results. The best round counts.
  */
 export async function benchWorkerSpeed(options: SpeedOptions): Promise<readonly object[]> {
   const search = [options.lab, '--runs', String(options.runs), '--json']

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { benchLinearizability } from '@lockstep/check/bench'
-import type { Measured } from './judge-process.ts'
+import type { CheckMeasurement } from './judge-process.ts'
 import { linesOf, type Subject, subjects } from './systems.ts'
 
-/** One measured check. A row of a search in memory also has its steps, and one of a file its reading and memory. */
+/** One measured check. In-memory searches also report their steps, and files their parse time and memory. */
 interface CheckerRow {
   readonly name: string
   readonly operations: number
@@ -42,7 +42,7 @@ async function fromFile(subject: Subject, operations: number, path: string): Pro
   const script = fileURLToPath(new URL('./judge-process.ts', import.meta.url))
   const args = ['--conditions=@lockstep/source', script, path, subject.model]
   const { stdout } = await promisify(execFile)(process.execPath, args)
-  const measured = JSON.parse(stdout) as Measured
+  const measured = JSON.parse(stdout) as CheckMeasurement
   const operationsPerSecond = Math.round((operations * 1_000) / measured.milliseconds)
   return { name: `file: ${subject.name}`, operations, ...measured, operationsPerSecond }
 }

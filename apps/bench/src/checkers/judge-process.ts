@@ -1,8 +1,8 @@
-/** Reads and judges one file in a process of its own, so that its memory can be measured. Prints a `Measured`. */
+/** Reads and checks one file in a process of its own, so that its memory can be measured. Prints a `CheckMeasurement`. */
 import { createReadStream } from 'node:fs'
 import { judgeHistory, type ModelName, readHistory } from '@lockstep/check/files'
 
-export interface Measured {
+export interface CheckMeasurement {
   /** For transactions, the strongest level. */
   readonly verdict: string
   readonly milliseconds: number
@@ -20,7 +20,7 @@ const cpuMs = (): number => {
 const file = await readHistory(createReadStream(path, 'utf8'))
 const readingMilliseconds = cpuMs()
 const { verdict, strongest = [] } = judgeHistory(file, model as ModelName)
-const measured: Measured = {
+const measured: CheckMeasurement = {
   verdict: strongest.join() || verdict.is,
   milliseconds: cpuMs(),
   readingMilliseconds,

@@ -1,19 +1,19 @@
-/** Correct systems in memory, whose histories the checkers are measured on. */
+/** Correct in-memory systems that generate histories for the checker benchmarks. */
 import type { ModelName } from '@lockstep/check/files'
 
-/** An operation that has begun. Its values are EDN. */
-interface Begun {
+/** An invoked operation. Its values are EDN. */
+interface Invocation {
   readonly f: string
   readonly value: string
-  /** Lets it take effect, and returns its answer; `undefined` if it fails. */
+  /** Applies the operation and returns its result, or `undefined` if it fails. */
   finish(): string | undefined
 }
 
-/** Returns an integer from 0 below a bound. */
-type Below = (bound: number) => number
+/** Returns a random integer in [0, bound). */
+type RandomInt = (bound: number) => number
 
-/** Makes a system, which is a function that begins an operation. */
-type System = (below: Below) => () => Begun
+/** Creates a system: a function that invokes a random operation. */
+type System = (randomInt: RandomInt) => () => Invocation
 
 export interface Subject {
   readonly name: string
@@ -26,7 +26,7 @@ const [stepsMax, activeKeys, writesMax] = [4, 16, 32]
 
 /** With snapshots, a transaction reads as of its start, and fails if another one wrote its keys meanwhile. */
 function database(write: 'append' | 'w', readsSnapshots: boolean): System {
-  return (below) => {
+  return (randomInt) => {
     let keys = 0
     const fresh = (): { key: number; drawn: number; list: number[] } => ({
       key: keys++,
@@ -35,24 +35,24 @@ function database(write: 'append' | 'w', readsSnapshots: boolean): System {
     })
     const active = Array.from({ length: activeKeys }, fresh)
     return () => {
-      const steps = Array.from({ length: 1 + below(stepsMax) }, () => {
-        const slot = below(activeKeys)
+      const steps = Array.from({ length: 1 + randomInt(stepsMax) }, () => {
+        const slot = randomInt(activeKeys)
         if (active[slot]!.drawn === writesMax) active[slot] = fresh()
         const { key, list } = active[slot]!
-        const value = below(2) === 0 ? undefined : ++active[slot]!.drawn
+        const value = randomInt(2) === 0 ? undefined : ++active[slot]!.drawn
         const text = value === undefined ? `[:r ${key} nil]` : `[:${write} ${key} ${value}]`
         return { key, list, value, text, length: list.length }
       })
       const finish = (): string | undefined => {
         const isOld = steps.map(({ list, length }) => readsSnapshots && list.length > length)
         if (steps.some(({ value }, i) => value !== undefined && isOld[i] === true)) return undefined
-        const answers = steps.map(({ key, list, value, text, length }, i) => {
+        const results = steps.map(({ key, list, value, text, length }, i) => {
           if (value !== undefined) list.push(value)
           const seen = isOld[i] === true ? list.slice(0, length) : list
           const shown = write === 'w' ? (seen.at(-1) ?? 'nil') : `[${seen.join(' ')}]`
           return value === undefined ? `[:r ${key} ${shown}]` : text
         })
-        return `[${answers.join(' ')}]`
+        return `[${results.join(' ')}]`
       }
       return { f: 'txn', value: `[${steps.map(({ text }) => text).join(' ')}]`, finish }
     }
@@ -61,16 +61,16 @@ function database(write: 'append' | 'w', readsSnapshots: boolean): System {
 
 /** As in Jepsen's tests, a few objects are in use at a time, and each retires after a while. */
 function independent(system: System): System {
-  return (below) => {
+  return (randomInt) => {
     let keys = 0
-    const fresh = (): { key: number; left: number; begin: () => Begun } => ({
+    const fresh = (): { key: number; left: number; begin: () => Invocation } => ({
       key: keys++,
       left: 200,
-      begin: system(below),
+      begin: system(randomInt),
     })
     const active = Array.from({ length: 4 }, fresh)
     return () => {
-      const slot = below(active.length)
+      const slot = randomInt(active.length)
       if (active[slot]!.left-- === 0) active[slot] = fresh()
       const { key, begin } = active[slot]!
       const begun = begin()
@@ -80,16 +80,16 @@ function independent(system: System): System {
   }
 }
 
-const read = (finish: () => string): Begun => ({ f: 'read', value: 'nil', finish })
+const read = (finish: () => string): Invocation => ({ f: 'read', value: 'nil', finish })
 
-/** An operation whose answer repeats its value. `apply` returns whether it succeeds. */
-const update = (f: string, value: string, apply: () => boolean): Begun => ({
+/** An operation whose result repeats its value. `apply` returns whether it succeeds. */
+const update = (f: string, value: string, apply: () => boolean): Invocation => ({
   f,
   value,
   finish: () => (apply() ? value : undefined),
 })
 
-const casRegister: System = (below) => {
+const casRegister: System = (randomInt) => {
   let content = 'nil'
   const swap = (from: string, to: string): boolean => {
     if (content !== from) return false
@@ -97,7 +97,7 @@ const casRegister: System = (below) => {
     return true
   }
   return () => {
-    const [kind, from, to] = [below(3), String(below(5)), String(below(5))]
+    const [kind, from, to] = [randomInt(3), String(randomInt(5)), String(randomInt(5))]
     if (kind === 0) return read(() => content)
     return kind === 1
       ? update('write', to, () => swap(content, to))
@@ -105,21 +105,21 @@ const casRegister: System = (below) => {
   }
 }
 
-const multiRegister: System = (below) => {
+const multiRegister: System = (randomInt) => {
   const contents = ['nil', 'nil', 'nil']
   return () => {
-    const [from, to, value] = [below(3), below(3), String(1 + below(5))]
+    const [from, to, value] = [randomInt(3), randomInt(3), String(1 + randomInt(5))]
     const text = (seen: string): string => `[[:read ${from} ${seen}] [:write ${to} ${value}]]`
     const finish = (): string => {
-      const answer = text(contents[from]!)
+      const result = text(contents[from]!)
       contents[to] = value
-      return answer
+      return result
     }
     return { f: 'txn', value: text('nil'), finish }
   }
 }
 
-const mutex: System = (below) => {
+const mutex: System = (randomInt) => {
   let isHeld = false
   const turn = (wanted: boolean): boolean => {
     const changes = isHeld !== wanted
@@ -127,32 +127,32 @@ const mutex: System = (below) => {
     return changes
   }
   return () =>
-    below(2) === 0
+    randomInt(2) === 0
       ? update('acquire', 'nil', () => turn(true))
       : update('release', 'nil', () => turn(false))
 }
 
-const counter: System = (below) => {
+const counter: System = (randomInt) => {
   let count = 0
   return () => {
-    const amount = below(11) - 5
-    return below(2) === 0
+    const amount = randomInt(11) - 5
+    return randomInt(2) === 0
       ? read(() => String(count))
       : update('add', String(amount), () => Number.isFinite((count += amount)))
   }
 }
 
-const set: System = (below) => {
+const set: System = (randomInt) => {
   const elements: number[] = []
   let drawn = 0
   return () => {
     const element = drawn++
-    if (below(20) === 0 || element === 1) return read(() => `#{${elements.join(' ')}}`)
+    if (randomInt(20) === 0 || element === 1) return read(() => `#{${elements.join(' ')}}`)
     return update('add', String(element), () => elements.push(element) > 0)
   }
 }
 
-const bank: System = (below) => {
+const bank: System = (randomInt) => {
   const balances = Array.from({ length: 8 }, () => 10)
   const move = (from: number, to: number, amount: number): boolean => {
     if (balances[from]! < amount) return false
@@ -161,8 +161,9 @@ const bank: System = (below) => {
     return true
   }
   return () => {
-    const [from, to, amount] = [below(8), below(8), 1 + below(5)]
-    if (below(2) === 0) return read(() => `{${balances.map((one, i) => `${i} ${one}`).join(', ')}}`)
+    const [from, to, amount] = [randomInt(8), randomInt(8), 1 + randomInt(5)]
+    if (randomInt(2) === 0)
+      return read(() => `{${balances.map((one, i) => `${i} ${one}`).join(', ')}}`)
     return update('transfer', `{:from ${from}, :to ${to}, :amount ${amount}}`, () =>
       move(from, to, amount),
     )
@@ -201,18 +202,18 @@ const clients = 16
 /** The lines of a history in Jepsen's EDN, the same each time. */
 export function* linesOf({ system }: Subject, operations: number): Generator<string> {
   let state = 1
-  const below: Below = (bound) => (state = (state * 48_271) % 2_147_483_647) % bound
-  const begin = system(below)
-  const open = new Map<number, Begun>()
+  const randomInt: RandomInt = (bound) => (state = (state * 48_271) % 2_147_483_647) % bound
+  const begin = system(randomInt)
+  const open = new Map<number, Invocation>()
   for (let [begun, index] = [0, 0]; begun < operations || open.size > 0; ) {
-    const client = below(clients)
+    const client = randomInt(clients)
     const ending = open.get(client)
     if (ending === undefined && begun === operations) continue
     const operation = ending ?? begin()
-    const answer = ending?.finish()
-    const type = ending === undefined ? 'invoke' : answer === undefined ? 'fail' : 'ok'
+    const result = ending?.finish()
+    const type = ending === undefined ? 'invoke' : result === undefined ? 'fail' : 'ok'
     if (!open.delete(client)) open.set(client, operation)
     if (ending === undefined) begun++
-    yield `{:type :${type}, :f :${operation.f}, :value ${answer ?? operation.value}, :process ${client}, :time ${1_000 * index}, :index ${index++}}\n`
+    yield `{:type :${type}, :f :${operation.f}, :value ${result ?? operation.value}, :process ${client}, :time ${1_000 * index}, :index ${index++}}\n`
   }
 }

@@ -43,7 +43,7 @@ const adding = (counter: Counter) => (times: number) => {
   return count
 }
 
-/** Calls with three interceptors, beside a call with none. */
+/** Calls with three interceptors, compared with a call with none. */
 export async function callContests(): Promise<readonly Contest[]> {
   const direct = { name: 'a direct call', run: adding(new Counter()) }
   const contests: Contest[] = []

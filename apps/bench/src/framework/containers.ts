@@ -9,14 +9,14 @@ import { container as tsyringe, injectable, Lifecycle } from 'tsyringe'
 import type { Contest } from '../patterns/contest.ts'
 import { chainOf, graph, type PartClass, top } from './graph.ts'
 
-type Needs = ReadonlyMap<PartClass, readonly PartClass[]>
+type Dependencies = ReadonlyMap<PartClass, readonly PartClass[]>
 /** Post-processors see a `watched` prototype, and give an `advised` one a proxy. The peers make a plain one. */
 type Scope = 'singleton' | 'prototype' | 'watched' | 'advised'
 
-/** Makes a container with some classes. Returns the function that asks it for one of them. */
-type Build = (needs: Needs, scope: Scope) => (type: PartClass) => { count(): number }
+/** Builds a container with some classes, and returns its resolve function. */
+type Build = (dependencies: Dependencies, scope: Scope) => (type: PartClass) => { count(): number }
 
-/** Adds the post-processors of a program with decorators and an aspect. */
+/** Adds the post-processors of an application with decorators and an aspect. */
 function watch(factory: DefaultBeanFactory, methods: string): void {
   const aspect = existing(Aspect, { pointcut: execution(methods), before: () => undefined })
   const processors = [annotationConfig(), autoProxyCreator()]
@@ -26,11 +26,11 @@ function watch(factory: DefaultBeanFactory, methods: string): void {
 }
 
 const builds: Readonly<Record<string, Build>> = {
-  Lockstep: (needs, scope) => {
+  Lockstep: (dependencies, scope) => {
     const factory = new DefaultBeanFactory()
     if (scope === 'watched') watch(factory, '*Service.*')
     if (scope === 'advised') watch(factory, 'count')
-    for (const [type, parts] of needs) {
+    for (const [type, parts] of dependencies) {
       const definition = component(type as new (...parts: unknown[]) => object, [...parts], {
         scope: scope === 'singleton' ? scope : 'prototype',
       })
@@ -38,11 +38,11 @@ const builds: Readonly<Record<string, Build>> = {
     }
     return (type) => factory.getBean(type)
   },
-  awilix: (needs, scope) => {
+  awilix: (dependencies, scope) => {
     const container = createContainer({ injectionMode: InjectionMode.PROXY })
-    for (const [type, parts] of needs) {
+    for (const [type, parts] of dependencies) {
       const names = parts.map(({ name }) => name)
-      // This container gives each function one object with everything.
+      // Awilix passes each factory one object with all registrations.
       const registration = asFunction((all: Readonly<Record<string, unknown>>) => {
         return new type(...names.map((name) => all[name]))
       })
@@ -50,9 +50,9 @@ const builds: Readonly<Record<string, Build>> = {
     }
     return ({ name }) => container.resolve(name)
   },
-  inversify: (needs, scope) => {
+  inversify: (dependencies, scope) => {
     const container = new Container()
-    for (const [type, parts] of needs) {
+    for (const [type, parts] of dependencies) {
       const made = container
         .bind(type)
         .toResolvedValue((...found: unknown[]) => new type(...found), [...parts])
@@ -61,10 +61,10 @@ const builds: Readonly<Record<string, Build>> = {
     }
     return (type) => container.get(type)
   },
-  tsyringe: (needs, scope) => {
+  tsyringe: (dependencies, scope) => {
     const container = tsyringe.createChildContainer()
     const lifecycle = scope === 'singleton' ? Lifecycle.Singleton : Lifecycle.Transient
-    for (const [type, parts] of needs) {
+    for (const [type, parts] of dependencies) {
       // What the compiler writes for a class with decorators.
       Reflect.defineMetadata('design:paramtypes', parts, type)
       injectable()(type)
@@ -84,7 +84,7 @@ function contestOf(work: string, runOf: (build: Build) => (times: number) => unk
   return { component: 'ioc', work, ours, peers }
 }
 
-const asking = (scope: Scope) => (build: Build) => {
+const resolving = (scope: Scope) => (build: Build) => {
   const get = build(graph, scope)
   return (times: number): unknown => {
     let part = get(top)
@@ -96,12 +96,12 @@ const asking = (scope: Scope) => (build: Build) => {
 const links = chainOf(1_000)
 const lastLink = [...links.keys()].at(-1) as PartClass
 
-/** Containers beside those that people install. */
+/** Compares our container with popular ones. */
 export const containerContests: readonly Contest[] = [
-  contestOf('give a singleton', asking('singleton')),
-  contestOf('make a tree of seven prototypes', asking('prototype')),
-  contestOf('make the tree, ours with post-processors', asking('watched')),
-  contestOf('make the tree, ours with advice', asking('advised')),
+  contestOf('give a singleton', resolving('singleton')),
+  contestOf('make a tree of seven prototypes', resolving('prototype')),
+  contestOf('make the tree, ours with post-processors', resolving('watched')),
+  contestOf('make the tree, ours with advice', resolving('advised')),
 ]
 
 /** New containers, each with all its beans. */

@@ -1,4 +1,4 @@
-/** A tree of seven objects, for containers to put together. */
+/** A tree of seven objects, for containers to wire. */
 
 interface Part {
   count(): number
@@ -36,10 +36,10 @@ export type PartClass = new (...parts: unknown[]) => Part
 
 const [pairA, pairB] = [PairA as PartClass, PairB as PartClass]
 
-/** The class of the object above all others. */
+/** The class of the root object. */
 export const top: PartClass = Top as PartClass
 
-/** Every class with those that its constructor needs. These come first. */
+/** Every class with its constructor dependencies, in topological order. */
 export const graph: ReadonlyMap<PartClass, readonly PartClass[]> = new Map<
   PartClass,
   readonly PartClass[]
@@ -53,14 +53,14 @@ export const graph: ReadonlyMap<PartClass, readonly PartClass[]> = new Map<
   [top, [pairA, pairB]],
 ])
 
-/** So many classes. Each one needs an earlier one, and has its count and one more. */
+/** Creates `length` classes. Each depends on an earlier one, and adds one to its count. */
 export function chainOf(length: number): ReadonlyMap<PartClass, readonly PartClass[]> {
   const classes: PartClass[] = [LeafA]
-  const needs = new Map<PartClass, readonly PartClass[]>([[LeafA, []]])
+  const dependencies = new Map<PartClass, readonly PartClass[]>([[LeafA, []]])
   while (classes.length < length) {
     const number = classes.length
     const next = {
-      // The name counts: some containers know a class by it.
+      // The name matters: some containers identify a class by it.
       [`Link${number}`]: class implements Part {
         readonly #before: Part
 
@@ -73,8 +73,8 @@ export function chainOf(length: number): ReadonlyMap<PartClass, readonly PartCla
         }
       },
     }[`Link${number}`] as PartClass
-    needs.set(next, [classes[(number - 1) >> 1] as PartClass])
+    dependencies.set(next, [classes[(number - 1) >> 1] as PartClass])
     classes.push(next)
   }
-  return needs
+  return dependencies
 }

@@ -14,8 +14,8 @@ import express from 'express'
 import fastify from 'fastify'
 import type { Contest } from '../patterns/contest.ts'
 
-/** A server, and how to end it. */
-interface Opened {
+/** A listening server. */
+interface ListeningServer {
   readonly port: number
   close(): Promise<unknown>
 }
@@ -26,7 +26,7 @@ class Items {
   }
 }
 
-async function listening(server: Server): Promise<Opened> {
+async function listening(server: Server): Promise<ListeningServer> {
   // A connection is idle for as long as the other contenders work.
   server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -36,7 +36,7 @@ async function listening(server: Server): Promise<Opened> {
   }
 }
 
-const servers: Readonly<Record<string, () => Promise<Opened>>> = {
+const servers: Readonly<Record<string, () => Promise<ListeningServer>>> = {
   mvc: async () => {
     const context = new ApplicationContext({
       imports: [webMvc],
@@ -72,45 +72,45 @@ const servers: Readonly<Record<string, () => Promise<Opened>>> = {
   },
 }
 
-const question = 'GET /items/7 HTTP/1.1\r\nhost: bench\r\n\r\n'
-const answer = '{"id":7}'
-const together = 64
+const requestText = 'GET /items/7 HTTP/1.1\r\nhost: bench\r\n\r\n'
+const responseBody = '{"id":7}'
+const pipelineDepth = 64
 
-/** Sends requests over one connection, many at a time. So the client costs almost nothing. */
-async function ask(socket: Socket, times: number): Promise<unknown> {
+/** Pipelines requests over one connection, so that the client costs almost nothing. */
+async function sendRequests(socket: Socket, times: number): Promise<unknown> {
   let open = 0
   let sent = 0
   let tail = ''
   const more = (): void => {
-    const count = Math.min(together - open, times - sent)
+    const count = Math.min(pipelineDepth - open, times - sent)
     sent += count
     open += count
-    if (count > 0) socket.write(question.repeat(count))
+    if (count > 0) socket.write(requestText.repeat(count))
   }
   await new Promise<void>((resolve, reject) => {
     const fail = (): void => reject(new Error('a server has closed its connection'))
     if (socket.destroyed) return fail()
-    const hear = (data: Buffer): void => {
-      const parts = (tail + data.toString('latin1')).split(answer)
+    const onData = (data: Buffer): void => {
+      const parts = (tail + data.toString('latin1')).split(responseBody)
       tail = parts.at(-1) ?? ''
       open -= parts.length - 1
-      if (open < together / 2) more()
+      if (open < pipelineDepth / 2) more()
       if (open > 0) return
-      socket.off('data', hear).off('close', fail)
+      socket.off('data', onData).off('close', fail)
       resolve()
     }
-    socket.on('data', hear).on('close', fail)
+    socket.on('data', onData).on('close', fail)
     more()
   })
-  return answer
+  return responseBody
 }
 
-/** Answering requests, beside the frameworks that people install. `close` ends all servers. */
+/** Compares request handling with popular frameworks. `close` stops all servers. */
 export async function requestContest(): Promise<{
   readonly contest: Contest
   readonly close: () => Promise<unknown>
 }> {
-  const opened: Opened[] = []
+  const opened: ListeningServer[] = []
   const sockets: Socket[] = []
   const contenders: { readonly name: string; readonly run: (times: number) => Promise<unknown> }[] =
     []
@@ -119,7 +119,7 @@ export async function requestContest(): Promise<{
     const socket = connect(server.port, '127.0.0.1')
     opened.push(server)
     sockets.push(socket)
-    contenders.push({ name, run: (times) => ask(socket, times) })
+    contenders.push({ name, run: (times) => sendRequests(socket, times) })
   }
   const [ours, ...peers] = contenders
   if (ours === undefined) throw new Error('there is no server')

@@ -11,7 +11,7 @@ import { monotonicFactory } from 'ulid'
 import { v7 } from 'uuid'
 import { peers } from './peers.ts'
 
-/** How a generator did: nothing went wrong, or a sentence says what did. */
+/** A generator's result in each scenario: 'ok', or what went wrong. */
 export interface ClockRow {
   readonly generator: string
   readonly overflow: string
@@ -22,38 +22,35 @@ export interface ClockRow {
 }
 
 /** One way in which the clock misbehaves. */
-interface Course {
+interface ClockScenario {
   readonly name: Exclude<keyof ClockRow, 'generator'>
-  /** How often the clock is read while one millisecond passes. */
-  readonly readsAMs: number
-  /**
-   * How many ids are taken before each step back, and how far each step goes. After the last one
-   * the same number is taken again.
-   */
+  /** Clock reads per millisecond. */
+  readonly readsPerMs: number
+  /** The number of ids taken before each rollback, and the rollback's size. `finalCount` more follow the last one. */
   readonly steps: readonly { readonly after: number; readonly backMs: number }[]
-  readonly atLast: number
+  readonly finalCount: number
 }
 
-/** This many ids take longer than the clock goes back. */
-function back(name: Course['name'], backMs: number): Course {
+/** One rollback, after generating ids for longer than the clock then goes back. */
+function back(name: ClockScenario['name'], backMs: number): ClockScenario {
   return {
     name,
-    readsAMs: 20_000 / (1.2 * backMs),
+    readsPerMs: 20_000 / (1.2 * backMs),
     steps: [{ after: 20_000, backMs }],
-    atLast: 40_000,
+    finalCount: 40_000,
   }
 }
 
-const courses: readonly Course[] = [
-  { name: 'overflow', readsAMs: 6000, steps: [], atLast: 60_000 },
+const scenarios: readonly ClockScenario[] = [
+  { name: 'overflow', readsPerMs: 6000, steps: [], finalCount: 60_000 },
   back('back 5 ms', 5),
   back('back 200 ms', 200),
   back('back 10 s', 10_000),
   {
     name: 'storm',
-    readsAMs: 100,
+    readsPerMs: 100,
     steps: Array.from({ length: 50 }, () => ({ after: 500, backMs: 3 })),
-    atLast: 5000,
+    finalCount: 5000,
   },
 ]
 
@@ -61,14 +58,14 @@ const courses: readonly Course[] = [
 const startMs = Date.UTC(2030, 0)
 
 /** A clock that advances when it is read or slept on. */
-class CourseClock implements InterruptibleClock {
+class ScenarioClock implements InterruptibleClock {
   #elapsedMs = 0
   #offsetMs: number
   readonly #readMs: number
 
-  constructor(fromMs: number, readsAMs: number) {
+  constructor(fromMs: number, readsPerMs: number) {
     this.#offsetMs = fromMs
-    this.#readMs = 1 / readsAMs
+    this.#readMs = 1 / readsPerMs
   }
 
   wall(): number {
@@ -91,7 +88,7 @@ class CourseClock implements InterruptibleClock {
 
 type Id = bigint | string
 
-/** Makes a generator on a clock, one that answers at once or one that waits. */
+/** Creates a synchronous or asynchronous generator on a clock. */
 type Make = (clock: InterruptibleClock) => () => Id | Promise<Id>
 
 function ours(options: Partial<SnowflakeOptions>, how: 'next' | 'nextSync'): Make {
@@ -161,12 +158,12 @@ export async function benchClocks(): Promise<readonly ClockRow[]> {
   const rows: ClockRow[] = []
   let fromMs = startMs
   for (const [generator, make] of generators) {
-    const fared: [string, string][] = []
-    for (const course of courses) {
-      fared.push([course.name, await fareIn(course, make, fromMs)])
+    const summary: [string, string][] = []
+    for (const scenario of scenarios) {
+      summary.push([scenario.name, await runScenario(scenario, make, fromMs)])
       fromMs += 3_600_000
     }
-    rows.push({ generator, ...Object.fromEntries(fared) } as ClockRow)
+    rows.push({ generator, ...Object.fromEntries(summary) } as ClockRow)
   }
   return rows
 }
@@ -175,18 +172,18 @@ export async function benchClocks(): Promise<readonly ClockRow[]> {
  * Takes ids from a generator on a misbehaving clock. The published generators read `Date`, so
  * `Date` shows that clock meanwhile.
  */
-async function fareIn(course: Course, make: Make, fromMs: number): Promise<string> {
-  const clock = new CourseClock(fromMs, course.readsAMs)
+async function runScenario(scenario: ClockScenario, make: Make, fromMs: number): Promise<string> {
+  const clock = new ScenarioClock(fromMs, scenario.readsPerMs)
   const RealDate = globalThis.Date
   globalThis.Date = dateOf(clock)
   try {
-    const taker = new Taker(make(clock))
-    for (const { after, backMs } of course.steps) {
-      await taker.take(after)
+    const checker = new IdChecker(make(clock))
+    for (const { after, backMs } of scenario.steps) {
+      await checker.take(after)
       clock.back(backMs)
     }
-    await taker.take(course.atLast)
-    return taker.fared()
+    await checker.take(scenario.finalCount)
+    return checker.summary()
   } finally {
     globalThis.Date = RealDate
   }
@@ -201,8 +198,8 @@ function dateOf(clock: InterruptibleClock): DateConstructor {
   })
 }
 
-/** Takes ids and judges them. */
-class Taker {
+/** Takes ids and checks them. */
+class IdChecker {
   readonly #next: () => Id | Promise<Id>
   readonly #unique = new Uniqueness()
   readonly #order = new Order<Id>()
@@ -214,7 +211,7 @@ class Taker {
 
   async take(count: number): Promise<void> {
     const ids: Id[] = []
-    for (let asked = 0; asked < count; asked += 1) {
+    for (let calls = 0; calls < count; calls += 1) {
       try {
         const next = this.#next()
         ids.push(next instanceof Promise ? await next : next)
@@ -226,13 +223,15 @@ class Taker {
     this.#order.add('it', ids)
   }
 
-  fared(): string {
+  summary(): string {
     const wrong = [
       [this.#unique.duplicates(), 'twice'],
       [this.#order.inversions(), 'not in order'],
       [this.#refused, 'refused'],
     ] as const
-    const said = wrong.filter(([count]) => count > 0)
-    return said.map(([count, what]) => `${count.toLocaleString('en')} ${what}`).join(', ') || 'ok'
+    const problems = wrong.filter(([count]) => count > 0)
+    return (
+      problems.map(([count, what]) => `${count.toLocaleString('en')} ${what}`).join(', ') || 'ok'
+    )
   }
 }

@@ -11,20 +11,17 @@ export interface IdContender extends Contender {
   readonly makes: string
   /** The next id, for counting. Bytes become a number. */
   next(): bigint | string
-  /** How many ids share the time that `run` gets; 1 by default. */
-  readonly idsATime?: number
+  /** The ids generated per iteration of `run`; 1 by default. */
+  readonly idsPerIteration?: number
 }
 
-/** Receives the ids, so that the compiler cannot leave out the making of one. */
-const kept: { id: unknown } = { id: undefined }
+/** A sink for ids, which prevents dead-code elimination. */
+const sink: { id: unknown } = { id: undefined }
 
 /** Far enough ahead of the clock for a whole bench. */
 const borrowing = { policy: 'borrow', aheadMaxMs: 24 * 3_600_000 } as const
 
-/**
- * Every loop is written out. A shared loop would call all generators from one place, which is
- * slower for all.
- */
+/** Every loop is written out. A shared loop would have a megamorphic call site, which is slower for all. */
 function snowflakesAsBigint(): readonly IdContender[] {
   const makes = 'Snowflake, bigint'
   const waiting = new Snowflake({ worker: 1 })
@@ -39,7 +36,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: 'Snowflake of ours, never ahead of the clock',
       next: () => waiting.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = waiting.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = waiting.nextSync()
       },
     },
     {
@@ -47,7 +44,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: 'Snowflake of ours, which may borrow',
       next: () => ahead.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ahead.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = ahead.nextSync()
       },
     },
     {
@@ -55,7 +52,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: 'nodejs-snowflake',
       next: nodejs,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = nodejs()
+        for (let time = 0; time < times; time += 1) sink.id = nodejs()
       },
     },
     {
@@ -63,7 +60,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: '@sapphire/snowflake',
       next: sapphire,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = sapphire()
+        for (let time = 0; time < times; time += 1) sink.id = sapphire()
       },
     },
     {
@@ -71,7 +68,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: 'snowyflake',
       next: snowy,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = snowy()
+        for (let time = 0; time < times; time += 1) sink.id = snowy()
       },
     },
     {
@@ -79,7 +76,7 @@ function snowflakesAsBigint(): readonly IdContender[] {
       name: 'simple-flakeid (Yitter)',
       next: yitter,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = yitter()
+        for (let time = 0; time < times; time += 1) sink.id = yitter()
       },
     },
   ]
@@ -97,7 +94,7 @@ function snowflakesAsDecimal(): readonly IdContender[] {
       name: 'Snowflake of ours, never ahead of the clock',
       next: () => waiting.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = waiting.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = waiting.nextSync()
       },
     },
     {
@@ -105,7 +102,7 @@ function snowflakesAsDecimal(): readonly IdContender[] {
       name: 'Snowflake of ours, which may borrow',
       next: () => ahead.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ahead.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = ahead.nextSync()
       },
     },
     {
@@ -113,7 +110,7 @@ function snowflakesAsDecimal(): readonly IdContender[] {
       name: '@sapphire/snowflake',
       next: () => sapphire().toString(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = sapphire().toString()
+        for (let time = 0; time < times; time += 1) sink.id = sapphire().toString()
       },
     },
     {
@@ -121,14 +118,14 @@ function snowflakesAsDecimal(): readonly IdContender[] {
       name: '@akashrajpurohit/snowflake-id',
       next: akash,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = akash()
+        for (let time = 0; time < times; time += 1) sink.id = akash()
       },
     },
   ]
 }
 
-/** This generator throws where the others wait, so the bench asks again until it gets an id. */
-function untilGiven(next: () => Buffer): Buffer {
+/** This generator throws where the others wait, so the bench retries until it gets an id. */
+function nextWithRetry(next: () => Buffer): Buffer {
   for (;;) {
     try {
       return next()
@@ -148,15 +145,15 @@ function snowflakesAsBytes(): readonly IdContender[] {
       name: 'Snowflake of ours, which may borrow',
       next: () => Buffer.from(ahead.nextSync()).readBigUInt64BE(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ahead.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = ahead.nextSync()
       },
     },
     {
       makes,
       name: 'flake-idgen, asked again when it throws',
-      next: () => untilGiven(flake).readBigUInt64BE(),
+      next: () => nextWithRetry(flake).readBigUInt64BE(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = untilGiven(flake)
+        for (let time = 0; time < times; time += 1) sink.id = nextWithRetry(flake)
       },
     },
   ]
@@ -165,22 +162,22 @@ function snowflakesAsBytes(): readonly IdContender[] {
 function snowflakesInArrays(): readonly IdContender[] {
   const ahead = new Snowflake({ worker: 1, clockBack: borrowing })
   const array = new BigUint64Array(1024)
-  let place = array.length
+  let index = array.length
   const fromArray = (): bigint => {
-    if (place === array.length) {
+    if (index === array.length) {
       ahead.nextIntoSync(array)
-      place = 0
+      index = 0
     }
-    return array[place++] ?? 0n
+    return array[index++] ?? 0n
   }
   return [
     {
       makes: 'Snowflake, arrays of 1,024',
       name: 'Snowflake of ours, which may borrow',
-      idsATime: array.length,
+      idsPerIteration: array.length,
       next: fromArray,
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ahead.nextIntoSync(array)
+        for (let time = 0; time < times; time += 1) sink.id = ahead.nextIntoSync(array)
       },
     },
   ]
@@ -195,7 +192,7 @@ function randomTexts(): readonly IdContender[] {
       name: 'UuidV4 of ours',
       next: () => ours.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ours.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = ours.nextSync()
       },
     },
     {
@@ -203,7 +200,7 @@ function randomTexts(): readonly IdContender[] {
       name: 'crypto.randomUUID',
       next: () => crypto.randomUUID(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = crypto.randomUUID()
+        for (let time = 0; time < times; time += 1) sink.id = crypto.randomUUID()
       },
     },
     {
@@ -211,7 +208,7 @@ function randomTexts(): readonly IdContender[] {
       name: 'uuid v4',
       next: () => v4(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = v4()
+        for (let time = 0; time < times; time += 1) sink.id = v4()
       },
     },
     {
@@ -219,7 +216,7 @@ function randomTexts(): readonly IdContender[] {
       name: 'nanoid',
       next: () => nanoid(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = nanoid()
+        for (let time = 0; time < times; time += 1) sink.id = nanoid()
       },
     },
   ]
@@ -236,7 +233,7 @@ function timeOrderedTexts(): readonly IdContender[] {
       name: 'UuidV7 of ours',
       next: () => uuids.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = uuids.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = uuids.nextSync()
       },
     },
     {
@@ -244,7 +241,7 @@ function timeOrderedTexts(): readonly IdContender[] {
       name: 'uuid v7',
       next: () => v7(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = v7()
+        for (let time = 0; time < times; time += 1) sink.id = v7()
       },
     },
     {
@@ -252,7 +249,7 @@ function timeOrderedTexts(): readonly IdContender[] {
       name: 'Ulid of ours',
       next: () => ulids.nextSync(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = ulids.nextSync()
+        for (let time = 0; time < times; time += 1) sink.id = ulids.nextSync()
       },
     },
     {
@@ -260,13 +257,13 @@ function timeOrderedTexts(): readonly IdContender[] {
       name: 'ulid monotonicFactory',
       next: () => monotonic(),
       run: (times) => {
-        for (let time = 0; time < times; time += 1) kept.id = monotonic()
+        for (let time = 0; time < times; time += 1) sink.id = monotonic()
       },
     },
   ]
 }
 
-/** All generators, newly made. Those of the same kind stand together, ours first. */
+/** All generators, newly made. Those of the same kind are adjacent, ours first. */
 export function idContenders(): readonly IdContender[] {
   return [
     ...snowflakesAsBigint(),

@@ -6,7 +6,7 @@ import { type IdContender, idContenders } from './contenders.ts'
 export interface IdRateRow {
   readonly makes: string
   readonly generator: string
-  /** Ids per second of processor time: what an id costs. */
+  /** Ids per CPU second. */
   readonly perCpuSecond: number
   /**
    * Ids per second of real time. There are fewer if the generator waits, or if others use the
@@ -32,7 +32,7 @@ export async function benchIds(options: IdRateOptions): Promise<readonly IdRateR
   const spent = await inRounds(contenders, options)
   return contenders.map((contender, at) => {
     const rounds = spent[at] ?? []
-    const ids = contender.idsATime ?? 1
+    const ids = contender.idsPerIteration ?? 1
     return {
       makes: contender.makes,
       generator: contender.name,

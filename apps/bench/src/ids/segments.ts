@@ -1,4 +1,4 @@
-/** Measures segments of ids, as Leaf has them, over a slow database. */
+/** Measures Leaf-style id segments over a slow database. */
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { sqlDriver, type SqlStatements } from '@lockstep/drivers'
@@ -18,22 +18,22 @@ export interface SegmentBenchOptions {
   readonly measureMs: number
   /** How long the slow database takes for a statement. */
   readonly latencyMs: number
-  /** How many callers ask at once. They share a step of 100 ids. */
+  /** The number of concurrent callers. They share a step of 100 ids. */
   readonly callers: number
   /** Ids per second while the latency of `next()` is measured. */
   readonly pacePerSecond: number
 }
 
-/** A database that counts its answers. */
-interface Counted {
+/** A database that counts its completed statements. */
+interface CountingDatabase {
   readonly name: string
   readonly database: SqlStatements
-  readonly asked: { count: number }
+  readonly statements: { count: number }
 }
 
 /**
- * Measures the rate, the change of segments, and the crowd over a slow SQLite. Measures the rate
- * over PostgreSQL too, if there is one.
+ * Measures throughput, segment switches and a burst of callers over a slow SQLite. Measures throughput over
+ * PostgreSQL too, if there is one.
  */
 export async function benchSegments(options: SegmentBenchOptions): Promise<readonly SegmentRow[]> {
   const sqlite = new DatabaseSync(':memory:')
@@ -41,7 +41,7 @@ export async function benchSegments(options: SegmentBenchOptions): Promise<reado
   const slow = counted(name, slowed(sqlDriver(sqlite), options.latencyMs))
   const rows = [
     ...(await rates(slow, options)),
-    ...(await crowd(slow, options)),
+    ...(await burst(slow, options)),
     ...(await switches(slow, options)),
     ...(await onPostgres(options)),
   ]
@@ -59,19 +59,19 @@ function slowed(database: SqlStatements, latencyMs: number): SqlStatements {
   }
 }
 
-function counted(name: string, database: SqlStatements): Counted {
-  const asked = { count: 0 }
+function counted(name: string, database: SqlStatements): CountingDatabase {
+  const statements = { count: 0 }
   const query: SqlStatements['query'] = async (sql, values) => {
     const result = await database.query(sql, values)
-    asked.count++
+    statements.count++
     return result
   }
-  return { name, asked, database: { dialect: database.dialect, query } }
+  return { name, statements, database: { dialect: database.dialect, query } }
 }
 
-/** A generator that holds its first segment. The count of statements starts at zero. */
+/** Creates a tag and its generator, and resets the statement count. */
 async function prepared(
-  { database, asked }: Counted,
+  { database, statements }: CountingDatabase,
   tag: string,
   step: number,
 ): Promise<{ readonly ids: SegmentIds; readonly segments: () => number }> {
@@ -81,14 +81,14 @@ async function prepared(
   let segments = 0
   const observer = { loaded: () => void segments++ }
   const ids = new SegmentIds({ tag, store, observer })
-  asked.count = 0
+  statements.count = 0
   return { ids, segments: () => segments }
 }
 
 const idsAtOnce = 2_000
 
-/** Each way says how many ids it took. */
-const ways: Readonly<Record<string, (ids: SegmentIds) => Promise<number>>> = {
+/** Each method returns how many ids it took. */
+const methods: Readonly<Record<string, (ids: SegmentIds) => Promise<number>>> = {
   'next()': async (ids) => {
     for (let taken = 0; taken < idsAtOnce; taken++) await ids.next()
     return idsAtOnce
@@ -105,12 +105,12 @@ const ways: Readonly<Record<string, (ids: SegmentIds) => Promise<number>>> = {
 }
 
 async function rates(
-  source: Counted,
+  source: CountingDatabase,
   { measureMs }: SegmentBenchOptions,
 ): Promise<readonly SegmentRow[]> {
   const rows: SegmentRow[] = []
-  for (const [way, take] of Object.entries(ways)) {
-    const { ids, segments } = await prepared(source, `rate of ${way}`, 100_000)
+  for (const [method, take] of Object.entries(methods)) {
+    const { ids, segments } = await prepared(source, `rate of ${method}`, 100_000)
     await ids.prepare()
     const before = process.cpuUsage()
     const start = performance.now()
@@ -121,17 +121,17 @@ async function rates(
     const { user, system } = process.cpuUsage(before)
     const wallMs = performance.now() - start
     rows.push(
-      row(source, `${way}: ids a second`, (taken / wallMs) * 1000),
-      row(source, `${way}: ids a CPU second`, (taken / (user + system)) * 1e6),
-      row(source, `${way}: round trips a segment`, source.asked.count / segments()),
+      row(source, `${method}: ids a second`, (taken / wallMs) * 1000),
+      row(source, `${method}: ids a CPU second`, (taken / (user + system)) * 1e6),
+      row(source, `${method}: round trips a segment`, source.statements.count / segments()),
     )
   }
   return rows
 }
 
-/** All callers ask at once, with a step that is far too small for them. */
-async function crowd(
-  source: Counted,
+/** All callers arrive at once, with a step that is far too small for them. */
+async function burst(
+  source: CountingDatabase,
   { callers }: SegmentBenchOptions,
 ): Promise<readonly SegmentRow[]> {
   const { ids } = await prepared(source, 'crowd', 100)
@@ -149,7 +149,7 @@ async function crowd(
 
 /** How long single calls take while segments run out and load. */
 async function switches(
-  source: Counted,
+  source: CountingDatabase,
   { measureMs, pacePerSecond }: SegmentBenchOptions,
 ): Promise<readonly SegmentRow[]> {
   const { ids, segments } = await prepared(source, 'switch', pacePerSecond / 5)
@@ -188,6 +188,6 @@ async function onPostgres(options: SegmentBenchOptions): Promise<readonly Segmen
   }
 }
 
-function row({ name }: Counted, figure: string, value: number): SegmentRow {
+function row({ name }: CountingDatabase, figure: string, value: number): SegmentRow {
   return { figure, database: name, value: Number(value.toPrecision(3)) }
 }

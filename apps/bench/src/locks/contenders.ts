@@ -46,7 +46,7 @@ function ofRedlock5(locks: Redlock5, ttlMs: number): ReturnType<Open> {
   }
 }
 
-/** Ours, and what people install today. Each one is set up as its own documents say. */
+/** Our locks and popular packages, each set up as its documentation says. */
 const packages: Readonly<Record<string, Open>> = {
   Lockstep: (masters, ttlMs) => {
     const [redis] = masters

@@ -1,4 +1,4 @@
-/** Measures locks in Redis, alone and with many clients on one lock. */
+/** Measures Redis locks, uncontended and contended. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RunningServer, startServer } from '@lockstep/servers'
 import { Redis } from 'ioredis'
@@ -15,13 +15,13 @@ export interface LockRow {
 export interface LockBenchOptions extends RoundOptions {
   /** The time to live of every lock. */
   readonly ttlMs: number
-  /** How many clients want the same lock, in each of several runs. */
+  /** How many clients contend for the same lock, in each of several runs. */
   readonly clients: readonly number[]
-  /** How long a program waits for a server that is paused. */
+  /** How long a client waits for a server that is paused. */
   readonly giveUpMs: number
-  /** How long each of them holds it. */
+  /** How long each client holds the lock. */
   readonly holdMs: number
-  /** How long they do so. */
+  /** The duration of a contended run. */
   readonly measureMs: number
 }
 
@@ -33,10 +33,14 @@ export async function benchLocks(options: LockBenchOptions): Promise<readonly Lo
     while (servers.length < Math.max(5, lockPackages.length)) servers.push(await newRedis())
     const urls = servers.map(({ url }) => url)
     const [first = ''] = urls
-    const rows = [...(await alone([first], options)), ...(await alone(urls.slice(0, 5), options))]
-    rows.push(...(await withSilentServer(servers.slice(0, 5), options)))
+    const rows = [
+      ...(await uncontended([first], options)),
+      ...(await uncontended(urls.slice(0, 5), options)),
+    ]
+    rows.push(...(await withPausedServer(servers.slice(0, 5), options)))
     for (const clients of options.clients) {
-      for (const name of lockPackages) rows.push(...(await together(name, first, clients, options)))
+      for (const name of lockPackages)
+        rows.push(...(await contended(name, first, clients, options)))
     }
     const losses = lockPackages.map((name, at) => afterLoss(name, urls[at] ?? first, options.ttlMs))
     rows.push(...(await Promise.all(losses)).flat())
@@ -46,7 +50,7 @@ export async function benchLocks(options: LockBenchOptions): Promise<readonly Lo
   }
 }
 
-/** A Redis with its usual settings, so no figure waits for a disk. It has no old locks of Redlock. */
+/** A Redis with its default settings, so no figure waits for a disk. It has no old locks of Redlock. */
 async function newRedis(): Promise<RunningServer> {
   const server = await startServer('redis', { settings: { appendonly: 'no' } })
   const admin = new Redis(server.url)
@@ -64,16 +68,16 @@ async function afterLoss(name: string, url: string, ttlMs: number): Promise<read
     await admin.flushall()
     lostAt = performance.now()
   })
-  const toldAt = performance.now()
+  const notifiedAt = performance.now()
   await client.close()
   admin.disconnect()
   return lostAt === undefined
     ? []
-    : [row('a loss is told after this share of the ttl', name, (toldAt - lostAt) / ttlMs)]
+    : [row('a loss is told after this share of the ttl', name, (notifiedAt - lostAt) / ttlMs)]
 }
 
-/** Nobody else wants the lock. */
-async function alone(
+/** Measures an uncontended lock. */
+async function uncontended(
   urls: readonly string[],
   options: LockBenchOptions,
 ): Promise<readonly LockRow[]> {
@@ -111,8 +115,8 @@ async function alone(
   })
 }
 
-/** One of five servers stands still, and its connections stay open. */
-async function withSilentServer(
+/** One of five servers is paused, and its connections stay open. */
+async function withPausedServer(
   servers: readonly RunningServer[],
   { ttlMs, giveUpMs }: LockBenchOptions,
 ): Promise<readonly LockRow[]> {
@@ -136,14 +140,14 @@ async function withSilentServer(
   return rows
 }
 
-/** What one of many clients has seen. */
-interface Seen {
+/** The statistics of one contending client. */
+interface ClientStats {
   readonly waitsMs: number[]
   failed: number
 }
 
 /** Every client takes the same lock, holds it, releases it, and wants it again at once. */
-async function together(
+async function contended(
   name: string,
   url: string,
   clients: number,
@@ -151,26 +155,26 @@ async function together(
 ): Promise<readonly LockRow[]> {
   const admin = new Redis(url)
   const opened = Array.from({ length: clients }, () => openLocks(name, [url], ttlMs))
-  const all = opened.map((): Seen => ({ waitsMs: [], failed: 0 }))
+  const all = opened.map((): ClientStats => ({ waitsMs: [], failed: 0 }))
   // The figures leave out the time in which clients connect and subscribe.
   await Promise.allSettled(opened.map(async ({ acquire }) => (await acquire(`warm ${name}`))()))
   const commandsBefore = await commandsOf(admin)
   const until = performance.now() + measureMs
   const loops = opened.map(async (client, at) => {
-    const seen = all[at] as Seen
+    const stats = all[at] as ClientStats
     for (let began = performance.now(); began < until; began = performance.now()) {
       try {
         const release = await client.acquire(`together ${name}`)
-        seen.waitsMs.push(performance.now() - began)
+        stats.waitsMs.push(performance.now() - began)
         await sleep(holdMs)
         await release()
       } catch {
-        seen.failed++
+        stats.failed++
       }
     }
   })
   await Promise.all(loops)
-  // Those who wait at the end still get their turn.
+  // Clients still waiting at the deadline get their turn, so the run takes longer.
   const spentMs = performance.now() - until + measureMs
   const commands = (await commandsOf(admin)) - commandsBefore
   for (const client of opened) await client.close()
@@ -195,7 +199,7 @@ async function together(
   ]
 }
 
-/** 1 if all had the same, and 1/n if one had everything (Jain, Chiu and Hawe, 1984). */
+/** Jain's fairness index: 1 for equal shares, and 1/n if one had everything (Jain, Chiu and Hawe, 1984). */
 export function jain(shares: readonly number[]): number {
   const sum = shares.reduce((total, share) => total + share, 0)
   const squares = shares.reduce((total, share) => total + share * share, 0)

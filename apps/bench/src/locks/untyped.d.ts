@@ -1,4 +1,4 @@
-/** The parts that the bench uses of packages without types. */
+/** Minimal declarations for untyped packages. */
 
 declare module 'redlock' {
   import type { Redis } from 'ioredis'

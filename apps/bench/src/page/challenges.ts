@@ -1,7 +1,7 @@
 import type { Playground } from '@lockstep/playground/browser'
 import { answers } from '@lockstep/playground/challenge-answers'
 
-/** How long people wait from pressing Try to one kind of result. */
+/** How long users wait from pressing Try to one kind of result. */
 export interface Wait {
   readonly outcome: 'counterexample' | 'pass'
   readonly medianMs: number

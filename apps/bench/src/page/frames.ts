@@ -2,9 +2,9 @@ import type { Playground } from '@lockstep/playground/browser'
 import { encodeLink, type Lab, run, type Scenario } from '@lockstep/sim'
 
 /**
- * 25 nodes that are a second apart. Their leader sends 40 heartbeats a second to each of them, so
- * some 2,000 messages are under way at any time after the election. The first leader needs all
- * votes, so the election timeouts are far apart.
+ * 25 nodes that are a second apart. Their leader sends 40 heartbeats a second to each of them, so some 2,000
+ * messages are in flight at any time after the election. The first leader needs all votes, so the election
+ * timeouts are far apart.
  */
 const crowded: Scenario = {
   v: 1,
@@ -22,7 +22,7 @@ const playFromMs = 16_000
 
 /** The frames of a page that plays a crowded run. */
 export interface FrameTimes {
-  /** Messages under way when the frames begin. */
+  /** Messages in flight when the frames begin. */
   readonly inFlight: number
   /** Processor time of the scripts of each frame, in milliseconds, in ascending order. */
   readonly sortedMs: readonly number[]
@@ -50,7 +50,7 @@ export async function measureFrames(
     .filter({ hasText: /^[0-9a-f]{16}$/ })
     .waitFor()
   await page.getByTestId('play-button').click()
-  // The first frames run before the engine has compiled the scripts well.
+  // The first frames run before the JIT has warmed up.
   await page.waitForTimeout(measureMs)
   const browser = page.context().browser()
   await browser?.startTracing(page, { categories: ['devtools.timeline'] })
@@ -65,7 +65,7 @@ export async function measureFrames(
   return { inFlight: await inFlightAt(lab, playFromMs), sortedMs }
 }
 
-/** Counts the messages of the crowded run that are under way at a moment. */
+/** Counts the messages of the crowded run that are in flight at a moment. */
 async function inFlightAt(lab: Lab, ms: number): Promise<number> {
   const { trace } = await run(lab, crowded)
   let inFlight = 0

@@ -6,7 +6,7 @@ import { measureFrames } from './frames.ts'
 import { measureLoads } from './load.ts'
 import { measureSwarms } from './swarms.ts'
 
-/** A figure of the page, and the most that it should be. */
+/** A page metric and its budget. */
 export interface PageRow {
   readonly figure: string
   readonly value: number

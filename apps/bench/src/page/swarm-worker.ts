@@ -1,8 +1,8 @@
-/** A web worker that times swarms of Raft. It answers each request with the runs per second. */
+/** A web worker that times swarms of Raft. It replies to each request with the runs per second. */
 import { raftLab } from '@lockstep/raft/lab'
 import { swarm, swarmScenario, type Turn } from '@lockstep/sim'
 
-/** Which seeds to run, and whether each turn takes a message of its own. */
+/** Which seeds to run, and whether each yield to the event loop posts its own message. */
 export interface SwarmRequest {
   readonly firstSeed: number
   readonly runs: number

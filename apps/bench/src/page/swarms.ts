@@ -6,7 +6,7 @@ import type { SwarmRequest } from './swarm-worker.ts'
 
 /** Runs per second of Raft's swarm in a web worker. */
 export interface SwarmRates {
-  /** With the simulator's own turns, of which many share a message. */
+  /** With the simulator's default scheduler, in which many yields share one message. */
   readonly batched: number
   readonly plain: number
 }
@@ -14,7 +14,7 @@ export interface SwarmRates {
 const warmUps = 2
 const rounds = 5
 
-/** Runs the same seeds with both kinds of turns, in alternation. The median of the rounds counts. */
+/** Runs the same seeds with both schedulers, in alternation. The median of the rounds counts. */
 export async function measureSwarms(playground: Playground, runs: number): Promise<SwarmRates> {
   const code = await bundledWorker()
   const { page } = await playground.open('?session=worker')

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Contender, inRounds, median, medianRatio, type RoundOptions } from '../rounds.ts'
 
-/** One piece of work, done by our component and by the packages that people install for it. */
+/** A comparison: one workload, run by our component and by popular packages. */
 export interface Contest {
   readonly component: string
   readonly work: string
@@ -33,7 +33,7 @@ export class UnequalWork extends Error {
  *
  * @throws {UnequalWork} if a contender returns another result than ours. Then nothing is timed.
  */
-export async function hold(
+export async function runContest(
   contest: Contest,
   options: RoundOptions,
 ): Promise<readonly ContestRow[]> {

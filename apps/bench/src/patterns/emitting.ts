@@ -10,7 +10,7 @@ const mitt = mittModule as unknown as typeof mittModule.default
 type Events = { tick: number; tock: string }
 
 interface Bus {
-  on(hear: (payload: number) => void): () => void
+  on(listener: (payload: number) => void): () => void
   emit(payload: number): void
 }
 
@@ -18,16 +18,16 @@ const makers: Readonly<Record<string, () => Bus>> = {
   EventBus: () => {
     const bus = new EventBus<Events>()
     return {
-      on: (hear) => bus.on('tick', hear),
+      on: (listener) => bus.on('tick', listener),
       emit: (payload) => bus.emit('tick', payload),
     }
   },
   eventemitter3: () => {
     const bus = new EventEmitter<Events>()
     return {
-      on: (hear) => {
-        bus.on('tick', hear)
-        return () => void bus.off('tick', hear)
+      on: (listener) => {
+        bus.on('tick', listener)
+        return () => void bus.off('tick', listener)
       },
       emit: (payload) => void bus.emit('tick', payload),
     }
@@ -35,20 +35,20 @@ const makers: Readonly<Record<string, () => Bus>> = {
   mitt: () => {
     const bus = mitt<Events>()
     return {
-      on: (hear) => {
-        bus.on('tick', hear)
-        return () => bus.off('tick', hear)
+      on: (listener) => {
+        bus.on('tick', listener)
+        return () => bus.off('tick', listener)
       },
       emit: (payload) => bus.emit('tick', payload),
     }
   },
 }
 
-/** A bus with a number of listeners that count what they hear. */
-function peopled(
+/** A bus with a number of listeners that sum the payloads. */
+function withListeners(
   make: () => Bus,
   listeners: number,
-): { readonly bus: Bus; readonly heard: () => number } {
+): { readonly bus: Bus; readonly total: () => number } {
   const bus = make()
   let sum = 0
   for (let count = 0; count < listeners; count += 1) {
@@ -56,23 +56,23 @@ function peopled(
       sum += payload
     })
   }
-  return { bus, heard: () => sum }
+  return { bus, total: () => sum }
 }
 
 function emitting(name: string, make: () => Bus, listeners: number): Contender {
-  const { bus, heard } = peopled(make, listeners)
+  const { bus, total } = withListeners(make, listeners)
   return {
     name,
     run: (times) => {
-      const before = heard()
+      const before = total()
       for (let time = 0; time < times; time += 1) bus.emit(1)
-      return (heard() - before) / times
+      return (total() - before) / times
     },
   }
 }
 
 function subscribing(name: string, make: () => Bus, listeners: number): Contender {
-  const { bus, heard } = peopled(make, listeners)
+  const { bus, total } = withListeners(make, listeners)
   return {
     name,
     run: (times) => {
@@ -83,9 +83,9 @@ function subscribing(name: string, make: () => Bus, listeners: number): Contende
         })
         end()
       }
-      const before = heard()
+      const before = total()
       bus.emit(1)
-      return [sum, heard() - before]
+      return [sum, total() - before]
     },
   }
 }

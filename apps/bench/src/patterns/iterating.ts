@@ -16,7 +16,7 @@ const numbers: readonly number[] = Array.from({ length: 1000 }, (_, at) => at)
 const fits = (n: number): boolean => n % 3 === 0
 const change = (n: number): number => n * 2
 
-/** The elements of a list, each one turn later. */
+/** Yields the numbers asynchronously. */
 async function* arriving(): AsyncGenerator<number> {
   for (const number of numbers) yield number
 }

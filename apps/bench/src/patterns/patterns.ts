@@ -1,6 +1,6 @@
 import { chainingContests } from './chaining.ts'
 import { cloningContests } from './cloning.ts'
-import { type Contest, type ContestRow, hold } from './contest.ts'
+import { type Contest, type ContestRow, runContest } from './contest.ts'
 import type { RoundOptions } from '../rounds.ts'
 import { emittingContests } from './emitting.ts'
 import { interpretingContests } from './interpreting.ts'
@@ -9,10 +9,7 @@ import { sharingContests } from './sharing.ts'
 import { switchingContests } from './switching.ts'
 import { undoingContests } from './undoing.ts'
 
-/**
- * Components of `@lockstep/patterns`, each beside the packages that people install for the same
- * thing.
- */
+/** Compares components of `@lockstep/patterns` with popular equivalents. */
 export const contests: readonly Contest[] = [
   ...cloningContests,
   ...emittingContests,
@@ -24,9 +21,9 @@ export const contests: readonly Contest[] = [
   ...undoingContests,
 ]
 
-/** Holds every contest. Compare the ratios, because the times belong to this machine and this run. */
+/** Runs every comparison. Compare the ratios, because the times belong to this machine and this run. */
 export async function benchPatterns(options: RoundOptions): Promise<readonly ContestRow[]> {
   const rows: ContestRow[] = []
-  for (const contest of contests) rows.push(...(await hold(contest, options)))
+  for (const contest of contests) rows.push(...(await runContest(contest, options)))
   return rows
 }

@@ -1,4 +1,4 @@
-/** The parts that the bench uses of packages without types. */
+/** Minimal declarations for untyped packages. */
 
 declare module 'koa-compose' {
   type Middleware<Context> = (context: Context, next: () => Promise<void>) => Promise<void>

@@ -14,8 +14,8 @@ const text: readonly Glyph[] = Array.from({ length: 1000 }, (_, at) => ({
   letter: String.fromCodePoint(97 + ((at * 11) % 26)),
 }))
 
-/** Sets the whole text, and returns the shared object of each letter. */
-function setting(name: string, share: (glyph: Glyph) => object): Contender {
+/** Interns the whole text, and returns the shared object of each letter. */
+function interning(name: string, share: (glyph: Glyph) => object): Contender {
   return {
     name,
     run: (times) => {
@@ -35,7 +35,7 @@ export const sharingContests: readonly Contest[] = [
   {
     component: 'InternPool',
     work: 'find the shared object of 1000 letters',
-    ours: setting('InternPool', ({ font, letter }) => pool.intern({ font, letter })),
-    peers: [setting('@wry/trie', ({ font, letter }) => trie.lookup(font, letter))],
+    ours: interning('InternPool', ({ font, letter }) => pool.intern({ font, letter })),
+    peers: [interning('@wry/trie', ({ font, letter }) => trie.lookup(font, letter))],
   },
 ]

@@ -18,7 +18,7 @@ interface Lamp {
 }
 
 const newLamp = (): Lamp => ({ turns: 0, broken: false })
-const whole = (lamp: Lamp): boolean => !lamp.broken
+const isIntact = (lamp: Lamp): boolean => !lamp.broken
 const count = (lamp: Lamp): void => {
   lamp.turns += 1
 }
@@ -45,12 +45,12 @@ function ours(): Contender {
   const lamp = newLamp()
   const machine = new Machine('dark', { dark: { turn: 'lit' }, lit: { turn: 'dark' } })
   const perTurn = <F>(each: F) => ({ dark: { turn: each }, lit: { turn: each } })
-  const life = machine.start(lamp, { guard: perTurn(whole), action: perTurn(count) })
+  const instance = machine.start(lamp, { guard: perTurn(isIntact), action: perTurn(count) })
   return turning(
     'Machine',
     lamp,
-    () => void life.send('turn'),
-    () => life.state,
+    () => void instance.send('turn'),
+    () => instance.state,
   )
 }
 
@@ -58,7 +58,7 @@ function xstate(): Contender {
   const lamp = newLamp()
   const to = (target: string) => ({
     target,
-    guard: ({ context }: { readonly context: Lamp }) => whole(context),
+    guard: ({ context }: { readonly context: Lamp }) => isIntact(context),
     actions: ({ context }: { readonly context: Lamp }) => count(context),
   })
   const machine = createMachine({
@@ -79,7 +79,7 @@ function xstate(): Contender {
 function robot(): Contender {
   const lamp = newLamp()
   const turn = (target: string) =>
-    transition('turn', target, robotGuard<Lamp, object>(whole), robotAction<Lamp, object>(count))
+    transition('turn', target, robotGuard<Lamp, object>(isIntact), robotAction<Lamp, object>(count))
   const machine = createRobot(
     'dark',
     { dark: state(turn('lit')), lit: state(turn('dark')) },

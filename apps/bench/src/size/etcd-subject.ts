@@ -103,7 +103,7 @@ export class EtcdSubject implements Subject {
     throw new Error('no member leads')
   }
 
-  /** etcd needs a change of its members for this. */
+  /** etcd needs a membership change for this. */
   async replace(at: number): Promise<void> {
     const { id } = await this.#statusOf(at)
     await this.members.wipe(at)

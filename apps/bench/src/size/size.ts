@@ -9,7 +9,7 @@ import { eventually, fill, type Subject } from './subject.ts'
 import { ZooKeeperSubject } from './zookeeper-subject.ts'
 
 export interface SizeOptions {
-  /** The share of the full size: 2 GB for etcd's clients, and a million znodes. */
+  /** The fraction of the full size: 2 GB for etcd's clients, and a million znodes. */
   readonly share: number
   readonly of: 'lockstep' | 'originals'
 }
@@ -22,12 +22,12 @@ export interface SizeFigures {
   readonly fillSeconds: number
   readonly elections: number
   readonly isSessionAlive: boolean
-  /** Of a client that writes all the time, one write after the other. */
+  /** The worst latency of a client that writes continuously. */
   readonly longestWriteMs: number
   readonly catchUpSeconds: number
   readonly restartSeconds: number
   readonly emptyMiB: number
-  /** The most that any member took up to the kill. */
+  /** The peak memory of any member before the kill. */
   readonly peakMiB: number
   readonly peakOfRestartMiB: number
   readonly diskMiB: number

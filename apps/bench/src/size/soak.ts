@@ -9,7 +9,7 @@ export interface SoakOptions {
   readonly sampleMs: number
 }
 
-/** The most that the largest member took during one interval. */
+/** The largest member's peak usage during one interval. */
 export interface SoakSample {
   readonly system: string
   readonly minute: number

@@ -2,7 +2,7 @@ import { createCipheriv } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Members } from './members.ts'
 
-/** Three servers for etcd's or for ZooKeeper's clients, with numbered keys. */
+/** The system under test: three etcd- or ZooKeeper-compatible servers, with numbered keys. */
 export interface Subject extends AsyncDisposable {
   readonly name: string
   readonly members: Members
@@ -20,11 +20,11 @@ export interface Subject extends AsyncDisposable {
   openSession(name: string): Promise<Session>
   /** Watches a key, rewrites it, and waits for the event. */
   watchOnce(key: number): Promise<void>
-  /** The leader, and a number that each election raises. */
+  /** The leader and its term or epoch. */
   leadership(): Promise<{ readonly leader: number; readonly term: number }>
   /** Replaces a follower by one with an empty disk. */
   replace(at: number): Promise<void>
-  /** Rejects unless a member has at least so many keys, and the right values in a sample of them. */
+  /** Rejects unless a member has at least `keys` keys, and the right values in a sample of them. */
   verify(at: number, keys: number): Promise<void>
 }
 
@@ -63,11 +63,11 @@ export async function eventually<Result>(
   }
 }
 
-/** Creates the first so many keys. */
+/** Creates the first `keys` keys. */
 export async function fill(subject: Subject, keys: number): Promise<void> {
   let next = 0
-  const lane = async (): Promise<void> => {
+  const caller = async (): Promise<void> => {
     while (next < keys) await subject.create(next++)
   }
-  await Promise.all(Array.from({ length: subject.outstanding }, lane))
+  await Promise.all(Array.from({ length: subject.outstanding }, caller))
 }

@@ -26,8 +26,8 @@ async function onBoth(
 }
 
 /**
- * Two-phase commit with the statements of PostgreSQL, and without any memory: after a crash nobody
- * knows which transactions to commit.
+ * Two-phase commit with the statements of PostgreSQL, and without a decision log: after a crash nobody knows
+ * which transactions to commit.
  */
 export function preparedByHand(banks: Banks): Transfer {
   return async (account) => {
@@ -48,7 +48,7 @@ export function preparedByHand(banks: Banks): Transfer {
 export const undoTable = 'create table undo (name text, id int, before text)'
 
 /**
- * Commits at once, and keeps the old row until both databases have committed. Nobody looks whether
+ * Commits at once, and keeps the old row until both databases have committed. It does not check whether
  * another transaction has changed the row.
  */
 export function undoableByHand(banks: Banks): Transfer {

@@ -1,13 +1,13 @@
 import { type RunningServer, startServer } from '@lockstep/servers'
 import { PostgresAtResource } from '@lockstep/tx'
 import { Pool } from 'pg'
-import { spentByFamilies } from '../processes.ts'
+import { cpuTimeOfTrees } from '../processes.ts'
 import { type Banks, type Transfer, undoTable } from './by-hand.ts'
 
 /** One figure. */
 export interface TransactionRow {
   readonly figure: string
-  /** How many transactions are under way at a time. */
+  /** How many transactions are in flight at a time. */
   readonly outstanding: number
   readonly value: number
 }
@@ -16,7 +16,7 @@ export interface TransactionBenchOptions {
   readonly outstanding: readonly number[]
   readonly rounds: number
   readonly roundMs: number
-  /** How many transactions recovery must find and end. */
+  /** How many in-doubt transactions recovery must resolve. */
   readonly inDoubt: number
 }
 
@@ -51,41 +51,41 @@ export async function withBanks<Value>(
   }
 }
 
-/** Keeps so many transfers under way for the time of a round. */
-export async function loaded(
+/** Keeps `outstanding` transfers in flight for one round. */
+export async function runLoad(
   transfer: Transfer,
   outstanding: number,
   { roundMs }: TransactionBenchOptions,
 ): Promise<{ readonly count: number; readonly tookMs: number }> {
   const began = performance.now()
   let count = 0
-  const lane = async (own: number): Promise<void> => {
-    // Each lane has accounts of its own, so nobody waits for a lock.
+  const caller = async (own: number): Promise<void> => {
+    // Each caller has accounts of its own, so nobody waits for a lock.
     for (let next = own; performance.now() - began < roundMs; next += outstanding) {
       await transfer(next % accounts)
       count++
     }
   }
-  await Promise.all(Array.from({ length: outstanding }, (_, own) => lane(own)))
+  await Promise.all(Array.from({ length: outstanding }, (_, own) => caller(own)))
   return { count, tookMs: performance.now() - began }
 }
 
-/** What one contender did in each round. */
+/** One contender's throughput in each round. */
 export interface Rates {
   readonly perSecond: number[]
   readonly perCpuSecond: number[]
 }
 
-/** Code is compiled after a number of calls, however long a busy machine takes for them. */
+/** Warms up by call count rather than time, because the JIT counts calls. */
 async function warmUp(transfer: Transfer, outstanding: number, count: number): Promise<void> {
   let next = 0
-  const lane = async (): Promise<void> => {
+  const caller = async (): Promise<void> => {
     while (next < count) await transfer(next++ % accounts)
   }
-  await Promise.all(Array.from({ length: outstanding }, lane))
+  await Promise.all(Array.from({ length: outstanding }, caller))
 }
 
-/** Lets contenders take turns, once they are warm. `pids` work for them besides this process. */
+/** Warms the contenders up and measures them alternately. CPU time covers this process and `pids`. */
 export async function alternating(
   contenders: readonly Transfer[],
   outstanding: number,
@@ -98,10 +98,10 @@ export async function alternating(
   for (let round = 0; round < options.rounds; round++) {
     for (let turn = 0; turn < contenders.length; turn++) {
       const at = (turn + round) % contenders.length
-      const before = spentByFamilies(pids)
-      const { count, tookMs } = await loaded(contenders[at] as Transfer, outstanding, longer)
+      const before = cpuTimeOfTrees(pids)
+      const { count, tookMs } = await runLoad(contenders[at] as Transfer, outstanding, longer)
       rates[at]?.perSecond.push((count / tookMs) * 1e3)
-      rates[at]?.perCpuSecond.push((count / (spentByFamilies(pids) - before)) * 1e6)
+      rates[at]?.perCpuSecond.push((count / (cpuTimeOfTrees(pids) - before)) * 1e6)
     }
   }
   return rates

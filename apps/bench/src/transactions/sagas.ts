@@ -1,4 +1,4 @@
-/** Measures durable sagas of three empty steps in PostgreSQL, beside workflows of DBOS in the same server. */
+/** Measures durable sagas of three empty steps in PostgreSQL, against workflows of DBOS in the same server. */
 import { randomUUID } from 'node:crypto'
 import { DBOS } from '@dbos-inc/dbos-sdk'
 import type { RunningServer } from '@lockstep/servers'

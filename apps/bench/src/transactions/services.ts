@@ -1,4 +1,4 @@
-/** Measures a transaction across two services, beside the same calls and statements without coordination. */
+/** Measures a transaction across two services, against the same calls and statements without coordination. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -18,7 +18,7 @@ import {
 
 const program = new URL('./bank-service.ts', import.meta.url)
 
-/** How a service commits by itself. */
+/** The uncoordinated baselines, in which each service commits on its own. */
 const baselines = [
   { path: '/local', name: 'in local transactions' },
   { path: '/autocommit', name: 'with autocommit' },
@@ -57,7 +57,7 @@ export async function serviceRates(
         resources,
         log: await openFileLog(directory),
       })
-      const together: Transfer = (account) =>
+      const coordinated: Transfer = (account) =>
         coordinator.run(async (transaction) => {
           for (const side of urls.keys())
             await post((await transaction.on(`bank${side}`)).fetch, '/joined', account, side)
@@ -69,7 +69,7 @@ export async function serviceRates(
           },
       )
       const [ours, ...others] = await alternating(
-        [together, ...uncoordinated],
+        [coordinated, ...uncoordinated],
         outstanding,
         pids,
         options,

@@ -1,4 +1,4 @@
-/** Measures transactions over two PostgreSQL servers, beside the same statements by hand. */
+/** Measures transactions over two PostgreSQL servers, against the same statements by hand. */
 import { inDirectory } from '@lockstep/servers'
 import { Coordinator, type DecisionLog, PostgresAtResource, PostgresResource } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
@@ -6,7 +6,7 @@ import type { PoolClient } from 'pg'
 import { median, medianRatio } from '../rounds.ts'
 import { type Banks, change, preparedByHand, type Transfer, undoableByHand } from './by-hand.ts'
 import {
-  loaded,
+  runLoad,
   row,
   type TransactionBenchOptions,
   type TransactionRow,
@@ -20,8 +20,8 @@ export async function benchTransactions(
   options: TransactionBenchOptions,
 ): Promise<readonly TransactionRow[]> {
   const rows: TransactionRow[] = []
-  // Room for the transactions in doubt makes the table of locks large, and each look at it slow. So the
-  // rates have servers with the usual room: one prepared transaction for each connection.
+  // A high `max_prepared_transactions` enlarges the lock table and slows each scan of it. Throughput is
+  // therefore measured with the customary limit of one prepared transaction per connection.
   await withBanks(100, async (banks, servers) => {
     for (const outstanding of options.outstanding)
       rows.push(...(await rates(banks, outstanding, options)))
@@ -75,7 +75,7 @@ function rates(
       for (let turn = 0; turn < contenders.length; turn++) {
         const at = (turn + round + 1) % contenders.length
         const before = syncs()
-        const { count, tookMs } = await loaded(contenders[at] as Transfer, outstanding, options)
+        const { count, tookMs } = await runLoad(contenders[at] as Transfer, outstanding, options)
         if (round < 0) continue
         perSecond[at]?.push((count / tookMs) * 1000)
         if (at === 0) shares.push((syncs() - before) / count)
@@ -131,7 +131,7 @@ function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRo
     const crashing = await Coordinator.open({
       name,
       log: await openFileLog(directory),
-      resources: { east: new Deaf(east), west: new Deaf(west) },
+      resources: { east: new PrepareOnlyResource(east), west: new PrepareOnlyResource(west) },
       patienceMs: 1,
     })
     for (let done = 0; done < inDoubt; done += 20) {
@@ -161,8 +161,8 @@ function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRo
   })
 }
 
-/** A database that promises, and never hears the decision. */
-class Deaf extends PostgresResource<PoolClient> {
+/** A participant that prepares, but never receives the decision. */
+class PrepareOnlyResource extends PostgresResource<PoolClient> {
   override finish(): Promise<never> {
     return Promise.reject(new Error('nobody hears this'))
   }

@@ -1,5 +1,5 @@
 /**
- * The file of a backup has one JSON document in each line: a head, the items, and an end.
+ * The file of a backup has one JSON document in each line: a header, the items, and a trailer.
  *
  * ```
  * {"type":"backup","version":1,"cluster":"raft","revision":7,"savedAt":"2026-01-31T12:00:00.000Z"}
@@ -8,8 +8,8 @@
  * {"type":"end","keys":1,"leases":1,"sha256":"…"}
  * ```
  *
- * The last line counts the items of each type, and has a hash of all lines before it. So a file that was cut
- * off or changed is noticed.
+ * The last line counts the items of each type, and has a hash of all lines before it. So truncation and
+ * modification are detected.
  */
 import { createHash } from 'node:crypto'
 import { open, rename, rm } from 'node:fs/promises'
@@ -40,7 +40,7 @@ export interface BackupFormat<Head extends BackupHead, Item extends Typed> {
 /** How many items of each type there are, such as `keys` and `leases`. */
 type Counts<Item extends Typed> = Record<`${Item['type']}s`, number>
 
-/** What a backup holds. */
+/** A summary of a backup's content. */
 export type BackupSummary<Head, Item extends Typed> = Omit<Head, 'type'> &
   Counts<Item> & { readonly bytes: number; readonly sha256: string }
 
@@ -61,16 +61,16 @@ const readers: ReadonlyMap<unknown, string> = new Map([
 const chunkLength = 1 << 20
 
 /**
- * Writes a head and its items into a file that only its owner can read, because it holds all that the
- * cluster knows. The file gets its name once it is complete and durable. If `lines` throws, no file stays.
+ * Writes a header and its items into a file that only its owner can read, because it holds all of the
+ * cluster's data. The file gets its name once it is complete and durable. If `lines` throws, no file stays.
  */
 export async function writeBackup<Head extends BackupHead, Item extends Typed>(
   path: string,
   format: BackupFormat<Head, Item>,
   lines: AsyncIterable<Head | Item>,
 ): Promise<void> {
-  const aside = `${path}.${process.pid}.part`
-  const file = await open(aside, 'w', 0o600)
+  const temporary = `${path}.${process.pid}.part`
+  const file = await open(temporary, 'w', 0o600)
   try {
     const hash = createHash('sha256')
     const tally = new Tally(format.itemTypes)
@@ -88,18 +88,18 @@ export async function writeBackup<Head extends BackupHead, Item extends Typed>(
     await file.writeFile(`${chunk}${JSON.stringify(end)}\n`)
     await file.sync()
     await file.close()
-    await rename(aside, path)
+    await rename(temporary, path)
     await syncDirectory(dirname(path))
   } finally {
     await file.close()
-    await rm(aside, { force: true })
+    await rm(temporary, { force: true })
   }
 }
 
 /**
- * Reads a backup, and checks each line and the whole.
+ * Reads a backup, and validates each line and the checksum.
  *
- * @throws {BackupError} if the file is not a whole backup. `onItem` may have got a part of it by then.
+ * @throws {BackupError} if the file is not a complete backup. `onItem` may have been called by then.
  */
 export async function readBackup<Head extends BackupHead, Item extends Typed>(
   path: string,

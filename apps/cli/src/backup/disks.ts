@@ -8,14 +8,14 @@ import { syncDirectory } from '@lockstep/host/wal'
 import type { Build, NodeId } from '@lockstep/process'
 import { UsageError } from '../terminal/usage.ts'
 
-/** One node of a cluster whose nodes restore their disks apart from each other. */
+/** The node to restore, when each node is restored separately. */
 interface OwnDisk {
   readonly id: NodeId
   /** The same on all nodes, and new for each restore. */
   readonly token: string
 }
 
-/** Where a backup goes. */
+/** The target of a restore. */
 export interface Destination {
   readonly directory: string
   /** The voters of the new cluster. */
@@ -24,7 +24,7 @@ export interface Destination {
   readonly own?: OwnDisk | undefined
 }
 
-/** Throws a `UsageError` if a backup cannot go there. */
+/** Throws a `UsageError` if a backup cannot be restored there. */
 export async function checkDestination({ directory, members, own }: Destination): Promise<void> {
   if (own !== undefined && !members.includes(own.id)) {
     throw new UsageError(`--id: ${own.id} is not among the members ${members.join(', ')}.`)
@@ -45,22 +45,22 @@ export async function checkDestination({ directory, members, own }: Destination)
 
 /**
  * The ID of the new cluster, from 1 to 2^32. Nodes agree on it only if they restored the same backup, with
- * the same members and the same token. Any other node is a stranger to them, and cannot mix in its state.
+ * the same members and the same token. They reject any other node, so its state cannot mix with theirs.
  */
 export function clusterIdOf({ members, own }: Destination, backupSha256: string): number {
   const origin = JSON.stringify([backupSha256, members.toSorted(), own?.token ?? randomUUID()])
   return 1 + (createHash('sha256').update(origin).digest().readUInt32BE() % (2 ** 32 - 1))
 }
 
-/** Lets a process write each disk. The directory appears at once with all of them, or not at all. */
+/** Writes each node's data by running `build` on it. The directory appears atomically with all of them. */
 export async function writeDisks(destination: Destination, build: Build): Promise<void> {
   const { directory, members, own } = destination
   const parent = dirname(directory)
   await mkdir(parent, { recursive: true })
-  const aside = await mkdtemp(join(parent, `.${basename(directory)}-`))
+  const temporary = await mkdtemp(join(parent, `.${basename(directory)}-`))
   try {
     for (const id of own === undefined ? members : [own.id]) {
-      const disk = own === undefined ? join(aside, id) : aside
+      const disk = own === undefined ? join(temporary, id) : temporary
       const node = await startNode({ id, cluster: 'restore', directory: disk, build })
       await node.stop(0)
       const failure = await node.ended
@@ -69,9 +69,9 @@ export async function writeDisks(destination: Destination, build: Build): Promis
     await checkDestination(destination)
     // Windows renames nothing onto a directory, not even onto an empty one.
     if (existsSync(directory)) await rmdir(directory)
-    await rename(aside, directory)
+    await rename(temporary, directory)
     await syncDirectory(parent)
   } finally {
-    await rm(aside, { recursive: true, force: true })
+    await rm(temporary, { recursive: true, force: true })
   }
 }

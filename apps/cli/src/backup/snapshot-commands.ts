@@ -11,11 +11,11 @@ import { UsageError } from '../terminal/usage.ts'
 import type { BackupHead } from './backup-file.ts'
 import type { Destination } from './disks.ts'
 
-interface Printing {
+interface OutputOptions {
   readonly json?: boolean
 }
 
-interface RestoreOptions extends Printing {
+interface RestoreOptions extends OutputOptions {
   readonly directory: string
   readonly nodes: number
   readonly peers?: Peers
@@ -29,27 +29,27 @@ interface Summary extends Omit<BackupHead, 'type'> {
 }
 
 /** How `kv` or `zk` makes and uses its backups. */
-export interface Backups<Options, Held extends Summary> {
+export interface BackupAdapter<Options, Backup extends Summary> {
   /** The command, and the lab whose clusters it uses. */
   readonly command: string
   readonly lab: string
   /** Adds a subcommand with the options that reach a cluster. */
   connected(parent: Command, usage: string, text: string, example: string): Command
   save(path: string, options: Options): Promise<void>
-  read(path: string): Promise<Held>
-  restore(path: string, destination: Destination): Promise<{ readonly backup: Held }>
+  read(path: string): Promise<Backup>
+  restore(path: string, destination: Destination): Promise<{ readonly backup: Backup }>
   /** Such as '2 keys and 1 lease'. */
-  content(backup: Held): string
+  content(backup: Backup): string
   /** Such as 'revision 7'. */
-  moment(backup: Held): string
-  /** What clients of the old cluster notice. */
+  moment(backup: Backup): string
+  /** The effect of a restore on the old cluster's clients. */
   readonly aftermath: string
 }
 
 /** Adds `snapshot save`, `snapshot status` and `snapshot restore`. */
-export function addSnapshotCommands<Options extends Printing, Held extends Summary>(
+export function addSnapshotCommands<Options extends OutputOptions, Backup extends Summary>(
   parent: Command,
-  backups: Backups<Options, Held>,
+  backups: BackupAdapter<Options, Backup>,
 ): void {
   const { command, lab } = backups
   const snapshot = parent
@@ -58,13 +58,13 @@ export function addSnapshotCommands<Options extends Printing, Held extends Summa
   const saves = 'Saves the whole state of one moment. Other clients are not blocked.'
   backups
     .connected(snapshot, 'save <file>', saves, 'snapshot save monday.backup')
-    .action((file: string, options: Options) => orSentence(save(backups, file, options)))
+    .action((file: string, options: Options) => withFileErrors(save(backups, file, options)))
   snapshot
     .command('status <file>')
     .description('Checks a backup, and shows what is in it.')
     .option('--json', 'print one JSON document')
     .addHelpText('after', `\nExample:\n  lockstep ${command} snapshot status monday.backup`)
-    .action((file: string, options: Printing) => orSentence(show(backups, file, options)))
+    .action((file: string, options: OutputOptions) => withFileErrors(show(backups, file, options)))
   const restoring = snapshot
     .command('restore <file>')
     .description(
@@ -81,11 +81,13 @@ export function addSnapshotCommands<Options extends Printing, Held extends Summa
       'after',
       `\nExample:\n  ${start} --directory .lockstep/new\n  lockstep cluster ${lab} --dir .lockstep/new\n\nOn each machine of a deployed cluster:\n  ${start} --id n1 --token drill-7 --directory /data/node`,
     )
-    .action((file: string, options: RestoreOptions) => orSentence(restore(backups, file, options)))
+    .action((file: string, options: RestoreOptions) =>
+      withFileErrors(restore(backups, file, options)),
+    )
 }
 
-async function save<Options extends Printing, Held extends Summary>(
-  backups: Backups<Options, Held>,
+async function save<Options extends OutputOptions, Backup extends Summary>(
+  backups: BackupAdapter<Options, Backup>,
   file: string,
   options: Options,
 ): Promise<void> {
@@ -94,14 +96,14 @@ async function save<Options extends Printing, Held extends Summary>(
     throw new UsageError(`${path} exists already. Choose another name, or remove the file.`)
   }
   await backups.save(path, options)
-  // What was written is read again, because a backup that nobody can read is none.
+  // Read the backup back to verify it.
   await show(backups, file, options)
 }
 
-async function show<Options, Held extends Summary>(
-  backups: Backups<Options, Held>,
+async function show<Options, Backup extends Summary>(
+  backups: BackupAdapter<Options, Backup>,
   file: string,
-  { json }: Printing,
+  { json }: OutputOptions,
 ): Promise<void> {
   const backup = await backups.read(resolve(file))
   if (json === true) return document(backup)
@@ -114,8 +116,8 @@ async function show<Options, Held extends Summary>(
 /** A restore holds the whole state in memory. */
 const heapPerBackup = 2
 
-async function restore<Options, Held extends Summary>(
-  backups: Backups<Options, Held>,
+async function restore<Options, Backup extends Summary>(
+  backups: BackupAdapter<Options, Backup>,
   file: string,
   options: RestoreOptions,
 ): Promise<void> {
@@ -150,8 +152,8 @@ function destinationOf({ directory, nodes, peers, id, token }: RestoreOptions): 
   return { directory: resolve(directory), members, own: { id, token } }
 }
 
-/** Turns what can go wrong with files into sentences. */
-async function orSentence(work: Promise<void>): Promise<void> {
+/** Converts file system errors to usage errors. */
+async function withFileErrors(work: Promise<void>): Promise<void> {
   try {
     await work
   } catch (error) {

@@ -3,17 +3,17 @@ import { Queue, type QueueOptions } from 'bullmq'
 import { Redis, ReplyError } from 'ioredis'
 import { type Notice, noticeSchema, readJson } from './records.ts'
 import { redisAddressOf } from './redis-address.ts'
-import { lastingRefusalOf, rareNotes } from './redis-errors.ts'
+import { permanentErrorOf, throttledNotes } from './redis-errors.ts'
 
 /** A worker that comes late still learns that its campaign has ended. */
 const endedKeptSeconds = 86_400
-const patienceMs = 20_000
+const shutdownTimeoutMs = 20_000
 
 /**
- * The place in Redis where a coordinator and its workers meet. A notice under the name of the campaign says
- * what to run. The queue has the name of the campaign's id, so no job reaches another campaign.
+ * The rendezvous in Redis for a coordinator and its workers. A notice under the campaign's name says what to
+ * run. The queue is named after the campaign's id, so no job reaches another campaign.
  *
- * While Redis is away, all calls wait for it.
+ * While Redis is unreachable, all calls wait.
  */
 export class NoticeBoard {
   readonly #redis: Redis
@@ -26,7 +26,7 @@ export class NoticeBoard {
     this.#key = `lockstep:campaign:${name}`
   }
 
-  /** Connects, does some work, and disconnects. Throws at once if Redis is not there or refuses. */
+  /** Connects, runs `work`, and disconnects. Throws at once if Redis is unreachable or refuses. */
   static async use<Value>(
     url: string,
     name: string,
@@ -34,23 +34,23 @@ export class NoticeBoard {
   ): Promise<Value> {
     const address = redisAddressOf(url)
     const redis = new Redis(address.url, { ...address.options, maxRetriesPerRequest: null })
-    const sentence = (error: Error): string =>
+    const describe = (error: Error): string =>
       `Cannot use Redis at ${address.hosts}: ${error.message || error.name}`
     try {
       await new Promise((resolve, reject) => {
-        redis.once('ready', resolve).on('error', (error) => reject(new Error(sentence(error))))
+        redis.once('ready', resolve).on('error', (error) => reject(new Error(describe(error))))
       })
-      const note = rareNotes()
-      redis.on('error', (error) => note(`${sentence(error)}. Trying again.`))
+      const note = throttledNotes()
+      redis.on('error', (error) => note(`${describe(error)}. Trying again.`))
       return await work(new NoticeBoard(redis, name, await prefixFor(redis)))
     } catch (error) {
-      throw error instanceof ReplyError ? (lastingRefusalOf(error) ?? error) : error
+      throw error instanceof ReplyError ? (permanentErrorOf(error) ?? error) : error
     } finally {
       redis.disconnect()
     }
   }
 
-  /** How BullMQ reaches the queues. */
+  /** BullMQ's connection options. */
   get access(): Pick<QueueOptions, 'connection' | 'prefix'> {
     return { connection: this.#redis, prefix: this.#prefix }
   }
@@ -93,7 +93,7 @@ async function prefixFor(redis: Redis): Promise<string> {
   }
 }
 
-/** Waits for the last calls of a command, but not for a Redis that stays away. */
-export async function unlessAway(calls: Promise<void>): Promise<void> {
-  await Promise.race([calls, sleep(patienceMs, undefined, { ref: false })])
+/** Waits for a command's final calls, with a timeout in case Redis stays unreachable. */
+export async function waitWithTimeout(calls: Promise<void>): Promise<void> {
+  await Promise.race([calls, sleep(shutdownTimeoutMs, undefined, { ref: false })])
 }

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { withSwarmChoices, workersOption } from '../swarm-options.ts'
+import { withSwarmFlags, workersOption } from '../swarm-options.ts'
 import { wholeNumber } from '../terminal/arguments.ts'
 import { say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
@@ -22,7 +22,7 @@ export function addCampaign(program: Command): void {
       .command(name)
       .description(text)
       .option('--name <name>', 'the name of the campaign', campaignName, 'default')
-  withSwarmChoices(verb('start', 'Starts or resumes a campaign, and runs until it ends.'), 100_000)
+  withSwarmFlags(verb('start', 'Starts or resumes a campaign, and runs until it ends.'), 100_000)
     .option(
       '--range <runs>',
       'the runs of one job; 1000 in a large campaign',

@@ -1,26 +1,26 @@
 import { mergeSwarms } from '@lockstep/sim'
 import { rangesInOrder } from '../swarm-pool.ts'
-import { type Crew, withFailure } from '../swarm-task.ts'
+import { type TaskExecutor, withFailure } from '../swarm-task.ts'
 import type { Campaign } from './records.ts'
 
 /** No more threads than this can work for one campaign. */
 const rangesAhead = 1024
 
 /**
- * Hands out the ranges of a campaign, counts their reports, and has each new failure shrunk.
+ * Hands out the ranges of a campaign, merges their reports, and has each new failure shrunk.
  *
- * Reports count in the order of their seeds. So `report.runs` alone says which seeds are done, and another
- * coordinator can go on from any value of `campaign`. No seed is left out, and none counts twice.
+ * Reports are merged in seed order. So `report.runs` alone says which seeds are done, and another coordinator
+ * can resume from any value of `campaign`. No seed is left out, and none counts twice.
  */
 export class Coordinator {
-  readonly #crew: Crew
+  readonly #executor: TaskExecutor
   /** One for each failure, in their order. */
   readonly #shrinkings: Promise<void>[] = []
   #campaign: Campaign
 
-  constructor(campaign: Campaign, crew: Crew) {
+  constructor(campaign: Campaign, executor: TaskExecutor) {
     this.#campaign = campaign
-    this.#crew = crew
+    this.#executor = executor
   }
 
   get campaign(): Campaign {
@@ -32,7 +32,7 @@ export class Coordinator {
     const { plan, report: done } = this.#campaign
     const left = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
     this.#shrinkNew()
-    const ranges = rangesInOrder(this.#crew, { ...plan, ...left, goesOn: true, rangesAhead })
+    const ranges = rangesInOrder(this.#executor, { ...plan, ...left, goesOn: true, rangesAhead })
     for await (const { report, failures } of ranges) {
       const before = this.#campaign
       this.#campaign = {
@@ -48,7 +48,7 @@ export class Coordinator {
   #shrinkNew(): void {
     while (this.#shrinkings.length < this.#campaign.failures.length) {
       const shrinking = this.#shrink(this.#shrinkings.length)
-      // The search goes on, and `run` throws this error at its end.
+      // The search continues, and `run` throws this error at its end.
       shrinking.catch(() => {})
       this.#shrinkings.push(shrinking)
     }
@@ -58,7 +58,7 @@ export class Coordinator {
     const failure = this.#campaign.failures[index]
     if (failure === undefined || failure.isShrunk) return
     const { link, cause } = failure
-    const shrunk = await this.#crew.shrink({ type: 'shrink', link, cause })
+    const shrunk = await this.#executor.shrink({ type: 'shrink', link, cause })
     if (shrunk === null) return
     const failures = this.#campaign.failures.map((one, at) =>
       at === index ? { ...one, ...shrunk, isShrunk: true } : one,

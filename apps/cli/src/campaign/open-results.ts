@@ -9,12 +9,12 @@ export function resultsOption(): Option {
     .default('.lockstep/campaigns')
 }
 
-/** Opens the results in a directory or in PostgreSQL, does some work, and closes them. */
+/** Opens the results in a directory or in PostgreSQL, runs `work`, and closes them. */
 export async function withResults<Value>(
-  place: string,
+  location: string,
   work: (results: Results) => Promise<Value>,
 ): Promise<Value> {
-  const results = await open(place)
+  const results = await open(location)
   try {
     return await work(results)
   } finally {
@@ -22,10 +22,10 @@ export async function withResults<Value>(
   }
 }
 
-async function open(place: string): Promise<Results> {
-  if (!place.includes('://')) return inFiles(place)
-  if (!/^postgres(?:ql)?:/.test(place)) {
+async function open(location: string): Promise<Results> {
+  if (!location.includes('://')) return inFiles(location)
+  if (!/^postgres(?:ql)?:/.test(location)) {
     throw new UsageError('--results takes a directory, or postgres://USER@HOST/DATABASE.')
   }
-  return (await import('./results-in-postgres.ts')).inPostgres(place)
+  return (await import('./results-in-postgres.ts')).inPostgres(location)
 }

@@ -1,4 +1,4 @@
-/** The data that a campaign keeps and sends, and how they are read back. */
+/** The schemas of the data that a campaign stores and sends. */
 import { Hash, type Lab, run, type Scenario } from '@lockstep/sim'
 import * as v from 'valibot'
 import {
@@ -73,11 +73,11 @@ const plan = v.strictObject({
 })
 export type Plan = v.InferOutput<typeof plan>
 
-/** A campaign as it is kept. Its findings are those of exactly the first `report.runs` seeds. */
+/** A stored campaign. Its findings are those of exactly the first `report.runs` seeds. */
 export interface Campaign extends RangeReport {
   readonly v: 1
   readonly name: string
-  /** Tells this campaign from an earlier one of the same name. */
+  /** Distinguishes this campaign from an earlier one of the same name. */
   readonly id: string
   readonly plan: Plan
   readonly state: 'running' | 'stopped' | 'failed' | 'done'
@@ -97,7 +97,7 @@ export const campaignSchema: v.GenericSchema<unknown, Campaign> = v.strictObject
   ...findings,
 })
 
-/** What workers find in Redis under the name of a campaign. */
+/** The campaign announcement that workers read from Redis. */
 export const noticeSchema = v.strictObject({
   id,
   plan,
@@ -122,7 +122,7 @@ export const shrunkSchema: v.GenericSchema<unknown, Example | null> = v.nullable
   v.strictObject({ text, link }),
 )
 
-/** Reads data of unknown origin. Throws an `Error` that begins with `what` and names the field. */
+/** Validates untrusted data. Throws an `Error` that begins with `what` and names the field. */
 export function read<Value>(
   schema: v.GenericSchema<unknown, Value>,
   data: unknown,
@@ -131,13 +131,13 @@ export function read<Value>(
   const result = v.safeParse(schema, data, { abortEarly: true })
   if (result.success) return result.output
   const [issue] = result.issues
-  const place = v.getDotPath(issue) ?? 'its start'
+  const location = v.getDotPath(issue) ?? 'its start'
   throw new Error(
-    `${what} is damaged or of another version, at ${place}: ${issue.message.slice(0, 200)}`,
+    `${what} is damaged or of another version, at ${location}: ${issue.message.slice(0, 200)}`,
   )
 }
 
-/** Like `read`, for a text in JSON. */
+/** Like `read`, for a JSON string. */
 export function readJson<Value>(
   schema: v.GenericSchema<unknown, Value>,
   json: unknown,

@@ -1,7 +1,7 @@
 import type { RedisOptions } from 'ioredis'
 import { UsageError } from '../terminal/usage.ts'
 
-/** How ioredis reaches the Redis of `--redis`. */
+/** The ioredis connection settings for `--redis`. */
 export interface RedisAddress {
   /** Names it in messages, without its password. */
   readonly hosts: string
@@ -11,7 +11,7 @@ export interface RedisAddress {
 
 const sentinelPort = 26_379
 
-/** Reads the URL of one server, or `redis+sentinel://[USER:PASSWORD@]HOST:PORT,…/MASTER`. */
+/** Parses the URL of one server, or `redis+sentinel://[USER:PASSWORD@]HOST:PORT,…/MASTER`. */
 export function redisAddressOf(text: string): RedisAddress {
   const given = text.trim()
   if (/^rediss?:\/\//.test(given) && URL.canParse(given)) {

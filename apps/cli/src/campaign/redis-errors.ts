@@ -3,8 +3,8 @@ import { UsageError } from '../terminal/usage.ts'
 
 const oneShard = 'A campaign needs a single Redis, or a cluster with one shard.'
 
-/** The refusals of Redis that no retry changes, with their remedies. */
-const lasting: readonly (readonly [RegExp, string])[] = [
+/** Permanent Redis errors, with their remedies. */
+const permanentErrors: readonly (readonly [RegExp, string])[] = [
   [/\b(?:CROSSSLOT|MOVED)\b/, oneShard],
   [/\bNOPERM\b/, "Allow all commands on the keys and channels that begin with 'lockstep:'."],
   [/\b(?:NOAUTH|WRONGPASS)\b/, 'Correct the user and the password in --redis.'],
@@ -14,17 +14,17 @@ const lasting: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** The error that ends a command after a lasting refusal; `undefined` if the failure may pass. */
-export function lastingRefusalOf(error: unknown): UsageError | undefined {
+/** The `UsageError` for a permanent Redis error; `undefined` if the error may be transient. */
+export function permanentErrorOf(error: unknown): UsageError | undefined {
   const text = String(error)
-  const remedy = lasting.find(([pattern]) => pattern.test(text))?.[1]
+  const remedy = permanentErrors.find(([pattern]) => pattern.test(text))?.[1]
   return remedy === undefined ? undefined : new UsageError(`Redis refuses (${text}). ${remedy}`)
 }
 
 const repeatAfterMs = 60_000
 
-/** Tells a person of failures that may pass. The same line comes once a minute at most. */
-export function rareNotes(): (line: string) => void {
+/** A throttled logger for transient errors: it repeats a line at most once a minute. */
+export function throttledNotes(): (line: string) => void {
   let last = { line: '', at: 0 }
   return (line) => {
     const at = performance.now()

@@ -36,9 +36,9 @@ async function claimFile(file: string, folder: string): Promise<Claim | undefine
   if (lock === undefined) return undefined
   return {
     async save(campaign) {
-      const aside = `${file}.new`
-      await writeFile(aside, `${JSON.stringify(campaign, null, 2)}\n`, { flush: true })
-      await rename(aside, file)
+      const temporary = `${file}.new`
+      await writeFile(temporary, `${JSON.stringify(campaign, null, 2)}\n`, { flush: true })
+      await rename(temporary, file)
       return true
     },
     async release() {

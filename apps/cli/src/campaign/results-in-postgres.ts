@@ -12,7 +12,7 @@ const createTables = `
   CREATE TABLE IF NOT EXISTS lockstep_coordinators (
     name text PRIMARY KEY, holder uuid NOT NULL, seen timestamptz NOT NULL)`
 
-/** A coordinator holds a lease, which each save renews. A lock of its session would not pass a pooler. */
+/** A coordinator holds a lease, which each save renews. A session lock would not work through a connection pooler. */
 const takeLease = `
   INSERT INTO lockstep_coordinators AS held VALUES ($1, $2, now())
   ON CONFLICT (name) DO UPDATE SET holder = $2, seen = now()
@@ -26,7 +26,7 @@ const saveUnderLease = `
   ON CONFLICT (name) DO UPDATE SET campaign = excluded.campaign
   RETURNING name`
 
-const lookEveryMs = 250
+const pollMs = 250
 
 type Column = (text: string, ...values: unknown[]) => Promise<readonly unknown[]>
 
@@ -63,7 +63,7 @@ export async function inPostgres(url: string): Promise<Results> {
   }
 }
 
-/** Waits until the lease of a dead coordinator has ended, or until its holder shows that it lives. */
+/** Waits until a dead coordinator's lease expires, or until a renewal shows that its holder is alive. */
 async function claimRow(column: Column, name: string): Promise<Claim | undefined> {
   const holder = randomUUID()
   let firstSeen: unknown
@@ -74,14 +74,14 @@ async function claimRow(column: Column, name: string): Promise<Claim | undefined
     )
     firstSeen ??= seen
     if (seen !== undefined && seen !== firstSeen) return undefined
-    await sleep(lookEveryMs)
+    await sleep(pollMs)
   }
   return {
     save: async (campaign) =>
       (await column(saveUnderLease, name, holder, JSON.stringify(campaign))).length > 0,
     async release() {
       const text = 'DELETE FROM lockstep_coordinators WHERE name = $1 AND holder = $2'
-      // Without the database, the lease ends by itself.
+      // Without the database, the lease expires.
       await column(text, name, holder).catch(() => {})
     },
   }

@@ -1,12 +1,12 @@
 import type { Campaign } from './records.ts'
 
-/** Where campaigns are kept, by name. */
+/** A store of campaigns, by name. */
 export interface Results {
   names(): Promise<readonly string[]>
   load(name: string): Promise<Campaign | undefined>
   /** Makes this process the only coordinator of a campaign. Returns `undefined` while another one lives. */
   claim(name: string): Promise<Claim | undefined>
-  /** The wish to stop a saved campaign is kept beside it, so that no `save` overwrites the wish. */
+  /** The stop flag is stored apart from the campaign, so that `save` cannot overwrite it. */
   setStop(name: string, isWanted: boolean): Promise<void>
   isStopWanted(name: string): Promise<boolean>
   close(): Promise<void>
@@ -14,7 +14,7 @@ export interface Results {
 
 /** The right to write one campaign. */
 export interface Claim {
-  /** Replaces the whole campaign at once. Returns false, and saves nothing, if another coordinator took over. */
+  /** Replaces the whole campaign atomically. Returns false, and saves nothing, if another coordinator took over. */
   save(campaign: Campaign): Promise<boolean>
   release(): Promise<void>
 }

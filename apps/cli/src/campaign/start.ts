@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { emptySwarm, encodeLink, type Lab } from '@lockstep/sim'
-import { chosenSwarm, type SwarmChoices } from '../swarm-options.ts'
-import { type Subject, SwarmPool } from '../swarm-pool.ts'
+import { chosenSwarm, type SwarmFlags } from '../swarm-options.ts'
+import { type SwarmTarget, SwarmPool } from '../swarm-pool.ts'
 import { note } from '../terminal/output.ts'
 import { progressBar } from '../terminal/progress-bar.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
@@ -14,7 +14,7 @@ import { withResults } from './open-results.ts'
 import type { Claim, Results } from './results.ts'
 import { isAsExpected, printStatus } from './status.ts'
 
-export interface StartOptions extends SwarmChoices {
+export interface StartOptions extends SwarmFlags {
   readonly name: string
   readonly results: string
   readonly redis?: string
@@ -23,8 +23,8 @@ export interface StartOptions extends SwarmChoices {
   readonly replace?: boolean
 }
 
-/** Where a coordinator keeps its campaign. */
-interface Keeper {
+/** The campaign store, with this coordinator's claim. */
+interface ClaimedStore {
   readonly results: Results
   readonly claim: Claim
 }
@@ -33,7 +33,7 @@ class TakenOver extends Error {}
 
 const saveEveryMs = 1000
 
-/** Starts a campaign or goes on with it, and coordinates it to its end. */
+/** Starts or resumes a campaign, and coordinates it until it ends. */
 export async function start(source: string, options: StartOptions): Promise<void> {
   const { lab, scenario } = await chosenSwarm(source, options)
   const { runs, redis, flaw: flaws = [] } = options
@@ -54,10 +54,10 @@ export async function start(source: string, options: StartOptions): Promise<void
     try {
       const saved = options.replace === true ? undefined : await results.load(name)
       const campaign = saved === undefined ? newCampaign(name, lab, plan) : resumed(saved, plan)
-      const keeper = { results, claim }
+      const store = { results, claim }
       return await (redis === undefined
-        ? onThisMachine(campaign, keeper, { source, scenario }, options.workers)
-        : onWorkers(campaign, keeper, redis, options.replace === true))
+        ? onThisMachine(campaign, store, { source, scenario }, options.workers)
+        : onWorkers(campaign, store, redis, options.replace === true))
     } finally {
       await claim.release()
     }
@@ -93,13 +93,13 @@ function resumed(saved: Campaign, plan: Plan): Campaign {
 
 async function onThisMachine(
   campaign: Campaign,
-  keeper: Keeper,
-  subject: Subject,
+  store: ClaimedStore,
+  target: SwarmTarget,
   threads: number,
 ): Promise<Campaign> {
-  const pool = new SwarmPool(subject, threads)
+  const pool = new SwarmPool(target, threads)
   try {
-    return await coordinate(new Coordinator(campaign, pool), keeper, () => [interruption()])
+    return await coordinate(new Coordinator(campaign, pool), store, () => [interruption()])
   } finally {
     await pool.close()
   }
@@ -107,12 +107,12 @@ async function onThisMachine(
 
 async function onWorkers(
   campaign: Campaign,
-  keeper: Keeper,
+  store: ClaimedStore,
   url: string,
   replaces: boolean,
 ): Promise<Campaign> {
-  const { NoticeBoard, unlessAway } = await import('./board.ts')
-  const { QueueCrew } = await import('./queue-crew.ts')
+  const { NoticeBoard, waitWithTimeout } = await import('./board.ts')
+  const { QueueExecutor } = await import('./queue-executor.ts')
   const { name, id, plan } = campaign
   return NoticeBoard.use(url, name, async (board) => {
     const posted = await board.read()
@@ -125,14 +125,14 @@ async function onWorkers(
       await board.end(posted)
     }
     let notice: Notice = { id, plan, hasEnded: false }
-    const crew = new QueueCrew(board, notice)
+    const executor = new QueueExecutor(board, notice)
     const ending = new AbortController()
     let serving = Promise.resolve()
     let hasSuccessor = false
     note(`Start workers with: lockstep campaign work [lab] --name ${name} --redis URL`)
     try {
-      return await coordinate(new Coordinator(campaign, crew), keeper, () => {
-        serving = board.post(notice).then(() => crew.serve(ending.signal))
+      return await coordinate(new Coordinator(campaign, executor), store, () => {
+        serving = board.post(notice).then(() => executor.serve(ending.signal))
         return [serving, interruption().finally(() => (hasSuccessor = true))]
       })
     } catch (error) {
@@ -143,7 +143,7 @@ async function onWorkers(
       ending.abort()
       // After a signal or a takeover the workers stay, for the coordinator that comes next.
       if (!hasSuccessor)
-        await unlessAway(Promise.allSettled([serving]).then(() => board.end(notice)))
+        await waitWithTimeout(Promise.allSettled([serving]).then(() => board.end(notice)))
     }
   })
 }
@@ -153,12 +153,12 @@ async function interruption(): Promise<void> {
 }
 
 /**
- * Runs a campaign, and saves it now and then. `begin` is called once the campaign is saved. It returns the
+ * Runs a campaign, and saves it periodically. `begin` is called once the campaign is saved. It returns the
  * events that stop the campaign early.
  */
 async function coordinate(
   coordinator: Coordinator,
-  { results, claim }: Keeper,
+  { results, claim }: ClaimedStore,
   begin: () => readonly Promise<void>[],
 ): Promise<Campaign> {
   const { name, plan, elapsedMs: before } = coordinator.campaign
@@ -187,7 +187,7 @@ async function coordinate(
   throw end.reason
 }
 
-/** Saves until `save` returns true or the signal comes. A database that is away ends no campaign. */
+/** Saves periodically until `save` returns true or the signal aborts. A database outage does not end the campaign. */
 async function repeat(signal: AbortSignal, save: () => Promise<boolean>): Promise<void> {
   while (await sleep(saveEveryMs, true, { signal }).catch(() => false)) {
     try {

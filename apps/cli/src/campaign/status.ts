@@ -18,8 +18,8 @@ function verdictOn({ failures, report }: Campaign): Verdict['is'] {
 }
 
 /**
- * Whether a campaign found what it should. A judge gives up on a few of very many runs, so up to one run
- * in a hundred may be `unknown`.
+ * Whether a campaign found what it should. A checker gives up on a few of very many runs, so up to one run in
+ * a hundred may be `unknown`.
  */
 export function isAsExpected(
   { failures, report }: Pick<Campaign, 'failures' | 'report'>,

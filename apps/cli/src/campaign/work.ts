@@ -3,13 +3,13 @@ import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { loadLab } from '@lockstep/playground/load-lab'
 import { decodeLink, parseScenario } from '@lockstep/sim'
 import { Worker } from 'bullmq'
-import { type Subject, SwarmPool } from '../swarm-pool.ts'
+import { type SwarmTarget, SwarmPool } from '../swarm-pool.ts'
 import { perform } from '../swarm-task.ts'
 import { counted, note, say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
-import { NoticeBoard, unlessAway } from './board.ts'
+import { NoticeBoard, waitWithTimeout } from './board.ts'
 import { fingerprintOf, type Notice, type Plan, read, taskSchema } from './records.ts'
-import { lastingRefusalOf, rareNotes } from './redis-errors.ts'
+import { permanentErrorOf, throttledNotes } from './redis-errors.ts'
 
 export interface WorkOptions {
   readonly name: string
@@ -19,7 +19,7 @@ export interface WorkOptions {
   readonly next?: boolean
 }
 
-const lookEveryMs = 500
+const pollMs = 500
 /** A job fails after it has lost this many workers. Probably the job kills them. */
 const deathsMax = 100
 
@@ -34,7 +34,7 @@ export async function work(file: string | undefined, options: WorkOptions): Prom
     if (first.hasEnded) note('It had ended before this worker began. --next waits for a new one.')
     const last = first.hasEnded
       ? first
-      : await takeJobs(board, first, await subjectOf(first.plan, file), options)
+      : await takeJobs(board, first, await targetOf(first.plan, file), options)
     if (last.id === first.id && last.hasFailed === true) {
       throw new UsageError(`The campaign '${name}' has failed. Its coordinator has said why.`)
     }
@@ -50,12 +50,12 @@ async function until(
   for (;;) {
     const notice = await board.read()
     if (notice !== undefined && holds(notice)) return notice
-    await sleep(lookEveryMs, undefined, { signal })
+    await sleep(pollMs, undefined, { signal })
   }
 }
 
 /** Only the command line names code to load. Redis never does. */
-async function subjectOf(plan: Plan, file: string | undefined): Promise<Subject> {
+async function targetOf(plan: Plan, file: string | undefined): Promise<SwarmTarget> {
   const lab =
     file === undefined
       ? (await import('@lockstep/playground/areas')).labs.find(({ name }) => name === plan.lab)
@@ -81,10 +81,10 @@ async function subjectOf(plan: Plan, file: string | undefined): Promise<Subject>
 async function takeJobs(
   board: NoticeBoard,
   notice: Notice,
-  subject: Subject,
+  target: SwarmTarget,
   { workers, lease }: WorkOptions,
 ): Promise<Notice> {
-  const pool = new SwarmPool(subject, workers)
+  const pool = new SwarmPool(target, workers)
   const worker = new Worker<unknown>(
     notice.id,
     async ({ data }) => perform(pool, read(taskSchema, data, 'The job')),
@@ -97,10 +97,10 @@ async function takeJobs(
     },
   )
   const refused = new AbortController()
-  const noteRarely = rareNotes()
+  const noteThrottled = throttledNotes()
   worker.on('error', (error) => {
-    const refusal = lastingRefusalOf(error)
-    if (refusal === undefined) noteRarely(error.message)
+    const refusal = permanentErrorOf(error)
+    if (refusal === undefined) noteThrottled(error.message)
     else refused.abort(refusal)
   })
   worker.on('failed', (job, error) => note(`The job ${job?.id} failed: ${error.message}`))
@@ -113,6 +113,6 @@ async function takeJobs(
     throw error
   } finally {
     await pool.close()
-    await unlessAway(worker.close(true))
+    await waitWithTimeout(worker.close(true))
   }
 }

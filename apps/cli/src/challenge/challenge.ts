@@ -22,7 +22,7 @@ import { keepRun } from '../terminal/saved-run.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
-import { type Answer, reportDocument, reportLines } from './report.ts'
+import { type Submission, reportDocument, reportLines } from './report.ts'
 
 interface Options {
   readonly json?: boolean
@@ -71,16 +71,16 @@ export function addChallenge(program: Command): void {
       'after',
       '\nExamples:\n  lockstep challenge raft-commit\n  lockstep challenge raft-commit raft-commit.ts\n  lockstep challenge paxos --language java\n  lockstep challenge paxos Main.java',
     )
-    .action(act)
+    .action(challengeCommand)
 }
 
-async function act(
+async function challengeCommand(
   id: string | undefined,
   file: string | undefined,
   options: Options,
 ): Promise<void> {
   const { hints = false, solution = false, lang, bin } = options
-  checkCall(id, file, options)
+  checkUsage(id, file, options)
   const all = await loadChallenges(options.from)
   if (id === undefined) return list(all, options)
   const challenge = all.find((one) => one.id === id)
@@ -94,11 +94,11 @@ async function act(
   else if (solution) say(await solutionOf(challenge, options))
   else if (bin !== undefined)
     await withForeignProgram(() => gradeCommand(challenge, commandOf(bin), options))
-  else if (file === undefined) await begin(challenge, options)
+  else if (file === undefined) await writeStarter(challenge, options)
   else await gradeFile(challenge, file, options)
 }
 
-function checkCall(id: string | undefined, file: string | undefined, options: Options): void {
+function checkUsage(id: string | undefined, file: string | undefined, options: Options): void {
   const { hints = false, solution = false, bin, language } = options
   if ((hints || solution) && (id === undefined || file !== undefined)) {
     throw new UsageError('--hints and --solution take the id of a challenge, and no file.')
@@ -145,7 +145,7 @@ function list(all: readonly Challenge[], { json = false, lang }: Options): void 
   say('\nBegin one with: lockstep challenge ID')
 }
 
-async function begin(challenge: Challenge, options: Options): Promise<void> {
+async function writeStarter(challenge: Challenge, options: Options): Promise<void> {
   const { json = false, lang, from } = options
   const { id } = challenge
   const java = await javaOf(challenge, options)
@@ -202,9 +202,14 @@ function requestOf({ id }: Challenge, { from, seed: firstSeed = randomInt(2 ** 3
   return { id, firstSeed, from }
 }
 
-function print(challenge: Challenge, report: Report, answer: Answer, options: Options): void {
+function print(
+  challenge: Challenge,
+  report: Report,
+  submission: Submission,
+  options: Options,
+): void {
   const { json = false, lang } = options
   if (report.result !== 'passed') process.exitCode = exit.unexpected
-  if (json) document(reportDocument(challenge, report, answer, lang))
-  else for (const line of reportLines(challenge, report, answer, lang)) say(line)
+  if (json) document(reportDocument(challenge, report, submission, lang))
+  else for (const line of reportLines(challenge, report, submission, lang)) say(line)
 }

@@ -15,8 +15,8 @@ const headlines: Readonly<Record<Report['result'], string>> = {
 /** How many steps up to the blamed call are printed. */
 const stepsShown = 8
 
-/** What was graded. */
-export interface Answer {
+/** The graded submission. */
+export interface Submission {
   readonly file: string
   /** The code, if the page can run it. */
   readonly code?: string
@@ -24,22 +24,22 @@ export interface Answer {
   readonly run?: string | undefined
 }
 
-/** A report for programs. The recording is for the page. */
+/** The JSON report. The recording is for the page. */
 export function reportDocument(
   { id }: Challenge,
   report: Report,
-  { run }: Answer,
+  { run }: Submission,
   lang: 'en' | 'zh',
 ): unknown {
   const { recording: _recording, note, ...rest } = report
   return { id, ...rest, run, ...(note && { note: { ...note, text: sayNote(note.fact, lang) } }) }
 }
 
-/** A report for people. */
+/** The human-readable report. */
 export function reportLines(
   { id, words }: Challenge,
   report: Report,
-  { file, code, run }: Answer,
+  { file, code, run }: Submission,
   lang: 'en' | 'zh',
 ): readonly string[] {
   const { result, goal, verdict, note, why, found, tried, recording, output } = report

@@ -13,7 +13,7 @@ interface CheckCommandOptions {
   readonly json?: boolean
 }
 
-/** Makes real ids, and lets the judges see all of them. */
+/** Adds `id check`, which generates real ids and checks all of them. */
 export function addCheck(id: Command): void {
   id.command('check')
     .description('Generates many Snowflake ids with the real clock, and checks all of them.')
@@ -38,7 +38,7 @@ async function check(options: CheckCommandOptions): Promise<void> {
     count,
     processes,
     isWorkerShared: flaw !== undefined,
-    onProgress: (judged) => bar.update(judged),
+    onProgress: (checked) => bar.update(checked),
   }).finally(() => bar.stop())
   const seconds = (performance.now() - began) / 1000
   const expected = expectationOf(flaw === undefined ? [] : [flaw])

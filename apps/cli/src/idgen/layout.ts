@@ -1,7 +1,7 @@
 import { IdError, type LayoutOptions, SnowflakeLayout } from '@lockstep/idgen'
 import { InvalidArgumentError } from 'commander'
 
-/** Reads the widths of the fields of a Snowflake id: time, turn, worker and sequence, as in `41,2,5,3`. */
+/** Parses the field widths of a Snowflake id: time, turn (clock sequence), worker and sequence, as in `41,2,5,3`. */
 export function layout(text: string): LayoutOptions {
   const widths = text.split(',').map(Number)
   const [timeBits, turnBits, workerBits, sequenceBits] =
@@ -24,7 +24,7 @@ function unreadable(): Error {
   )
 }
 
-/** Says how a layout divides an id. */
+/** Describes a layout's field widths. */
 export function layoutText(of: SnowflakeLayout): string {
   const { timeBits, turnBits, workerBits, sequenceBits } = of
   const turn = turnBits === 0 ? '' : `${turnBits} of turn, `

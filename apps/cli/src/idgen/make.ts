@@ -26,7 +26,7 @@ interface SnowflakeOptions extends MakeOptions {
   readonly epoch?: number
 }
 
-/** Writes an id in one of its formats. */
+/** Formats an id. */
 type Format<Id> = (id: Id) => string | Uint8Array
 
 type Formats<Id> = Readonly<Record<string, Format<Id>>>
@@ -38,16 +38,16 @@ const countMax = 100_000_000
 
 /** One command for each kind. */
 export function addKinds(id: Command): void {
-  kind(id, 'uuid4', 'Random UUIDs.', texts(uuidBytes)).action((options: MakeOptions) =>
-    make('uuid4', new UuidV4(), texts(uuidBytes), options),
+  kind(id, 'uuid4', 'Random UUIDs.', stringFormats(uuidBytes)).action((options: MakeOptions) =>
+    make('uuid4', new UuidV4(), stringFormats(uuidBytes), options),
   )
-  kind(id, 'uuid7', 'UUIDs that are ordered by time.', texts(uuidBytes)).action(
-    (options: MakeOptions) => make('uuid7', new UuidV7(), texts(uuidBytes), options),
+  kind(id, 'uuid7', 'UUIDs that are ordered by time.', stringFormats(uuidBytes)).action(
+    (options: MakeOptions) => make('uuid7', new UuidV7(), stringFormats(uuidBytes), options),
   )
-  kind(id, 'ulid', 'ULIDs, which are ordered by time.', texts(ulidBytes)).action(
-    (options: MakeOptions) => make('ulid', new Ulid(), texts(ulidBytes), options),
+  kind(id, 'ulid', 'ULIDs, which are ordered by time.', stringFormats(ulidBytes)).action(
+    (options: MakeOptions) => make('ulid', new Ulid(), stringFormats(ulidBytes), options),
   )
-  kind(id, 'snowflake', 'Snowflake ids: 63 bits of time, worker and sequence.', numbers)
+  kind(id, 'snowflake', 'Snowflake ids: 63 bits of time, worker and sequence.', snowflakeFormats)
     .option(
       '--worker <number>',
       'a number that no other generator uses now',
@@ -58,7 +58,7 @@ export function addKinds(id: Command): void {
     .action((options: SnowflakeOptions) => {
       const { worker, epoch: epochMs } = options
       const layout = epochMs === undefined ? {} : { epochMs }
-      return make('snowflake', new Snowflake({ worker, layout }), numbers, options)
+      return make('snowflake', new Snowflake({ worker, layout }), snowflakeFormats, options)
     })
 }
 
@@ -76,8 +76,8 @@ function kind<Id>(id: Command, name: string, description: string, formats: Forma
     .addHelpText('after', `\nExample:\n  lockstep id ${name} -n 3 --format hex`)
 }
 
-/** UUIDs and ULIDs are made as text. */
-function texts(bytesOf: (text: string) => Uint8Array): Formats<string> {
+/** The formats of UUIDs and ULIDs, which are generated as strings. */
+function stringFormats(bytesOf: (text: string) => Uint8Array): Formats<string> {
   return {
     text: (text) => text,
     hex: (text) => Buffer.from(bytesOf(text)).toString('hex'),
@@ -85,7 +85,7 @@ function texts(bytesOf: (text: string) => Uint8Array): Formats<string> {
   }
 }
 
-const numbers: Formats<bigint> = {
+const snowflakeFormats: Formats<bigint> = {
   decimal: (id) => snowflakeForms.decimal.write(id),
   base62: (id) => snowflakeForms.base62.write(id),
   hex: (id) => id.toString(16).padStart(16, '0'),
@@ -111,7 +111,7 @@ async function make<Id>(
   if (json) document({ kind: kindName, ids })
 }
 
-/** Writes ids to stdout, and waits until the reader has kept up. */
+/** Writes ids to stdout, respecting backpressure. */
 async function print(ids: readonly (string | Uint8Array)[]): Promise<void> {
   const parts = ids.map((id) => (typeof id === 'string' ? Buffer.from(`${id}\n`) : id))
   if (!process.stdout.write(Buffer.concat(parts))) await once(process.stdout, 'drain')

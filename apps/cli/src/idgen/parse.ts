@@ -22,12 +22,12 @@ interface ParseOptions {
   readonly json?: boolean
 }
 
-/** One way to read a text. Times are in milliseconds of Unix time, and as text. */
+/** One interpretation of an id. Timestamps appear both as Unix milliseconds and as ISO strings. */
 type Reading = Readonly<Record<string, string | number>>
 
 const kinds = 'uuid4, uuid7, ulid, snowflake'
 
-/** Prints the content of an id. Some texts can be read in several ways, and all are printed. */
+/** Prints an id's fields, for every interpretation if it is ambiguous. */
 export function parse(kind: string | undefined, options: ParseOptions): void {
   const { parse: text, json = false } = options
   if (kind !== undefined) {
@@ -90,7 +90,7 @@ function sixteenBytes(bytes: Uint8Array): readonly Reading[] {
   return [...(isUuid(asUuid) ? [uuid(asUuid)] : []), ulid(asUlid)]
 }
 
-/** The digits do not tell how they were made, so the reading names the layout that it assumes. */
+/** An id does not encode its layout, so the result names the assumed one. */
 function snowflake(
   form: string,
   id: bigint,

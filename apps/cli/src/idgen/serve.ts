@@ -88,12 +88,12 @@ async function serve(options: ServeOptions): Promise<void> {
     await start(options, opened, running)
     process.exitCode = exitCodeOfSignal(await ending)
   } finally {
-    // The service ends first, then the generators that it asks, then their database.
+    // Shut down the service first, then its generators, then their database.
     for (const end of running.toReversed()) await end()
   }
 }
 
-/** Starts everything that serves ids, and adds to `running` everything that must end. */
+/** Starts the generators and the service, and adds their cleanup functions to `running`. */
 async function start(
   options: ServeOptions,
   { database }: IdDatabase,
@@ -176,7 +176,7 @@ async function leasesIn(
   return leases
 }
 
-/** Collects tags. A tag is a name, and after the last colon its step. */
+/** Collects tags of the form `name:step`, split at the last colon. */
 function tags(text: string, before: readonly Tag[]): readonly Tag[] {
   const [, name, step] = /^(.{1,128}):([1-9]\d{0,8})$/.exec(text) ?? []
   if (name === undefined || step === undefined) {

@@ -1,4 +1,4 @@
-/** The thread in which `lockstep judge` reads and judges a history. */
+/** The thread in which `lockstep judge` reads and checks a history. */
 import { basename } from 'node:path'
 import { parentPort, workerData } from 'node:worker_threads'
 import {
@@ -16,9 +16,9 @@ import { reportOf } from './report.ts'
 
 export interface Job {
   readonly path: string
-  /** How messages call the history. */
+  /** The history's name in messages. */
   readonly title: string
-  /** The name of a built-in model, or the file of one's own. */
+  /** The name of a built-in model, or the path of a custom one. */
   readonly model: string
   readonly options: ModelOptions
   readonly json: boolean
@@ -51,7 +51,7 @@ const outcome = await judge(given).catch((error: unknown): Outcome => {
   const stack = error instanceof Error ? error.stack : undefined
   return { is: 'refused', text: refusalOf(error, given), stack }
 })
-// What a model has logged must arrive before the thread is ended.
+// Flush the model's log output before the thread is terminated.
 for (const stream of [process.stdout, process.stderr])
   await new Promise((done) => stream.write('', done))
 parentPort?.postMessage(outcome)

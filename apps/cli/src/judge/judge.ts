@@ -18,7 +18,7 @@ import type { Job, Outcome } from './judge-worker.ts'
 
 interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
   readonly model: string
-  /** In a box, because commander takes `null` for no value. */
+  /** Wrapped, because commander treats `null` as no value. */
   readonly initial?: { readonly value: Value }
   readonly html?: string
   readonly json?: boolean
@@ -82,7 +82,7 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
     throw new UsageError('--html would overwrite the history. Name another file.')
   }
   const title = path === '-' ? 'The input' : path
-  // The reader says what is wrong with a file that cannot be looked at.
+  // If `stat` fails, the reader reports the error later.
   const size =
     path === '-'
       ? 0

@@ -47,7 +47,7 @@ export function reportOf(file: HistoryFile, judgement: Judgement, heading: Headi
     ...witnessLines(witnesses.slice(-shownMax), ''),
   ]
   const lines = [`${verdict.is}  ${verdict.text}.`, ...notes, ...details]
-  // A value from a history must not steer the terminal.
+  // A value from a history must not inject terminal escapes.
   return lines.map((line) => line.replaceAll(/\p{Cc}/gu, '\uFFFD')).join('\n')
 }
 

@@ -16,19 +16,19 @@ const kinds = {
 /** The files for TLS, by the names of their options. */
 export type TlsFiles = Partial<Readonly<Record<'cacert' | 'cert' | 'key', string>>>
 
-/** Where locks are kept. `url` and `userInfo` can have a password, so no message shows them. */
+/** The address of a lock store. `url` and `userInfo` can have a password, so no message shows them. */
 export interface Address {
   readonly kind: (typeof kinds)[keyof typeof kinds]
   readonly url: string
   readonly isTls: boolean
-  /** `user:password`, as it stands in the URL. */
+  /** `user:password`, as it appears in the URL. */
   readonly userInfo: string | undefined
   /** What follows the scheme and the user. */
   readonly hosts: string
   readonly tls: EtcdTls | undefined
 }
 
-/** Reads the value of `--at`. One from a file of secrets often ends in a line break. */
+/** Parses `--at`. A value from a secrets file often ends in a newline. */
 export function addressOf(text: string, files: TlsFiles): Address {
   const url = text.trim()
   const [, scheme = '', userInfo, hosts = ''] = /^(\w+):\/\/(?:(.*)@)?(.*)$/.exec(url) ?? []

@@ -32,10 +32,10 @@ export function groupOf(pid: number): Job {
   }
 }
 
-/** A command and its descendants. Each look notes the new ones, so that they are still known when their parent has ended. */
+/** A command and its descendants. Each scan records new ones, so that they stay tracked after their parent exits. */
 export function treeOf(child: ChildProcess, pid: number): Job {
   let known = new Set([pid])
-  const look = (): ReadonlySet<number> => {
+  const scan = (): ReadonlySet<number> => {
     const all = runningProcesses()
     known = new Set(all.map((one) => one.pid).filter((one) => known.has(one)))
     // The loop also visits what it adds.
@@ -43,10 +43,10 @@ export function treeOf(child: ChildProcess, pid: number): Job {
     return known
   }
   return {
-    isRunning: () => look().size > 0,
+    isRunning: () => scan().size > 0,
     signal(name) {
       if (process.platform === 'win32') spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
-      for (const member of look()) if (member !== pid) send(member, name)
+      for (const member of scan()) if (member !== pid) send(member, name)
       child.kill(name)
     },
   }
@@ -54,7 +54,7 @@ export function treeOf(child: ChildProcess, pid: number): Job {
 
 /**
  * Kills a process, or with a negative number its group, if this program dies. No handler sees SIGKILL, so a
- * shell waits for the end of a pipe. Returns the function that dismisses it.
+ * shell waits for EOF on a pipe. Returns the function that dismisses it.
  */
 export function killWithThisProgram(target: number): () => void {
   if (process.platform === 'win32') return () => undefined

@@ -8,7 +8,7 @@ import { note } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { type Address, addressOf, type TlsFiles } from './address.ts'
 import { Interruptions } from './interruptions.ts'
-import { type OpenedLocks, type Opening, openLocks } from './locks-at.ts'
+import { type OpenedLocks, type ConnectOptions, openLocks } from './locks-at.ts'
 import { runCommand } from './run-command.ts'
 
 interface LockOptions extends TlsFiles {
@@ -19,8 +19,8 @@ interface LockOptions extends TlsFiles {
   readonly serverCheck: boolean
 }
 
-/** A store that has never answered may have a wrong address, so it is not tried for all of `--wait`. */
-const reachMsMax = 15_000
+/** A store that has never responded may have a wrong address, so it is not tried for all of `--wait`. */
+const connectMsMax = 15_000
 
 const daySeconds = 24 * 3600
 
@@ -89,8 +89,8 @@ async function lock(
   const { signal } = interruptions
   let opened: OpenedLocks | undefined
   try {
-    const opening = { sessionMs: ttlMs, checksServer: options.serverCheck }
-    opened = await orAborted(reach(address, opening, dueMs), signal)
+    const connectOptions = { sessionMs: ttlMs, checksServer: options.serverCheck }
+    opened = await orAborted(openWithRetry(address, connectOptions, dueMs), signal)
     const waitMs = Math.max(0, Math.round(dueMs - performance.now()))
     await opened.locks.using(resource, { ttlMs, waitMs, signal }, async (held) => {
       signal.throwIfAborted()
@@ -109,12 +109,16 @@ async function lock(
   }
 }
 
-/** Opens the locks, and tries again through a short outage. */
-async function reach(address: Address, opening: Opening, dueMs: number): Promise<OpenedLocks> {
-  const untilMs = Math.min(dueMs, performance.now() + reachMsMax)
+/** Opens the lock store, retrying through a short outage. */
+async function openWithRetry(
+  address: Address,
+  connectOptions: ConnectOptions,
+  dueMs: number,
+): Promise<OpenedLocks> {
+  const untilMs = Math.min(dueMs, performance.now() + connectMsMax)
   for (let pauses = 0; ; pauses++) {
     try {
-      return await openLocks(address, opening)
+      return await openLocks(address, connectOptions)
     } catch (cause) {
       const error = storeFailure('the store of the locks cannot be used', cause)
       const pauseMs = backoffMs({ firstMs: 100, longestMs: 1_000 }, pauses, Math.random())
@@ -125,8 +129,8 @@ async function reach(address: Address, opening: Opening, dueMs: number): Promise
 }
 
 /**
- * Throws if the lock was lost, also since its last extension. If only the store fails now, the lock has lasted
- * by this machine's clock, and the work must not be reported as undone.
+ * Throws if the lock was lost, even since its last renewal. If only the store fails now, the lock has lasted
+ * by this machine's clock, and the work must not be reported as failed.
  */
 async function confirm(held: Lock): Promise<void> {
   const wasHeld = held.isHeld()

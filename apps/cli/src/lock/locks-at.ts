@@ -4,7 +4,7 @@ import type { NodeZooKeeperSession } from '@lockstep/lock/node'
 import { withDeadline } from '@lockstep/process/async'
 import type { Address } from './address.ts'
 
-/** The first answer also waits for a connection and a session, and a command is in no hurry. */
+/** Generous, because the first request also waits for a connection and a session. */
 const answerMs = 10_000
 
 /** Locks with their connections. */
@@ -13,24 +13,27 @@ export interface OpenedLocks {
   close(): Promise<void>
 }
 
-/** What the locks are opened with, besides their address. */
-export interface Opening {
+/** Connection options besides the address. */
+export interface ConnectOptions {
   readonly sessionMs: number
   readonly checksServer: boolean
 }
 
-/** Opens locks whose store has answered. Each client is loaded only when it is needed. */
-export function openLocks(address: Address, opening: Opening): Promise<OpenedLocks> {
+/** Connects to a lock store and checks that it responds. Each client is loaded only when it is needed. */
+export function openLocks(address: Address, connectOptions: ConnectOptions): Promise<OpenedLocks> {
   const open = {
     redis: openRedis,
     etcd: openEtcd,
     zookeeper: openZooKeeper,
     postgres: openPostgres,
   }
-  return open[address.kind](address, opening)
+  return open[address.kind](address, connectOptions)
 }
 
-async function openRedis({ url, tls }: Address, { checksServer }: Opening): Promise<OpenedLocks> {
+async function openRedis(
+  { url, tls }: Address,
+  { checksServer }: ConnectOptions,
+): Promise<OpenedLocks> {
   const { createClient } = await import('redis')
   let wasConnected = false
   const reconnectStrategy = (retries: number, cause: Error): number | Error =>
@@ -38,12 +41,12 @@ async function openRedis({ url, tls }: Address, { checksServer }: Opening): Prom
   const socket = { reconnectStrategy, ...(tls && { tls: true as const, ...tls }) }
   // Redis 5 knows no later protocol.
   const client = createClient({ url, RESP: 2, disableOfflineQueue: true, socket })
-  // The questions of the locks report the errors that matter.
+  // Lock requests report the errors that matter.
   client.on('error', () => undefined)
   const disconnect = (): void => {
     if (client.isOpen) client.destroy()
   }
-  await inTime(client.connect()).catch((error: unknown) => {
+  await withConnectTimeout(client.connect()).catch((error: unknown) => {
     disconnect()
     throw error
   })
@@ -54,18 +57,18 @@ async function openRedis({ url, tls }: Address, { checksServer }: Opening): Prom
 
 async function openEtcd(
   { isTls, userInfo, hosts, tls }: Address,
-  { sessionMs }: Opening,
+  { sessionMs }: ConnectOptions,
 ): Promise<OpenedLocks> {
   const { etcdLocks } = await import('@lockstep/lock/node')
   const start = `${isTls ? 'https' : 'http'}://${userInfo === undefined ? '' : `${userInfo}@`}`
   const etcd = hosts.split(',').map((host) => start + host.trim().replace(/^etcds?:\/\//, ''))
-  return answering(etcdLocks({ etcd, sessionMs, answerMs, ...(tls && { tls }) }))
+  return connectNow(etcdLocks({ etcd, sessionMs, answerMs, ...(tls && { tls }) }))
 }
 
 /** With a user, only that user may touch the new znodes. */
 async function openZooKeeper(
   { userInfo, hosts }: Address,
-  { sessionMs }: Opening,
+  { sessionMs }: ConnectOptions,
 ): Promise<OpenedLocks> {
   const { zooKeeperLocks } = await import('@lockstep/lock/node')
   const { default: zooKeeper } = await import('node-zookeeper-client')
@@ -75,19 +78,22 @@ async function openZooKeeper(
     return client
   }
   const creator = new zooKeeper.ACL(zooKeeper.Permission.ALL, new zooKeeper.Id('auth', ''))
-  return answering(
+  return connectNow(
     zooKeeperLocks({ connect, answerMs, ...(userInfo !== undefined && { acl: [creator] }) }),
   )
 }
 
-async function openPostgres({ url }: Address, { checksServer }: Opening): Promise<OpenedLocks> {
+async function openPostgres(
+  { url }: Address,
+  { checksServer }: ConnectOptions,
+): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
     new Client({ connectionString: url, connectionTimeoutMillis: answerMs })
   // The query reports a broken connection too.
   const client = connect().on('error', () => {})
   try {
-    await inTime(client.connect().then(() => createPostgresLocks(client)))
+    await withConnectTimeout(client.connect().then(() => createPostgresLocks(client)))
   } finally {
     client.end().catch(() => undefined)
   }
@@ -95,8 +101,8 @@ async function openPostgres({ url }: Address, { checksServer }: Opening): Promis
   return { locks, close: () => locks.close() }
 }
 
-/** Makes locks that connect by themselves do so now. */
-async function answering(locks: Locks): Promise<OpenedLocks> {
+/** Forces lazily connecting locks to connect now. */
+async function connectNow(locks: Locks): Promise<OpenedLocks> {
   await locks.holderOf('lockstep').catch(async (error: unknown) => {
     await locks.close()
     throw error
@@ -104,7 +110,7 @@ async function answering(locks: Locks): Promise<OpenedLocks> {
   return { locks, close: () => locks.close() }
 }
 
-function inTime<Result>(connecting: Promise<Result>): Promise<Result> {
+function withConnectTimeout<Result>(connecting: Promise<Result>): Promise<Result> {
   const late = (): Error => new Error(`no answer came within ${answerMs} ms`)
   return withDeadline(connecting, { timeoutMs: answerMs, late })
 }

@@ -28,7 +28,7 @@ function linesOfProc(): readonly string[] {
     .filter((name) => /^\d+$/.test(name))
     .map((pid) => {
       try {
-        // The name of the program stands in brackets, and may have any character.
+        // The command name is in parentheses, and may contain any character.
         return readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/\(.*\)/s, '')
       } catch {
         return ''

@@ -8,26 +8,26 @@ import { note } from '../terminal/output.ts'
 import type { Interruptions } from './interruptions.ts'
 import { getsOwnGroup, groupOf, type Job, killWithThisProgram, treeOf } from './job.ts'
 
-/** What a command runs under. */
+/** The lock and the signal handling under which a command runs. */
 export interface Supervision {
   readonly lock: Pick<Lock, 'token' | 'signal'>
   readonly interruptions: Interruptions
-  /** How long the command may take to end after the loss of the lock. */
+  /** The grace period between losing the lock and SIGKILL. */
   readonly killAfterMs: number
 }
 
-/** What shells say if there is no such command. */
+/** The shell's exit code for 'command not found'. */
 const notFound = 127
 
-/** The pause between two looks at the processes of a command. */
-const lookMs = 200
+/** The interval for polling a command's processes. */
+const pollMs = 200
 
-/** Processes that outlive their command are mentioned after this many looks. */
-const quietLooks = 10
+/** Processes that outlive their command are reported after this many polls. */
+const quietPolls = 10
 
 /**
- * Runs a command with the input and output of this one, until all its processes have ended. Resolves with its
- * exit code, as a shell tells it.
+ * Runs a command with inherited stdio, until all its processes have ended. Resolves with its exit code, as a
+ * shell reports it.
  */
 export async function runCommand(
   file: string,
@@ -52,9 +52,9 @@ export async function runCommand(
   }
   interruptions.forwardTo((name) => job.signal(name))
   lock.signal.addEventListener('abort', end)
-  const looking = detached ? undefined : setInterval(() => job.isRunning(), lookMs)
+  const polling = detached ? undefined : setInterval(() => job.isRunning(), pollMs)
   const code = await exitCodeOf(child)
-  clearInterval(looking)
+  clearInterval(polling)
   await untilEnded(job, file)
   interruptions.forwardTo(() => undefined)
   lock.signal.removeEventListener('abort', end)
@@ -74,9 +74,9 @@ function exitCodeOf(child: ChildProcess): Promise<number> {
 }
 
 async function untilEnded(job: Job, file: string): Promise<void> {
-  for (let looks = 0; job.isRunning(); looks++) {
-    if (looks === quietLooks)
+  for (let polls = 0; job.isRunning(); polls++) {
+    if (polls === quietPolls)
       note(`lockstep: ${file} has ended, and the lock waits for the processes that it started`)
-    await sleep(lookMs)
+    await sleep(pollMs)
   }
 }

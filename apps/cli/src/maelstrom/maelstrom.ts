@@ -47,12 +47,12 @@ async function runTest(args: readonly string[], flags: TestFlags): Promise<void>
     simulation !== undefined && result.verdict.is !== 'holds'
       ? (await import('@lockstep/playground/challenges')).savedTest(simulation)
       : undefined
-  const circumstances = {
+  const artifacts = {
     seed,
     run: await keepRun(store, saved),
     logs: logs.isEmpty ? undefined : store,
   }
   process.exitCode = exitCodes[result.verdict.is]
-  if (json) document({ workload: flags.workload, ...found, ...circumstances })
-  else for (const line of reportLines(result, circumstances)) say(line)
+  if (json) document({ workload: flags.workload, ...found, ...artifacts })
+  else for (const line of reportLines(result, artifacts)) say(line)
 }

@@ -2,8 +2,8 @@ import type { Latencies, TestResult } from '@lockstep/maelstrom'
 import { counted } from '../terminal/output.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 
-/** What the command knows of a test beside its result. */
-export interface Circumstances {
+/** A test's seed and output files. */
+export interface RunArtifacts {
   readonly seed: number
   /** The directory of the nodes' logs, if they wrote any. */
   readonly logs: string | undefined
@@ -18,10 +18,10 @@ const conclusions = {
   unknown: 'The result is unknown.',
 } as const
 
-/** A report for people. */
+/** The human-readable report. */
 export function reportLines(
   { verdict, figures, lagMs, notes }: TestResult,
-  { seed, logs, run }: Circumstances,
+  { seed, logs, run }: RunArtifacts,
 ): readonly string[] {
   const { operations, serverMessages, messagesPerOperation, latencies, stableLatencies } = figures
   const { all, ok, fail, info } = operations

@@ -16,7 +16,7 @@ import {
 } from '../terminal/running-cluster.ts'
 import { raftLab } from '@lockstep/raft/lab'
 import { exit } from '../terminal/usage.ts'
-import { askMembers } from './ask-members.ts'
+import { queryMembers } from './query-members.ts'
 
 /** How long a command that has failed waits for the states of the nodes. */
 const explainWithinMs = 500
@@ -34,20 +34,20 @@ export function kvCommand(kv: Command, usage: string, text: string, example: str
 }
 
 /**
- * Connects to the cluster as a client, does some work, and disconnects. Throws a `UsageError` if
- * the nodes have another secret. If the work fails, the nodes are asked whether empty disks are the reason.
+ * Connects to the cluster as a client, runs `work`, and disconnects. Throws a `UsageError` if the nodes have
+ * another secret. If the work fails, the nodes are asked whether empty disks are the reason.
  */
 export function withStore<Value>(
   options: KvOptions,
   work: (store: TryStoreClient, cluster: RunningCluster) => Promise<Value>,
 ): Promise<Value> {
-  const visitor = { lab: 'raft', name: 'kv', shapes: storeShapes }
-  return withCluster(options, visitor, async ({ port, cluster, signal }) => {
+  const identity = { lab: 'raft', name: 'kv', shapes: storeShapes }
+  return withCluster(options, identity, async ({ port, cluster, signal }) => {
     const nodes = Object.keys(cluster.urls)
     const timeoutMs = options.timeout
     const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal })
     const value = await work(store.try, cluster)
-    if (process.exitCode === exit.unexpected) await askMembers(cluster, explainWithinMs)
+    if (process.exitCode === exit.unexpected) await queryMembers(cluster, explainWithinMs)
     return value
   })
 }

@@ -9,7 +9,7 @@ import { pemFile, type TlsFiles, tlsOf } from '../terminal/tls-files.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { withVariable } from './etcd-variables.ts'
 
-/** The flags as they were read. */
+/** The parsed flags. */
 export interface EtcdFlags {
   readonly name: string
   readonly dataDir?: string
@@ -203,7 +203,7 @@ function configOf(flags: EtcdFlags): NonNullable<StartEtcdOptions['config']> {
   }
 }
 
-/** As in etcd, an authority makes certificates mandatory, whatever the flag says. */
+/** As in etcd, a CA makes certificates mandatory, whatever the flag says. */
 function certificatesOf(files: TlsFiles, clientCertAuth = false): TlsOptions | undefined {
   return clientCertAuth ? { ...tlsOf(files), clientCertAuth } : tlsOf(files)
 }

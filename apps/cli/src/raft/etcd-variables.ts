@@ -1,4 +1,4 @@
-/** As in etcd, each flag can also be a variable, such as `ETCD_DATA_DIR`. An empty one is not set. */
+/** As in etcd, each flag can also be an environment variable, such as `ETCD_DATA_DIR`. An empty one is not set. */
 import type { Option } from 'commander'
 import { UsageError } from '../terminal/usage.ts'
 

@@ -15,7 +15,7 @@ import { UsageError } from '../terminal/usage.ts'
 import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
 import { ignoredVariables } from './etcd-variables.ts'
 
-/** Tiny keys take more than they count, and a member holds its old store while it receives a snapshot. */
+/** Tiny keys use more memory than the quota charges, and a member holds its old store while it receives a snapshot. */
 const heapPerQuota = 3
 
 export function addEtcd(program: Command): void {
@@ -48,7 +48,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   const secret = (await readSecret(flags.secretFile))?.text
   const ending = endingSignal()
   const member = await started({ ...options, secret, onEvent: log.onEvent, onWarning: log.warn })
-  warnOfMistakes(member, options, log)
+  warnOfMisconfiguration(member, options, log)
   say(`${id} is at ${member.address}`)
   say(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
   void ending.then(() => member.stop())
@@ -73,7 +73,11 @@ async function started(options: StartEtcdOptions): Promise<RunningEtcd> {
   }
 }
 
-function warnOfMistakes(member: RunningEtcd, options: StartEtcdOptions, log: NodeLog): void {
+function warnOfMisconfiguration(
+  member: RunningEtcd,
+  options: StartEtcdOptions,
+  log: NodeLog,
+): void {
   const { clientTls, peers = {}, advertiseClientUrls = member.endpoints } = options
   const asksForCertificates = clientTls?.clientCertAuth ?? clientTls?.ca !== undefined
   for (const url of member.endpoints) {

@@ -95,7 +95,7 @@ function sayMembers(members: Configuration, urls: Peers): void {
   for (const line of table(memberRows(members, addressesOf(members, urls)))) say(line)
 }
 
-/** The log has the addresses of the members that joined later, and these count first. */
+/** The log has the addresses of the members that joined later, and these take precedence. */
 function addressesOf({ addresses }: Configuration, urls: Peers): Peers {
   return { ...urls, ...Object.fromEntries(addresses.map(({ id, address }) => [id, address])) }
 }

@@ -1,12 +1,12 @@
-/** Why a cluster has no leader, as far as the views of its nodes tell. */
+/** Diagnoses a leaderless cluster from its nodes' views. */
 import type { NodeId } from '@lockstep/process'
 import type { RaftView } from '@lockstep/raft'
 
-/** What a node has said of itself. */
-export type SeenNode = Pick<RaftView, 'last' | 'role' | 'term' | 'voters'>
+/** The state that a node reports. */
+export type ReportedView = Pick<RaftView, 'last' | 'role' | 'term' | 'voters'>
 
 /** The reason with its remedy; `undefined` if a node leads, or if empty disks are not the reason. */
-export function whyNoLeader(views: ReadonlyMap<NodeId, SeenNode>): string | undefined {
+export function whyNoLeader(views: ReadonlyMap<NodeId, ReportedView>): string | undefined {
   const all = [...views.values()]
   if (all.length === 0 || all.some(({ role }) => role === 'leader')) return undefined
   const [newest] = all.filter(({ last }) => last > 0).toSorted((a, b) => b.term - a.term)

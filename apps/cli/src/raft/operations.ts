@@ -82,7 +82,7 @@ export function rangeOf(key: string, options: { prefix?: boolean; to?: string })
   return options.to === undefined ? { key } : { key, end: options.to }
 }
 
-/** The operation for a get. Without options it is the simple one, whose answer is a value. */
+/** The operation for a get. Without options it is the simple one, whose result is a value. */
 function getOf(key: string, options: GetOptions): StoreOp {
   const { rev, limit, keysOnly, countOnly } = options
   const how: RangeOptions = {
@@ -113,7 +113,7 @@ function deleteOf(key: string, options: DeleteCommandOptions): StoreOp {
   return { type: 'txn', compare: [], success: [step], failure: [] }
 }
 
-/** Shows a range as a table. Other answers are sentences. */
+/** Shows a range as a table. Other results are sentences. */
 function rangeLines(value: StoreValue): readonly string[] | undefined {
   if (value.type !== 'range') return undefined
   const { kvs, count, more, revision: now } = value

@@ -18,7 +18,7 @@ import {
 } from '../terminal/surviving-disk.ts'
 import { UsageError } from '../terminal/usage.ts'
 
-/** The way back after a majority of the disks is lost. */
+/** Disaster recovery after a majority of the disks is lost. */
 export function addRecover(kv: Command): void {
   withRecoverOptions(kv.command('recover <node>'), 'raft')
     .description(

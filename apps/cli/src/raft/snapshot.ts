@@ -7,7 +7,7 @@ import { type StoreBackup, storeFormat } from './snapshot/format.ts'
 import { restoreStore } from './snapshot/restore.ts'
 import { saveBackup } from './snapshot/save.ts'
 
-/** Saves the store into a file, looks at such a file, and begins a new cluster with it. */
+/** Adds the commands that save, inspect and restore a backup of the store. */
 export function addSnapshot(kv: Command): void {
   addSnapshotCommands<KvOptions, StoreBackup>(kv, {
     command: 'kv',

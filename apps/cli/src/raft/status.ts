@@ -1,14 +1,14 @@
 import type { StoreView } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { type Asked, requireAnswer } from '../terminal/node-states.ts'
+import { type NodeReport, requireResponse } from '../terminal/node-states.ts'
 import { document, say, table } from '../terminal/output.ts'
 import { runningCluster } from '../terminal/running-cluster.ts'
-import { askMembers } from './ask-members.ts'
+import { queryMembers } from './query-members.ts'
 import { type KvOptions, kvCommand } from './connection.ts'
 
-type Seen = NonNullable<Asked<StoreView>['state']>
+type ReportedState = NonNullable<NodeReport<StoreView>['state']>
 
-/** Shows how the nodes stand. */
+/** Shows the status of the nodes. */
 export function addStatus(kv: Command): void {
   kvCommand(
     kv,
@@ -20,8 +20,8 @@ export function addStatus(kv: Command): void {
 
 async function status(options: KvOptions): Promise<void> {
   const cluster = await runningCluster(options, 'raft')
-  const nodes = await askMembers(cluster, options.timeout)
-  requireAnswer(nodes)
+  const nodes = await queryMembers(cluster, options.timeout)
+  requireResponse(nodes)
   const ends = nodes.map(({ state }) => (state?.view.role === 'leader' ? state.view.last : 0))
   const end = Math.max(0, ...ends)
   if (options.json === true) {
@@ -29,7 +29,7 @@ async function status(options: KvOptions): Promise<void> {
     document({ cluster: cluster.name, lab: cluster.lab, nodes: shown })
     return
   }
-  const place = ['node', 'process', 'address', 'role']
+  const identity = ['node', 'process', 'address', 'role']
   const log = ['commit', 'applied', 'durable', 'last']
   const store = ['keys', 'bytes', 'history', 'log', 'disk', 'leader', 'lag']
   const rows = nodes.map(({ id, pid, url, state }) => [
@@ -38,10 +38,13 @@ async function status(options: KvOptions): Promise<void> {
     url,
     ...cells(state, end),
   ])
-  for (const line of table([[...place, ...log, ...store], ...rows])) say(line)
+  for (const line of table([[...identity, ...log, ...store], ...rows])) say(line)
 }
 
-function figuresOf(state: Seen | undefined, end: number): Readonly<Record<string, unknown>> {
+function figuresOf(
+  state: ReportedState | undefined,
+  end: number,
+): Readonly<Record<string, unknown>> {
   if (state === undefined) return { answers: false }
   const { view, disk } = state
   const { role, term, membership, commit, applied, durable, last, base, snapshot } = view
@@ -51,7 +54,7 @@ function figuresOf(state: Seen | undefined, end: number): Readonly<Record<string
   return { answers: true, role, term, membership, leader, ...log, ...store }
 }
 
-function cells(state: Seen | undefined, end: number): readonly string[] {
+function cells(state: ReportedState | undefined, end: number): readonly string[] {
   if (state === undefined) return ['no answer']
   const { view, disk } = state
   const { role, term, membership, commit, applied, durable, last, keys, bytes, leader } = view

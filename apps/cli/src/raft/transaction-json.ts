@@ -104,10 +104,10 @@ function isTxn(given: unknown): boolean {
 }
 
 /**
- * Reads a transaction from JSON, in the form that `--json` prints: `compare`, `success` and
- * `failure`. Each of them may be absent.
+ * Parses a transaction from JSON, in the form that `--json` prints: `compare`, `success` and `failure`. Each
+ * of them may be absent.
  *
- * @throws {Error} with a sentence that names the place and says what was expected there.
+ * @throws {Error} with a message that gives the path and says what was expected there.
  */
 export function parseTransactionJson(json: string): TxnOp {
   const given = parsed(json)

@@ -12,7 +12,7 @@ const numbers = {
 const grammar = 'write if value x = 1, if version x > 0, then put x 2, then get x, else del x'
 
 /**
- * Reads a transaction. Each comparison and each step is a line:
+ * Parses a transaction. Each comparison and each step is a line:
  *
  * ```
  * if value x = 1
@@ -21,10 +21,10 @@ const grammar = 'write if value x = 1, if version x > 0, then put x 2, then get 
  * else get x
  * ```
  *
- * A comparison is of `value`, `version`, `created`, `modified` or `lease`, by `=`, `!=`, `<` or
- * `>`. A step is `put KEY VALUE`, `get KEY` or `del KEY`. The value is the rest of its line.
+ * A comparison is of `value`, `version`, `created`, `modified` or `lease`, by `=`, `!=`, `<` or `>`. A step
+ * is `put KEY VALUE`, `get KEY` or `del KEY`. The value is the rest of its line.
  *
- * @throws {Error} if a line cannot be read, with a sentence that says how to mend it.
+ * @throws {Error} if a line cannot be parsed, with a message that says how to fix it.
  */
 export function parseTransaction(lines: readonly string[]): TxnOp {
   const compare: Compare[] = []

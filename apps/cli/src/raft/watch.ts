@@ -32,28 +32,29 @@ async function watch(key: string, options: WatchCommandOptions): Promise<void> {
   void endingSignal().then(() => interrupted.abort())
   await withStore(options, async (store) => {
     const { rev, json = false } = options
-    const answers = store.watch(rangeOf(key, options), {
+    const responses = store.watch(rangeOf(key, options), {
       signal: interrupted.signal,
       ...(rev === undefined ? {} : { fromRevision: rev }),
     })
-    for await (const answer of answers) if (!show(answer, json)) process.exitCode = exit.unexpected
+    for await (const response of responses)
+      if (!show(response, json)) process.exitCode = exit.unexpected
   })
 }
 
-/** Prints one answer. Returns `false` if the watch cannot go on. */
-function show(answer: WatchAnswer, json: boolean): boolean {
-  if (answer.type === 'compacted') {
+/** Prints one response. Returns `false` if the watch cannot continue. */
+function show(response: WatchAnswer, json: boolean): boolean {
+  if (response.type === 'compacted') {
     note(
-      `The history before revision ${answer.compacted} is gone. Read the keys, and watch from there.`,
+      `The history before revision ${response.compacted} is gone. Read the keys, and watch from there.`,
     )
     return false
   }
-  if (answer.type === 'refused') {
-    note(`${answer.text}.`)
+  if (response.type === 'refused') {
+    note(`${response.text}.`)
     return false
   }
-  if (answer.type === 'events')
-    for (const event of answer.events) say(json ? JSON.stringify(event) : eventText(event))
+  if (response.type === 'events')
+    for (const event of response.events) say(json ? JSON.stringify(event) : eventText(event))
   return true
 }
 

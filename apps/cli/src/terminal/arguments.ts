@@ -2,7 +2,7 @@ import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression
 import { messageOf } from '@lockstep/process/async'
 import { InvalidArgumentError } from 'commander'
 
-/** Reads a whole number within bounds, for an option or an argument. */
+/** A parser for an integer option or argument within bounds. */
 export function wholeNumber(least: number, most: number): (text: string) => number {
   return (text) => {
     const value = Number(text)
@@ -13,7 +13,7 @@ export function wholeNumber(least: number, most: number): (text: string) => numb
   }
 }
 
-/** Seeds are whole numbers of 32 bits. */
+/** Seeds are unsigned 32-bit integers. */
 export const seed: (text: string) => number = wholeNumber(0, 2 ** 32 - 1)
 
 export const port: (text: string) => number = wholeNumber(0, 65_535)
@@ -24,7 +24,7 @@ export function address(text: string): string {
   throw new InvalidArgumentError('Give an address, such as 127.0.0.1, or 0.0.0.0 for all.')
 }
 
-/** Reads a condition over a run. */
+/** Parses a condition over a run. */
 export function condition(text: string): Expression {
   try {
     return new Expression(text)

@@ -13,7 +13,7 @@ export function expectationOf(flaws: readonly string[]): Expectation {
 }
 
 /** Says why a verdict is not the expected one; `undefined` if it is. */
-export function shortfall(
+export function mismatchOf(
   verdict: Verdict,
   expected: Expectation,
   marks: ReadonlyMap<string, number>,

@@ -4,8 +4,8 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { UsageError } from './usage.ts'
 
 /**
- * Does work that runs a user's program. A signal ends this process by `exit`, whose listeners kill that program. A
- * mistake of the program is shown with the end of its stderr.
+ * Wraps work that runs a user's program. A signal ends this process by `exit`, whose listeners kill that
+ * program. An error of the program is shown with the tail of its stderr.
  */
 export async function withForeignProgram<Result>(work: () => Promise<Result>): Promise<Result> {
   void endingSignal().then((signal) => process.exit(exitCodeOfSignal(signal)))

@@ -1,4 +1,4 @@
-/** The heap of a server whose data is in memory. */
+/** Heap tuning for servers that keep their data in memory. */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 
 const mebibyte = 1024 * 1024
@@ -23,8 +23,8 @@ export function boundGarbage(): void {
 }
 
 /**
- * Replaces this process by one with a heap of at least so many bytes, under the same process id. Returns
- * if the heap is large enough, if the user has chosen its size, or if this Node cannot replace a process.
+ * Re-executes this process with a heap of at least `bytes`, under the same process id. Returns if the heap is
+ * large enough, if the user has chosen its size, or if this Node cannot replace a process.
  */
 export function enlargeHeap(bytes: number): void {
   const { execArgv, execPath, argv, env } = process

@@ -1,10 +1,10 @@
-/** Options that the commands about live clusters share. */
+/** Options shared by the live cluster commands. */
 import { type LogLevel, logLevels } from '@lockstep/cluster'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { repeated, wholeNumber } from './arguments.ts'
 
-/** What a person may choose about live nodes. */
-export interface LiveChoices {
+/** The command-line options of live nodes. */
+export interface LiveFlags {
   readonly secretFile?: string
   readonly flaw?: readonly string[]
   readonly set?: Readonly<Record<string, unknown>>
@@ -12,7 +12,7 @@ export interface LiveChoices {
 }
 
 /** Adds the options about live nodes to a command. */
-export function withLiveChoices(command: Command): Command {
+export function withLiveFlags(command: Command): Command {
   return command
     .addOption(secretFileOption())
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
@@ -38,7 +38,7 @@ export function setOption(): Option {
   return new Option('--set <name=value>', text).argParser(setting)
 }
 
-/** Collects settings. The last value of a name counts. */
+/** Collects settings. The last value of a name wins. */
 function setting(
   text: string,
   before: Readonly<Record<string, unknown>> = {},
@@ -48,7 +48,7 @@ function setting(
   return { ...before, [text.slice(0, cut)]: valueOf(text.slice(cut + 1)) }
 }
 
-/** Reads a switch, a number, or a word. */
+/** Parses a boolean, a number or a string. */
 function valueOf(text: string): unknown {
   if (text === 'true' || text === 'false') return text === 'true'
   const number = Number(text)

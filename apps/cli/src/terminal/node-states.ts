@@ -5,16 +5,16 @@ import type { Peers } from './peers.ts'
 import type { RunningCluster } from './running-cluster.ts'
 import { exit, UsageError } from './usage.ts'
 
-/** What a node said of itself. */
-export interface Asked<View> {
+/** A node with the state that it reported. */
+export interface NodeReport<View> {
   readonly id: NodeId
   readonly pid: number | undefined
   readonly url: string
-  /** Absent if the node does not answer, for example because it is paused. */
+  /** Absent if the node does not respond, for example because it is paused. */
   readonly state: (NodeState & { readonly view: View }) | undefined
 }
 
-/** Asks nodes for their state. */
+/** Queries nodes for their state. */
 export class NodeStates<View> {
   readonly #cluster: RunningCluster
   readonly #timeoutMs: number
@@ -28,41 +28,41 @@ export class NodeStates<View> {
   }
 
   /** Reports each refusal, after which the command ends with exit code 1. */
-  async of(urls: Peers): Promise<readonly Asked<View>[]> {
+  async of(urls: Peers): Promise<readonly NodeReport<View>[]> {
     return Promise.all(
       Object.entries(urls).map(async ([id, url]) => {
-        return { id, pid: this.#cluster.pids.get(id), url, state: await this.#look(id, url) }
+        return { id, pid: this.#cluster.pids.get(id), url, state: await this.#query(id, url) }
       }),
     )
   }
 
-  async #look(id: NodeId, url: string): Promise<Asked<View>['state']> {
+  async #query(id: NodeId, url: string): Promise<NodeReport<View>['state']> {
     const { name, secret, tls } = this.#cluster
     let overdue: NodeJS.Timeout | undefined
     const late = new Promise<undefined>((done) => {
       overdue = setTimeout(() => done(undefined), this.#timeoutMs)
     })
-    const looked = connectControl(url, name, secret, { tls }).then(async (opened) => {
+    const queried = connectControl(url, name, secret, { tls }).then(async (opened) => {
       await using control = opened
       return await control.look()
     })
-    const state = await Promise.race([looked.catch(unanswered), late])
+    const state = await Promise.race([queried.catch(reportRefusal), late])
     clearTimeout(overdue)
     if (state === undefined) return undefined
     if (state.id !== id) throw new UsageError(`${url} is ${state.id}, not ${id}. Correct --peers.`)
     if (!(this.#mark in Object(state.view))) {
       throw new UsageError(`${id} runs another protocol than this command speaks.`)
     }
-    return state as Asked<View>['state']
+    return state as NodeReport<View>['state']
   }
 }
 
-/** Lets the command fail if none of the nodes has answered. */
-export function requireAnswer(nodes: readonly Asked<unknown>[]): void {
+/** Fails the command if no node responded. */
+export function requireResponse(nodes: readonly NodeReport<unknown>[]): void {
   if (nodes.every(({ state }) => state === undefined)) process.exitCode = exit.unexpected
 }
 
-function unanswered(error: unknown): undefined {
+function reportRefusal(error: unknown): undefined {
   if (!(error instanceof HostError) || error.code !== 'refused') return
   note(`${error.message}.`)
   process.exitCode = exit.unexpected

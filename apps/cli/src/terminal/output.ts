@@ -1,9 +1,9 @@
-/** Writes a line for people to stdout. */
+/** Writes a human-readable line to stdout. */
 export function say(line = ''): void {
   process.stdout.write(`${line}\n`)
 }
 
-/** Writes a line about the work itself to stderr, where it does not mix with results. */
+/** Writes a diagnostic line to stderr, where it does not mix with results. */
 export function note(line: string): void {
   process.stderr.write(`${line}\n`)
 }

@@ -1,6 +1,6 @@
 import type { GatewayStatus } from '@lockstep/cluster'
 
-/** The latest outside clients of a cluster, as a table with its heading. */
+/** The latest clients of a cluster's gateway, as a table with its heading. */
 export function clientRows(status: GatewayStatus): readonly (readonly string[])[] {
   if (status.clients.length === 0) return [[`No outside client yet. Try: ${status.command}`]]
   return [

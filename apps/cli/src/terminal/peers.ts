@@ -6,7 +6,7 @@ import { UsageError } from './usage.ts'
 /** The URLs of nodes, by id. */
 export type Peers = Readonly<Record<NodeId, string>>
 
-/** The option that says where nodes are. A container sets its variable once, for the node and for its operator. */
+/** The option for the nodes' addresses. A container sets its variable once, for the node and for its operator. */
 export function peersOption(text: string): Option {
   return new Option('--peers <list>', `${text}: n1=host:7001,n2=…`)
     .env('LOCKSTEP_PEERS')
@@ -24,7 +24,7 @@ export function withPeers(command: Command, text: string, alternative: string): 
   })
 }
 
-/** Reads the address of a node as its URL. It may also be a peer URL of etcd's `--initial-cluster`. */
+/** Parses a node's address into a URL. It may also be a peer URL of etcd's `--initial-cluster`. */
 export function nodeUrl(text: string): string {
   const url = tryLinkUrl(text.trim().replace(/^http(?=s?:\/\/)/, 'ws'))
   if (url !== undefined) return url

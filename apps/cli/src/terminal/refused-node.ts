@@ -3,7 +3,7 @@ import { refusalIn } from '@lockstep/host'
 import { messageOf } from '@lockstep/process/async'
 import { note } from './output.ts'
 
-/** Waits for a node. If it refuses to go on, the exit code tells a service manager not to restart it. */
+/** Waits for a node. If it refuses to continue, the exit code tells a service manager not to restart it. */
 export async function untilNodeEnds(running: Promise<void>): Promise<void> {
   try {
     await running

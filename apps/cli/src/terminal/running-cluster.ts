@@ -12,7 +12,7 @@ import { UsageError } from './usage.ts'
 
 /** Which running cluster a command uses. */
 export interface ClusterOptions extends TlsFiles {
-  /** The directory of a cluster that `lockstep cluster` runs. It counts only without `peers`. */
+  /** The directory of a cluster that `lockstep cluster` runs. Ignored if `peers` is set. */
   readonly cluster: string
   readonly peers?: Peers | undefined
   readonly clusterName?: string
@@ -30,12 +30,12 @@ export function withClusterOptions(command: Command, lab: string): Command {
   return withTlsFiles(command)
 }
 
-/** A cluster, and what it takes to talk to it. */
+/** A cluster's addresses and credentials. */
 export interface RunningCluster {
   readonly name: string
   readonly lab: string
   readonly urls: Peers
-  /** The process IDs of the nodes, which only `lockstep cluster` tells. */
+  /** The process IDs of the nodes, which only `lockstep cluster` records. */
   readonly pids: ReadonlyMap<NodeId, number>
   readonly secret: string | undefined
   /** Only a deployed cluster has TLS. */
@@ -72,17 +72,17 @@ export async function runningCluster(
   return { name: file.cluster, lab: file.lab, urls, pids, secret }
 }
 
-/** Who connects to a cluster. */
-interface Visitor {
+/** The identity and message schemas of a connecting client. */
+interface ClientIdentity {
   /** The lab that the cluster runs. */
   readonly lab: string
-  /** How this client is called. */
+  /** The prefix of the client's ID. */
   readonly name: string
   readonly shapes: Shapes
 }
 
-/** The refusals that no retry can change, and what else a person must know of them. */
-const lasting: ReadonlyMap<string, string> = new Map([
+/** The permanent handshake errors, each with a hint for the user. */
+const permanentRefusals: ReadonlyMap<string, string> = new Map([
   ['secret-needed', ''],
   ['no-secret', ''],
   ['wrong-secret', ''],
@@ -93,7 +93,7 @@ const lasting: ReadonlyMap<string, string> = new Map([
 ])
 
 /** A connection to a running cluster. */
-export interface Visit {
+export interface ClusterConnection {
   readonly port: BreakablePort
   readonly cluster: RunningCluster
   /** Aborted when the connection ends, also by a refusal. */
@@ -101,13 +101,13 @@ export interface Visit {
 }
 
 /**
- * Connects to the cluster as a client, does some work, and disconnects. Throws a `UsageError` if
- * the nodes have another secret or other names.
+ * Connects to the cluster as a client, runs `work`, and disconnects. Throws a `UsageError` if the nodes have
+ * another secret or other names.
  */
 export async function withCluster<Value>(
   options: ClusterOptions,
-  { lab, name, shapes }: Visitor,
-  work: (visit: Visit) => Promise<Value>,
+  { lab, name, shapes }: ClientIdentity,
+  work: (connection: ClusterConnection) => Promise<Value>,
 ): Promise<Value> {
   const cluster = await runningCluster(options, lab)
   let refuse: (error: Error) => void = () => undefined
@@ -123,7 +123,7 @@ export async function withCluster<Value>(
     tls: cluster.tls,
     ...(cluster.secret === undefined ? {} : { secret: cluster.secret }),
     onRefused: (node, code, text) => {
-      const remedy = lasting.get(code)
+      const remedy = permanentRefusals.get(code)
       if (remedy === undefined) return
       port.end()
       refuse(new UsageError(`There is no link to ${node}: ${text}.${remedy}`))

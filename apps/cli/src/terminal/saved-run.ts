@@ -5,8 +5,8 @@ import { messageOf } from '@lockstep/process/async'
 import { note } from './output.ts'
 
 /**
- * Keeps a failing run as `run.json` in a directory, and removes the one before. Resolves with the file if there is one.
- * The verdict matters more than its picture, so a file that cannot be written is only mentioned.
+ * Saves a failing run as `run.json` in a directory, and removes the previous one. Resolves with the file if
+ * there is one. The verdict matters more than its replay, so a write failure is only a warning.
  */
 export async function keepRun(
   directory: string,

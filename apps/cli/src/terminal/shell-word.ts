@@ -1,4 +1,4 @@
-/** A text as one word of a command that a person can paste into a shell. */
+/** Quotes a string as one shell argument. */
 export function shellWord(text: string): string {
   const isWindows = process.platform === 'win32'
   if ((isWindows ? /^[\w.:/\\-]+$/ : /^[\p{L}\p{N}_.:/@%+=,-]+$/u).test(text)) return text

@@ -28,13 +28,13 @@ export interface SurvivingDisk {
   readonly cluster: string | undefined
 }
 
-/** Throws a `UsageError` if there is no log, because opening the directory would begin one. */
+/** Throws a `UsageError` if there is no log, because opening the directory would create one. */
 export async function survivingDisk(id: NodeId, options: RecoverOptions): Promise<SurvivingDisk> {
-  const place = resolve(options.dir ?? options.cluster)
-  const cluster = options.dir === undefined ? place : undefined
-  const directory = cluster === undefined ? place : join(cluster, id)
+  const path = resolve(options.dir ?? options.cluster)
+  const cluster = options.dir === undefined ? path : undefined
+  const directory = cluster === undefined ? path : join(cluster, id)
   const isNamed = cluster === undefined || isNodeName(id)
   const files = isNamed ? await readdir(directory).catch((): string[] => []) : []
   if (files.some((name) => /^\d+\.log$/.test(name))) return { directory, cluster }
-  throw new UsageError(`There is no disk of ${id} in ${place}.`)
+  throw new UsageError(`There is no disk of ${id} in ${path}.`)
 }

@@ -16,8 +16,8 @@ export async function readText(file: string): Promise<string> {
 }
 
 /**
- * The text of a file as people save it, or of the input for `-`. A byte order mark says whether it is UTF-16,
- * which Windows PowerShell writes. Throws a `UsageError` for other encodings, which would change the text.
+ * Streams the decoded text of a file, or of stdin for `-`. A byte order mark says whether it is UTF-16, which
+ * Windows PowerShell writes. Throws a `UsageError` for other encodings, which would corrupt the text.
  */
 export async function* textPieces(file: string): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined

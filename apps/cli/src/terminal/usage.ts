@@ -1,4 +1,4 @@
-/** A mistake in how the command was called. The message says how to mend it; the exit code is 2. */
+/** An invalid invocation. The message says how to fix it; the exit code is 2. */
 export class UsageError extends Error {
   readonly code = 'usage'
 }
@@ -26,7 +26,7 @@ const flags: Readonly<Record<string, string>> = {
   bootstrapDelayMs: 'bootstrap-delay',
 }
 
-/** Says in a sentence what was wrong with the call of a command; `undefined` for any other error. */
+/** The message of a usage error; `undefined` for any other error. */
 export function misuseOf(error: unknown): string | undefined {
   if (error instanceof UsageError) return error.message
   if (
@@ -35,14 +35,14 @@ export function misuseOf(error: unknown): string | undefined {
     (error.code === 'bad-lab' || error.code === 'bad-tls')
   )
     return error.message
-  // This is an `OptionError`. Its code tells, because loading its package would slow every command.
+  // Recognize `OptionError` by its code, because importing its package would slow every command.
   if (!(error instanceof Error && 'code' in error && error.code === 'bad-option')) return undefined
   const option = 'option' in error ? String(error.option) : ''
   if (option === 'lab') return error.message
   return `${flagOf(option)}: ${error.message}`
 }
 
-/** How an option of a library is typed at the terminal. */
+/** The command-line flag of a library option. */
 export function flagOf(option: string): string {
   return `--${flags[option] ?? option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
 }

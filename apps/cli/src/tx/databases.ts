@@ -17,16 +17,16 @@ import { UsageError } from '../terminal/usage.ts'
 import { serviceOf } from './services.ts'
 
 /** The application has chosen its servers, and an operator must be able to repair what it wrote there. */
-const accepting = { checksServer: false }
+const withoutServerCheck = { checksServer: false }
 
-/** Databases that take part in transactions, by the names that the program gives them. */
+/** Databases that take part in transactions, by the names that the application gives them. */
 export interface Databases {
   readonly resources: Readonly<Record<string, Resource>>
   readonly close: () => Promise<void>
 }
 
 const connections = 4
-/** `pg` would wait for ever for a server that does not answer. */
+/** `pg` would wait for ever for a server that does not respond. */
 const connectMs = 10_000
 
 /** The participants that the flags name. */
@@ -35,20 +35,20 @@ export interface Participants {
   readonly service?: readonly string[]
 }
 
-/** A prepared part of a transaction, and the participant through which it was found. */
-export interface Waiting extends PartInDoubt {
+/** An in-doubt branch, and the participant through which it was found. */
+export interface InDoubtBranch extends PartInDoubt {
   readonly database: string
 }
 
-/** Lists what waits for a decision in all participants: of one coordinator, or of all. */
-export async function waitingIn(
+/** Lists the in-doubt branches of all participants: of one coordinator, or of all. */
+export async function listInDoubt(
   { resources }: Databases,
   coordinator?: string,
-): Promise<{ readonly waiting: readonly Waiting[]; readonly silent: readonly string[] }> {
-  // The parts of a last resource have committed, and wait for nobody.
-  const promising = Object.entries(resources).filter(([, { kind }]) => kind !== 'last')
+): Promise<{ readonly waiting: readonly InDoubtBranch[]; readonly silent: readonly string[] }> {
+  // A last resource's branches have already committed, so they are never in doubt.
+  const preparing = Object.entries(resources).filter(([, { kind }]) => kind !== 'last')
   const found = await Promise.all(
-    promising.map(async ([database, resource]) => {
+    preparing.map(async ([database, resource]) => {
       const { parts, silent } = await partsInDoubt(resource, coordinator)
       return { waiting: parts.map((part) => ({ database, ...part })), silent }
     }),
@@ -98,13 +98,13 @@ export async function openDatabases({
 }
 
 /** One database as each kind of resource that it can be. */
-interface Connected {
+interface OpenDatabase {
   readonly kinds: Readonly<Record<string, Resource>>
   readonly end: () => Promise<void>
 }
 
 /** Each driver is loaded only when it is needed. */
-async function connect(url: string): Promise<Connected> {
+async function connect(url: string): Promise<OpenDatabase> {
   if (url.startsWith('postgres')) {
     const pool = await postgresPool(url)
     const last = new LastResource(pool)
@@ -121,21 +121,21 @@ async function connect(url: string): Promise<Connected> {
   }
   const { createPool } = await import('mysql2/promise')
   const pool = createPool({ uri: url.replace(/^mariadb:/, 'mysql:'), connectionLimit: connections })
-  const driver = mysqlDriver(pool, accepting)
+  const driver = mysqlDriver(pool, withoutServerCheck)
   const last = new LastResource(driver)
   const kinds = { xa: new MysqlResource(driver), at: mariadbAtResource(driver), last }
   return { kinds, end: () => pool.end() }
 }
 
 /** Opens the log of a coordinator: a directory, or a PostgreSQL database. */
-export async function openLog(place: string, name: string): Promise<DecisionLog> {
-  if (!/^postgres(ql)?:/.test(place)) {
-    // A new log would know no decision.
-    if (!existsSync(place)) throw new UsageError(`There is no decision log at '${place}'.`)
-    return await openFileLog(place)
+export async function openLog(location: string, name: string): Promise<DecisionLog> {
+  if (!/^postgres(ql)?:/.test(location)) {
+    // A newly created log would hold no decisions.
+    if (!existsSync(location)) throw new UsageError(`There is no decision log at '${location}'.`)
+    return await openFileLog(location)
   }
-  const pool = await postgresPool(place)
-  const log = new PostgresLog({ pool, name, ...accepting })
+  const pool = await postgresPool(location)
+  const log = new PostgresLog({ pool, name, ...withoutServerCheck })
   return {
     begin: () => log.begin(),
     save: (decision) => log.save(decision),

@@ -2,12 +2,12 @@ import { say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { openLog } from './databases.ts'
 
-/** Removes a damaged transaction from the log of its coordinator. */
+/** Removes a transaction with a heuristic outcome from the log of its coordinator. */
 export async function forget(
   transaction: string,
-  { name, log: place }: { readonly name: string; readonly log: string },
+  { name, log: location }: { readonly name: string; readonly log: string },
 ): Promise<void> {
-  const log = await openLog(place, name)
+  const log = await openLog(location, name)
   try {
     const { decisions } = await log.begin()
     const decision = decisions.find((one) => one.transaction === transaction)

@@ -7,8 +7,8 @@ import {
   openDatabases,
   openLog,
   type Participants,
-  type Waiting,
-  waitingIn,
+  type InDoubtBranch,
+  listInDoubt,
 } from './databases.ts'
 
 interface RecoverOptions extends Participants {
@@ -17,31 +17,31 @@ interface RecoverOptions extends Participants {
   readonly json?: boolean
 }
 
-/** A part of a transaction that recovery brought to its end. */
-interface Ended {
+/** A branch that recovery committed or rolled back. */
+interface ResolvedBranch {
   readonly transaction: string
   readonly database: string
   readonly end: string
 }
 
-/** What a coordinator left behind, after recovery. */
-interface Result {
-  readonly ended: readonly Ended[]
+/** The outcome of recovering a coordinator. */
+interface RecoveryResult {
+  readonly ended: readonly ResolvedBranch[]
   /** Committed transactions that are not complete, and may never be. */
   readonly unfinished: readonly Decision[]
-  /** Parts that recovery left alone, because the log does not know their decision. */
-  readonly unknown: readonly Waiting[]
-  /** Databases that did not do what recovery asked, with the reason. */
+  /** Branches that recovery left alone, because the log does not know their decision. */
+  readonly unknown: readonly InDoubtBranch[]
+  /** Databases on which recovery failed, with the reason. */
   readonly failed: Readonly<Record<string, string>>
 }
 
-/** Ends what a coordinator left behind, and says what could not be ended. */
+/** Resolves a coordinator's in-doubt transactions, and reports those that remain. */
 export async function recover(options: RecoverOptions): Promise<void> {
   const databases = await openDatabases(options)
   try {
     const result = await recovered(options, databases)
     if (options.json === true) document(result)
-    else tell(result)
+    else printResult(result)
     const { unfinished, unknown, failed } = result
     const isDone = unfinished.length + unknown.length + Object.keys(failed).length === 0
     if (!isDone) process.exitCode = exit.unexpected
@@ -50,8 +50,11 @@ export async function recover(options: RecoverOptions): Promise<void> {
   }
 }
 
-async function recovered({ name, log }: RecoverOptions, databases: Databases): Promise<Result> {
-  const ended: Ended[] = []
+async function recovered(
+  { name, log }: RecoverOptions,
+  databases: Databases,
+): Promise<RecoveryResult> {
+  const ended: ResolvedBranch[] = []
   const failed: Record<string, string> = {}
   const coordinator = await Coordinator.open({
     name,
@@ -75,7 +78,7 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
       if ('error' in result) failed[database] = String(result.error)
     const { unfinished } = coordinator.status
     const isReachable = Object.keys(failed).length === 0
-    const left = isReachable ? await waitingIn(databases, name) : { waiting: [], silent: [] }
+    const left = isReachable ? await listInDoubt(databases, name) : { waiting: [], silent: [] }
     if (left.silent.length > 0) failed['behind a service'] = left.silent.join('; ')
     return { ended, unfinished, unknown: left.waiting, failed }
   } finally {
@@ -83,7 +86,7 @@ async function recovered({ name, log }: RecoverOptions, databases: Databases): P
   }
 }
 
-function tell({ ended, unfinished, unknown, failed }: Result): void {
+function printResult({ ended, unfinished, unknown, failed }: RecoveryResult): void {
   const rows = ended.map(({ transaction, database, end }) => [transaction, database, end])
   if (rows.length > 0)
     for (const line of table([['transaction', 'database', 'end'], ...rows])) say(line)

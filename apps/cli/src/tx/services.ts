@@ -3,8 +3,9 @@ import { type RemoteService, remoteService } from '@lockstep/tx/services'
 import { UsageError } from '../terminal/usage.ts'
 
 /**
- * Reads `name=url`, or `resource=name:url` if the program calls the service by another name. The URL is the one
- * that takes the orders. The secret comes from the environment, because everybody can see a command line.
+ * Parses `name=url`, or `resource=name:url` if the application calls the service by another name. The URL
+ * receives the phase-two requests. The secret comes from the environment, because everybody can see a command
+ * line.
  */
 export function serviceOf(text: string): readonly [string, RemoteService] {
   const [, resource, name = resource, url, orderPath] =

@@ -1,19 +1,19 @@
 import { document, note, say, table } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
-import { openDatabases, type Participants, type Waiting, waitingIn } from './databases.ts'
+import { openDatabases, type Participants, type InDoubtBranch, listInDoubt } from './databases.ts'
 
 interface StatusOptions extends Participants {
   readonly name?: string
   readonly json?: boolean
 }
 
-/** Lists what waits for a decision, in all participants. */
+/** Lists the in-doubt branches of all participants. */
 export async function status(options: StatusOptions): Promise<void> {
   if (options.service !== undefined && options.name === undefined)
     throw new UsageError('A service answers for one coordinator. Give its --name.')
   const databases = await openDatabases(options)
   try {
-    const { waiting, silent } = await waitingIn(databases, options.name)
+    const { waiting, silent } = await listInDoubt(databases, options.name)
     for (const reason of silent) note(`No answer from ${reason}`)
     if (silent.length > 0) process.exitCode = exit.unexpected
     if (options.json === true) return document({ waiting })
@@ -31,7 +31,7 @@ function cellsOf({
   transaction,
   ageMs,
   service = '',
-}: Waiting): readonly string[] {
+}: InDoubtBranch): readonly string[] {
   return [
     database,
     coordinator,

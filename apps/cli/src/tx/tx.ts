@@ -18,7 +18,7 @@ const name = ['--name <coordinator>', 'the name of the coordinator'] as const
 const log = ['--log <place>', 'its decision log: a directory, or postgres://…'] as const
 const json = ['--json', 'print one JSON document'] as const
 
-/** Shows and ends transactions over several databases. */
+/** Lists and resolves in-doubt distributed transactions. */
 export function addTx(program: Command): void {
   const tx = program
     .command('tx')

@@ -10,7 +10,7 @@ interface QuotaOptions extends ZkOptions {
   readonly bytes?: number
 }
 
-/** Shows and sets who may use a node, and how much. */
+/** Shows and sets the ACLs and quotas of znodes. */
 export function addAccess(zk: Command): void {
   zkCommand(zk, 'get-acl <path>', 'Prints the ACL of a znode.', 'get-acl /config').action(
     (path: string, options: ZkOptions) =>

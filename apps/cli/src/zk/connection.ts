@@ -37,14 +37,14 @@ export function zkCommand(zk: Command, usage: string, text: string, example: str
   )
 }
 
-/** Does some work in a session of its own, which ends with the work. */
+/** Runs `work` in a new session, and closes it afterwards. */
 export async function withTree<Value>(
   options: ZkOptions,
   work: (tree: TreeClient, cluster: RunningCluster) => Promise<Value>,
 ): Promise<Value> {
   const credentials = (await readSecret(options.authFile))?.text.split(/(?:\r?\n)+/) ?? []
-  const visitor = { lab: 'zk', name: 'zk', shapes: treeShapes }
-  return withCluster(options, visitor, async ({ port, cluster, signal }) => {
+  const identity = { lab: 'zk', name: 'zk', shapes: treeShapes }
+  return withCluster(options, identity, async ({ port, cluster, signal }) => {
     const tree = new TreeClient(port, {
       nodes: Object.keys(cluster.urls),
       timeoutMs: options.timeout,
@@ -60,7 +60,7 @@ export async function withTree<Value>(
   })
 }
 
-/** Carries out one operation and prints its result, or why there is none. */
+/** Executes one operation and prints its result or error. */
 export async function operate<Value>(
   options: ZkOptions,
   operation: (tree: TreeClient) => Promise<TreeOutcome<Value>>,

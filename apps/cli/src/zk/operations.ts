@@ -27,7 +27,7 @@ interface VersionOptions extends ZkOptions {
   readonly if?: number
 }
 
-/** Reads and writes nodes of the tree. */
+/** Reads and writes znodes. */
 export function addOperations(zk: Command): void {
   zkCommand(zk, 'create <path> [data]', 'Creates a znode.', 'create /config hello')
     .option('--parents', 'create missing ancestors as empty, persistent znodes')

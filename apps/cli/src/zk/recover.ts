@@ -15,8 +15,8 @@ import {
 } from '../terminal/surviving-disk.ts'
 import { UsageError } from '../terminal/usage.ts'
 
-/** The way back after half of the voters or more have lost their disks. */
-export function addRefounding(zk: Command): void {
+/** Disaster recovery after half of the voters or more have lost their disks. */
+export function addRecover(zk: Command): void {
   withRecoverOptions(zk.command('recover <node>'), 'zk')
     .description(
       'Gives every voter a copy of one disk, after too many disks were lost. Stop the ensemble first.',
@@ -30,7 +30,7 @@ async function recover(id: NodeId, options: RecoverOptions): Promise<void> {
   const { directory, cluster } = disk
   const lock = cluster === undefined ? undefined : await lockDirectory(cluster)
   try {
-    const voters = await refoundDisk(disk, id, options.acceptLoss === true)
+    const voters = await recoverDisk(disk, id, options.acceptLoss === true)
     if (voters === undefined) return
     const others = voters.filter((voter) => voter !== id)
     if (cluster === undefined) {
@@ -44,8 +44,8 @@ async function recover(id: NodeId, options: RecoverOptions): Promise<void> {
   }
 }
 
-/** Says what a disk holds. If the person accepts the loss, returns the voters that need a copy. */
-async function refoundDisk(
+/** Reports what a disk holds. If the user accepts the loss, returns the voters that need a copy. */
+async function recoverDisk(
   { directory, cluster }: SurvivingDisk,
   id: NodeId,
   isAccepted: boolean,

@@ -8,7 +8,7 @@ import { type TreeBackup, treeFormat } from './snapshot/format.ts'
 import { restoreTree } from './snapshot/restore.ts'
 import { saveTree } from './snapshot/save.ts'
 
-/** Saves the tree into a file, looks at such a file, and begins a new ensemble with it. */
+/** Adds the commands that save, inspect and restore a backup of the tree. */
 export function addSnapshot(zk: Command): void {
   addSnapshotCommands<ZkOptions, TreeBackup>(zk, {
     command: 'zk',

@@ -1,12 +1,12 @@
 import { type ZabView, zxidHex } from '@lockstep/zab'
 import type { Command } from 'commander'
-import { type Asked, NodeStates, requireAnswer } from '../terminal/node-states.ts'
+import { type NodeReport, NodeStates, requireResponse } from '../terminal/node-states.ts'
 import { document, say, table } from '../terminal/output.ts'
 import { type RunningCluster, runningCluster } from '../terminal/running-cluster.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { ensembleCommand, type ZkOptions } from './connection.ts'
 
-/** Shows how the servers stand, and which of them vote. */
+/** Shows the status and membership of the servers. */
 export function addStatus(zk: Command): void {
   ensembleCommand(
     zk,
@@ -28,15 +28,17 @@ export function addStatus(zk: Command): void {
     })
 }
 
-async function ask(options: ZkOptions): Promise<[RunningCluster, readonly Asked<ZabView>[]]> {
+async function queryNodes(
+  options: ZkOptions,
+): Promise<[RunningCluster, readonly NodeReport<ZabView>[]]> {
   const cluster = await runningCluster(options, 'zk')
   const nodes = await new NodeStates<ZabView>(cluster, options.timeout, 'lastZxid').of(cluster.urls)
-  requireAnswer(nodes)
+  requireResponse(nodes)
   return [cluster, nodes]
 }
 
 async function status(options: ZkOptions): Promise<void> {
-  const [{ name, lab }, nodes] = await ask(options)
+  const [{ name, lab }, nodes] = await queryNodes(options)
   const ends = nodes.map(({ state }) => (state?.view.standing === 'leading' ? state.view.last : 0))
   const shown = nodes.map(({ state, ...node }) => ({
     ...node,
@@ -70,7 +72,10 @@ interface Figures extends Pick<ZabView, 'isServing' | 'committed' | 'applied' | 
   readonly lag: number
 }
 
-function figuresOf({ view, disk }: NonNullable<Asked<ZabView>['state']>, end: number): Figures {
+function figuresOf(
+  { view, disk }: NonNullable<NodeReport<ZabView>['state']>,
+  end: number,
+): Figures {
   const { standing: role, currentEpoch: epoch, isServing, committed, applied, last, leader } = view
   const [ofEpoch = 0, counter = 0] = view.lastZxid.split(':').map(Number)
   return {
@@ -89,7 +94,7 @@ function figuresOf({ view, disk }: NonNullable<Asked<ZabView>['state']>, end: nu
 }
 
 async function list(options: ZkOptions): Promise<void> {
-  const [{ urls }, nodes] = await ask(options)
+  const [{ urls }, nodes] = await queryNodes(options)
   const views = nodes.flatMap(({ state }) => state?.view ?? [])
   const voters = views[0]?.voters
   if (voters === undefined)

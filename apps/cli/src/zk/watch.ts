@@ -9,7 +9,7 @@ interface WatchOptions extends ZkOptions {
   readonly recursive?: boolean
 }
 
-/** Watches nodes. */
+/** Watches znodes. */
 export function addWatch(zk: Command): void {
   zkCommand(
     zk,

@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { addAccess } from './access.ts'
 import { addOperations } from './operations.ts'
-import { addRefounding } from './recover.ts'
+import { addRecover } from './recover.ts'
 import { addSnapshot } from './snapshot.ts'
 import { addStatus } from './status.ts'
 import { addWatch } from './watch.ts'
@@ -19,5 +19,5 @@ export function addZk(program: Command): void {
   addAccess(zk)
   addStatus(zk)
   addSnapshot(zk)
-  addRefounding(zk)
+  addRecover(zk)
 }

@@ -1,8 +1,8 @@
-/** The settings of ZooKeeper that keep somebody out, and that this server lacks. It must not start without them. */
+/** ZooKeeper's security settings that this server lacks. It refuses to start rather than ignore them. */
 import { UsageError } from '../terminal/usage.ts'
 
 interface Restriction {
-  /** The value under which the setting keeps nobody out, in lower case. */
+  /** The value under which the setting restricts nothing, in lower case. */
   readonly harmless: string
   /** What this server cannot do. */
   readonly lack: string

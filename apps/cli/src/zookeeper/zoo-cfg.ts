@@ -1,11 +1,11 @@
-/** From the settings of `zoo.cfg` to the options of a server. */
+/** Converts `zoo.cfg` settings to server options. */
 import type { EnsembleOptions, StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import { UsageError } from '../terminal/usage.ts'
 import { refuseRestrictions } from './restrictions.ts'
 
-/** Settings, each of which is taken once. So those that are left had no effect. */
+/** Settings that are consumed when read, so those left over had no effect. */
 export class Settings {
-  /** A sentence for each setting that holds with another value. */
+  /** A warning for each setting that was clamped. */
   readonly adjustments: string[] = []
   readonly #left: Map<string, string>
 
@@ -20,7 +20,7 @@ export class Settings {
     return [...this.#left.keys()]
   }
 
-  /** Reads a setting that stays without effect. An empty one is not set. */
+  /** Reads a setting without consuming it. An empty one is not set. */
   peek(name: string): string | undefined {
     return this.#left.get(name) || undefined
   }
@@ -42,17 +42,18 @@ export class Settings {
     )
   }
 
-  /** A number that ZooKeeper takes in a wider range. The nearest one that works here holds. */
+  /** Clamps a number for which ZooKeeper accepts a wider range. */
   nearest(name: string, least: number, most: number = 2 ** 31 - 1): number | undefined {
-    const asked = this.number(name, 0)
-    if (asked === undefined) return undefined
-    const value = Math.min(most, Math.max(least, asked))
-    if (value !== asked) this.adjustments.push(`The setting ${name}=${asked} holds as ${value}.`)
+    const requested = this.number(name, 0)
+    if (requested === undefined) return undefined
+    const value = Math.min(most, Math.max(least, requested))
+    if (value !== requested)
+      this.adjustments.push(`The setting ${name}=${requested} holds as ${value}.`)
     return value
   }
 
-  flag(name: string, usual = false): boolean {
-    const text = this.text(name)?.toLowerCase() ?? String(usual)
+  flag(name: string, fallback = false): boolean {
+    const text = this.text(name)?.toLowerCase() ?? String(fallback)
     if (text === 'true' || text === 'false') return text === 'true'
     throw new UsageError(`${name} must be true or false, and is '${text}'.`)
   }
@@ -106,15 +107,15 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
     sessionMinMs: settings.nearest('minSessionTimeout', 1),
     sessionMaxMs: settings.number('maxSessionTimeout'),
     reapEveryMs: settings.number('znode.container.checkIntervalMs'),
-    // A server says every 100 ms that it is there, and two of these must fit.
+    // Heartbeats are 100 ms apart, and two must fit.
     syncLimitMs: syncLimit && Math.max(200, syncLimit * tickTime),
   }
-  return given({
+  return withoutUndefined({
     host: settings.text('clientPortAddress') ?? own?.client?.host,
     port: settings.number('clientPort', 0, 65_535) ?? own?.client?.port,
     ensemble,
     tickTime,
-    config: given(config),
+    config: withoutUndefined(config),
     maxClientCnxns: settings.number('maxClientCnxns', 0),
     maxCnxns: settings.number('maxCnxns', 0) || undefined,
     maxBuffer: settings.nearest('jute.maxbuffer', 1024, 0xf_ffff),
@@ -142,10 +143,10 @@ function ensembleOf(members: readonly Member[], { id }: Member): EnsembleOptions
   }
 }
 
-type Given<Values> = { [Name in keyof Values]?: Exclude<Values[Name], undefined> }
+type DefinedValues<Values> = { [Name in keyof Values]?: Exclude<Values[Name], undefined> }
 
 /** Leaves out what is `undefined`, so that it keeps its default. */
-export function given<Values extends object>(values: Values): Given<Values> {
+export function withoutUndefined<Values extends object>(values: Values): DefinedValues<Values> {
   const entries = Object.entries(values).filter(([, value]) => value !== undefined)
-  return Object.fromEntries(entries) as Given<Values>
+  return Object.fromEntries(entries) as DefinedValues<Values>
 }

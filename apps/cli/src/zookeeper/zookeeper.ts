@@ -10,7 +10,7 @@ import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
 import { note, say } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { heapBytesOf, propertiesOf, systemPropertiesOf } from './properties.ts'
-import { given, optionsOf, Settings } from './zoo-cfg.ts'
+import { withoutUndefined, optionsOf, Settings } from './zoo-cfg.ts'
 
 interface ZooKeeperCommandOptions {
   readonly port?: number
@@ -44,7 +44,7 @@ export function addZooKeeper(program: Command): void {
 const withoutFile =
   'clientPort=2181\ndataDir=.lockstep/zookeeper\ntickTime=2000\n4lw.commands.whitelist=*'
 
-/** What the log says of the protocol. */
+/** The log level of each protocol event. */
 const levels = {
   'started an election': 'info',
   'chose a leader': 'info',
@@ -82,7 +82,7 @@ async function zooKeeperCommand(
     if (!(error instanceof LockstepError) || error.kind !== 'invalid') throw error
     throw new UsageError(`${error.code === 'no-secret' ? '--secret-file: ' : ''}${error.message}`)
   })
-  // As in ZooKeeper, the file counts for one start.
+  // As in ZooKeeper, the file applies to one start only.
   rmSync(initialize, { force: true })
   say(`ZooKeeper clients connect to ${server.connectionString}`)
   void ending.then((signal) => {
@@ -107,7 +107,11 @@ async function optionsFrom(
   const read = optionsOf(settings, () => textOf(join(dataDir, 'myid')).trim())
   const initialize = join(dataDir, 'initialize')
   const bootstrap = settings.flag('db.autocreate', true) || existsSync(initialize)
-  const options = { ...read, bootstrap, ...given({ port: flags.port, host: flags.host }) }
+  const options = {
+    ...read,
+    bootstrap,
+    ...withoutUndefined({ port: flags.port, host: flags.host }),
+  }
   if (options.port === undefined) throw new UsageError(`Give clientPort, or --port.`)
   for (const sentence of settings.adjustments) note(sentence)
   for (const name of settings.left) note(`The setting ${name} is ignored.`)
@@ -138,7 +142,7 @@ function settingsFrom(file: string | undefined, defined: readonly string[]): Set
   )
 }
 
-/** An empty tree in the place of ZooKeeper's own would look like the loss of all data. */
+/** Starting empty beside ZooKeeper's own data would look like total data loss. */
 function refuseForeignData(dataDir: string): void {
   const theirs = join(dataDir, 'version-2')
   if (!existsSync(theirs) || !readdirSync(theirs).some((name) => /^(snapshot|log)\./.test(name)))

@@ -8,14 +8,14 @@ import { newCampaign } from '../../src/campaign/start.ts'
 import {
   causeOfViolation,
   causesMax,
-  type Crew,
-  crewOfOne,
+  type TaskExecutor,
+  inlineExecutor,
   withFailure,
 } from '../../src/swarm-task.ts'
 import { cheapLab, failuresAmong } from './cheap-lab.ts'
 
 const lab = cheapLab()
-const crew = crewOfOne(lab, lab.scenario)
+const executor = inlineExecutor(lab, lab.scenario)
 
 function planned(runs: number, rangeRuns: number): Campaign {
   const subject = { lab: lab.name, flaws: [], link: encodeLink(lab.scenario), fingerprint: '' }
@@ -35,8 +35,8 @@ function countsEachSeedOnce(kept: (campaign: Campaign) => Campaign) {
       const moments: Campaign[] = []
       const late = <Value>(answer: Promise<Value>): Promise<Value> =>
         scheduler.schedule(answer).finally(() => moments.push(first.campaign))
-      const slow: Crew = {
-        range: (task) => late(crew.range(task)),
+      const slow: TaskExecutor = {
+        range: (task) => late(executor.range(task)),
         shrink: ({ link }) => late(Promise.resolve({ link, text: 'small' })),
       }
       const first: Coordinator = new Coordinator(planned(all, each), slow)
@@ -68,7 +68,7 @@ test('a coordinator that forgets how far it was is found out', async () => {
 })
 
 test('a shrunk failure replays, and keeps its cause', async () => {
-  const coordinator = new Coordinator(planned(10, 4), crew)
+  const coordinator = new Coordinator(planned(10, 4), executor)
   await coordinator.run()
   const operations: number[] = []
   for (const { link, cause, text } of coordinator.campaign.failures) {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { SourceExcerpt } from '@lockstep/patterns/lab'
 import { ModuleText } from './module-text.ts'
 
-/** A simulated experiment, as far as it names code. */
+/** The code references of a simulated experiment. */
 interface Lesson {
   readonly code?: string
   readonly steps: readonly { readonly code?: string }[]

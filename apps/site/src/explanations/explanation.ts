@@ -12,14 +12,14 @@ import { pageOf } from '../pages.ts'
 import { inChinese } from './chinese.ts'
 import { originOf } from './experiments.ts'
 
-/** Makes the words and the listings of an experiment from the sources of a repository, in each language. */
+/** Builds an experiment's prose and listings from the repository's sources, in each language. */
 export async function explanationsOf(
   root: string,
   experiment: TracedExperiment,
 ): Promise<Readonly<Record<'en' | 'zh', Explanation>>> {
   const { id, module, steps } = experiment
   const { home, entryPoint } = originOf(experiment)
-  const words = wordsOf(root, `${home}/${module}.ts`)
+  const words = proseOf(root, `${home}/${module}.ts`)
   const run = await trace(experiment)
   const explained = (listings: readonly Listing[]): Explanation => {
     const marked = listings.map(({ name, code }) => ({ name, lines: linesOfCalls(code, run) }))
@@ -58,7 +58,7 @@ function excerptOf({ name, code, output }: Listing, rows: readonly number[]): So
 }
 
 /** The parts of a module's doc comment. */
-function wordsOf(
+function proseOf(
   root: string,
   file: string,
 ): Pick<Explanation, 'intent' | 'whenNot' | 'inLockstep'> {

@@ -1,6 +1,6 @@
 /**
- * Writes the words and the code of each traced experiment: `main.ts folder`. The folder gets one
- * folder for each language.
+ * Writes the prose and the code of each traced experiment: `main.ts folder`. The folder gets one folder for
+ * each language.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

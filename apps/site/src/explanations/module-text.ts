@@ -3,7 +3,7 @@ import type { CodeLine } from '@lockstep/patterns/lab'
 import { membersNamed } from './members.ts'
 import { type Kind, kindsOf, type Span, tokensOf } from './tokens.ts'
 
-/** A module as text, of which some parts can be shown. */
+/** A module's source, from which excerpts are cut. */
 export class ModuleText {
   /** The top-level declarations with their doc comments. A function with overloads has several. */
   readonly #declared = new Map<string, Span[]>()
@@ -62,7 +62,7 @@ export class ModuleText {
     return lines
   }
 
-  /** The start of the comments that stand right before a node. */
+  /** The start of a node's leading comments. */
   #withComment(start: number): number {
     const nearest = this.#comments.findLast(({ end }) => end <= start)
     if (nearest === undefined || this.#source.slice(nearest.end, start).trim() !== '') return start

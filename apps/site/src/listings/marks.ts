@@ -8,15 +8,15 @@ interface Mark {
   readonly text: string
   readonly line: number
   readonly rows: readonly number[]
-  /** Of two marks that fit a call, the more exact one wins. */
+  /** When two marks match a call, the more specific one wins. */
   readonly exactness: number
 }
 
 /**
- * For each row of a diagram, the line of the listing that runs, counted from 1. A call without a mark runs within
- * the line of the call around it, and a return is at the line of its call. A scene has no line.
+ * For each row of a diagram, the line of the listing that runs, counted from 1. A call without a mark runs
+ * within the line of the enclosing call, and a return is at the line of its call. A scene has no line.
  *
- * Throws for an outermost call without a mark, and for a mark that no call takes.
+ * Throws for an outermost call without a mark, and for a mark that matches no call.
  */
 export function linesOfCalls(
   code: readonly MarkedLine[],
@@ -47,7 +47,7 @@ export function linesOfCalls(
   return lines
 }
 
-/** `pool.acquire` fits each call that contains these characters, and `pool.acquire#2` the second of them. */
+/** `pool.acquire` matches each call that contains these characters, and `pool.acquire#2` the second of them. */
 function markOf(text: string, line: number, { diagram, lines }: Calls): Mark {
   const [, part = text, nth] = /^(.*)#(\d+)$/.exec(text) ?? []
   const rows = diagram.steps.flatMap(({ type }, row) =>

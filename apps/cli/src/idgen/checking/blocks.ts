@@ -1,6 +1,6 @@
 import { Snowflake } from '@lockstep/idgen'
 
-/** What one generator has to make. */
+/** One generator's share of the work. */
 export interface BlocksOptions {
   readonly workerId: number
   readonly count: number
@@ -14,18 +14,18 @@ export interface Block {
   readonly toMs: number
 }
 
-const idsABlock = 65_536
+const idsPerBlock = 65_536
 
-/** Every `n`-th block is made id by id, because that is another way through the generator. */
-const singly = 8
+/** Every nth block is generated one id at a time, which exercises another code path. */
+const unbatchedEvery = 8
 
-/** Makes ids by the real clock, as fast as the layout allows and never ahead of the clock. */
+/** Generates ids with the real clock, as fast as the layout allows and never ahead of the clock. */
 export async function* blocksOf({ workerId, count }: BlocksOptions): AsyncGenerator<Block> {
   const snowflake = new Snowflake({ worker: workerId })
   for (let made = 0, block = 0; made < count; block += 1) {
-    const ids = new BigUint64Array(Math.min(idsABlock, count - made))
+    const ids = new BigUint64Array(Math.min(idsPerBlock, count - made))
     const fromMs = Date.now()
-    if (block % singly === singly - 1) {
+    if (block % unbatchedEvery === unbatchedEvery - 1) {
       for (let at = 0; at < ids.length; at += 1) ids[at] = await nextOf(snowflake)
     } else await snowflake.nextInto(ids)
     made += ids.length
@@ -33,7 +33,7 @@ export async function* blocksOf({ workerId, count }: BlocksOptions): AsyncGenera
   }
 }
 
-/** Makes a block, usually at once. If spinning was not enough, it waits. */
+/** Returns the next id, usually synchronously. Waits if spinning was not enough. */
 function nextOf(snowflake: Snowflake): bigint | Promise<bigint> {
   try {
     return snowflake.nextSync()

@@ -1,7 +1,4 @@
-/**
- * One of several OS processes that make ids at the same time. It sends the ids to the process that
- * judges.
- */
+/** One of several OS processes that generate ids concurrently. It sends them to its parent for checking. */
 import { once } from 'node:events'
 import { type BlocksOptions, blocksOf } from './blocks.ts'
 

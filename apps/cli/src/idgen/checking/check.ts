@@ -1,4 +1,4 @@
-/** Makes real ids by the real clock, in one OS process or several, and judges all of them together. */
+/** Generates ids with the real clock, in one or more OS processes, and checks them together. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { programAt } from '@lockstep/playground/node'
@@ -6,22 +6,17 @@ import { FieldTruth, Order, Uniqueness } from '@lockstep/check'
 import { SnowflakeLayout } from '@lockstep/idgen'
 import type { Verdict } from '@lockstep/process'
 import { type Block, type BlocksOptions, blocksOf } from './blocks.ts'
-
-/** What to check. */
 export interface CheckOptions {
-  /** How many ids to make in all. */
+  /** The total number of ids. */
   readonly count: number
   readonly processes: number
-  /** Whether all processes share one worker id. The judges must notice that. */
+  /** Whether all processes share one worker id. The checkers must detect that. */
   readonly isWorkerShared: boolean
-  /** Hears how many ids are judged. */
-  readonly onProgress: (judged: number) => void
+  /** Called with the number of ids checked so far. */
+  readonly onProgress: (checked: number) => void
 }
 
-/**
- * The judges: every id occurs once, grows within its process, and says when and by which worker it
- * was made.
- */
+/** The verdicts: ids are unique, increase within each process, and carry the right timestamp and worker id. */
 export interface CheckReport {
   readonly ids: number
   readonly unique: Verdict
@@ -29,10 +24,10 @@ export interface CheckReport {
   readonly true: Verdict
 }
 
-/** Makes the ids and judges them. */
+/** Generates and checks the ids. */
 export async function checkIds(options: CheckOptions): Promise<CheckReport> {
   const { count, processes, isWorkerShared } = options
-  const judging = new Judging(options.onProgress)
+  const checker = new IdChecker(options.onProgress)
   const shares = Array.from({ length: processes }, (_, index) => ({
     name: `process ${index + 1}`,
     workerId: isWorkerShared ? 1 : index + 1,
@@ -40,9 +35,9 @@ export async function checkIds(options: CheckOptions): Promise<CheckReport> {
   }))
   const [only] = shares
   if (processes === 1 && only !== undefined) {
-    for await (const block of blocksOf(only)) judging.add(only.name, only.workerId, block)
-  } else await madeElsewhere(shares, judging)
-  return judging.report()
+    for await (const block of blocksOf(only)) checker.add(only.name, only.workerId, block)
+  } else await generateInChildren(shares, checker)
+  return checker.report()
 }
 
 interface Share extends BlocksOptions {
@@ -50,7 +45,7 @@ interface Share extends BlocksOptions {
 }
 
 /** All processes begin together, so that they make ids at the same time. */
-async function madeElsewhere(shares: readonly Share[], judging: Judging): Promise<void> {
+async function generateInChildren(shares: readonly Share[], checker: IdChecker): Promise<void> {
   const { file, nodeArgs } = programAt(new URL('./check-process.ts', import.meta.url))
   const children = shares.map(() =>
     fork(file, {
@@ -64,7 +59,7 @@ async function madeElsewhere(shares: readonly Share[], judging: Judging): Promis
     await Promise.race([Promise.all(children.map((child) => once(child, 'message'))), ends])
     for (const [index, child] of children.entries()) {
       const { name, workerId, count } = shares[index] as Share
-      child.on('message', (block: Block) => judging.add(name, workerId, block))
+      child.on('message', (block: Block) => checker.add(name, workerId, block))
       child.send({ workerId, count } satisfies BlocksOptions)
     }
     await ends
@@ -78,13 +73,13 @@ async function endOf(child: ChildProcess): Promise<void> {
   if (code !== 0) throw new Error(`a process that made ids ended with ${signal ?? `code ${code}`}`)
 }
 
-class Judging {
+class IdChecker {
   readonly #unique = new Uniqueness()
   readonly #order = new Order<bigint>()
   readonly #truth: FieldTruth<bigint>
-  readonly #onProgress: (judged: number) => void
+  readonly #onProgress: (checked: number) => void
 
-  constructor(onProgress: (judged: number) => void) {
+  constructor(onProgress: (checked: number) => void) {
     const layout = new SnowflakeLayout()
     this.#truth = new FieldTruth((id: bigint) => layout.fieldsOf(id), { behindMs: 0, aheadMs: 0 })
     this.#onProgress = onProgress
@@ -93,7 +88,7 @@ class Judging {
   add(name: string, workerId: number, { ids, fromMs, toMs }: Block): void {
     this.#unique.add(name, ids)
     this.#order.add(name, ids)
-    // If two ids are true, and the ids between them are in order, those are true too.
+    // If two ids have correct fields, and the ids between them are in order, those are correct too.
     for (const id of [ids[0], ids.at(-1)]) {
       if (id !== undefined) this.#truth.add(id, { fromMs, toMs, workerId })
     }

@@ -11,7 +11,7 @@ export type IdKind = 'segment' | 'snowflake'
  */
 const loadSeconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5]
 
-/** Counts what generators do and how requests end. */
+/** Metrics of generators and HTTP requests. */
 export class IdMetrics {
   readonly #registry = new Registry()
   readonly #issued = new Counter({
@@ -49,7 +49,7 @@ export class IdMetrics {
     return this.#registry.contentType
   }
 
-  /** Listens to a generator. */
+  /** An observer that records a generator's metrics. */
   observer(kind: IdKind): IdObserver {
     return {
       issued: (count) => this.#issued.inc({ kind }, count),
@@ -63,7 +63,7 @@ export class IdMetrics {
     this.#requests.inc({ status: String(status) })
   }
 
-  /** All values of now, in the text format of Prometheus. */
+  /** The current values, in Prometheus's text format. */
   text(): Promise<string> {
     return this.#registry.metrics()
   }

@@ -1,7 +1,6 @@
 /**
- * Serves ids over HTTP, in the way of Leaf. `GET /v1/segment/TAG?n=100` and `GET
- * /v1/snowflake/TAG?n=100` answer `{"ids":["1","2"]}`. Ids are texts, because numbers in JSON lose
- * digits beyond 2^53.
+ * Serves ids over HTTP, as Leaf does. `GET /v1/segment/TAG?n=100` and `GET /v1/snowflake/TAG?n=100` return
+ * `{"ids":["1","2"]}`. Ids are strings, because numbers in JSON lose digits beyond 2^53.
  */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
@@ -12,34 +11,30 @@ import { TokenBucket } from '@lockstep/patterns/behavioral/token-bucket'
 import type { IdMetrics } from './id-metrics.ts'
 
 /** How many ids one request can ask for. */
-const idsARequestMax = 10_000
+const idsPerRequestMax = 10_000
 /** How long `/health` waits for an id. */
 const healthMs = 2_000
-/** How long open requests may take after the service was asked to end. */
-const patienceMs = 5_000
-
-/** What to serve, and where. */
+/** The grace period for in-flight requests during shutdown. */
+const shutdownGraceMs = 5_000
 export interface IdServiceOptions {
   readonly segments: LeafSegments
-  /** Makes the ids for all tags. They are unique over all tags. */
+  /** Shared by all tags, so its ids are unique across them. */
   readonly snowflake: IdGenerator<bigint>
   readonly metrics: IdMetrics
   readonly host: string
   /** 0 takes any free one. The service rejects with `EADDRINUSE` if the port is taken. */
   readonly port: number
-  /** The limit of each segment tag, and of all Snowflake ids together. More ids are refused. */
+  /** The rate limit of each segment tag, and of all Snowflake ids together. */
   readonly idsPerSecond: number
 }
 
-/** A service that runs. */
+/** A running id service. */
 export interface IdService {
   readonly url: string
-  /** Accepts no more requests, and resolves when all open ones are answered. */
+  /** Stops accepting requests, and resolves when those in flight have completed. */
   close(): Promise<void>
 }
-
-/** The answer to a request. */
-interface Answer {
+interface HttpResponse {
   readonly status: number
   readonly body: string
   readonly type?: string
@@ -49,11 +44,11 @@ interface Answer {
 /** Serves ids until it is closed. */
 export async function serveIds(options: IdServiceOptions): Promise<IdService> {
   const { host, port, metrics } = options
-  const asked = new IdRequests(options)
+  const handler = new RequestHandler(options)
   const server = createServer((request, response) => {
-    void asked.answer(request, leaving(response)).then((answer) => {
+    void handler.answer(request, disconnectSignal(response)).then((answer) => {
       metrics.answered(answer.status)
-      // A client that keeps its connection open would keep the service from ending.
+      // A keep-alive connection would block the shutdown.
       if (!server.listening) response.setHeader('connection', 'close')
       send(response, answer)
     })
@@ -66,21 +61,21 @@ export async function serveIds(options: IdServiceOptions): Promise<IdService> {
     close: async () => {
       const closed = new Promise((resolve) => server.close(resolve))
       server.closeIdleConnections()
-      const impatience = setTimeout(() => server.closeAllConnections(), patienceMs)
+      const forceClose = setTimeout(() => server.closeAllConnections(), shutdownGraceMs)
       await closed
-      clearTimeout(impatience)
+      clearTimeout(forceClose)
     },
   }
 }
 
-/** Aborts when the client has gone. */
-function leaving(response: ServerResponse): AbortSignal {
+/** Aborts when the client disconnects. */
+function disconnectSignal(response: ServerResponse): AbortSignal {
   const gone = new AbortController()
   response.once('close', () => gone.abort(new Error('the client went away')))
   return gone.signal
 }
 
-function send(response: ServerResponse, { status, body, type, retryAfterMs }: Answer): void {
+function send(response: ServerResponse, { status, body, type, retryAfterMs }: HttpResponse): void {
   response.statusCode = status
   response.setHeader('content-type', type ?? 'application/json')
   response.setHeader('cache-control', 'no-store')
@@ -100,8 +95,8 @@ const statuses: Partial<Readonly<Record<IdErrorCode, number>>> = {
   'sequence-exhausted': 410,
 }
 
-/** Answers requests within the limit of the rate. */
-class IdRequests {
+/** Routes and rate-limits requests. */
+class RequestHandler {
   readonly #options: IdServiceOptions
   readonly #buckets = new Map<string, TokenBucket>()
 
@@ -109,11 +104,11 @@ class IdRequests {
     this.#options = options
   }
 
-  async answer(request: IncomingMessage, signal: AbortSignal): Promise<Answer> {
+  async answer(request: IncomingMessage, signal: AbortSignal): Promise<HttpResponse> {
     const { metrics, host } = this.#options
     const [path = '', query] = (request.url ?? '').split('?')
     if (request.method !== 'GET') return refusal(405, 'method', 'only GET is answered')
-    if (!isWelcome(request.headers, host)) {
+    if (!isRequestAllowed(request.headers, host)) {
       const text =
         'other web pages get no ids, and a service on loopback must be asked by that name'
       return refusal(403, 'origin', text)
@@ -128,7 +123,7 @@ class IdRequests {
       return refusal(404, 'path', text)
     }
     try {
-      const most = Math.min(idsARequestMax, this.#options.idsPerSecond)
+      const most = Math.min(idsPerRequestMax, this.#options.idsPerSecond)
       const ids = await this.#ids(kind, decoded(tag), countIn(query, most), signal)
       return { status: 200, body: JSON.stringify({ ids: ids.map(String) }) }
     } catch (error) {
@@ -136,8 +131,8 @@ class IdRequests {
     }
   }
 
-  /** Makes an id. Nothing else shows that the clock, the lease and the mark are all right. */
-  async #health(): Promise<Answer> {
+  /** Generates an id, which is the only proof that clock, lease and high-water mark all work. */
+  async #health(): Promise<HttpResponse> {
     const type = 'text/plain'
     try {
       await this.#options.snowflake.next({ signal: AbortSignal.timeout(healthMs) })
@@ -161,19 +156,19 @@ class IdRequests {
     const limited = kind === 'segment' ? tag : ''
     const bucket = this.#buckets.get(limited) ?? new TokenBucket(idsPerSecond, idsPerSecond, now)
     this.#buckets.set(limited, bucket)
-    if (!bucket.take(now, count)) throw new TooMany(idsPerSecond)
+    if (!bucket.take(now, count)) throw new RateLimitError(idsPerSecond)
     return generator.nextBatch(count, { signal })
   }
 }
 
 /**
- * Returns whether a request may have ids. Any page in a browser can ask a service on this machine.
+ * Guards against cross-site requests, because any web page can reach a local service.
  *
- * For images and scripts the browser sends no `Origin`, but it says in `Sec-Fetch-Site` that the
- * page is foreign. A page whose name was rebound to 127.0.0.1 is not foreign to the browser. Its
- * name is in `Host`. Programs send neither of the first two.
+ * For images and scripts the browser sends no `Origin`, but marks the request in `Sec-Fetch-Site`. After DNS
+ * rebinding to 127.0.0.1 a page is same-site, but its name is in `Host`. Non-browser clients send neither of
+ * the first two.
  */
-function isWelcome(headers: IncomingMessage['headers'], listening: string): boolean {
+function isRequestAllowed(headers: IncomingMessage['headers'], listening: string): boolean {
   const { origin, host = '' } = headers
   if (!isOriginAllowed(origin, host, listening)) return false
   if (origin === undefined && headers['sec-fetch-site'] === 'cross-site') return false
@@ -182,14 +177,14 @@ function isWelcome(headers: IncomingMessage['headers'], listening: string): bool
 }
 
 /** A request for more ids than the rate allows. */
-class TooMany extends Error {
+class RateLimitError extends Error {
   constructor(idsPerSecond: number) {
     super(`this service gives at most ${idsPerSecond} ids per second: ask again in a second`)
   }
 }
 
-function failure(error: unknown): Answer {
-  if (error instanceof TooMany)
+function failure(error: unknown): HttpResponse {
+  if (error instanceof RateLimitError)
     return { ...refusal(429, 'rate', error.message), retryAfterMs: 1000 }
   if (!(error instanceof IdError)) return refusal(500, 'unexpected', String(error))
   const status = statuses[error.code] ?? 503
@@ -197,7 +192,7 @@ function failure(error: unknown): Answer {
   return status === 503 ? { ...answer, retryAfterMs: error.retryAfterMs ?? 1000 } : answer
 }
 
-function refusal(status: number, code: string, message: string): Answer {
+function refusal(status: number, code: string, message: string): HttpResponse {
   return { status, body: JSON.stringify({ code, message }) }
 }
 

@@ -2,18 +2,17 @@ import { type Revision, StoreSeed } from '@lockstep/raft'
 import { readBackup } from '../../backup/backup-file.ts'
 import { checkDestination, clusterIdOf, type Destination, writeDisks } from '../../backup/disks.ts'
 import { type StoreBackup, storeFormat, type StoreItem } from './format.ts'
-
-/** What was restored. */
-export interface Restored {
+export interface RestoreResult {
   readonly backup: StoreBackup
   /** The first revision of the new cluster. */
   readonly revision: Revision
 }
 
-/** Makes the disks of a new cluster from a backup. */
-export async function restoreStore(file: string, destination: Destination): Promise<Restored> {
+/** Creates the data directories of a new cluster from a backup. */
+export async function restoreStore(file: string, destination: Destination): Promise<RestoreResult> {
   await checkDestination(destination)
-  // The seed needs the checksum, so the items wait. As strings, binary values would take twice their size.
+  // The seed needs the checksum, so the items are buffered. As strings, binary values would take twice their
+  // size.
   const waiting: Buffer[] = []
   const backup = await readBackup(file, storeFormat, (item) =>
     waiting.push(Buffer.from(JSON.stringify(item))),

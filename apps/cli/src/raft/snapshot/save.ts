@@ -11,20 +11,20 @@ import { writeBackup } from '../../backup/backup-file.ts'
 import type { RunningCluster } from '../../terminal/running-cluster.ts'
 import { storeFormat, type StoreHead, type StoreItem } from './format.ts'
 
-/** How many leases are asked for at a time. */
+/** How many leases are queried concurrently. */
 const leasesAtOnce = 64
-/** A lease that ended while the backup was made lives so long after a restore. */
+/** The restored TTL of a lease that expired during the backup. */
 const endedTtlMs = 1
 
 class CompactedError extends BackupError {}
 
-/** Some keys of one revision. */
+/** A page of keys at one revision. */
 type Part = Pick<RangeResult, 'revision' | 'kvs'>
 type Nodes = Pick<RunningCluster, 'name' | 'urls' | 'secret' | 'tls'>
 
 /**
  * Saves all keys of one revision, and the leases, into a file. Nodes of every release serve them as a range.
- * If that revision is compacted meanwhile, a node is asked for a state that it holds until it is read.
+ * If that revision is compacted meanwhile, a node streams a pinned snapshot instead.
  */
 export async function saveBackup(store: TryStoreClient, nodes: Nodes, path: string): Promise<void> {
   const save = (parts: AsyncIterable<Part>): Promise<void> =>

@@ -6,13 +6,13 @@ const { count, savedAt } = fields
 const zxid = v.strictObject({ epoch: count, counter: count })
 
 /** The last transaction of a backup, and how many there were up to it. */
-export const place = v.strictObject({ index: count, zxid })
+export const position = v.strictObject({ index: count, zxid })
 
 const head = v.strictObject({
   type: v.literal('tree-backup'),
   version: v.literal(1),
   cluster: v.string(),
-  at: place,
+  at: position,
   savedAt,
 })
 

@@ -3,7 +3,7 @@ import { readBackup } from '../../backup/backup-file.ts'
 import { checkDestination, clusterIdOf, type Destination, writeDisks } from '../../backup/disks.ts'
 import { type TreeBackup, treeFormat } from './format.ts'
 
-/** Makes the disks of the voters of a new ensemble from a backup. */
+/** Creates the data directories of the voters of a new ensemble from a backup. */
 export async function restoreTree(
   file: string,
   destination: Destination,

@@ -4,11 +4,11 @@ import * as v from 'valibot'
 import { BackupError } from '../../backup/backup-error.ts'
 import { writeBackup } from '../../backup/backup-file.ts'
 import type { RunningCluster } from '../../terminal/running-cluster.ts'
-import { place, treeFormat, type TreeHead } from './format.ts'
+import { position, treeFormat, type TreeHead } from './format.ts'
 
 /**
  * Saves the tree as it is after one transaction. `tree` must be a new client: opening its session is a
- * transaction, so the server that answers has applied every write that was acknowledged before.
+ * transaction, so the server that responds has applied every write that was acknowledged before.
  */
 export async function saveTree(
   tree: TreeClient,
@@ -35,7 +35,7 @@ async function* linesOf(
     if (hasHead) yield* treeItemsOf(part)
     else {
       const savedAt = new Date().toISOString()
-      yield { type: 'tree-backup', version: 1, cluster, at: v.parse(place, part), savedAt }
+      yield { type: 'tree-backup', version: 1, cluster, at: v.parse(position, part), savedAt }
       hasHead = true
     }
   }

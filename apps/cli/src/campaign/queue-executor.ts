@@ -1,29 +1,36 @@
 import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Queue } from 'bullmq'
-import type { Crew, Example, RangeReport, RangeTask, ShrinkTask, Task } from '../swarm-task.ts'
+import type {
+  TaskExecutor,
+  Example,
+  RangeReport,
+  RangeTask,
+  ShrinkTask,
+  Task,
+} from '../swarm-task.ts'
 import type { NoticeBoard } from './board.ts'
 import { type Notice, rangeSchema, read, shrunkSchema } from './records.ts'
-import { lastingRefusalOf, rareNotes } from './redis-errors.ts'
+import { permanentErrorOf, throttledNotes } from './redis-errors.ts'
 
-const lookEveryMs = 250
-/** A task that throws gets this many tries. The death of a worker does not count as one. */
+const pollMs = 250
+/** A task that throws gets this many attempts. The death of a worker does not count as one. */
 const attempts = 3
 
 interface OpenJob {
   readonly task: Task
-  readonly resolve: (answer: unknown) => void
+  readonly resolve: (result: unknown) => void
   readonly reject: (error: Error) => void
   isAdded: boolean
 }
 
 /**
- * Workers on any machines, behind a queue of BullMQ.
+ * Runs tasks on remote workers through a BullMQ queue.
  *
- * A job's id follows from its task, so adding a job twice changes nothing. Redis may lose jobs or bring old
- * ones back: lost jobs are added again, and answers that nobody waits for are dropped.
+ * A job's id is derived from its task, so adding a job is idempotent. Redis may lose jobs or bring old ones
+ * back: lost jobs are added again, and unexpected results are dropped.
  */
-export class QueueCrew implements Crew {
+export class QueueExecutor implements TaskExecutor {
   readonly #board: NoticeBoard
   readonly #notice: Notice
   readonly #queue: Queue<unknown, unknown>
@@ -37,22 +44,22 @@ export class QueueCrew implements Crew {
 
   async range(task: RangeTask): Promise<RangeReport> {
     const what = `The report on the range from seed ${task.firstSeed}`
-    const answer = read(rangeSchema, await this.#ask(`range-${task.firstSeed}`, task), what)
-    if (answer.report.runs === task.runs) return answer
-    throw new Error(`${what} has ${answer.report.runs} runs instead of ${task.runs}.`)
+    const result = read(rangeSchema, await this.#submit(`range-${task.firstSeed}`, task), what)
+    if (result.report.runs === task.runs) return result
+    throw new Error(`${what} has ${result.report.runs} runs instead of ${task.runs}.`)
   }
 
   async shrink(task: ShrinkTask): Promise<Example | null> {
     const id = `shrink-${createHash('sha256').update(task.link).digest('hex')}`
-    return read(shrunkSchema, await this.#ask(id, task), 'A shrunk failure')
+    return read(shrunkSchema, await this.#submit(id, task), 'A shrunk failure')
   }
 
   /**
-   * Exchanges tasks and answers with Redis, until the signal comes or somebody ends the campaign there.
-   * Throws a `UsageError` if Redis refuses for good.
+   * Exchanges tasks and results with Redis, until the signal aborts or the campaign is ended there. Throws a
+   * `UsageError` for a permanent Redis error.
    */
   async serve(signal: AbortSignal): Promise<void> {
-    const note = rareNotes()
+    const note = throttledNotes()
     while (!signal.aborted) {
       const posted = await this.#board.read()
       if (posted === undefined) await this.#board.post(this.#notice)
@@ -61,17 +68,17 @@ export class QueueCrew implements Crew {
         await this.#collect()
         await this.#add()
       } catch (error) {
-        const refusal = lastingRefusalOf(error)
+        const refusal = permanentErrorOf(error)
         if (refusal !== undefined) throw refusal
         // The client repeats single commands after a lost connection, but not the rest of a batch.
         note(`Redis did not take all commands (${String(error)}). Trying again.`)
       }
-      await sleep(lookEveryMs)
+      await sleep(pollMs)
     }
     await this.#queue.close()
   }
 
-  #ask(id: string, task: Task): Promise<unknown> {
+  #submit(id: string, task: Task): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#open.set(id, { task, resolve, reject, isAdded: false })
     })

@@ -1,18 +1,18 @@
 import { tryLinkUrl } from '@lockstep/host'
 import type { StoreView } from '@lockstep/raft'
-import { type Asked, NodeStates } from '../terminal/node-states.ts'
+import { type NodeReport, NodeStates } from '../terminal/node-states.ts'
 import { note } from '../terminal/output.ts'
 import type { RunningCluster } from '../terminal/running-cluster.ts'
 import { whyNoLeader } from './no-leader.ts'
 
 /**
- * Asks the given nodes, and then the members that have joined since: the log has their addresses. If empty
+ * Queries the given nodes, and then the members that have joined since: the log has their addresses. If empty
  * disks keep the cluster from having a leader, it says so on stderr.
  */
-export async function askMembers(
+export async function queryMembers(
   cluster: RunningCluster,
   timeoutMs: number,
-): Promise<readonly Asked<StoreView>[]> {
+): Promise<readonly NodeReport<StoreView>[]> {
   const states = new NodeStates<StoreView>(cluster, timeoutMs, 'keys')
   const given = await states.of(cluster.urls)
   const views = given.flatMap(({ state }) => state?.view ?? [])
