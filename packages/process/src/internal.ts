@@ -1,12 +1,17 @@
-/** What only Lockstep's own packages use. These names may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
+export { onAbort } from './async/abort-listeners.ts'
+export { KeyedSemaphore } from './async/keyed-semaphore.ts'
 export { warn } from './async/observer.ts'
 export {
   type AmbientTransaction,
   type AsyncVariable,
   asyncLocalStorage,
+  captureContext,
   followTransactions,
   leavingGlobalTransaction,
   leavingTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
+export { Wakeup } from './async/wakeup.ts'
+export { platform } from './platform.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

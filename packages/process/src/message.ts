@@ -8,8 +8,5 @@ export interface Message {
   readonly type: string
 }
 
-/**
- * The most levels of arrays and objects in a message. Every walk over a message calls itself for
- * each level, so the stack of a reader bounds the depth that it can bear. Worlds refuse deeper ones.
- */
+/** The maximum nesting depth of a message. Runtimes reject deeper ones, which could overflow a reader's stack. */
 export const messageLevelsMax = 128

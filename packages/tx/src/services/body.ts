@@ -1,7 +1,8 @@
+import { platform } from '@lockstep/process/internal'
 import { ServiceError } from './service-error.ts'
 import { bodyLengthMax } from './wire.ts'
 
-/** The body of an order, and of its answer. */
+/** The body of a coordinator's phase-two or recovery request (an 'order'), and of its response. */
 export interface OrderBody {
   readonly token: string
 }
@@ -22,10 +23,7 @@ export async function tokenIn(body: unknown): Promise<string> {
   throw new ServiceError('malformed', 'the body must be a JSON object with a token')
 }
 
-/**
- * Reads ASCII. A stream that is too long is left as it is: to end a request's stream would close the connection
- * before the refusal is sent.
- */
+/** Reads ASCII. An oversized stream stays open, or the connection would close before the refusal is sent. */
 async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<string> {
   const chunks = stream[Symbol.asyncIterator]()
   let text = ''
@@ -36,11 +34,7 @@ async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<strin
   return text
 }
 
-interface Platform {
-  readonly TextDecoder: new () => { decode(bytes: Uint8Array): string }
-}
-
-const decoder = new (globalThis as unknown as Platform).TextDecoder()
+const decoder = new platform.TextDecoder()
 
 export function asText(bytes: Uint8Array): string {
   return decoder.decode(bytes)

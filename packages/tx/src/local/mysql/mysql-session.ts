@@ -1,0 +1,56 @@
+import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
+import { textIn, withForms } from '@lockstep/drivers/internal'
+import type { LocalUse } from '../port.ts'
+import type { StatementGuard } from '../statement-guard.ts'
+import type { EarlyEndCheck } from './early-end-check.ts'
+import type { GlobalLockCheck } from './global-locks.ts'
+
+/** The methods of a connection of `mysql2/promise` that this package uses. */
+export interface MysqlConnection {
+  query(sql: string, values?: unknown): Promise<readonly [result: unknown, ...rest: unknown[]]>
+  execute(sql: string, values?: unknown): Promise<readonly [result: unknown, ...rest: unknown[]]>
+  /** Releases the connection to its pool. */
+  release(): void
+  /** Closes the connection immediately. */
+  destroy(): void
+}
+
+/** A MariaDB or MySQL database: a pool of `mysql2/promise`, or its driver. */
+export type MysqlSource<Connection extends MysqlConnection = MysqlConnection> =
+  | MysqlPool<Connection>
+  | SqlDriver<Connection>
+  | SqlDriver
+
+/** Runs statements of one transaction. Both functions are those of the connection. */
+export type MysqlSession<Connection extends MysqlConnection> = Pick<Connection, 'query' | 'execute'>
+
+/** A session whose statements go through `send`. Query builders such as Knex call it with callbacks. */
+export function mysqlSession<Connection extends MysqlConnection>(
+  send: (method: 'query' | 'execute', sql: string, values: unknown) => Promise<readonly unknown[]>,
+): MysqlSession<Connection> {
+  const formsOf = (method: 'query' | 'execute'): unknown =>
+    withForms(
+      (sql, values) => send(method, sql as string, values),
+      (result) => result,
+    )
+  return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
+}
+
+/** The session of one transaction on a connection. It has an `ending` check unless the server or AT refuses what would end it. */
+export function guardedSession<Connection extends MysqlConnection>(
+  connection: Connection,
+  guard: StatementGuard,
+  locks: GlobalLockCheck | undefined,
+  { heard, ending }: Pick<LocalUse, 'heard'> & { readonly ending?: EarlyEndCheck | undefined } = {},
+): MysqlSession<Connection> {
+  return mysqlSession<Connection>((method, sql, values) => {
+    heard?.(textIn([sql]))
+    return guard.run(async () => {
+      await ending?.beforeStatement(textIn([sql]))
+      await locks?.beforeStatement()
+      const result = await connection[method](sql, values)
+      ending?.afterStatement(result[0])
+      return result
+    })
+  })
+}

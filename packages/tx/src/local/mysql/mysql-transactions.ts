@@ -1,0 +1,101 @@
+import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
+import { type Milliseconds, orAborted } from '@lockstep/process'
+import { withQueryTimeout } from '../query-timeout.ts'
+import { connectionTo, within } from '../connection.ts'
+import { checkMysqlServer, driverOf } from '../client-checks.ts'
+import { interrupt } from '../interrupt.ts'
+import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
+import { StatementGuard } from '../statement-guard.ts'
+import { EarlyEndCheck } from './early-end-check.ts'
+import { GlobalLockCheck } from './global-locks.ts'
+import {
+  guardedSession,
+  type MysqlConnection,
+  type MysqlSession,
+  type MysqlSource,
+} from './mysql-session.ts'
+
+const dialect: SqlDialect = {
+  now: 'unix_timestamp()',
+  name: 'varchar(191) character set ascii collate ascii_bin',
+  counter: 'bigint auto_increment',
+  text: 'longtext',
+  forUpdate: 'for update',
+  unlessExists: (key) => `on duplicate key update ${key} = ${key}`,
+  // The default engine of a server may have no transactions.
+  tableOptions: 'engine InnoDB',
+  isName: (text) => text.length <= 191 && /^\p{ASCII}*$/u.test(text),
+}
+
+/** Local transactions in MariaDB or MySQL, by a pool of `mysql2/promise`. */
+export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnection>
+  implements SqlDatabase<MysqlSession<Connection>>
+{
+  readonly dialect: SqlDialect = dialect
+  /** @internal */
+  readonly builtOn: SqlDriver<Connection>
+  /** @internal */
+  readonly options: { readonly isolation?: 'read committed' }
+
+  /** Without `isolation`, transactions have the level of their connection. */
+  constructor(
+    pool: MysqlSource<Connection>,
+    options: { readonly isolation?: 'read committed' } = {},
+  ) {
+    this.options = options
+    this.builtOn = driverOf(pool, 'mysql')
+  }
+
+  create(sql: string): Promise<void> {
+    return this.builtOn.create(sql)
+  }
+
+  transaction<Value>(
+    timeoutMs: Milliseconds,
+    work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
+    { branch, heard, isAt = false }: LocalUse = {},
+  ): Promise<Value> {
+    return within(branch ?? { timeoutMs }, async (deadline) => {
+      await orAborted(checkMysqlServer(this.builtOn), deadline)
+      const { completion } = await orAborted(this.builtOn.defaults(), deadline)
+      const connection = await connectionTo(this.builtOn, deadline, branch)
+      const guard = new StatementGuard()
+      const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
+      const ending = isAt ? undefined : new EarlyEndCheck(connection)
+      const run: Statement = async (sql, values) =>
+        (await guard.run(() => connection.query(sql, values?.map(String)))).rows
+      const begunWork = async (): Promise<Value> => {
+        if (this.options.isolation !== undefined)
+          await run('set transaction isolation level read committed')
+        await run('start transaction')
+        const use = { ...(heard && { heard }), ending }
+        return await work(guardedSession(connection.client, guard, locks, use), run)
+      }
+      try {
+        const value = await orAborted(begunWork(), deadline)
+        guard.closeForCommit()
+        await ending?.beforeCommit()
+        await locks?.beforeCommit()
+        await withQueryTimeout(connection.query(`commit${completion}`))
+        connection.release()
+        return value
+      } catch (error) {
+        guard.close()
+        const reported = guard.isBusy ? error : ((await ending?.explain(error)) ?? error)
+        // The server rolls back what a closed connection left. After a failure or a timeout, the work could
+        // not reset its variables.
+        if (guard.isBusy) await interrupt(this.builtOn, connection)
+        else if (guard.hasFailed || deadline.aborted) connection.release(true)
+        else await rollBack(connection, completion)
+        throw reported
+      }
+    })
+  }
+}
+
+function rollBack(connection: SqlConnection, completion: string): Promise<void> {
+  return withQueryTimeout(connection.query(`rollback${completion}`)).then(
+    () => connection.release(),
+    () => connection.release(true),
+  )
+}

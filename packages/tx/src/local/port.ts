@@ -1,0 +1,81 @@
+import type { SqlDriver } from '@lockstep/drivers'
+import type { Milliseconds } from '@lockstep/process'
+import type { BranchWait } from './connection.ts'
+
+/** Runs a statement of this package. A `?` stands for each value. Returns the rows, if it has any. */
+export type Statement = (
+  text: string,
+  values?: readonly (string | number)[],
+) => Promise<readonly Readonly<Record<string, unknown>>[]>
+
+/** The SQL fragments that differ between servers in this package's statements. */
+export interface SqlDialect {
+  /** The seconds since 1970, by the clock of the server. */
+  readonly now: string
+  /** The type of a name of at most 191 characters that can be a key. It is case-sensitive. */
+  readonly name: string
+  /** The type of an auto-increment key. */
+  readonly counter: string
+  /** The type of a long text. */
+  readonly text: string
+  /** The end of a `select` that locks its rows. */
+  readonly forUpdate: string
+  /** The end of an `insert` that does nothing if the key exists. It waits for a concurrent writer of that row. */
+  unlessExists(key: string): string
+  /** The end of a `create table`. Default: nothing. */
+  readonly tableOptions?: string
+  /** Whether a column of the type `name` can hold a string. Default: it can. */
+  isName?(text: string): boolean
+}
+
+/** Options that only this package passes to its own local transactions. */
+export interface LocalUse {
+  /** Set if the transaction is part of a global one. */
+  readonly branch?: BranchWait
+  /** Is called with the SQL of each statement of the session. */
+  readonly heard?: (sql: string) => void
+  /** Set for a statement of an AT branch, which checks the global locks itself. */
+  readonly isAt?: boolean
+}
+
+/** A database with local transactions. `Session` is what the business code works with. */
+export interface SqlDatabase<Session> {
+  readonly dialect: SqlDialect
+  /**
+   * Only the databases of this package have one, and only they follow a `LocalUse`.
+   *
+   * @internal
+   */
+  readonly builtOn?: SqlDriver
+  /**
+   * Runs the work in one local transaction, and commits it. The session refuses everything afterwards. The
+   * wait for a connection and the work may take `timeoutMs` together.
+   *
+   * If this rejects, everything was rolled back. Only if the commit's response is lost is the outcome
+   * unknown.
+   */
+  transaction<Value>(
+    timeoutMs: Milliseconds,
+    work: (session: Session, run: Statement) => Promise<Value>,
+    use?: LocalUse,
+  ): Promise<Value>
+  /** Runs a `create … if not exists`, which other processes may run at the same time. Default: in a transaction. */
+  create?(sql: string): Promise<void>
+}
+
+const createMs: Milliseconds = 60_000
+
+/** Creates a table with these columns, unless it exists. */
+export function createTable(
+  database: SqlDatabase<unknown>,
+  name: string,
+  columns: string,
+): Promise<void> {
+  const { tableOptions = '' } = database.dialect
+  return createIn(database, `create table if not exists ${name} (${columns}) ${tableOptions}`)
+}
+
+/** Creates a table or an index, unless it exists. */
+export async function createIn(database: SqlDatabase<unknown>, sql: string): Promise<void> {
+  await (database.create?.(sql) ?? database.transaction(createMs, (_, run) => run(sql)))
+}
