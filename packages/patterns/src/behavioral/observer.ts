@@ -108,7 +108,7 @@ export class EventBus<Events extends object> {
     listener: (payload: Events[E]) => unknown,
     options: SubscribeOptions = {},
   ): Unsubscribe {
-    return this.#add(event, listener as Subscription['hear'], options)
+    return this.#add(event, listener as Subscription['callback'], options)
   }
 
   /** Subscribes to every event. */
@@ -116,7 +116,7 @@ export class EventBus<Events extends object> {
     listener: <E extends keyof Events & string>(payload: Events[E], event: E) => unknown,
     options: SubscribeOptions = {},
   ): Unsubscribe {
-    return this.#add(undefined, listener as Subscription['hear'], options)
+    return this.#add(undefined, listener as Subscription['callback'], options)
   }
 
   /**
@@ -203,7 +203,7 @@ export class EventBus<Events extends object> {
 
   #add(
     event: string | undefined,
-    callback: Subscription['hear'],
+    callback: Subscription['callback'],
     { priority = 0, once = false, onError }: SubscribeOptions,
   ): Unsubscribe {
     const subscription = { event, callback, priority, once, onError, spent: false }
