@@ -5,8 +5,6 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import { CoreNodes, type RaftCoreRow } from './core-nodes.ts'
-
-/** What to measure. */
 export interface RaftCoreOptions {
   /** How many requests arrive together. */
   readonly batches: readonly number[]

@@ -38,7 +38,7 @@ export interface LoadsOptions extends Span {
   readonly rounds: number
 }
 
-/** What differs between the benches. */
+/** The load plan of one benchmark. */
 interface Plan {
   /** The connection modes for more than one operation in flight. */
   readonly shapes: readonly Load['shape'][]
@@ -166,7 +166,7 @@ export type StoreRow<Other extends string> = {
       : Column]: Column extends 'figure' ? string : Column extends 'ours' ? number : number | ''
 }
 
-/** Rounds the figures. What the machine does not have stays empty. */
+/** Rounds the figures. The columns of a store that is not installed stay empty. */
 export function rowsOf<Other extends StoreName>(
   comparisons: readonly Comparison[],
   other: Other,

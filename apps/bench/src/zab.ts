@@ -22,7 +22,7 @@ export interface ZabBenchOptions extends LoadsOptions {
 
 const plan = { shapes: ['pipelined'], growing: ['create'] } as const
 
-/** What happens to the leader, for each side. */
+/** The fault injected into each side's leader. */
 const failures = [
   { figure: 'kill -9 of the leader', ours: 'crash', theirs: 'SIGKILL' },
   { figure: 'SIGSTOP of the leader', ours: 'pause', theirs: 'SIGSTOP' },

@@ -65,7 +65,7 @@ const builds: Readonly<Record<string, Build>> = {
     const container = tsyringe.createChildContainer()
     const lifecycle = scope === 'singleton' ? Lifecycle.Singleton : Lifecycle.Transient
     for (const [type, parts] of dependencies) {
-      // What the compiler writes for a class with decorators.
+      // The metadata that the compiler emits for a decorated class.
       Reflect.defineMetadata('design:paramtypes', parts, type)
       injectable()(type)
       container.register(type, { useClass: type }, { lifecycle })

@@ -1,7 +1,7 @@
 import { loadedKilobytes, Playground, shownStep } from '@lockstep/playground/browser'
 import { builtPage, startServer } from '@lockstep/playground/server'
 
-/** What a browser loads for the first step of a lesson that runs without a server. */
+/** The download size and load time of a lesson's first step, without a server. */
 interface LessonLoad {
   /** Everything that was requested before the step appeared, compressed by gzip. */
   readonly kilobytes: number

@@ -11,7 +11,7 @@ export interface TlsFiles {
   readonly tlsCa?: string | undefined
 }
 
-/** What was read from pipes, which can be read only once. */
+/** Cached contents of pipes, which can be read only once. */
 const piped = new Map<string, Buffer>()
 
 function contentOf(path: string): Buffer {

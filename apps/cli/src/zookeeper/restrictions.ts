@@ -4,7 +4,7 @@ import { UsageError } from '../terminal/usage.ts'
 interface Restriction {
   /** The value under which the setting restricts nothing, in lower case. */
   readonly harmless: string
-  /** What this server cannot do. */
+  /** The missing feature, as a phrase for the error message. */
   readonly lack: string
 }
 
