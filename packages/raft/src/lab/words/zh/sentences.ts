@@ -234,7 +234,7 @@ const operations: Sentences = {
   'usage-cas': 'cas KEY FROM TO，其中 FROM 为 - 表示键不存在',
   'usage-range': 'range KEY END，表示从 KEY 到 END（不含）的键',
   'usage-grant': 'grant LEASE MS，其中 LEASE 是从 1 开始的数字',
-  'op-nothing': '无',
+  'op-nothing': '空值',
   'op-members': '成员：{members}',
   'op-cas': 'cas {key}：{from} → {to}',
   'op-grant': '授予 {ms} 毫秒的租约',
