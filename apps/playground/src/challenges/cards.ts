@@ -1,35 +1,17 @@
+import { idCards } from './areas/idgen/cards.ts'
+import { lockCards } from './areas/lock/cards.ts'
+import { protocolCards } from './areas/protocols/cards.ts'
+import { raftCards } from './areas/raft/cards.ts'
+import { txCards } from './areas/tx/cards.ts'
+import { zabCards } from './areas/zab/cards.ts'
 import type { ChallengeCard } from './card.ts'
-import { blank } from './cards/blank.ts'
-import { causalDelivery, growOnlyCounter, reliableBroadcast } from './cards/gossip.ts'
-import { idsClock } from './cards/idgen.ts'
-import { lockFence, lockLease } from './cards/lock.ts'
-import { raftCommit, raftTruncate, raftUpToDate, raftVote } from './cards/raft.ts'
-import { abd, paxos, primaryBackup } from './cards/replication.ts'
-import { atMostOnce, uniqueIds } from './cards/retries.ts'
-import { txAt, txRecovery, txSaga, txTcc } from './cards/tx.ts'
-import { zabVote } from './cards/zab.ts'
 
-/** Lockstep's own challenges without their labs, from the easiest to the hardest. */
+/** The built-in challenges' cards, easiest first. The page imports them, so they must not import any lab. */
 export const cards: readonly ChallengeCard[] = [
-  lockFence,
-  lockLease,
-  idsClock,
-  txSaga,
-  txTcc,
-  txRecovery,
-  txAt,
-  raftVote,
-  raftUpToDate,
-  raftTruncate,
-  raftCommit,
-  zabVote,
-  atMostOnce,
-  uniqueIds,
-  reliableBroadcast,
-  growOnlyCounter,
-  causalDelivery,
-  primaryBackup,
-  abd,
-  paxos,
-  blank,
+  ...lockCards,
+  ...idCards,
+  ...txCards,
+  ...raftCards,
+  ...zabCards,
+  ...protocolCards,
 ]

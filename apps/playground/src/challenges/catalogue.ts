@@ -1,28 +1,17 @@
-import { blank } from './cards/blank.ts'
+import { idChallenges } from './areas/idgen/exams.ts'
+import { lockChallenges } from './areas/lock/exams.ts'
+import { protocolChallenges } from './areas/protocols/exams.ts'
+import { raftChallenges } from './areas/raft/exams.ts'
+import { txChallenges } from './areas/tx/exams.ts'
+import { zabChallenges } from './areas/zab/exams.ts'
 import type { Challenge } from './challenge.ts'
-import { abdChallenge } from './exams/abd.ts'
-import { gossipChallenges } from './exams/gossip.ts'
-import { idChallenges } from './exams/idgen.ts'
-import { lockChallenges } from './exams/lock.ts'
-import { paxosChallenge } from './exams/paxos.ts'
-import { primaryBackupChallenge } from './exams/primary-backup.ts'
-import { raftChallenges } from './exams/raft.ts'
-import { retryChallenges } from './exams/retries.ts'
-import { txChallenges } from './exams/tx.ts'
-import { zabChallenges } from './exams/zab.ts'
-import { labChallenge } from './kinds/lab-challenge.ts'
 
-/** Lockstep's own challenges, in the order of `cards.ts`. */
+/** The built-in challenges, in the order of `cards.ts`. Imports are static, because the grader is one script. */
 export const challenges: readonly Challenge[] = [
   ...lockChallenges,
   ...idChallenges,
   ...txChallenges,
   ...raftChallenges,
   ...zabChallenges,
-  ...retryChallenges,
-  ...gossipChallenges,
-  primaryBackupChallenge,
-  abdChallenge,
-  paxosChallenge,
-  labChallenge(blank),
+  ...protocolChallenges,
 ]

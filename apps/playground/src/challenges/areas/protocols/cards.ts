@@ -1,0 +1,17 @@
+import type { ChallengeCard } from '../../card.ts'
+import { blank } from './cards/blank.ts'
+import { causalDelivery, growOnlyCounter, reliableBroadcast } from './cards/gossip.ts'
+import { abd, paxos, primaryBackup } from './cards/replication.ts'
+import { atMostOnce, uniqueIds } from './cards/retries.ts'
+
+export const protocolCards: readonly ChallengeCard[] = [
+  atMostOnce,
+  uniqueIds,
+  reliableBroadcast,
+  growOnlyCounter,
+  causalDelivery,
+  primaryBackup,
+  abd,
+  paxos,
+  blank,
+]
