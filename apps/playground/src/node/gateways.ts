@@ -1,10 +1,7 @@
 import type { LoadGateway } from '@lockstep/cluster'
+import { lazyLabs } from './lazy-labs.ts'
 
-/**
- * The labs whose live nodes also serve the clients of another system, by name. A lab cannot say this itself,
- * because labs also run in the browser.
- */
-export const gateways: ReadonlyMap<string, LoadGateway> = new Map<string, LoadGateway>([
-  ['zk', async () => (await import('@lockstep/zab/zookeeper')).zooKeeperGateway],
-  ['raft', async () => (await import('@lockstep/raft/etcd')).etcdGateway],
-])
+/** Gateway loaders by lab name. A gateway lets live nodes serve another system's clients, such as etcd's. */
+export const gateways: ReadonlyMap<string, LoadGateway> = new Map(
+  lazyLabs.flatMap(({ name, gateway }) => (gateway === undefined ? [] : [[name, gateway]])),
+)

@@ -2,6 +2,7 @@ import { Refusal } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { type Lab, parseScenario } from '@lockstep/sim'
 import * as v from 'valibot'
+import { lazyLabs } from './lazy-labs.ts'
 import { importFile } from './program.ts'
 
 const labModule = v.object({
@@ -12,19 +13,6 @@ const labModule = v.object({
     judges: v.array(v.object({ judge: v.function() })),
   }),
 })
-
-/**
- * The labs that load without the other areas. These would double the time that a command or a node takes to
- * start, and cost a node 25 MB. A lab that is missing here is found among the areas.
- */
-const alone: ReadonlyMap<string, () => Promise<Lab>> = new Map<string, () => Promise<Lab>>([
-  ['raft', async () => (await import('@lockstep/raft/lab')).raftLab],
-  ['zab', async () => (await import('@lockstep/zab/lab')).zabLab],
-  ['zk', async () => (await import('@lockstep/zab/tree-lab')).treeLab],
-  ['idgen', async () => (await import('@lockstep/idgen/lab')).idLab],
-  ['lock', async () => (await import('@lockstep/lock/lab')).lockLab],
-  ['tx', async () => (await import('@lockstep/tx/lab')).txLab],
-])
 
 /** Whether a word on the command line names a module, such as `./my-lab.ts`. */
 export function isLabFile(word: string): boolean {
@@ -58,7 +46,8 @@ export async function loadLab(nameOrFile: string): Promise<Lab> {
 export async function reloadLab(nameOrFile: string): Promise<Lab> {
   try {
     if (isLabFile(nameOrFile)) return labIn(await importFile(nameOrFile))
-    return (await alone.get(nameOrFile)?.()) ?? (await import('../areas.ts')).labNamed(nameOrFile)
+    const lazy = lazyLabs.find(({ name }) => name === nameOrFile)
+    return (await lazy?.load()) ?? (await import('../areas.ts')).labNamed(nameOrFile)
   } catch (error) {
     throw refusalOf(nameOrFile, error)
   }
