@@ -1,6 +1,7 @@
 /** Exports for Lockstep's own packages. They may change in any release. */
 export { onAbort } from './async/abort-listeners.ts'
 export { KeyedSemaphore } from './async/keyed-semaphore.ts'
+export { isOneEditApart } from './async/misspelling.ts'
 export { warn } from './async/observer.ts'
 export {
   type AmbientTransaction,

@@ -1,3 +1,5 @@
+import { isOneEditApart } from '@lockstep/process/internal'
+
 /** A text in the forms in which the search compares it. */
 export interface Spelling {
   /** Its words, in lower case and in the singular. Each Chinese character counts as a word. */
@@ -59,11 +61,5 @@ export function contains({ spaced }: Spelling, part: Spelling, isTyped = false):
 
 /** Whether two long texts differ by one letter too many, too few, wrong, or swapped with its neighbour. */
 export function isMistyped({ joined: one }: Spelling, { joined: other }: Spelling): boolean {
-  if (Math.min(one.length, other.length) < 6 || Math.abs(one.length - other.length) > 1)
-    return false
-  let same = 0
-  while (same < one.length && one[same] === other[same]) same++
-  const [a, b] = [one.slice(same), other.slice(same)]
-  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2)
-  return a.slice(1) === b.slice(1) || a.slice(1) === b || a === b.slice(1) || swapped === b
+  return Math.min(one.length, other.length) >= 6 && isOneEditApart(one, other)
 }

@@ -1,11 +1,8 @@
 import type { Report } from '../challenges/grading/report.ts'
+import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 
 const { count } = numbersIn('en')
-
-function counted(n: number, noun: string): string {
-  return `${count.format(n)} ${noun}${n === 1 ? '' : 's'}`
-}
 
 /** What the challenges say beside their own words. */
 export const challenge = {

@@ -2,16 +2,13 @@
 import type { Relation } from '@lockstep/patterns/lab'
 import { challenge } from './challenge.ts'
 import { kinds } from './kinds.ts'
+import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 import { outside } from './outside.ts'
 import { pictures } from './pictures.ts'
 import { reader } from './reader.ts'
 
 const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
-
-function plural(n: number, one: string, many: string): string {
-  return `${count.format(n)} ${n === 1 ? one : many}`
-}
 
 /** Every text of the page, in English. Another language has the same keys. */
 export const en = {
@@ -88,7 +85,7 @@ export const en = {
     unnoticed: 'No judge noticed it in this run.',
     brokenOnPurpose: 'Broken on purpose',
     examined: (operations: number, steps: number) =>
-      `Looked at ${plural(operations, 'operation', 'operations')} and ${plural(steps, 'step', 'steps')}`,
+      `Looked at ${counted(operations, 'operation')} and ${counted(steps, 'step')}`,
     evidence: 'Operations that contradict each other',
     showEvidence: 'Show the evidence',
     toViolation: 'Go to the first violation',
@@ -114,8 +111,8 @@ export const en = {
     rulesHint: 'Switch a safety rule off, and see which judge notices.',
     harmless: 'This run holds even so: nothing happened in it that this rule guards against.',
     showHarm: 'Show me where it matters',
-    searching: (runs: number) => `Tried ${plural(runs, 'seed', 'seeds')}…`,
-    shrinking: (runs: number) => `Found one. Making it smaller: ${plural(runs, 'run', 'runs')}…`,
+    searching: (runs: number) => `Tried ${counted(runs, 'seed')}…`,
+    shrinking: (runs: number) => `Found one. Making it smaller: ${counted(runs, 'run')}…`,
     stopSearch: 'Stop',
     run: 'This run',
     nodes: 'Nodes',
@@ -226,7 +223,7 @@ export const en = {
     flightTook: (us: number) => `arrives after ${aboutMs(us)}`,
     log: (end: number, synced: number, commit: number, applied: number) =>
       `log ${end} · synced ${synced} · commit ${commit} · applied ${applied}`,
-    unsynced: (n: number) => `${plural(n, 'write', 'writes')} not durable`,
+    unsynced: (n: number) => `${counted(n, 'write')} not durable`,
     timer: (name: string, us: number) => `${name} in ${aboutMs(us)}`,
     clockOff: (us: number) => `clock ${signedMs(us)}`,
     you: 'This client does what you type in the panel “Client”.',
@@ -392,7 +389,7 @@ export const en = {
     empty: 'The events of the run appear here.',
     none: (query: string) => `No event mentions “${query}”.`,
     shown: (n: number, of: number) =>
-      n === of ? plural(of, 'event', 'events') : `${count.format(n)} of ${count.format(of)}`,
+      n === of ? counted(of, 'event') : `${count.format(n)} of ${count.format(of)}`,
   },
 
   console: {

@@ -1,12 +1,9 @@
 import { course } from './course.ts'
+import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 import { termOf } from '../search/term.ts'
 
 const { count, aboutMs } = numbersIn('en')
-
-function minutes(n: number): string {
-  return `${count.format(n)} ${n === 1 ? 'minute' : 'minutes'}`
-}
 
 /** What a reader sees: the first page, the guides and the comparison. */
 export const reader = {
@@ -55,7 +52,7 @@ export const reader = {
   lesson: {
     story: 'Guide',
     about: (place: string, n: number, before: readonly string[]) =>
-      `${place} · ${minutes(n)}${before.length === 0 ? '' : ` · after: ${before.map(termOf).join(', ')}`}`,
+      `${place} · ${counted(n, 'minute')}${before.length === 0 ? '' : ` · after: ${before.map(termOf).join(', ')}`}`,
     stepOf: (n: number, of: number) => `Step ${count.format(n)} of ${count.format(of)}`,
     toStep: (n: number) => `Go to step ${count.format(n)}`,
     back: 'Back',

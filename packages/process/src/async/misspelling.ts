@@ -34,7 +34,7 @@ function spellingOf(name: string): Spelling {
 }
 
 /** An edit inserts, removes or replaces a letter, or swaps two neighbours. */
-function isOneEditApart(a: string, b: string): boolean {
+export function isOneEditApart(a: string, b: string): boolean {
   if (Math.abs(a.length - b.length) > 1) return false
   let same = 0
   while (same < a.length && a[same] === b[same]) same++

@@ -1,11 +1,12 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
+import { clipped } from '../../clipped.ts'
 import { type Bilingual, codeLengthMax } from '../card.ts'
 import { compile, probes } from './compile.ts'
 import { Mistake } from './mistake.ts'
 import { scopeOf } from './scope.ts'
-import { clipped, shown } from './shown.ts'
+import { shown } from './shown.ts'
 import { javaCallIn, lateHandlerIn, syntaxSlipIn } from './slips.ts'
 import { Work } from './work.ts'
 

@@ -1,3 +1,5 @@
+import { clipped } from '../../clipped.ts'
+
 const lengthMax = 160
 const itemsMax = 12
 const levelsMax = 4
@@ -5,10 +7,6 @@ const levelsMax = 4
 /** Any value as short text, written as in code. */
 export function shown(value: unknown): string {
   return clipped(written(value, 0), lengthMax)
-}
-
-export function clipped(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, length - 1)}…` : text
 }
 
 function written(value: unknown, level: number): string {

@@ -1,8 +1,8 @@
 import type { Fact, Verdict } from '@lockstep/process'
 import { type ExecutionOptions, execute, type Lab, type Run, type Scenario } from '@lockstep/sim'
+import { clipped } from '../../clipped.ts'
 import { Mistake } from '../answer/mistake.ts'
 import type { Call, Program } from '../answer/program.ts'
-import { clipped } from '../answer/shown.ts'
 import type { Goal } from '../card.ts'
 import type { Report } from './report.ts'
 

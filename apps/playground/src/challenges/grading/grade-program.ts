@@ -1,6 +1,6 @@
 import { type Command, ProgramError } from '@lockstep/maelstrom'
 import type { Milliseconds } from '@lockstep/process'
-import { clipped } from '../answer/shown.ts'
+import { clipped } from '../../clipped.ts'
 import { type GradingRequest, inThread } from './in-thread.ts'
 import type { Report } from './report.ts'
 import type { Input } from '../stepped/protocol.ts'

@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto'
 import { type NodeId, unreachable } from '@lockstep/process'
 import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
+import { clipped } from '../../clipped.ts'
 import { Mistake } from '../answer/mistake.ts'
 import { Program } from '../answer/program.ts'
-import { clipped } from '../answer/shown.ts'
 import { type Effect, type Input, readEffect } from './protocol.ts'
 import type { Printed } from './relay.ts'
 

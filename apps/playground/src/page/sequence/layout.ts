@@ -1,4 +1,5 @@
 import type { SequenceDiagram, Step } from '@lockstep/patterns/lab'
+import { clipped } from '../../clipped.ts'
 
 /** The places of a sequence diagram's parts, in pixels. */
 export interface SequenceLayout {
@@ -206,5 +207,5 @@ function answerOf(step: Exclude<Step, { type: 'scene' }>): string {
 
 function cut(text: string, letters: number): string {
   if (text.length <= letters) return text
-  return letters < 2 ? '' : `${text.slice(0, letters - 1)}…`
+  return letters < 2 ? '' : clipped(text, letters)
 }

@@ -1,3 +1,5 @@
+import { ticksBetween } from '../pictures/ticks.ts'
+
 /** A window on a run, with times in microseconds and places in pixels. */
 export interface Scale {
   readonly from: number
@@ -39,14 +41,7 @@ export function within(
   return [begin, begin + span]
 }
 
-const nice = [1, 2, 5]
-
 /** Round times for an axis, about one for each `apartPx`. */
 export function ticks(scale: Scale, apartPx: number): readonly number[] {
-  const wanted = ((scale.to - scale.from) / (scale.width || 1)) * apartPx
-  const decade = 10 ** Math.floor(Math.log10(Math.max(1, wanted)))
-  const step = (nice.find((factor) => factor * decade >= wanted) ?? 10) * decade
-  const times: number[] = []
-  for (let at = Math.ceil(scale.from / step) * step; at <= scale.to; at += step) times.push(at)
-  return times
+  return ticksBetween(scale.from, scale.to, Math.min(scale.width / apartPx, scale.to - scale.from))
 }
