@@ -7,15 +7,15 @@ import type { Lab, Words } from '@lockstep/sim'
 import { txLab } from '@lockstep/tx/lab'
 import { zabLab } from '@lockstep/zab/lab'
 import { treeLab } from '@lockstep/zab/tree-lab'
-import type { Ways } from './session/protocol.ts'
+import type { QuickStarts } from './session/protocol.ts'
 
-/** The labs of all areas that run in a world. An area registers here and nowhere else. */
+/** The labs of all simulated areas. Adding a lab here registers its area. */
 export const labs: readonly Lab[] = [raftLab, zabLab, treeLab, idLab, lockLab, txLab]
 
-/** Where a newcomer begins: an experiment to see, one with a broken rule, and a lab to run for real. */
-export const ways: Ways = { see: 'raft-election', break: 'raft-figure-8', live: 'raft' }
+/** The home page's quick starts: an experiment to watch, one with a broken rule, and a lab to run live. */
+export const ways: QuickStarts = { see: 'raft-election', break: 'raft-figure-8', live: 'raft' }
 
-/** The lab of that name. Throws a `RangeError` that lists the names. */
+/** Looks up a lab by name. Throws a `RangeError` that lists the valid names. */
 export function labNamed(name: string): Lab {
   const lab = labs.find((one) => one.name === name)
   if (lab !== undefined) return lab

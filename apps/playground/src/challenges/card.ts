@@ -1,9 +1,9 @@
 import type { PictureKind } from '@lockstep/sim'
 
-/** The most characters of an answer. */
+/** The maximum length of a submission, in characters. */
 export const codeLengthMax = 100_000
 
-/** What a challenge says in one language. Backticks mark code. */
+/** A challenge's text in one language. Backticks mark code. */
 export interface ChallengeWords {
   readonly title: string
   /** One sentence for lists. */
@@ -19,38 +19,38 @@ export interface ChallengeWords {
   readonly explanation: string
 }
 
-/** One sentence without its full stop, in English and perhaps in Chinese. */
+/** One sentence without its full stop, in English and optionally in Chinese. */
 export interface Bilingual {
   readonly en: string
   readonly zh?: string
 }
 
-/** One thing that an answer must achieve. */
+/** A requirement that a submission must meet. */
 export interface Goal {
   readonly id: string
-  /** An answer that misses a goal of safety is unsafe. One that misses a goal of progress does too little. */
+  /** A submission that misses a safety goal is unsafe. One that misses a progress goal does too little. */
   readonly is: 'safety' | 'progress'
-  /** The checkers and invariants whose violation misses this goal. The first goal takes all others. */
+  /** The checkers and invariants whose violations fail this goal. Unlisted ones fail the first goal. */
   readonly by?: readonly string[]
 }
 
-/** What people see of a challenge. It is plain data, so the page needs no lab to show it. */
+/** A challenge's description. It is plain data, so the page can show it without loading a lab. */
 export interface ChallengeCard {
   /** Lower-case letters, digits and hyphens. */
   readonly id: string
-  /** The lab whose words the pictures use, or `protocols`. */
+  /** The lab whose vocabulary the pictures use, or `protocols`. */
   readonly area: string
   /** The ids of the lessons that link to it. */
   readonly lessons?: readonly string[]
   readonly goals: readonly Goal[]
   readonly pictures?: readonly PictureKind[]
-  /** TypeScript without comments: those are in the words. */
+  /** TypeScript without comments, which are localized in `words`. */
   readonly starter: string
   readonly solution: string
   readonly words: { readonly en: ChallengeWords; readonly zh?: ChallengeWords }
 }
 
-/** The code with which a reader begins. */
+/** Returns the starter code, with its header comment in the given language. */
 export function starterOf({ starter, words }: ChallengeCard, language: 'en' | 'zh'): string {
   const { comment } = words[language] ?? words.en
   return `${comment.map((line) => `// ${line}`.trim()).join('\n')}\n${starter.trim()}\n`

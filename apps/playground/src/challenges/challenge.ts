@@ -2,19 +2,19 @@ import type { Demand, Lab, Scenario, Staging } from '@lockstep/sim'
 import type { Call, Program } from './answer/program.ts'
 import type { Bilingual, ChallengeCard } from './card.ts'
 
-/** A stored scenario that catches a known mistake. */
+/** A fixed scenario that catches a known bug. */
 export interface Trial extends Pick<Staging, 'cast' | 'windowMs'> {
   readonly scenario: Scenario
-  /** What this run must achieve beside the checks of the lab. */
+  /** Requirements in addition to the lab's checks. */
   readonly demands?: readonly Demand[]
-  /** What this scenario does to an answer. It is shown if the answer is unsafe in it. */
+  /** Explains the scenario. Shown if the submission violates safety in it. */
   readonly why?: Bilingual
 }
 
-/** The runs that an answer must survive. */
+/** The runs that a submission must pass. */
 export interface Runs {
   readonly trials: readonly Trial[]
-  /** These scenarios take turns under fresh seeds. */
+  /** Scenarios that run in rotation with fresh seeds. */
   readonly seeded: readonly Scenario[]
   /** How many fresh seeds are tried. */
   readonly seeds: number
@@ -24,12 +24,12 @@ export interface Runs {
 
 /** A challenge with its grading. `ruleChallenge` and `protocolChallenge` make one. */
 export interface Challenge extends ChallengeCard {
-  /** Whether the answer is the nodes of a protocol, which a program in any language can be. */
+  /** Whether the submission implements a protocol's nodes, and so may be written in any language. */
   readonly isProtocol?: boolean
   runsOf(program: Program): Runs
-  /** The lab that runs an answer. */
+  /** Builds the lab that runs a submission. */
   labOf(program: Program): Lab
-  /** Calls an answer with each input of its table. The calls that miss a goal name it. */
+  /** Calls the submission with every input in the table. Each failing call names the goal it misses. */
   callsOf(program: Program): readonly Call[]
 }
 

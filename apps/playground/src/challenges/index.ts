@@ -1,4 +1,4 @@
-/** Challenges in which people write a rule or a protocol, and what a teacher needs to define more of them. */
+/** Coding challenges on a rule or a protocol, and the API for defining more. */
 export {
   type Bilingual,
   type ChallengeCard,
@@ -14,7 +14,7 @@ export { type JavaFiles, javaFilesOf } from './java/source.ts'
 export { type ProtocolExam, protocolChallenge } from './kinds/protocol-challenge.ts'
 export { type ResultType, resultTypes } from './kinds/result-type.ts'
 export { combinations, type RuleExam, ruleChallenge } from './kinds/rule-challenge.ts'
-export type { ProtocolSearch } from './kinds/searching.ts'
+export type { ProtocolSearch } from './kinds/protocol-search.ts'
 export { loadChallenges } from './load.ts'
 export { readSavedRun, type SavedRun, savedRunText } from './saved/saved-run.ts'
 export { savedTest } from './saved/saved-test.ts'

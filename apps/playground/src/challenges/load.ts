@@ -40,8 +40,8 @@ const module = v.object({
 })
 
 /**
- * Lockstep's own challenges, or the list that a teacher's file exports by default. This runs the code of the file.
- * Throws a `Refusal` with the code `bad-lab`.
+ * Loads the built-in challenges, or executes a file and returns its default export. Throws a `Refusal` with
+ * the code `bad-lab`.
  *
  * @internal
  */

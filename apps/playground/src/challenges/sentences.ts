@@ -88,7 +88,7 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
 /** The sentences for the notes of a report. */
 export const noteSentences: Readonly<Record<'en' | 'zh', Sentences>> = { en, zh }
 
-/** A note of a report, without a full stop. */
+/** Formats a report's note, without a full stop. */
 export function sayNote(fact: Fact, language: 'en' | 'zh'): string {
   return new Speaker({ language, sentences: noteSentences[language] }).say(fact)
 }

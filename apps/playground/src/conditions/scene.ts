@@ -2,8 +2,8 @@ import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { Summary } from '@lockstep/sim'
 
 /**
- * What a condition sees of a node. All names exist from the start of the run. The epoch has a
- * second name, the word of the lab, such as `term` or `worker`.
+ * The node state visible to conditions. All fields exist from the start of the run. `epoch` is also available
+ * under the lab's name for it, such as `term` or `worker`.
  */
 export interface NodeScene {
   readonly id: NodeId
@@ -23,8 +23,8 @@ export interface NodeScene {
 }
 
 /**
- * What conditions and watches are evaluated against: the run as it stands after an event. The page and
- * `lockstep run --until` use the same scenes, so both find the same first step.
+ * The state after an event, against which conditions and watches are evaluated. The page and
+ * `lockstep run --until` share it, so both stop at the same step.
  */
 export interface Scene {
   readonly at: Milliseconds

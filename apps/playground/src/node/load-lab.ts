@@ -14,14 +14,14 @@ const labModule = v.object({
   }),
 })
 
-/** Whether a word on the command line names a module, such as `./my-lab.ts`. */
+/** Whether a command-line argument names a module, such as `./my-lab.ts`. */
 export function isLabFile(word: string): boolean {
   return /^[^#]+\.m?[jt]s$/.test(word)
 }
 
 /**
- * The lab of an area by its name, or the lab that a file exports by default. This runs the code of the file.
- * Throws a `Refusal` with the code `bad-lab`.
+ * Loads a built-in lab by name, or executes a file and returns its default export. Throws a `Refusal` with
+ * the code `bad-lab`.
  */
 export async function loadLab(nameOrFile: string): Promise<Lab> {
   const lab = await reloadLab(nameOrFile)
@@ -39,7 +39,7 @@ export async function loadLab(nameOrFile: string): Promise<Lab> {
 }
 
 /**
- * Like `loadLab`, for the threads and nodes of a program that has checked the lab already.
+ * Like `loadLab`, for workers and nodes whose parent has already validated the lab.
  *
  * @internal
  */
@@ -63,7 +63,7 @@ function labIn(module: unknown): Lab {
     throw new Error('End the file with: export default defineLab({ name, build, client, judges })')
   }
   const { name } = module.default
-  // The name becomes a part of paths.
+  // The name is used in file paths.
   if (!/^\w[\w-]{0,63}$/.test(name)) {
     throw new Error('The name of a lab has 1 to 64 letters, digits and hyphens.')
   }

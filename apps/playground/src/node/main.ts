@@ -1,4 +1,4 @@
-/** The program of one live node: `main.ts LAB`. Its supervisor adds which node it is. */
+/** The entry point of a live node: `main.ts LAB`. The supervisor supplies the node's identity. */
 import { runNode } from '@lockstep/cluster'
 import { gateways } from './gateways.ts'
 import { reloadLab } from './load-lab.ts'

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { NodeProgram } from '@lockstep/cluster'
 
-/** Whether this code runs from the sources of a checkout. An installed package runs what was built of them. */
+/** Whether this code runs from a checkout's sources rather than from compiled output. */
 export const isSource: boolean = import.meta.url.endsWith('.ts')
 
-/** The file that a thread or a process runs for a source file, and the arguments that Node needs for it. */
+/** Resolves a source file to the script and Node arguments for a worker or child process. */
 export function programAt(source: URL): { readonly file: string; readonly nodeArgs: string[] } {
   const file = fileURLToPath(source)
   if (isSource) return { file, nodeArgs: ['--conditions=@lockstep/source'] }
@@ -15,7 +15,7 @@ export function programAt(source: URL): { readonly file: string; readonly nodeAr
 /** The program that runs live nodes, by the name or the file of their lab. */
 export function nodeProgram(lab: string): NodeProgram {
   const { file, nodeArgs } = programAt(new URL('./main.ts', import.meta.url))
-  // The tree's heap is small, so more room between collections costs it little memory.
+  // The znode tree's heap is small, so less frequent GC costs little memory.
   if (lab === 'zk') nodeArgs.push('--heap-growing-percent=60')
   return { file, nodeArgs, args: [lab] }
 }
@@ -29,7 +29,7 @@ export async function importFile(file: string): Promise<unknown> {
   if (!existsSync(file)) throw new Error('There is no such file.')
   const { href } = pathToFileURL(file)
   if (isSource) return import(href)
-  // Node 20 reads no TypeScript, and `npm init` makes a project in which Node refuses `import`.
+  // Node 20 cannot run TypeScript, and `npm init` creates a project in which Node rejects `import`.
   const { createJiti } = await import('jiti')
   return createJiti(href, { fsCache: false, interopDefault: false }).import(href)
 }

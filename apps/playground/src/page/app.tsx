@@ -10,12 +10,12 @@ import {
   Show,
   Switch,
 } from 'solid-js'
-import { type Address, type Face, playsRecordings, readAddress } from './app/address.ts'
+import { type Address, type ScreenName, playsRecordings, readAddress } from './app/address.ts'
 import { shownGroup } from './app/catalogue.ts'
 import { keyCommands } from './app/commands.ts'
 import { type App as Parts, AppContext } from './app/context.ts'
-import { createStoredIds } from './app/finished.ts'
-import { followAddress } from './app/history.ts'
+import { createStoredIds } from './app/stored-ids.ts'
+import { syncAddress } from './app/history.ts'
 import { listenForKeys } from './app/keys.ts'
 import { Model } from './app/model.ts'
 import { openAddress, runTitle } from './app/scenarios.ts'
@@ -33,27 +33,27 @@ const workbench = download(() => import('./workbench.ts'))
 const challenges = download(() => import('./challenge/challenges.tsx'))
 const savedRun = download(() => import('./challenge/saved-run.tsx'))
 
-/** Where the page gets its runs. */
-export interface Start {
+/** The page's sources of runs: a session, and prerecorded lessons. */
+export interface RunSources {
   readonly connect: Connect
   readonly loadLesson: LoadLesson
 }
 
-/** Downloads a face ahead, unless it is large enough to deserve a loading state. */
-export async function loadFace(face: Face): Promise<void> {
-  if (face === 'home') await home.load()
-  if (face === 'workbench' || face === 'compare') await workbench.load()
+/** Preloads a screen, unless it is large enough to warrant a loading state. */
+export async function preloadScreen(screen: ScreenName): Promise<void> {
+  if (screen === 'home') await home.load()
+  if (screen === 'workbench' || screen === 'compare') await workbench.load()
 }
 
-/** Downloads what the first picture did not need. */
+/** Prefetches the modules that the first render did not need. */
 function loadRest(): void {
   for (const part of [home, workbench, tracedParts]) void part.load()
   // Without the phrases, texts that have no fact stay English.
   if (language() === 'zh') loadPhrases().catch(() => {})
 }
 
-/** The page: one model in its faces, with its dialogs and its keys. */
-export function App(props: Start): JSX.Element {
+/** The root component: the shared model, screens, dialogs and keyboard shortcuts. */
+export function App(props: RunSources): JSX.Element {
   const view = createView()
   const [openings, setOpenings] = createSignal(0)
   const open = async (address: Address): Promise<void> => {
@@ -63,11 +63,11 @@ export function App(props: Start): JSX.Element {
   }
   // The workbench needs its session at once, so it gains nothing from a stored run.
   const loadLesson: LoadLesson = async (id, wanted) =>
-    view.face() === 'lesson' ? await props.loadLesson(id, wanted) : undefined
+    view.screen() === 'lesson' ? await props.loadLesson(id, wanted) : undefined
   const model = new Model(props.connect, () => void open(readAddress(location)), loadLesson)
   let hasWarned = false
   const onUnsaved = (): void => {
-    if (!hasWarned) model.notices.tell(texts.course.unsaved, 'error')
+    if (!hasWarned) model.notices.show(texts.course.unsaved, 'error')
     hasWarned = true
   }
   const finished = createStoredIds('finished', onUnsaved)
@@ -84,50 +84,52 @@ export function App(props: Start): JSX.Element {
     guide,
     open: (address) => void open(address),
   }
-  followAddress(app, () => openings() > 0)
+  syncAddress(app, () => openings() > 0)
   createEffect(() => {
-    if (playsRecordings(view.face())) return
-    const subject = view.face() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
+    if (playsRecordings(view.screen())) return
+    const subject = view.screen() === 'home' ? shownGroup(model, view)?.title : runTitle(model)
     document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
   })
   const area = createMemo(
     () => view.challengeArea() ?? model.experiment()?.area ?? model.run()?.opening.scenario.lab,
   )
-  createEffect(on([language, area, model.welcome], () => void model.learn(area()), { defer: true }))
-  createEffect(on([model.experiment, view.face], () => view.setPicture(undefined)))
+  createEffect(
+    on([language, area, model.welcome], () => void model.loadWords(area()), { defer: true }),
+  )
+  createEffect(on([model.experiment, view.screen], () => view.setPicture(undefined)))
   createEffect(on(model.status, (status) => status !== 'connecting' && loadRest()))
   onMount(() => onCleanup(listenForKeys(() => keyCommands(app))))
   return (
     <AppContext.Provider value={app}>
-      <Faces view={view} />
+      <Screens view={view} />
       <Announcer />
     </AppContext.Provider>
   )
 }
 
-/** The face and the dialog that are open. */
-function Faces(props: { view: View }): JSX.Element {
+/** Renders the current screen and dialog. */
+function Screens(props: { view: View }): JSX.Element {
   const { view } = props
   return (
     <>
       <Switch>
-        <Match when={view.face() === 'home'}>
+        <Match when={view.screen() === 'home'}>
           <home.Show>{({ Home }) => <Home />}</home.Show>
         </Match>
-        <Match when={view.face() === 'lesson'}>
+        <Match when={view.screen() === 'lesson'}>
           <Lesson />
         </Match>
-        <Match when={view.face() === 'compare'}>
+        <Match when={view.screen() === 'compare'}>
           <workbench.Show>{({ Compare }) => <Compare />}</workbench.Show>
         </Match>
-        <Match when={view.face() === 'challenge'}>
+        <Match when={view.screen() === 'challenge'}>
           <challenges.Show>{({ Challenges }) => <Challenges />}</challenges.Show>
         </Match>
-        <Match when={view.face() === 'run'}>
-          <savedRun.Show>{({ SavedRunFace }) => <SavedRunFace />}</savedRun.Show>
+        <Match when={view.screen() === 'run'}>
+          <savedRun.Show>{({ SavedRunScreen }) => <SavedRunScreen />}</savedRun.Show>
         </Match>
-        <Match when={view.face() === 'workbench'}>
-          <workbench.Show>{({ Frame }) => <Frame />}</workbench.Show>
+        <Match when={view.screen() === 'workbench'}>
+          <workbench.Show>{({ Workbench }) => <Workbench />}</workbench.Show>
         </Match>
       </Switch>
       <Show when={view.dialog() === 'help'}>

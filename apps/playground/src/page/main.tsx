@@ -1,13 +1,13 @@
 import { render } from 'solid-js/web'
-import { App, loadFace, type Start } from './app.tsx'
+import { App, preloadScreen, type RunSources } from './app.tsx'
 import { readAddress } from './app/address.ts'
-import { speakFirst } from './app/language.ts'
+import { initLanguage } from './app/language.ts'
 import { tracedParts } from './lesson/lesson.tsx'
 import type { StoredLesson } from './stored/format.ts'
 
 /** Shows the page. `first` is the stored lesson that its address names. */
 export async function show(
-  start: Start,
+  start: RunSources,
   first: Promise<StoredLesson | undefined> | undefined,
 ): Promise<void> {
   const root = document.getElementById('page')
@@ -15,8 +15,8 @@ export async function show(
   const lesson = await first
   await Promise.all([
     // No text may appear in another language first.
-    speakFirst(lesson !== undefined),
-    loadFace(readAddress(location).face),
+    initLanguage(lesson !== undefined),
+    preloadScreen(readAddress(location).screen),
     lesson?.messages[0]?.type === 'traced' ? tracedParts.load() : undefined,
   ])
   render(() => <App {...start} />, root)

@@ -1,7 +1,7 @@
 /** The first script of the page. It is small, so that everything that the address needs is requested at once. */
 import { readAddress } from './app/address.ts'
-import { wantedLanguage } from './app/wanted-language.ts'
-import { early } from './session/early.ts'
+import { preferredLanguage } from './app/preferred-language.ts'
+import { preconnect } from './session/preconnect.ts'
 import { whenIdle } from './session/idle.ts'
 import { connectSocket } from './session/socket.ts'
 import { connectWorker } from './session/worker-port.ts'
@@ -17,15 +17,15 @@ const connect = session === 'server' ? connectSocket : connectWorker
 const loadLesson: LoadLesson =
   folder === undefined ? async () => undefined : lessonsIn(new URL(folder, document.baseURI))
 
-const { face, experiment, link } = readAddress(location)
-const language = wantedLanguage()
+const { screen, experiment, link } = readAddress(location)
+const language = preferredLanguage()
 const first =
-  face !== 'lesson' || experiment === undefined || link !== undefined
+  screen !== 'lesson' || experiment === undefined || link !== undefined
     ? undefined
     : loadLesson(experiment, language)
-const start = { connect: (first === undefined ? early : whenIdle)(connect), loadLesson }
+const start = { connect: (first === undefined ? preconnect : whenIdle)(connect), loadLesson }
 
-// Whoever needs these parts imports them again, and reports a failure.
+// Prefetch only. The modules' users import them again and report failures.
 void Promise.allSettled([
   language === 'zh' && import('../texts/zh.ts'),
   language === 'zh' && first === undefined && import('../session/phrasebook.ts'),

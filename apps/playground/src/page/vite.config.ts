@@ -29,7 +29,7 @@ const sources = {
   resolve: {
     conditions: ['@lockstep/source', 'module', 'browser', 'development|production'],
   },
-  // Packages that also run in Node ask in this way where they are. The page then leaves that code out.
+  // Packages detect Node this way. Defining it removes their Node-only code from the bundle.
   define: { 'typeof process': '"undefined"' },
 }
 
@@ -47,7 +47,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // What a lesson needs is two files. Left alone, it would be a dozen, which load and compress worse.
+            // Bundle a lesson into two chunks. The default dozen load and compress worse.
             { name: 'start', tags: ['$initial'], priority: 1 },
             { name: 'lesson', test: /page[\\/]app\.tsx$/ },
           ],

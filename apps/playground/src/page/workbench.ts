@@ -1,4 +1,4 @@
-/** What neither a lesson nor the first page needs, as one download. */
+/** The lazily loaded chunk for everything that lessons and the home page do not need. */
 import './styles/outside.css'
 import './styles/compare.css'
 import './styles/dialogs.css'
@@ -7,4 +7,4 @@ export { Compare } from './compare/compare.tsx'
 export { Help } from './dialogs/help.tsx'
 export { Palette } from './dialogs/palette.tsx'
 export { Partition } from './dialogs/partition.tsx'
-export { Frame } from './frame.tsx'
+export { Workbench } from './workbench-layout.tsx'

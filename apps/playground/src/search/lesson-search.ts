@@ -2,7 +2,7 @@ import type { ExperimentWords, Words } from '@lockstep/sim'
 import { contains, isMistyped, type Spelling, spellingOf } from './spelling.ts'
 import { termOf } from './term.ts'
 
-/** What the search needs of a lab or a traced area. */
+/** The searchable part of a lab or a traced area. */
 export interface SearchedArea {
   readonly experiments: readonly {
     readonly id: string
@@ -11,7 +11,7 @@ export interface SearchedArea {
   readonly words: Words
 }
 
-/** A lesson that explains what somebody looked for. */
+/** A search result. */
 export interface Hit {
   readonly experiment: string
   /** The step that explains it, from 0. */
@@ -20,18 +20,18 @@ export interface Hit {
   readonly topic?: string
 }
 
-/** A text by which a lesson can be found. */
+/** An index entry. */
 interface Entry {
   readonly hit: Hit
   readonly spelling: Spelling
-  /** What a perfect match is worth. */
+  /** The score of an exact match. */
   readonly weight: number
   /** Whether it names a subject. Otherwise it is running text. */
   readonly isName: boolean
 }
 
 const weights = { topic: 100, synonym: 96, term: 92, title: 70, summary: 36, step: 24 } as const
-/** The longest query that is read. */
+/** Queries are truncated to this length. */
 export const queryMax = 200
 
 /**
@@ -58,14 +58,14 @@ export class LessonSearch {
     )
   }
 
-  /** The best lesson first, each one once. Equal ones keep the order in which they teach. */
+  /** Returns each matching lesson once, best first. Ties keep teaching order. */
   find(query: string): readonly Hit[] {
     const wanted = spellingOf(query.slice(0, queryMax))
     if (wanted.words.length === 0) return []
     const best = new Map<string, { readonly hit: Hit; readonly score: number }>()
     for (const entry of this.#entries) {
       const { hit, weight } = entry
-      const score = weight * likeness(entry, wanted)
+      const score = weight * similarity(entry, wanted)
       if (score > (best.get(hit.experiment)?.score ?? 0)) best.set(hit.experiment, { hit, score })
     }
     return [...best.values()].sort((a, b) => b.score - a.score).map(({ hit }) => hit)
@@ -108,7 +108,7 @@ function entriesOf(
 }
 
 /** From 0 to 1. */
-function likeness({ spelling, isName }: Entry, wanted: Spelling): number {
+function similarity({ spelling, isName }: Entry, wanted: Spelling): number {
   if (spelling.joined === '') return 0
   if (spelling.joined === wanted.joined) return 1
   const ratio = spelling.joined.length / wanted.joined.length

@@ -1,6 +1,6 @@
 import { isOneEditApart } from '@lockstep/process/internal'
 
-/** A text in the forms in which the search compares it. */
+/** The normalized forms of a string, for matching. */
 export interface Spelling {
   /** Its words, in lower case and in the singular. Each Chinese character counts as a word. */
   readonly words: readonly string[]
@@ -11,8 +11,8 @@ export interface Spelling {
 }
 
 const word = /\p{Script=Han}|[^\P{L}\p{Script=Han}]+|\p{N}+/gu
-/** Words that a question has around its subject. */
-const filler = /\b(?:the|an?|of|is|what|how|does|vs)\b|什么是|是什么|的/gu
+/** Stop words. */
+const stopWords = /\b(?:the|an?|of|is|what|how|does|vs)\b|什么是|是什么|的/gu
 
 /** Common variants and misspellings of Chinese terms, each with the spelling of the lessons. */
 const variants: ReadonlyMap<string, string> = new Map([
@@ -42,7 +42,7 @@ export function spellingOf(text: string): Spelling {
   const plain = text
     .normalize('NFKC')
     .toLowerCase()
-    .replaceAll(filler, ' ')
+    .replaceAll(stopWords, ' ')
     .replaceAll(variant, (found) => variants.get(found) ?? found)
   const words = (plain.match(word) ?? []).map((one) =>
     one
@@ -53,13 +53,13 @@ export function spellingOf(text: string): Spelling {
   return { words, joined: words.join(''), spaced: ` ${words.join(' ')} ` }
 }
 
-/** Whether a text has the words of another one in a row. With `isTyped`, the last of them may be unfinished. */
-export function contains({ spaced }: Spelling, part: Spelling, isTyped = false): boolean {
-  const isUnfinished = isTyped && (part.words.at(-1)?.length ?? 0) >= 3
+/** Whether a string contains a phrase. With `allowsPrefix`, the phrase's last word may be a prefix. */
+export function contains({ spaced }: Spelling, part: Spelling, allowsPrefix = false): boolean {
+  const isUnfinished = allowsPrefix && (part.words.at(-1)?.length ?? 0) >= 3
   return spaced.includes(isUnfinished ? part.spaced.trimEnd() : part.spaced)
 }
 
-/** Whether two long texts differ by one letter too many, too few, wrong, or swapped with its neighbour. */
+/** Whether two long strings differ by one typo. */
 export function isMistyped({ joined: one }: Spelling, { joined: other }: Spelling): boolean {
   return Math.min(one.length, other.length) >= 6 && isOneEditApart(one, other)
 }

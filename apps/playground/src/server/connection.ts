@@ -1,20 +1,17 @@
 import type { Worker } from 'node:worker_threads'
 import type { WebSocket } from 'ws'
 import { TokenBucket } from '@lockstep/patterns/behavioral/token-bucket'
-import { endWithinMs, failureOf } from '../session/ending.ts'
+import { shutdownTimeoutMs, failureOf } from '../session/shutdown.ts'
 import { encodeFrame } from '../session/frame.ts'
 import type { FromSession } from '../session/protocol.ts'
 
-/** A page sends a few requests per second, and some tens while a person drags the scrubber. */
+/** A page sends a few requests per second, and some tens while the user drags the scrubber. */
 const burst = 200
 const requestsPerSecond = 50
 /** The connection closes if a page leaves more than this unread. */
 const unsentBytesMax = 256 * 1024 * 1024
 
-/**
- * Connects one page with its worker thread. Requests go to the worker as they came, and its answers
- * are frames already. The worker ends with the connection, and the connection with the worker.
- */
+/** Pipes frames between a page's WebSocket and its worker thread. When either ends, so does the other. */
 export function connect(socket: WebSocket, worker: Worker): Promise<void> {
   const bucket = new TokenBucket(burst, requestsPerSecond, performance.now())
 
@@ -28,13 +25,13 @@ export function connect(socket: WebSocket, worker: Worker): Promise<void> {
       worker.postMessage(frame, [frame.buffer])
     }
   })
-  // A message that is too large and a broken frame end here. `ws` closes the connection itself.
+  // Oversized messages and malformed frames end up here. `ws` closes the connection itself.
   socket.on('error', () => {})
   worker.on('message', (frame: Uint8Array) => {
     if (socket.bufferedAmount > unsentBytesMax) socket.terminate()
     else socket.send(frame)
   })
-  // The worker reports what it can catch. This is what it cannot, such as a lack of memory.
+  // Errors that the worker cannot catch, such as running out of memory.
   worker.on('error', (error) => {
     console.error('A session failed:', error)
     socket.send(encodeFrame(failureOf(error)))
@@ -44,7 +41,7 @@ export function connect(socket: WebSocket, worker: Worker): Promise<void> {
   return new Promise((resolve) => {
     socket.on('close', () => {
       worker.postMessage('end')
-      const overdue = setTimeout(() => void worker.terminate(), endWithinMs)
+      const overdue = setTimeout(() => void worker.terminate(), shutdownTimeoutMs)
       worker.once('exit', () => clearTimeout(overdue))
     })
     worker.once('exit', () => {
@@ -61,7 +58,7 @@ const textRefused: FromSession = {
   text: 'A request is one binary MessagePack frame, and this was text.',
 }
 
-/** The reason for closing can have at most 123 bytes. */
+/** A WebSocket close reason is limited to 123 bytes. */
 function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return 'The run took too much memory. Make it shorter.'

@@ -18,7 +18,7 @@ const policy = [
 /** The frame that runs a reader's code has no origin. The rest of its policy is in its file, for static hosts. */
 const sandboxPolicy = "frame-ancestors 'self'; sandbox allow-scripts"
 
-/** The headers of every answer. The page may run its own scripts, workers and frames, and nothing else. */
+/** Sets the headers of every response. The page may run its own scripts, workers and frames, and nothing else. */
 export function setSecurityHeaders(url: string | undefined, response: ServerResponse): void {
   response.setHeader('Content-Security-Policy', url === '/sandbox.html' ? sandboxPolicy : policy)
   response.setHeader('X-Content-Type-Options', 'nosniff')

@@ -2,9 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * The `index.html` of a built page, with the word that this server has sessions. Without that word
- * the page runs its simulations itself. `undefined` if the page is not built. It also names the `documents` that
- * the server has.
+ * Reads the built `index.html`, and adds data attributes that advertise this server's sessions and
+ * `documents`. Without them the page simulates locally. Returns `undefined` if the page is not built.
  */
 export function readIndex(
   page: string,
@@ -13,10 +12,10 @@ export function readIndex(
 ): string | undefined {
   const path = join(page, 'index.html')
   if (!existsSync(path)) return undefined
-  const words = ['session="server"', ...documents.map((route) => route.slice(1))]
-    .map((word) => `data-${word}`)
+  const attributes = ['session="server"', ...documents.map((route) => route.slice(1))]
+    .map((attribute) => `data-${attribute}`)
     .join(' ')
-  const html = readFileSync(path, 'utf8').replace('data-session="worker"', words)
+  const html = readFileSync(path, 'utf8').replace('data-session="worker"', attributes)
   // The lessons of a user's lab are not stored, and may have the ids of stored ones.
   return hasOwnLab ? html.replace(/ data-lessons="[^"]*"/, '') : html
 }

@@ -31,12 +31,12 @@ const indexHeaders = { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Contro
 
 export interface ServerOptions extends SessionSettings {
   readonly host: string
-  /** 0 takes any free one. */
+  /** 0 picks a free port. */
   readonly port: number
   /** The folder of the built page. */
   readonly page: string
   readonly sessionsMax?: number
-  /** Lists the campaigns that the first page shows. The page asks every few seconds. */
+  /** Lists the campaigns for the home page, which polls every few seconds. */
   readonly campaigns?: () => Promise<readonly CampaignCard[]>
   /** The file of a saved run. It is read for each request, so a reload shows the latest failure. */
   readonly runFile?: string | undefined
@@ -49,7 +49,7 @@ export interface RunningServer {
   close(): Promise<void>
 }
 
-/** The reason why a server could not start. The message says how to mend it. */
+/** The reason why a server could not start. The message says how to fix it. */
 export class ServerError extends Error {
   readonly code: 'port-taken' | 'address-unusable' | 'page-not-built'
 
@@ -82,7 +82,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     }
     const read = documents.get(request.url ?? '')
     if (read !== undefined) {
-      // A page sends no `Origin` to its own host, also if a foreign name was rebound to this address.
+      // Same-origin requests carry no `Origin`, even after DNS rebinding, so check `Host`.
       const { host } = request.headers
       if (isOriginAllowed(`http://${host}`, host, options.host)) sendJson(response, read())
       else response.writeHead(403).end()
@@ -113,7 +113,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   }
 }
 
-/** The JSON texts that the server has beside the page, by their paths. */
+/** The JSON endpoints, by path. */
 function documentsOf({
   campaigns,
   runFile,
@@ -132,10 +132,7 @@ function sendJson(response: ServerResponse, data: Promise<string>): void {
   )
 }
 
-/**
- * The address of a folder that was asked for without its slash, relative to that request. Without
- * the slash the links of the folder's page lead nowhere.
- */
+/** The relative redirect for a folder requested without a trailing slash, whose links would otherwise break. */
 function folderAddress(page: string, url: string): string | undefined {
   if (!URL.canParse(url, 'http://host')) return undefined
   const { pathname, search } = new URL(url, 'http://host')
@@ -194,7 +191,7 @@ function serveSessions(http: Server, options: ServerOptions): () => Promise<void
 
 function listen(http: Server, { host, port }: ServerOptions): Promise<number> {
   return new Promise((resolve, reject) => {
-    http.once('error', (error: NodeJS.ErrnoException) => reject(refusalToListen(error, host, port)))
+    http.once('error', (error: NodeJS.ErrnoException) => reject(listenError(error, host, port)))
     http.listen(port, host, () => {
       const address = http.address()
       resolve(typeof address === 'object' && address !== null ? address.port : port)
@@ -202,7 +199,7 @@ function listen(http: Server, { host, port }: ServerOptions): Promise<number> {
   })
 }
 
-function refusalToListen(error: NodeJS.ErrnoException, host: string, port: number): ServerError {
+function listenError(error: NodeJS.ErrnoException, host: string, port: number): ServerError {
   if (error.code === 'EADDRINUSE') {
     return new ServerError(
       'port-taken',

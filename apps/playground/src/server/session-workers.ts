@@ -4,49 +4,46 @@ import type { SessionSettings } from '../session/worker-thread.ts'
 
 const memoryMaxMb = 1024
 
-/**
- * Starts the worker threads of sessions. One is always ahead, so a page need not wait until a new
- * thread has loaded the code of all areas.
- */
+/** Starts the sessions' worker threads. One spare is kept warm, so a page need not wait for all areas to load. */
 export class SessionWorkers {
   readonly #settings: SessionSettings
-  #ahead: Worker | undefined
+  #spare: Worker | undefined
   #isEnded = false
 
   constructor(settings: SessionSettings) {
     this.#settings = settings
-    this.#startAhead()
+    this.#startSpare()
   }
 
-  /** A worker that begins its session now. */
+  /** Takes a worker and starts its session. */
   take(): Worker {
-    const worker = this.#ahead ?? this.#start()
-    this.#ahead = undefined
+    const worker = this.#spare ?? this.#start()
+    this.#spare = undefined
     worker.ref()
     worker.postMessage('begin')
-    setImmediate(() => this.#startAhead())
+    setImmediate(() => this.#startSpare())
     return worker
   }
 
-  /** Ends the worker that no page has taken. */
+  /** Terminates the spare worker. */
   async end(): Promise<void> {
-    const worker = this.#ahead
-    this.#ahead = undefined
+    const worker = this.#spare
+    this.#spare = undefined
     this.#isEnded = true
     await worker?.terminate()
   }
 
-  #startAhead(): void {
-    if (this.#isEnded || this.#ahead !== undefined) return
+  #startSpare(): void {
+    if (this.#isEnded || this.#spare !== undefined) return
     const worker = this.#start()
     // It keeps no process alive, and the next page starts another one if it fails.
     worker.unref()
     const forget = (): void => {
-      if (this.#ahead === worker) this.#ahead = undefined
+      if (this.#spare === worker) this.#spare = undefined
     }
     worker.once('error', forget)
     worker.once('exit', forget)
-    this.#ahead = worker
+    this.#spare = worker
   }
 
   #start(): Worker {

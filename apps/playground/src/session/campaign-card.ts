@@ -7,7 +7,7 @@ export interface CampaignCard {
   readonly state: 'running' | 'silent' | 'stopped' | 'failed' | 'done'
   readonly runs: number
   readonly runsPlanned: number
-  /** Runs on which the judges could not decide. */
+  /** Runs on which the checkers could not decide. */
   readonly runsUnknown: number
   readonly runsPerSecond: number
   /** The rarest comes first. */
@@ -15,7 +15,7 @@ export interface CampaignCard {
   readonly failures: readonly FailureCard[]
 }
 
-/** The violations of one judge that have one cause. `text` and `link` are those of one example. */
+/** One checker's violations with a common cause. `text` and `link` describe one example. */
 export interface FailureCard {
   readonly by: string
   readonly cause: string

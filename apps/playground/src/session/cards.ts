@@ -52,7 +52,7 @@ export function experimentCards(
   return [...simulated, ...traced]
 }
 
-/** What all areas say in a language. Experiments without words in it speak English. */
+/** Merges the text of all areas in a language, falling back to English. */
 export function wordsIn(
   language: Language,
   labs: readonly Lab[],

@@ -4,9 +4,9 @@ import type { Send } from './run.ts'
 
 /** How many seeds are tried. Every flaw of our labs shows within 300. */
 const runsMax = 600
-/** The most runs that may make the failure smaller. People wait for it. */
+/** The shrinking budget, kept low because the user waits. */
 const shrinkRunsMax = 120
-const tellEvery = 10
+const progressEvery = 10
 
 export interface FlawSearchOptions {
   readonly lab: Lab
@@ -16,7 +16,7 @@ export interface FlawSearchOptions {
   readonly turn: Turn
 }
 
-/** Searches seeds for a run in which a broken rule does harm, and makes this run small. */
+/** Searches seeds for a run that exposes a flaw, and shrinks it. */
 export class FlawSearch {
   readonly #options: FlawSearchOptions
   #isStopped = false
@@ -25,12 +25,12 @@ export class FlawSearch {
     this.#options = options
   }
 
-  /** The search gives up at its next turn, and its request is refused. */
+  /** Cancels the search at its next yield, which refuses its request. */
   stop(): void {
     this.#isStopped = true
   }
 
-  /** Answers with the scenario. Rejects with a `Refusal` if there is none, or if it was stopped. */
+  /** Responds with the scenario. Rejects with a `Refusal` if there is none, or if it was stopped. */
   async run(): Promise<void> {
     const { lab, flaw, request, send } = this.#options
     const turn = (): Promise<void> => this.#turn()
@@ -39,7 +39,7 @@ export class FlawSearch {
       firstSeed: 0,
       runs: runsMax,
       turn,
-      onRun: ({ runs }) => this.#tell('search', runs, runsMax),
+      onRun: ({ runs }) => this.#reportProgress('search', runs, runsMax),
     })
     if (violation === undefined) {
       throw refusal('not-found.harm', "{n} runs held, although '{rule}' is broken.", {
@@ -53,15 +53,15 @@ export class FlawSearch {
       {
         runsMax: shrinkRunsMax,
         turn,
-        onRun: (runs) => this.#tell('shrink', runs, shrinkRunsMax),
+        onRun: (runs) => this.#reportProgress('shrink', runs, shrinkRunsMax),
       },
     )
     const found: Scenario = shrunk?.scenario ?? { ...scenario, seed: violation.seed }
     send({ type: 'found', request, scenario: found, seed: violation.seed })
   }
 
-  #tell(phase: 'search' | 'shrink', runs: number, of: number): undefined {
-    if (runs % tellEvery === 0) this.#options.send({ type: 'searching', phase, runs, of })
+  #reportProgress(phase: 'search' | 'shrink', runs: number, of: number): undefined {
+    if (runs % progressEvery === 0) this.#options.send({ type: 'searching', phase, runs, of })
   }
 
   async #turn(): Promise<void> {

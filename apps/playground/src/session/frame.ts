@@ -8,10 +8,7 @@ export function encodeFrame(message: object): Uint8Array<ArrayBuffer> {
   return new Uint8Array(packr.pack(message))
 }
 
-/**
- * Reads a binary frame, without checking what it says. Throws if the bytes are not one MessagePack
- * value.
- */
+/** Decodes a frame without validating it. Throws if the bytes are not one MessagePack value. */
 export function decodeFrame(bytes: Uint8Array): unknown {
   return packr.unpack(bytes)
 }

@@ -9,17 +9,14 @@ import {
 } from '@lockstep/sim'
 import type { NodeView } from './protocol.ts'
 
-/**
- * Shows the nodes of a run after any of its steps. It executes the run again up to that step. Going
- * on from the last step costs only the steps between.
- */
+/** Inspects the nodes at any step by re-executing the run. Moving forward costs only the steps in between. */
 export class Inspector {
   readonly #lab: Lab
   readonly #scenario: Scenario
   readonly #turn: Turn
   #execution: Execution<Lab['config'], unknown, unknown> | undefined
-  /** Requests wait for each other, because they share one execution. */
-  readonly #looks = new CommandQueue()
+  /** Requests are serialized, because they share one execution. */
+  readonly #requests = new CommandQueue()
   #newest = 0
 
   constructor(lab: Lab, scenario: Scenario, turn: Turn) {
@@ -30,9 +27,9 @@ export class Inspector {
 
   /** The nodes after a step, or `undefined` if a newer request came meanwhile. */
   look(step: number): Promise<readonly NodeView[] | undefined> {
-    const mine = ++this.#newest
-    const isStale = (): boolean => mine !== this.#newest
-    return this.#looks.run(() => (isStale() ? undefined : this.#lookNow(step, isStale)))
+    const generation = ++this.#newest
+    const isStale = (): boolean => generation !== this.#newest
+    return this.#requests.run(() => (isStale() ? undefined : this.#lookNow(step, isStale)))
   }
 
   async #lookNow(step: number, isStale: () => boolean): Promise<readonly NodeView[] | undefined> {

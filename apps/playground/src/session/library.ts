@@ -2,7 +2,7 @@ import { type AreaWords, type Lab, Phrasebook } from '@lockstep/sim'
 import type { TracedArea } from '../areas.ts'
 import { LessonSearch } from '../search/lesson-search.ts'
 import { experimentCards, wordsIn } from './cards.ts'
-import type { ExperimentCard, LabCard, Language, Ways } from './protocol.ts'
+import type { ExperimentCard, LabCard, Language, QuickStarts } from './protocol.ts'
 
 /** Labs and traced areas whose code is loaded. */
 export interface Areas {
@@ -10,25 +10,25 @@ export interface Areas {
   readonly tracedAreas: readonly TracedArea[]
 }
 
-/** What a page knows of all areas from the start. */
+/** The index of all areas, which a page gets at startup. */
 export interface Catalogue {
   readonly labs: readonly LabCard[]
   readonly experiments: readonly ExperimentCard[]
-  readonly ways: Ways
+  readonly ways: QuickStarts
 }
 
-/** Where a session gets its areas. In a browser each one is a download, so the session asks for one at a time. */
+/** A session's source of areas. In a browser each is a separate download, so they load on demand. */
 export interface Library {
   readonly catalogue: Catalogue
   /** The words that list the lessons of all areas: titles, summaries, chapters and the topics of the map. */
   overview(language: Language): Promise<AreaWords>
-  /** At least the area of that name. All areas if none has it. */
+  /** Loads at least the named area, or all areas if the name is unknown. */
   load(name: unknown): Promise<Areas>
   search(): Promise<LessonSearch>
 }
 
 /** The library of areas that are loaded already. */
-export function libraryOf(areas: Areas, ways: Ways): Library {
+export function libraryOf(areas: Areas, ways: QuickStarts): Library {
   const { labs, tracedAreas } = areas
   let search: LessonSearch | undefined
   return {
@@ -96,7 +96,7 @@ function overviewOf({
     const onMap = topics.filter(({ isOnMap }) => isOnMap).map(({ also: _also, ...topic }) => topic)
     return [id, { title, summary, steps: {}, topics: onMap }] as const
   })
-  // The first page, comparisons and challenges show these names for any lab.
+  // The home page, comparisons and challenges show these names for any lab.
   const shared = Object.entries(translations).filter(([id]) =>
     /^(lab|checker|role|epoch|timer)\./.test(id),
   )

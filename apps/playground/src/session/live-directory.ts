@@ -51,7 +51,7 @@ export async function removeAbandoned(): Promise<void> {
       await rm(path, removal)
       await lock.release()
     } catch (error) {
-      // Errors of the system and of the lock have a code. Any other one is a mistake of ours.
+      // System and lock errors have a code. Anything else is a bug.
       if (!(error instanceof Error && 'code' in error)) throw error
     }
   }

@@ -1,11 +1,11 @@
 import type { GatewayStatus } from '@lockstep/cluster'
 import type { FromSession } from './protocol.ts'
 
-/** Tells the page how outside clients reach a live cluster, and what they do, whenever that changes. */
+/** Sends the page a live cluster's gateway endpoints and external client activity whenever they change. */
 export class LiveGateway {
   readonly #startedAt: number
   readonly #send: (message: FromSession) => void
-  #told: string | undefined
+  #lastSent: string | undefined
 
   constructor(startedAt: number, send: (message: FromSession) => void) {
     this.#startedAt = startedAt
@@ -14,8 +14,8 @@ export class LiveGateway {
 
   tick(status: GatewayStatus | undefined): void {
     const text = JSON.stringify(status)
-    if (status === undefined || text === this.#told) return
-    this.#told = text
+    if (status === undefined || text === this.#lastSent) return
+    this.#lastSent = text
     const clients = status.clients.map((client) => ({
       ...client,
       requests: client.requests.map((one) => ({ ...one, at: one.at - this.#startedAt })),

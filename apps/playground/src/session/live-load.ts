@@ -2,17 +2,14 @@ import type { NodeId, Recorder } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import type { ClusterClient } from '@lockstep/cluster'
 
-/** The client that keeps a live cluster gently busy, so that there is something to see and to judge. */
+/** The client that puts a light background load on a live cluster, to have something to show and check. */
 export const loadId: NodeId = 'c1'
 
 /** About an hour of work, at a pace that people can follow. */
 const work = { clients: 1, operations: 8_000, thinkMs: 400, timeoutMs: 5_000 }
 
-/**
- * Gives a client work on these nodes. The work ends with the client, even in the middle of an
- * operation.
- */
-export function keepBusy(
+/** Starts the background workload. It stops with the client, even in mid-operation. */
+export function startWorkload(
   lab: Lab,
   client: ClusterClient,
   record: Recorder,

@@ -6,26 +6,26 @@ import { liveNodesMax, type MemberChange } from './protocol.ts'
 export interface LiveMembersOptions extends Omit<AdministratorOptions, 'id' | 'onExchange'> {
   /** Microseconds. */
   readonly now: () => number
-  /** Hears of every message that changes the members or asks for them. */
+  /** Called with every membership request and response. */
   readonly onExchange: (id: NodeId, exchange: Exchange) => void
 }
 
 type Exchange = Parameters<NonNullable<AdministratorOptions['onExchange']>>[0]
 
-/** The client that asks for changes of the members. The stage does not show it. */
+/** The client that requests membership changes. It is not drawn. */
 const administratorId: NodeId = 'members'
 const inOrder = new Intl.Collator('en', { numeric: true })
 
-/** Lets nodes join and leave a live cluster, and remembers which nodes there were when. */
+/** Adds and removes a live cluster's nodes, and records the membership over time. */
 export class LiveMembers {
   readonly #options: LiveMembersOptions
   readonly #administrator: Administrator
-  #told: readonly NodeId[]
+  #lastSent: readonly NodeId[]
   #seen: { readonly at: number; readonly nodes: readonly NodeId[] }[] = []
 
   constructor(options: LiveMembersOptions) {
     this.#options = options
-    this.#told = this.#nodes
+    this.#lastSent = this.#nodes
     this.#administrator = new Administrator({
       ...options,
       id: administratorId,
@@ -33,7 +33,7 @@ export class LiveMembers {
     })
   }
 
-  /** Makes a change, and says how it ended. Throws a `Refusal` that says how to mend it. */
+  /** Applies a change and describes the result. Throws a `Refusal` that says how to fix the problem. */
   async change({ do: what, node }: MemberChange): Promise<WordedFact> {
     const { nodes } = this.#options.cluster
     if (what === 'add' && !nodes.includes(node) && nodes.length >= liveNodesMax) {
@@ -45,15 +45,12 @@ export class LiveMembers {
     return { say, node, text: await this.#administrator[what === 'add' ? 'join' : 'leave'](node) }
   }
 
-  /**
-   * Called after something happened to the processes. Notes which nodes there are, and connects to
-   * them again.
-   */
+  /** Called after a process change. Records the membership and reconnects. */
   changed(): void {
     this.#administrator.changed()
     const nodes = this.#nodes
-    if (nodes.join() === this.#told.join()) return
-    this.#told = nodes
+    if (nodes.join() === this.#lastSent.join()) return
+    this.#lastSent = nodes
     this.#seen.push({ at: this.#options.now(), nodes })
   }
 
@@ -64,7 +61,7 @@ export class LiveMembers {
     return due.map(({ nodes }) => nodes)
   }
 
-  /** Gives up the change that is under way, and disconnects from the cluster. */
+  /** Abandons the change in flight, and disconnects. */
   end(): Promise<void> {
     return this.#administrator.close()
   }

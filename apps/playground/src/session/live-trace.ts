@@ -8,7 +8,7 @@ export interface LiveEvent {
   readonly peer: NodeId | undefined
   readonly name: string
   readonly value: number
-  /** Its position in the count of its own source. `cause` refers to it; -1 if there is none. */
+  /** Its row number within its source. `cause` refers to it; -1 if there is none. */
   readonly row: number
   readonly cause: number
   readonly data?: unknown
@@ -17,7 +17,7 @@ export interface LiveEvent {
 interface Source {
   readonly id: NodeId
   readonly waiting: LiveEvent[]
-  /** The rows in the merged trace, by the source's own count. */
+  /** Maps the source's row numbers to those of the merged trace. */
   readonly rows: Map<number, number>
 }
 
@@ -25,24 +25,22 @@ interface Source {
 const rememberedMax = 50_000
 
 /**
- * Merges the reports of several processes into one trace, in one order and with causes across
- * processes.
+ * Merges the reports of several processes into one trace, in one order and with causes across processes.
  *
- * Each source reports in order and a little late, so events wait until every source has had time to
- * report. The clocks of processes on one machine usually differ by less than the time of a message,
- * but not always. So a delivery waits for its sending, whatever the clocks say, and time never goes
- * back.
+ * Each source reports in order and a little late, so events wait until every source has had time to report.
+ * The clocks of processes on one machine usually differ by less than a message delay, but not always. So a
+ * delivery waits for its send event, whatever the clocks say, and time never goes back.
  */
 export class LiveTrace {
   readonly #startedAt: number
   readonly #emit: (event: TraceEvent) => void
   readonly #sources = new Map<NodeId, Source>()
-  /** The rows of messages under way, by sender, receiver and number. */
+  /** The rows of messages in flight, by sender, receiver and number. */
   readonly #sent = new Map<string, number>()
-  /** The source of each sending that is not in the trace yet. */
+  /** The source of each send event that is not in the trace yet. */
   readonly #unsent = new Map<string, Source>()
   readonly #reporting = new Set<NodeId>()
-  /** Sources whose next event waits for a sending of another source. */
+  /** Sources whose next event waits for a send event from another source. */
   readonly #held = new Set<Source>()
   #lastAt = 0
   #length = 0
@@ -77,15 +75,15 @@ export class LiveTrace {
   }
 
   /**
-   * Moves all events before an instant into the trace (microseconds since 1970). A delivery from
-   * after `patience` waits for its sending, and so does everything later.
+   * Moves all events before an instant into the trace (microseconds since 1970). A delivery from after
+   * `waitFrom` waits for its send event, and so does everything later.
    */
-  flush(until: number, patience: number = until): void {
+  flush(until: number, waitFrom: number = until): void {
     for (;;) {
       const next = this.#earliest(until)
       const head = next?.waiting[0]
       if (next === undefined || head === undefined) return
-      if (head.at >= patience && this.#isEarly(head)) return
+      if (head.at >= waitFrom && this.#isEarly(head)) return
       this.#take(next)
     }
   }

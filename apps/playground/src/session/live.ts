@@ -31,35 +31,35 @@ import { gateways } from '../node/gateways.ts'
 import { nodeProgram } from '../node/program.ts'
 import { type LiveDirectory, makeLiveDirectory } from './live-directory.ts'
 import { LiveGateway } from './live-gateway.ts'
-import { LiveJudge } from './live-judge.ts'
-import { keepBusy, loadId } from './live-load.ts'
+import { LiveChecker } from './live-checker.ts'
+import { startWorkload, loadId } from './live-load.ts'
 import { LiveMembers, type LiveMembersOptions } from './live-members.ts'
-import { LiveStage } from './live-stage.ts'
+import { LiveInspector } from './live-inspector.ts'
 import { LiveTrace } from './live-trace.ts'
 import type { MemberChange } from './protocol.ts'
 import { RowsBuilder } from './rows.ts'
-import { type LiveStart, parseLine, type Run, type RunRequest } from './run.ts'
-import { speechOf, toldOf } from './speech.ts'
-import { faultFact, translatedBy, wordingOf } from './wording.ts'
+import { type LiveStartOptions, parseLine, type Run, type RunRequest } from './run.ts'
+import { vocabularyOf, describeStep } from './vocabulary.ts'
+import { faultFact, translatedBy, localizedMessage } from './localized-message.ts'
 
-/** After this time every process has had time to report. */
+/** The grace period for processes to report their events. */
 const lateMs = 150
-/** How much longer the trace waits for a process that reports its sendings late. */
-const patienceMs = 3_000
+/** How long the trace waits for a send event that is reported late. */
+const sendTimeoutMs = 3_000
 const flushEveryMs = 50
 /** The newest events are kept, in case the page asks for their messages. */
 const eventsMax = 50_000
 
-/** What a client of a live cluster must know. */
-type Known = Pick<LiveMembersOptions, 'cluster' | 'name' | 'secret'>
+/** The connection details of a live cluster. */
+type ClusterAccess = Pick<LiveMembersOptions, 'cluster' | 'name' | 'secret'>
 
 /**
  * Starts a cluster of a lab in a temporary directory, with a client that keeps it busy. The nodes load a lab
  * that is not an area from `file`.
  */
-export async function startLive(lab: Lab, start: LiveStart, file?: string): Promise<Run> {
+export async function startLive(lab: Lab, start: LiveStartOptions, file?: string): Promise<Run> {
   const { nodes, flaws = [] } = start
-  // The times of a lesson are made for a simulated network and disk.
+  // A lesson's timing settings are tuned for a simulated network and disk.
   const settings = { ...start.settings, ...lab.live?.config }
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const run = new LiveRun(lab, scenario, start, await makeLiveDirectory())
@@ -75,12 +75,12 @@ export async function startLive(lab: Lab, start: LiveStart, file?: string): Prom
 class LiveRun implements Run {
   readonly #lab: Lab
   readonly #scenario: ResolvedScenario
-  readonly #start: LiveStart
+  readonly #start: LiveStartOptions
   readonly #startedAt = microseconds()
   readonly #rows: RowsBuilder
   readonly #trace: LiveTrace
   readonly #history: LiveHistory
-  readonly #judge: LiveJudge
+  readonly #checker: LiveChecker
   readonly #gateway: LiveGateway
   /** The nodes whose processes run, while the cluster starts. */
   readonly #ready: NodeId[] = []
@@ -88,15 +88,20 @@ class LiveRun implements Run {
   readonly #marks = new Map<string, number>()
   readonly #directory: LiveDirectory
   #cluster: Cluster | undefined
-  #stage: LiveStage | undefined
-  #you: ClusterClient | undefined
+  #inspector: LiveInspector | undefined
+  #userClient: ClusterClient | undefined
   #load: ClusterClient | undefined
   #members: LiveMembers | undefined
   #ticking: NodeJS.Timeout | undefined
-  /** A person has one open operation at a time. Others wait. */
+  /** Serializes the user's operations. */
   readonly #operations = new CommandQueue()
 
-  constructor(lab: Lab, scenario: ResolvedScenario, start: LiveStart, directory: LiveDirectory) {
+  constructor(
+    lab: Lab,
+    scenario: ResolvedScenario,
+    start: LiveStartOptions,
+    directory: LiveDirectory,
+  ) {
     this.#directory = directory
     this.#lab = lab
     this.#scenario = scenario
@@ -108,10 +113,10 @@ class LiveRun implements Run {
       (event) => {
         const { type: kind, at, client, id } = event
         const data = 'op' in event ? event.op : 'value' in event ? event.value : event.why
-        this.#note({ at: at + this.#startedAt, kind, node: client, value: id, data })
+        this.#record({ at: at + this.#startedAt, kind, node: client, value: id, data })
       },
     )
-    this.#judge = new LiveJudge(lab, this.#history, start.send)
+    this.#checker = new LiveChecker(lab, this.#history, start.send)
     this.#gateway = new LiveGateway(this.#startedAt, start.send)
   }
 
@@ -132,7 +137,7 @@ class LiveRun implements Run {
       nodes,
       clients: [personId, loadId],
       epoch: lab.views.legend.epoch,
-      speech: speechOf(lab, this.#scenario, [...nodes, personId]),
+      speech: vocabularyOf(lab, this.#scenario, [...nodes, personId]),
       ...(next === undefined ? {} : { next }),
       fromRow: 0,
     })
@@ -151,17 +156,17 @@ class LiveRun implements Run {
     })
     this.#cluster = cluster
     send({ type: 'starting', ready: nodes })
-    this.#stage = new LiveStage(cluster, lab, this.#startedAt)
-    const known = { cluster, name, secret: secret.text }
-    this.#you = this.#client(personId, known)
-    this.#load = this.#client(loadId, known)
-    const asked = servers.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
-    keepBusy(lab, this.#load, this.#history.recorder(loadId), asked)
-    if (lab.live?.membership !== undefined) this.#members = this.#membersOf(known)
+    this.#inspector = new LiveInspector(cluster, lab, this.#startedAt)
+    const access = { cluster, name, secret: secret.text }
+    this.#userClient = this.#client(personId, access)
+    this.#load = this.#client(loadId, access)
+    const targets = servers.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+    startWorkload(lab, this.#load, this.#history.recorder(loadId), targets)
+    if (lab.live?.membership !== undefined) this.#members = this.#membersOf(access)
     this.#ticking = setInterval(() => this.#tick(), flushEveryMs)
   }
 
-  async take(request: RunRequest): Promise<void> {
+  async handle(request: RunRequest): Promise<void> {
     switch (request.type) {
       case 'fault':
         return this.#done(request, await this.#fault(request.fault))
@@ -185,35 +190,39 @@ class LiveRun implements Run {
 
   async end(): Promise<void> {
     clearInterval(this.#ticking)
-    this.#stage?.end()
+    this.#inspector?.end()
     await this.#members?.end()
     await this.#load?.close()
-    await this.#you?.close()
+    await this.#userClient?.close()
     await this.#cluster?.stop()
     await this.#directory.remove()
   }
 
   #done({ request }: RunRequest, fact: WordedFact): void {
-    this.#start.send({ type: 'done', request, ...wordingOf(fact.text, fact, this.#lab.words.zh) })
+    this.#start.send({
+      type: 'done',
+      request,
+      ...localizedMessage(fact.text, fact, this.#lab.words.zh),
+    })
   }
 
   async #fault(fault: Fault): Promise<WordedFact> {
     const cluster = this.#running()
-    const aimed = await this.#aimed(fault, cluster)
+    const aimed = await this.#resolveTarget(fault, cluster)
     const client = 'node' in aimed ? this.#clientNamed(aimed.node) : undefined
     if (client === undefined) await cluster.apply(aimed)
     else {
       client.apply(aimed)
-      this.#note({ at: microseconds(), kind: kindOf(aimed), node: client.id })
+      this.#record({ at: microseconds(), kind: kindOf(aimed), node: client.id })
     }
-    if (aimed.do === 'heal') for (const one of [this.#you, this.#load]) one?.heal()
+    if (aimed.do === 'heal') for (const one of [this.#userClient, this.#load]) one?.heal()
     return { ...faultFact(aimed), text: faultText(aimed) }
   }
 
   async #operate(line: string): Promise<WordedFact> {
     const lab = this.#lab
-    const you = this.#you
-    if (you === undefined) throw starting()
+    const you = this.#userClient
+    if (you === undefined) throw notReady()
     const op = parseLine(lab, line, you.nodes)
     const record = this.#history.recorder(personId)
     const outcome = await this.#operations.run(() => you.operate(op, record))
@@ -233,7 +242,7 @@ class LiveRun implements Run {
   }
 
   async #look({ request }: RunRequest): Promise<void> {
-    const nodes = await this.#stage?.views()
+    const nodes = await this.#inspector?.views()
     const step = this.#trace.length
     this.#start.send({ type: 'views', request, step, nodes: nodes ?? [] })
   }
@@ -243,7 +252,7 @@ class LiveRun implements Run {
     if (event === undefined)
       throw refusal('no-step.old', 'Row {row} is from too long ago.', { row })
     const message = event.kind === 'deliver' ? this.#events.get(event.cause)?.data : event.data
-    const told = toldOf(this.#lab, [{ ...event, data: message }])
+    const told = describeStep(this.#lab, [{ ...event, data: message }])
     this.#start.send({ type: 'told', request, row, ...told })
   }
 
@@ -259,11 +268,11 @@ class LiveRun implements Run {
   }
 
   #running(): Cluster {
-    if (this.#cluster === undefined) throw starting()
+    if (this.#cluster === undefined) throw notReady()
     return this.#cluster
   }
 
-  #client(id: NodeId, { cluster, name, secret }: Known): ClusterClient {
+  #client(id: NodeId, { cluster, name, secret }: ClusterAccess): ClusterClient {
     return new ClusterClient({
       lab: this.#lab,
       scenario: this.#scenario,
@@ -275,9 +284,9 @@ class LiveRun implements Run {
     })
   }
 
-  #membersOf(known: Known): LiveMembers {
+  #membersOf(access: ClusterAccess): LiveMembers {
     return new LiveMembers({
-      ...known,
+      ...access,
       lab: this.#lab,
       now: microseconds,
       onExchange: (id, exchange) => this.#onExchange(id, exchange),
@@ -285,16 +294,16 @@ class LiveRun implements Run {
   }
 
   #onExchange(id: NodeId, { kind, peer, name, number, reason, data }: Exchange): void {
-    const said = kind === 'drop' ? { value: reason, data: number } : { value: number, data }
-    this.#note({ at: microseconds(), kind, node: id, peer, name, ...said })
+    const fields = kind === 'drop' ? { value: reason, data: number } : { value: number, data }
+    this.#record({ at: microseconds(), kind, node: id, peer, name, ...fields })
   }
 
   #clientNamed(id: NodeId): ClusterClient | undefined {
-    if (id === personId) return this.#you
+    if (id === personId) return this.#userClient
     return id === loadId ? this.#load : undefined
   }
 
-  async #aimed(fault: Fault, cluster: Cluster): Promise<Fault> {
+  async #resolveTarget(fault: Fault, cluster: Cluster): Promise<Fault> {
     if (!('node' in fault) || !fault.node.startsWith('@')) return fault
     const name = fault.node.slice(1)
     const node = await holderOf(cluster, this.#lab, name)
@@ -310,36 +319,33 @@ class LiveRun implements Run {
     if (change.type === 'up') {
       const { control } = change
       this.#trace.began(id)
-      this.#note({ ...node, kind: 'start', value: control.incarnation })
+      this.#record({ ...node, kind: 'start', value: control.incarnation })
       if (this.#cluster === undefined) {
         this.#ready.push(id)
         this.#start.send({ type: 'starting', ready: [...this.#ready] })
       }
       control.onEvents((events) => this.#onEvents(id, events))
-      this.#tellClients()
+      this.#updateClients()
     } else if (change.type === 'removed') {
-      this.#tellClients()
+      this.#updateClients()
     } else if (change.type === 'down') {
       this.#trace.ended(id)
-      this.#note({ ...node, kind: 'crash', name: change.ended.isOrderly ? 'stopped' : '' })
+      this.#record({ ...node, kind: 'crash', name: change.ended.isOrderly ? 'stopped' : '' })
     } else {
-      this.#note({ ...node, kind: change.type === 'paused' ? 'pause' : 'resume' })
+      this.#record({ ...node, kind: change.type === 'paused' ? 'pause' : 'resume' })
     }
   }
 
-  /** Tells the clients which nodes there are, and where. */
-  #tellClients(): void {
+  /** Sends the current node addresses to the clients. */
+  #updateClients(): void {
     const urls = this.#cluster?.urls
     if (urls === undefined) return
-    this.#you?.setNodes(urls)
+    this.#userClient?.setNodes(urls)
     this.#load?.setNodes(urls)
     this.#members?.changed()
   }
 
-  /**
-   * Gives a reply to a client the number of its request, because the client knows nothing else of
-   * it.
-   */
+  /** Numbers each reply by its request id, the only id that the client knows. */
   #onEvents(id: NodeId, events: readonly HostEvent[]): void {
     this.#trace.add(
       id,
@@ -348,10 +354,10 @@ class LiveRun implements Run {
         return re === undefined ? event : { ...event, value: re }
       }),
     )
-    this.#stage?.changed(id)
+    this.#inspector?.changed(id)
   }
 
-  #note(event: Partial<TraceEvent> & Pick<TraceEvent, 'at' | 'kind' | 'node'>): void {
+  #record(event: Partial<TraceEvent> & Pick<TraceEvent, 'at' | 'kind' | 'node'>): void {
     const source = `${event.node} here`
     const whole = { peer: undefined, name: '', value: 0, ...event, row: -1, cause: -1 }
     this.#trace.add(source, [whole])
@@ -371,21 +377,21 @@ class LiveRun implements Run {
     const { send } = this.#start
     const now = microseconds()
     const until = now - lateMs * 1000
-    this.#trace.flush(until, now - patienceMs * 1000)
+    this.#trace.flush(until, now - sendTimeoutMs * 1000)
     if (this.#rows.length > 0) send({ type: 'rows', rows: this.#rows.take() })
     for (const nodes of this.#members?.take(until) ?? []) {
       const next = this.#lab.live?.membership?.next(nodes)
       const row = this.#trace.length
       send({ type: 'nodes', row, nodes, ...(next === undefined ? {} : { next }) })
     }
-    const changes = this.#stage?.take(until, this.#trace.length) ?? []
+    const changes = this.#inspector?.take(until, this.#trace.length) ?? []
     if (changes.length > 0) send({ type: 'summaries', fromRow: changes[0]?.row ?? 0, changes })
     this.#gateway.tick(this.#cluster?.gateway)
-    this.#judge.tick(now - this.#startedAt, this.#trace.length, this.#marks)
+    this.#checker.tick(now - this.#startedAt, this.#trace.length, this.#marks)
   }
 }
 
-function starting(): Refusal {
+function notReady(): Refusal {
   return refusal('not-ready', 'The cluster is starting. Try again in a moment.')
 }
 
@@ -401,7 +407,7 @@ function replyTo(data: unknown): number | undefined {
   return typeof data.re === 'number' ? data.re : undefined
 }
 
-/** The time of trace events: microseconds since 1970, by a clock that never jumps. */
+/** The time of trace events: microseconds since 1970, on a monotonic clock. */
 function microseconds(): number {
   return Math.floor((performance.timeOrigin + performance.now()) * 1000)
 }

@@ -27,16 +27,16 @@ import type {
 import type { Hit } from '../search/lesson-search.ts'
 
 /**
- * The messages between the page and the session that runs the world.
+ * The messages between the page and its session.
  *
- * The page holds the rows of a run. Playing, pausing, stepping and scrubbing only move through
- * these rows, and never cross the wire. A fault or an operation of a person goes to the session.
- * For a simulation the session executes the edited scenario, and sends the rows that changed. A
- * live cluster does it for real.
+ * The page holds the rows of a run. Playing, pausing, stepping and scrubbing only move through these rows,
+ * and never cross the wire. A user's fault or operation goes to the session. For a simulation the session
+ * executes the edited scenario, and sends the rows that changed. A live cluster does it for real.
  *
- * Every request gets one answer with its number. That is the `opened` or `traced` of a new run, the
- * `words`, `hits`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or `refused`.
- * Over a WebSocket each message is one MessagePack frame. Over a message port it is a structured clone.
+ * Every request gets one response with its number. That is the `opened` or `traced` of a new run, the
+ * `words`, `hits`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or
+ * `refused`. Over a WebSocket each message is one MessagePack frame. Over a message port it is a structured
+ * clone.
  */
 export const protocolVersion = 6
 
@@ -44,7 +44,7 @@ export const protocolVersion = 6
 export type Language = 'en' | 'zh'
 
 export type ToSession =
-  /** Asks for the titles of all lessons in a language, and for everything that one area says. */
+  /** Requests all lesson titles and one area's full text in a language. */
   | {
       readonly type: 'words'
       readonly request: number
@@ -53,11 +53,11 @@ export type ToSession =
     }
   /** Searches the lessons for a term. */
   | { readonly type: 'find'; readonly request: number; readonly query: string }
-  /** Runs a scenario in the simulator. It replaces the present run. */
+  /** Runs a scenario in the simulator. It replaces the current run. */
   | { readonly type: 'open'; readonly request: number; readonly scenario: Scenario }
   /**
-   * Searches seeds for a run in which a broken rule does harm. The present run stays. `searching`
-   * messages come until the answer `found`. A newer search, or `stop-search`, ends this one.
+   * Searches seeds for a run that exposes a flaw. The current run stays. `searching` messages come until the
+   * response `found`. A newer search, or `stop-search`, ends this one.
    */
   | {
       readonly type: 'search'
@@ -66,9 +66,9 @@ export type ToSession =
       readonly flaw: string
     }
   | { readonly type: 'stop-search'; readonly request: number }
-  /** Runs scenarios for their verdicts alone. The present run stays. A newer sweep ends this one. */
+  /** Runs scenarios for their verdicts alone. The current run stays. A newer sweep ends this one. */
   | { readonly type: 'sweep'; readonly request: number; readonly scenarios: readonly Scenario[] }
-  /** Runs a traced experiment. It replaces the present run. */
+  /** Runs a traced experiment. It replaces the current run. */
   | { readonly type: 'trace'; readonly request: number; readonly experiment: string }
   /** Starts a live cluster of OS processes and watches it. */
   | {
@@ -76,13 +76,13 @@ export type ToSession =
       readonly request: number
       readonly lab: string
       readonly nodes: number
-      /** Settings of the lab. Those that it has for live clusters count more. */
+      /** Lab settings. The lab's own live settings take precedence. */
       readonly settings?: object
       readonly flaws?: readonly string[]
     }
-  /** Does something to the run at an instant (microseconds). A live cluster does it now. */
+  /** Injects a fault at a time in microseconds. A live cluster applies it immediately. */
   | { readonly type: 'fault'; readonly request: number; readonly at: number; readonly fault: Fault }
-  /** Runs an operation of the person's own client, as typed into the console. */
+  /** Runs an operation of the user's client, as typed into the console. */
   | {
       readonly type: 'operate'
       readonly request: number
@@ -91,15 +91,15 @@ export type ToSession =
     }
   /** Adds or removes a node of a live cluster. */
   | { readonly type: 'members'; readonly request: number; readonly change: MemberChange }
-  /** Undoes the last fault or operation of the person. For simulations only. */
+  /** Undoes the user's last fault or operation. For simulations only. */
   | { readonly type: 'undo'; readonly request: number }
   /** Redoes what was undone last. For simulations only. */
   | { readonly type: 'redo'; readonly request: number }
-  /** Asks for the full views of all nodes after a step. */
+  /** Requests the full views of all nodes after a step. */
   | { readonly type: 'look'; readonly request: number; readonly step: number }
-  /** Asks for one sentence about the step of a row. */
+  /** Requests one sentence about the step of a row. */
   | { readonly type: 'tell'; readonly request: number; readonly row: number }
-  /** Asks for one message in full, by the row of its sending. */
+  /** Requests a message's content, by the row of its send event. */
   | { readonly type: 'message'; readonly request: number; readonly row: number }
 
 export type FromSession =
@@ -109,7 +109,7 @@ export type FromSession =
       readonly version: number
       readonly labs: readonly LabCard[]
       readonly experiments: readonly ExperimentCard[]
-      readonly ways: Ways
+      readonly ways: QuickStarts
       /** Whether this session can start live clusters. */
       readonly live: boolean
     }
@@ -132,7 +132,7 @@ export type FromSession =
       readonly next?: NodeId
       /** What epochs are called here, such as 'term'. */
       readonly epoch: string
-      readonly speech: Speech
+      readonly speech: RunVocabulary
       /** Why this scenario cannot run live, although its lab can. */
       readonly notLive?: string
       readonly fromRow: number
@@ -163,7 +163,7 @@ export type FromSession =
     }
   /** The operations of the clients. Replaces the list that was sent before. */
   | { readonly type: 'history'; readonly operations: readonly OperationCard[] }
-  /** The run is complete. A live cluster sends this after every judgement. */
+  /** The run is complete. A live cluster sends this after every check. */
   | {
       readonly type: 'judged'
       readonly verdict: Verdict
@@ -211,27 +211,27 @@ export type FromSession =
       /** The name of the next node that can join; absent where none can. */
       readonly next?: NodeId
     }
-  /** Which processes of a live cluster run already, until all do. */
+  /** Startup progress: the live nodes that are running so far. */
   | { readonly type: 'starting'; readonly ready: readonly NodeId[] }
   /** How the clients of another system reach a live cluster, and what they do. Replaces the one before. */
   | {
       readonly type: 'gateway'
       readonly protocol: string
       readonly endpoints: string
-      /** A command that connects a usual client. */
+      /** A command that connects a standard client. */
       readonly command: string
       readonly connected: number
       readonly clients: readonly OutsideClientCard[]
     }
   | { readonly type: 'progress'; readonly steps: number; readonly at: number }
-  /** How far a search is: it tries seeds, and then makes the run that it found smaller. */
+  /** Search progress: trying seeds, then shrinking the failing run. */
   | {
       readonly type: 'searching'
       readonly phase: 'search' | 'shrink'
       readonly runs: number
       readonly of: number
     }
-  /** A small scenario in which the broken rule does harm, and the seed that showed it first. */
+  /** A shrunk scenario that exposes the flaw, and the seed that found it. */
   | {
       readonly type: 'found'
       readonly request: number
@@ -243,29 +243,33 @@ export type FromSession =
    * changes of members like this. A simulation usually answers an edit with the `opened` of the new
    * run. It sends `done` if a newer run replaced that one before the first difference.
    */
-  | ({ readonly type: 'done'; readonly request: number } & Wording)
+  | ({ readonly type: 'done'; readonly request: number } & LocalizedMessage)
   /**
-   * A request could not be done, and the run stays as it was. `text` says how to mend it. For an
-   * operation on a live cluster, the code `unknown` means that it may have been done.
+   * A request failed, and the run stays as it was. `text` says how to fix it. For an operation on a live
+   * cluster, the code `unknown` means that it may have taken effect.
    */
-  | ({ readonly type: 'refused'; readonly request: number; readonly code: string } & Wording)
+  | ({
+      readonly type: 'refused'
+      readonly request: number
+      readonly code: string
+    } & LocalizedMessage)
 
-/** A message in English, and in Chinese if it has a fact. The session words it, because there may be no run. */
-export interface Wording {
+/** A message in English, and in Chinese if it has a fact. The session formats it, because there may be no run. */
+export interface LocalizedMessage {
   readonly text: string
   readonly zh?: string | undefined
 }
 
-/** The most scenarios of one sweep. */
-export const sweptMax = 64
+/** The maximum number of scenarios per sweep. */
+export const sweepScenariosMax = 64
 
-/** The telling names of a run's participants, and the sentences for its facts. */
-export interface Speech {
+/** The participants' display names, and the message templates for a run's facts. */
+export interface RunVocabulary {
   readonly names: readonly (readonly [id: NodeId, name: Label])[]
   readonly sentences: Readonly<Record<Language, Sentences>>
 }
 
-/** A node that joins or leaves a live cluster. A new node first learns, and then votes. */
+/** A membership change of a live cluster. A new node joins as a learner, then becomes a voter. */
 export interface MemberChange {
   readonly do: 'add' | 'remove'
   readonly node: NodeId
@@ -288,8 +292,8 @@ export interface OutsideClientCard {
   }[]
 }
 
-/** Where a newcomer begins. */
-export interface Ways {
+/** The home page's quick starts. */
+export interface QuickStarts {
   /** The id of an experiment to see. */
   readonly see: string
   /** The id of an experiment with a broken rule. */
@@ -298,7 +302,7 @@ export interface Ways {
   readonly live: string
 }
 
-/** The most nodes of a live cluster that the page can show. */
+/** The largest live cluster that the page can show. */
 export const liveNodesMax = 9
 
 /** A lab, as the page knows it. */
@@ -306,7 +310,7 @@ export interface LabCard {
   readonly name: string
   readonly title: string
   readonly flaws: readonly Flaw[]
-  /** Roles that faults can aim at, as in `@leader`. */
+  /** Roles that faults can target, as in `@leader`. */
   readonly roles: readonly string[]
   readonly legend: Legend
   readonly consoleExamples: readonly string[]
@@ -314,22 +318,22 @@ export interface LabCard {
   readonly live: boolean
 }
 
-/** An experiment without its words. */
+/** An experiment's metadata, without localized text. */
 interface Card {
   readonly id: string
-  /** How long a reader needs. */
+  /** The estimated reading time. */
   readonly minutes: number
   /** Ids of experiments that help to understand this one. */
   readonly after: readonly string[]
   readonly steps: readonly Step[]
-  /** Ids of experiments that are worth a look beside this one. */
+  /** Ids of experiments to compare with. */
   readonly compare: readonly string[]
   /** The lab or the traced area of the experiment. */
   readonly area: string
   readonly expect: { readonly is: Verdict['is']; readonly by?: string }
 }
 
-/** An experiment that runs in a world. */
+/** An experiment that runs in the simulator. */
 export interface SimulatedCard extends Card {
   readonly kind: 'simulated'
   readonly scenario: Scenario

@@ -1,7 +1,7 @@
 import type { Fault } from '@lockstep/process'
 import * as v from 'valibot'
 import { queryMax } from '../search/lesson-search.ts'
-import { liveNodesMax, sweptMax, type ToSession } from './protocol.ts'
+import { liveNodesMax, sweepScenariosMax, type ToSession } from './protocol.ts'
 
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
 const request = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
@@ -66,7 +66,7 @@ const schema = v.variant('type', [
   v.strictObject({
     type: v.literal('sweep'),
     request,
-    scenarios: v.pipe(v.array(v.looseObject({})), v.maxLength(sweptMax)),
+    scenarios: v.pipe(v.array(v.looseObject({})), v.maxLength(sweepScenariosMax)),
   }),
   v.strictObject({ type: v.literal('trace'), request, experiment: id }),
   v.strictObject({
@@ -108,13 +108,13 @@ const schema = v.variant('type', [
   }),
 ])
 
-/** Says in a sentence why a request does not follow the protocol. */
-export interface Malformed {
+/** A request's validation error. */
+export interface MalformedRequest {
   readonly malformed: string
 }
 
-/** Checks the value of a decoded frame. */
-export function readRequest(frame: unknown): ToSession | Malformed {
+/** Validates a decoded frame. */
+export function readRequest(frame: unknown): ToSession | MalformedRequest {
   const result = v.safeParse(schema, frame, { abortEarly: true })
   if (!result.success) {
     const issue = result.issues[0]

@@ -7,8 +7,8 @@ const messageKinds: ReadonlySet<TraceKind> = new Set(['send', 'duplicate'])
 /** Collects rows of a trace one by one, and hands them to the page as columns. */
 export class RowsBuilder {
   readonly #views: Views<unknown, unknown>
-  readonly #ids = new Numbering<NodeId>()
-  #names = new Numbering<string>()
+  readonly #ids = new Interner<NodeId>()
+  #names = new Interner<string>()
   #rows = columns(0)
 
   /** `from` is the number of the first row that will be added. */
@@ -44,12 +44,12 @@ export class RowsBuilder {
   take(): Rows {
     const taken = { ...this.#rows, ids: this.#ids.all, names: this.#names.all }
     this.#rows = columns(taken.from + taken.at.length)
-    this.#names = new Numbering()
+    this.#names = new Interner()
     return taken
   }
 }
 
-class Numbering<Name> {
+class Interner<Name> {
   readonly #index = new Map<Name, number>()
 
   get all(): readonly Name[] {
@@ -99,7 +99,7 @@ function isMessage(data: unknown): data is { readonly type: string } {
   return typeof data === 'object' && data !== null && 'type' in data
 }
 
-/** Whether two rows say the same, without their data. */
+/** Whether two rows are equal, ignoring their payloads. */
 export function isSameRow(one: TraceEvent, two: TraceEvent): boolean {
   return (
     one.at === two.at &&

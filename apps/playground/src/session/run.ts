@@ -4,7 +4,7 @@ import type { Lab } from '@lockstep/sim'
 import type { FromSession, ToSession } from './protocol.ts'
 
 /** A request that replaces the run of a session, or has nothing to do with one. */
-type Beginning = Extract<
+type SessionRequest = Extract<
   ToSession,
   {
     readonly type:
@@ -19,32 +19,32 @@ type Beginning = Extract<
   }
 >
 
-/** A request about the present run. */
-export type RunRequest = Exclude<ToSession, Beginning>
+/** A request about the current run. */
+export type RunRequest = Exclude<ToSession, SessionRequest>
 
-/** How a run answers the page. */
+/** Sends a message to the page. */
 export type Send = (message: FromSession) => void
 
-/** A run that a person watches, changes and examines. It is simulated, live or traced. */
+/** A run that the user watches, changes and examines. It is simulated, live or traced. */
 export interface Run {
-  /** Resolves once the request has its answer. Rejects, mostly with a `Refusal`, to refuse it. */
-  take(request: RunRequest): Promise<void>
+  /** Handles a request, and resolves once it has responded. Rejects, usually with a `Refusal`, on failure. */
+  handle(request: RunRequest): Promise<void>
   /** Ends the run, and with it everything that it started. */
   end(): Promise<void>
 }
 
-/** What a session tells the live run that it starts. */
-export interface LiveStart {
+/** Options for starting a live run. */
+export interface LiveStartOptions {
   readonly nodes: number
   readonly settings?: object | undefined
   readonly flaws?: readonly string[] | undefined
   readonly request: number
   readonly send: Send
-  /** Tells that the page has left. Then the start is given up. */
+  /** Aborts the startup when the page disconnects. */
   readonly signal: AbortSignal
 }
 
-/** Reads an operation as a person typed it, for one of some nodes. Throws a `Refusal`. */
+/** Parses a console line into an operation for one of `nodes`. Throws a `Refusal`. */
 export function parseLine(lab: Lab, line: string, nodes: readonly NodeId[]): unknown {
   try {
     return lab.views.console.parse(line, nodes)

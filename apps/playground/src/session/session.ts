@@ -5,16 +5,16 @@ import { type Lab, parseScenario, platformTurn, type Scenario, type Turn } from 
 import { FlawSearch } from './flaw-search.ts'
 import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
-import type { LiveStart, Run, Send } from './run.ts'
+import type { LiveStartOptions, Run, Send } from './run.ts'
 import { SimulatedRun } from './simulated-run.ts'
 import { Sweep } from './sweep.ts'
 import { TracedRun } from './traced-run.ts'
-import { refusedBy } from './wording.ts'
+import { errorResponse } from './localized-message.ts'
 
 const hitsMax = 8
 
 /** Starts a live run of a lab. */
-export type GoLive = (lab: Lab, start: LiveStart) => Promise<Run>
+export type GoLive = (lab: Lab, start: LiveStartOptions) => Promise<Run>
 
 export interface SessionOptions {
   readonly library: Library
@@ -25,8 +25,8 @@ export interface SessionOptions {
 }
 
 /**
- * Answers a page, with one run at a time. It is platform-neutral, so the same session runs in a
- * worker thread of the server and in a web worker of the page.
+ * Serves one page, with one run at a time. It is platform-neutral, so the same session runs in a worker
+ * thread of the server and in a web worker of the page.
  */
 export class Session {
   readonly #options: SessionOptions
@@ -36,7 +36,7 @@ export class Session {
   #lab: Lab | undefined
   #search: FlawSearch | undefined
   #sweep: Sweep | undefined
-  /** To start or end a live run takes time. Later requests wait for it. */
+  /** Serializes requests, because starting or stopping a live run takes time. */
   readonly #requests = new CommandQueue()
   readonly #ending = new AbortController()
 
@@ -46,12 +46,12 @@ export class Session {
     this.#welcome()
   }
 
-  /** Takes a request. The answer, or the refusal, comes by `send`. */
+  /** Enqueues a request. The response is delivered through `send`. */
   receive(request: ToSession): void {
-    void this.#requests.run(() => this.#orRefuse(request, this.#take(request)))
+    void this.#requests.run(() => this.#orRefuse(request, this.#dispatch(request)))
   }
 
-  /** Ends the present run, the search and the sweep. */
+  /** Ends the current run, the search and the sweep. */
   async end(): Promise<void> {
     this.#ending.abort()
     this.#search?.stop()
@@ -60,16 +60,16 @@ export class Session {
     await this.#endRun()
   }
 
-  async #orRefuse({ request }: ToSession, taken: Promise<void>): Promise<void> {
+  async #orRefuse({ request }: ToSession, handled: Promise<void>): Promise<void> {
     try {
-      await taken
+      await handled
     } catch (error) {
-      this.#options.send(refusedBy(error, request, this.#lab?.words.zh))
+      this.#options.send(errorResponse(error, request, this.#lab?.words.zh))
     }
   }
 
-  /** Resolves once the next request may be taken, which may be before this one has its answer. */
-  async #take(request: ToSession): Promise<void> {
+  /** Resolves once the next request may start, possibly before this one's response is sent. */
+  async #dispatch(request: ToSession): Promise<void> {
     switch (request.type) {
       case 'open':
         return this.#open(request)
@@ -103,7 +103,7 @@ export class Session {
         if (this.#run === undefined) {
           throw refusal('nothing-open', 'Open an experiment first.')
         }
-        void this.#orRefuse(request, this.#run.take(request))
+        void this.#orRefuse(request, this.#run.handle(request))
         return
       default:
         return unreachable(request)
@@ -189,10 +189,10 @@ export class Session {
     this.#run = new TracedRun({ experiment: id, run, request, send })
   }
 
-  async #goLive(going: ToSession & { readonly type: 'go-live' }): Promise<void> {
+  async #goLive(message: ToSession & { readonly type: 'go-live' }): Promise<void> {
     const { goLive, send } = this.#options
-    const { nodes, settings, flaws, request } = going
-    const lab = await this.#labNamed(going.lab)
+    const { nodes, settings, flaws, request } = message
+    const lab = await this.#labNamed(message.lab)
     if (goLive === undefined || lab.live === undefined) {
       throw refusal(
         'not-live.here',
@@ -211,7 +211,7 @@ export class Session {
     })
   }
 
-  /** Checks a scenario of unknown origin, and loads its lab. */
+  /** Validates an untrusted scenario, and loads its lab. */
   async #read(given: Scenario): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
     const scenario = parseScenario(given, (await this.#options.library.load(given.lab)).labs)
     return { lab: await this.#labNamed(scenario.lab), scenario }

@@ -15,15 +15,12 @@ export interface SimulatedRunOptions {
   readonly turn: Turn
 }
 
-/**
- * A scenario on the page. A person's fault or operation becomes a part of the scenario, and the
- * simulator executes the edited scenario again.
- */
+/** An editable simulation. The user's faults and operations are added to the scenario, which is then rerun. */
 export class SimulatedRun implements Run {
   readonly #lab: Lab
   readonly #send: Send
   readonly #turn: Turn
-  /** An edit is the scenario that replaces the present one. */
+  /** An edit is the scenario that replaces the current one. */
   readonly #edits: CommandHistory<Scenario, Scenario>
   #simulation: Simulation
   #inspector: Inspector
@@ -43,7 +40,7 @@ export class SimulatedRun implements Run {
     return this.#simulation.run()
   }
 
-  async take(request: RunRequest): Promise<void> {
+  async handle(request: RunRequest): Promise<void> {
     switch (request.type) {
       case 'fault':
         this.#checkParticipants(request.fault)

@@ -12,17 +12,17 @@ import {
 import { historyCards } from './history-cards.ts'
 import type { FromSession } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
-import { speechOf, type Told, toldOf } from './speech.ts'
-import { SummaryWatch } from './summary-watch.ts'
-import { refusedBy } from './wording.ts'
+import { vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
+import { SummaryTracker } from './summary-tracker.ts'
+import { errorResponse } from './localized-message.ts'
 
-const rowsAChunk = 8_192
-const stepsATurn = 1_000
+const rowsPerChunk = 8_192
+const stepsPerTurn = 1_000
 /** The page slows down if it holds more rows than this. */
 const rowsMax = 1_000_000
 
 /** The part of a run that the page holds: the first `length` rows of a trace. */
-export interface Held {
+export interface SentRows {
   readonly trace: Trace
   readonly length: number
 }
@@ -33,22 +33,22 @@ export interface SimulationOptions {
   readonly request: number
   readonly send: (message: FromSession) => void
   readonly turn: Turn
-  /** The rows that the page holds of the run before. */
-  readonly before: Held | undefined
+  /** The previous run's rows that the page holds. */
+  readonly before: SentRows | undefined
 }
 
 /**
- * Executes a scenario, and sends its rows to the page. It runs in turns, so that a newer request
- * can cancel it. Rows that are the same in the run before are not sent again.
+ * Executes a scenario, and streams its rows to the page. It yields regularly, so that a newer request can
+ * cancel it. Rows shared with the previous run are not resent.
  */
 export class Simulation {
   readonly scenario: Scenario
   readonly #options: SimulationOptions
   readonly #execution: Execution<Lab['config'], unknown, unknown>
-  readonly #summaries: SummaryWatch
+  readonly #summaries: SummaryTracker
   #rows: RowsBuilder | undefined
   /** The number of rows that were compared or sent. */
-  #passed = 0
+  #processedRows = 0
   #fromRow = 0
   #cancelled = false
 
@@ -57,7 +57,7 @@ export class Simulation {
     const { lab, scenario } = options
     this.scenario = scenario
     this.#options = options
-    this.#summaries = new SummaryWatch(lab.views)
+    this.#summaries = new SummaryTracker(lab.views)
     this.#execution = execute(lab, scenario, {
       keeping: { rows: 'all', hash: 'rows' },
       turn: options.turn,
@@ -65,13 +65,13 @@ export class Simulation {
     })
   }
 
-  /** The rows that the page holds now. Until the first difference, these are rows of the run before. */
-  get held(): Held | undefined {
+  /** The rows that the page holds now. Until the first difference, these are rows of the previous run. */
+  get held(): SentRows | undefined {
     if (this.#rows === undefined) return this.#options.before
-    return { trace: this.#execution.trace, length: this.#passed }
+    return { trace: this.#execution.trace, length: this.#processedRows }
   }
 
-  /** Stops the run. The request gets its answer, unless the page has rows of this run already. */
+  /** Cancels the run, and responds with `done` unless `opened` was already sent. */
   cancel(): void {
     const { request, send } = this.#options
     if (!this.#cancelled && this.#rows === undefined) {
@@ -87,7 +87,7 @@ export class Simulation {
   }
 
   /** One sentence about the step of a row; `undefined` if there is no such row. */
-  tell(row: number): Told | undefined {
+  tell(row: number): StepDescription | undefined {
     const { trace } = this.#execution
     if (row >= trace.length) return undefined
     const { step, at } = trace.event(row)
@@ -99,12 +99,12 @@ export class Simulation {
     let first = row
     while (isOfStep(first - 1)) first--
     const events: TraceEvent[] = []
-    for (let next = first; isOfStep(next); next++) events.push(this.#whole(trace.event(next)))
-    return toldOf(this.#options.lab, events)
+    for (let next = first; isOfStep(next); next++) events.push(this.#withPayload(trace.event(next)))
+    return describeStep(this.#options.lab, events)
   }
 
-  /** A delivery with the message, which the trace keeps at its sending. */
-  #whole(event: TraceEvent): TraceEvent {
+  /** Adds a delivery's payload, which the trace stores with the send event. */
+  #withPayload(event: TraceEvent): TraceEvent {
     if (event.kind !== 'deliver' || event.cause < 0) return event
     return { ...event, data: this.#execution.trace.event(event.cause).data }
   }
@@ -115,36 +115,37 @@ export class Simulation {
     const { turn, send, request, before } = this.#options
     if (before === undefined) this.#open(0)
     for (;;) {
-      const ended = await execution.advance({ steps: execution.steps + stepsATurn })
+      const ended = await execution.advance({ steps: execution.steps + stepsPerTurn })
       await turn()
       if (this.#cancelled) return
-      this.#pass()
+      this.#sendNewRows()
       if (ended) return this.#finish()
-      if (this.#passed > rowsMax) {
+      if (this.#processedRows > rowsMax) {
         const error = refusal(
           'too-long',
           'The run passed {n} events and was stopped. Make it shorter: fewer operations or an earlier healMs.',
           { n: rowsMax },
         )
-        send(refusedBy(error, request))
+        send(errorResponse(error, request))
         return
       }
     }
   }
 
-  /** Compares the new rows with the run before, and sends those that differ. */
-  #pass(): void {
+  /** Compares the new rows with the previous run, and sends those that differ. */
+  #sendNewRows(): void {
     const { trace } = this.#execution
     const { before } = this.#options
     if (this.#rows === undefined && before !== undefined) {
       const common = Math.min(before.length, trace.length)
-      while (this.#passed < common && isSame(before.trace, trace, this.#passed)) this.#passed++
-      if (this.#passed === trace.length) return
-      this.#open(this.#passed)
+      while (this.#processedRows < common && isSame(before.trace, trace, this.#processedRows))
+        this.#processedRows++
+      if (this.#processedRows === trace.length) return
+      this.#open(this.#processedRows)
     }
-    for (; this.#passed < trace.length; this.#passed++) {
-      this.#rows?.add(trace.event(this.#passed))
-      if (this.#rows?.length === rowsAChunk) this.#flush()
+    for (; this.#processedRows < trace.length; this.#processedRows++) {
+      this.#rows?.add(trace.event(this.#processedRows))
+      if (this.#rows?.length === rowsPerChunk) this.#flush()
     }
     this.#flush()
     this.#options.send({ type: 'progress', steps: this.#execution.steps, at: this.#execution.now })
@@ -166,7 +167,7 @@ export class Simulation {
       nodes,
       clients,
       epoch: lab.views.legend.epoch,
-      speech: speechOf(lab, this.#execution.scenario, [...nodes, ...clients]),
+      speech: vocabularyOf(lab, this.#execution.scenario, [...nodes, ...clients]),
       ...(notLive !== undefined && { notLive }),
       fromRow,
     })
@@ -183,7 +184,7 @@ export class Simulation {
 
   #finish(): void {
     const { lab, send } = this.#options
-    if (this.#rows === undefined) this.#open(this.#passed)
+    if (this.#rows === undefined) this.#open(this.#processedRows)
     const run = this.#execution.finish()
     send({ type: 'history', operations: historyCards(run.history, lab.views) })
     send({

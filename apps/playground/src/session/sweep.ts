@@ -2,7 +2,7 @@ import type { Verdict } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import { execute, type Lab, type Scenario, type Turn } from '@lockstep/sim'
 
-const stepsATurn = 2_000
+const stepsPerTurn = 2_000
 /** A knob must not keep the session busy with runs that a reader has made long. They count as unknown. */
 const stepsMax = 100_000
 
@@ -15,7 +15,7 @@ export class Sweep {
     this.#turn = turn
   }
 
-  /** The sweep gives up at its next turn. */
+  /** Cancels the sweep at its next yield. */
   stop(): void {
     this.#isStopped = true
   }
@@ -31,7 +31,7 @@ export class Sweep {
     for (let hasEnded = false; !hasEnded; ) {
       await turn()
       if (this.#isStopped) throw refusal('overtaken', 'A newer request replaced this one.')
-      hasEnded = await execution.advance({ steps: execution.steps + stepsATurn })
+      hasEnded = await execution.advance({ steps: execution.steps + stepsPerTurn })
     }
     return execution.finish().verdict.is
   }

@@ -22,7 +22,7 @@ export class TracedRun implements Run {
     send({ type: 'judged', ...judged })
   }
 
-  async take(): Promise<void> {
+  async handle(): Promise<void> {
     throw refusal(
       'nothing-open.traced',
       'A traced experiment cannot be changed. Open a simulated one first.',

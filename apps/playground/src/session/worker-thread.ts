@@ -1,16 +1,16 @@
-/** The session in a worker thread of the server. Requests and answers are frames. */
+/** The session in a worker thread of the server. Requests and responses are frames. */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Lab } from '@lockstep/sim'
 import { labs, tracedAreas, ways } from '../areas.ts'
 import { loadLab } from '../node/load-lab.ts'
-import { endWithinMs, failureOf } from './ending.ts'
+import { shutdownTimeoutMs, failureOf } from './shutdown.ts'
 import { decodeFrame, encodeFrame } from './frame.ts'
 import { libraryOf } from './library.ts'
 import type { FromSession } from './protocol.ts'
 import { readRequest } from './requests.ts'
 import { type GoLive, Session } from './session.ts'
 
-/** What a server starts this worker with. */
+/** The worker's startup data. */
 export interface SessionSettings {
   /** Whether the page may start live clusters. */
   readonly live: boolean
@@ -26,7 +26,7 @@ const send = (message: FromSession): void => {
   port.postMessage(frame, [frame.buffer])
 }
 const { live, labFile } = workerData as SessionSettings
-/** The server starts workers ahead, and says when a page has come. */
+/** Workers are prestarted. The session begins when the server assigns a page. */
 let session: Promise<Session> | undefined
 
 port.on('message', (frame: Uint8Array | 'begin' | 'end') => {
@@ -53,15 +53,15 @@ process.on('uncaughtException', (error) => {
 })
 
 /**
- * Says why the session dies, and ends its live cluster first. Only this thread can reap the
- * processes of the nodes, which would otherwise stay as zombies for as long as the server runs.
+ * Reports a fatal error, and stops the live cluster before exiting. Only this thread can reap the processes
+ * of the nodes, which would otherwise stay as zombies for as long as the server runs.
  */
 async function fail(error: unknown): Promise<void> {
   console.error('A session failed:', error)
   send(failureOf(error))
   const failed = session
   session = undefined
-  setTimeout(() => process.exit(1), endWithinMs)
+  setTimeout(() => process.exit(1), shutdownTimeoutMs)
   try {
     await (await failed)?.end()
   } finally {
@@ -72,8 +72,8 @@ async function fail(error: unknown): Promise<void> {
 async function begin(): Promise<Session> {
   const own = await ownLabs()
   const goLive: GoLive = async (lab, start) => {
-    // This loads native code. The end of a thread in the middle of that aborts the whole process, and
-    // the server ends a waiting worker at any moment.
+    // Loaded lazily: terminating a thread while it loads native code aborts the process, and the server may
+    // terminate a spare worker at any time.
     const { startLive } = await import('./live.ts')
     return startLive(lab, start, own.includes(lab) ? labFile : undefined)
   }
@@ -81,7 +81,7 @@ async function begin(): Promise<Session> {
   return new Session({ library, send, ...(live ? { goLive } : {}) })
 }
 
-/** An edit may have broken the file. Then the terminal of the server says why the lab is missing. */
+/** Loads the user's lab file. If an edit broke it, logs the error and omits the lab. */
 async function ownLabs(): Promise<readonly Lab[]> {
   try {
     return labFile === undefined ? [] : [await loadLab(labFile)]

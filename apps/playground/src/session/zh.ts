@@ -1,6 +1,6 @@
 import type { Sentences } from '@lockstep/sim'
 
-/** The Chinese of the responses of a session and its live cluster, by the code of the fact. */
+/** Chinese templates for session and live-cluster responses, by fact code. */
 export const sessionZh: Sentences = {
   'cluster.only-simulated': '只有模拟的集群才能有这种故障。',
   'cluster.exists': '已经有节点 {id}。',

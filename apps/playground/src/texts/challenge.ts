@@ -4,7 +4,7 @@ import { numbersIn } from './numbers.ts'
 
 const { count } = numbersIn('en')
 
-/** What the challenges say beside their own words. */
+/** The UI strings of the challenges. */
 export const challenge = {
   all: 'Challenges',
   onMap: 'Challenges: write it yourself',

@@ -1,4 +1,4 @@
-/** The texts of the course and its review. */
+/** The UI strings of the course and its review. */
 export const course = {
   parts: 'Parts of the first page',
   tabs: { course: 'Course', map: 'All topics', challenges: 'Challenges' },

@@ -10,7 +10,7 @@ import { reader } from './reader.ts'
 
 const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
 
-/** Every text of the page, in English. Another language has the same keys. */
+/** All UI strings in English. Other languages have the same keys. */
 export const en = {
   language: 'en',
   product: 'Lockstep',

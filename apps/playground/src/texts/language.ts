@@ -1,9 +1,6 @@
 import type { Language } from '../session/protocol.ts'
 
-/**
- * The first language of a page: that of its address, else the one that the person chose before, else
- * the first of the browser's languages that the page speaks.
- */
+/** The initial language: the URL's, else the saved preference, else the browser's first supported one. */
 export function firstLanguage(
   address: string | null,
   chosen: string,

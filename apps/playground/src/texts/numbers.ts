@@ -2,7 +2,7 @@ interface Format {
   readonly format: (value: number) => string
 }
 
-/** Numbers and times, as a language writes them. Times are in microseconds. */
+/** Locale-specific number and time formatters. Times are in microseconds. */
 interface Numbers {
   readonly count: Format
   readonly fixed3: Format
@@ -13,7 +13,7 @@ interface Numbers {
   readonly signedMs: (us: number) => string
 }
 
-/** The numbers of a language, by its tag. */
+/** Creates the formatters for a language tag. */
 export function numbersIn(tag: string): Numbers {
   const exactly3 = { minimumFractionDigits: 3, maximumFractionDigits: 3 }
   const upTo1 = { maximumFractionDigits: 1 }
@@ -30,7 +30,7 @@ export function numbersIn(tag: string): Numbers {
   }
 }
 
-/** The texts have twenty formats, which are slow to create. The first picture needs few of them. */
+/** There are twenty formats, which are slow to create, and the first render needs few of them. */
 function lazyFormat(tag: string, options?: Intl.NumberFormatOptions): Format {
   let created: Intl.NumberFormat | undefined
   return { format: (value) => (created ??= new Intl.NumberFormat(tag, options)).format(value) }

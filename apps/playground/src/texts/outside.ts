@@ -1,4 +1,4 @@
-/** The texts about the clients of a live cluster's gateways. */
+/** The UI strings for the clients of a live cluster's gateways. */
 export const outside = {
   title: (protocol: string) => `${protocol} clients`,
   connected: (open: number) => `${open} connected`,

@@ -3,11 +3,11 @@ import { numbersIn } from './numbers.ts'
 const { count, aboutMs, signedMs } = numbersIn('en')
 
 /** A length of time in whole milliseconds. */
-function lasting(us: number): string {
+function wholeMs(us: number): string {
   return aboutMs(Math.round(us / 1000) * 1000)
 }
 
-/** What the page itself writes into the pictures. */
+/** The UI strings of the pictures. */
 export const pictures = {
   title: 'Pictures',
   kinds: {
@@ -24,14 +24,14 @@ export const pictures = {
   paused: 'paused',
   down: 'down',
   lasted: {
-    paused: (us: number) => `paused for ${lasting(us)}`,
-    down: (us: number) => `down for ${lasting(us)}`,
+    paused: (us: number) => `paused for ${wholeMs(us)}`,
+    down: (us: number) => `down for ${wholeMs(us)}`,
   },
   cutOff: 'cut off',
   partition: 'network partition',
   expired: 'expired',
   overlap: 'both at once',
-  overlapped: (us: number) => `both at once for ${lasting(us)}`,
+  overlapped: (us: number) => `both at once for ${wholeMs(us)}`,
   failed: 'failed',
   unknown: 'unknown',
   faults: {

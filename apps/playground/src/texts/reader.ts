@@ -5,7 +5,7 @@ import { termOf } from '../search/term.ts'
 
 const { count, aboutMs } = numbersIn('en')
 
-/** What a reader sees: the first page, the guides and the comparison. */
+/** The UI strings of the home page, the guides and the comparison. */
 export const reader = {
   campaigns: {
     title: 'Campaigns',

@@ -3,7 +3,7 @@ import { numbersIn } from './numbers.ts'
 
 const { count } = numbersIn('zh-Hans')
 
-/** What the challenges say beside their own words, in Simplified Chinese. */
+/** The UI strings of the challenges, in Simplified Chinese. */
 export const challengeZh: typeof challenge = {
   all: '挑战',
   onMap: '挑战：自己动手写',

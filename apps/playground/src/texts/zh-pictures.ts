@@ -6,11 +6,11 @@ const { count } = numbersIn('zh-Hans')
 const { aboutMs, signedMs } = numbersIn('en')
 
 /** A length of time in whole milliseconds. */
-function lasting(us: number): string {
+function wholeMs(us: number): string {
   return aboutMs(Math.round(us / 1000) * 1000)
 }
 
-/** What the page itself writes into the pictures, in Simplified Chinese. */
+/** The UI strings of the pictures, in Simplified Chinese. */
 export const picturesZh: typeof pictures = {
   title: '图示',
   kinds: {
@@ -27,14 +27,14 @@ export const picturesZh: typeof pictures = {
   paused: '停顿',
   down: '宕机',
   lasted: {
-    paused: (us) => `停顿 ${lasting(us)}`,
-    down: (us) => `宕机 ${lasting(us)}`,
+    paused: (us) => `停顿 ${wholeMs(us)}`,
+    down: (us) => `宕机 ${wholeMs(us)}`,
   },
   cutOff: '被隔离',
   partition: '网络分区',
   expired: '过期',
   overlap: '同时持有',
-  overlapped: (us) => `同时持有 ${lasting(us)}`,
+  overlapped: (us) => `同时持有 ${wholeMs(us)}`,
   failed: '失败',
   unknown: '结果未知',
   faults: {

@@ -5,7 +5,7 @@ import { termOf } from '../search/term.ts'
 
 const { count, aboutMs } = numbersIn('zh-Hans')
 
-/** What a reader sees, in Simplified Chinese. */
+/** The UI strings of the home page, the guides and the comparison, in Simplified Chinese. */
 export const readerZh: typeof reader = {
   campaigns: {
     title: '批量搜索（campaign）',

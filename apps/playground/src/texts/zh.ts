@@ -20,7 +20,7 @@ const relations = {
 /** The state of a participant that runs. */
 const up = '运行中'
 
-/** Every text of the page, in Simplified Chinese. */
+/** All UI strings in Simplified Chinese. */
 export const zh: Texts = {
   language: 'zh-Hans',
   product: 'Lockstep',

@@ -1,7 +1,7 @@
 import type { TracedRun } from '@lockstep/patterns/lab'
 import { type Verdict, worded } from '@lockstep/process'
 
-/** Whether a traced run made the calls that its story tells. */
+/** Checks whether a traced run made the expected calls. */
 export function verdictOf({ difference }: Pick<TracedRun, 'difference'>): Verdict {
   if (difference === undefined) {
     const fact = worded('traced.holds', 'The run did what the story says.')

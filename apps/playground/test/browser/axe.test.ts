@@ -6,13 +6,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { drawn, findChromium, Playground } from './browser.ts'
 import { views } from './views.ts'
 
-/** Names depend on the language, and contrasts on the colours. So two looks cover all four. */
+/** Names depend on the language and contrast on the theme, so two combinations cover all four. */
 const looks = [
   ['en', 'dark'],
   ['zh-Hans', 'light'],
 ] as const
 
-/** The serious and critical faults of a page, each with the elements that have it. */
+/** A page's serious and critical accessibility violations, with their elements. */
 async function faults(page: Page): Promise<readonly string[]> {
   await drawn(page)
   const { violations } = await page.evaluate<AxeResults>('axe.run()')
@@ -39,7 +39,7 @@ describe.skipIf(!findChromium())('axe finds no serious fault in the view', () =>
     await steps?.(page)
     await page.evaluate(axe)
     for (const [language, colorScheme] of looks) {
-      // An open dialog takes the clicks of a mouse.
+      // An open dialog intercepts mouse clicks.
       await page.locator(`.languages [lang=${language}]`).dispatchEvent('click')
       await page.locator(`html[lang=${language}]`).waitFor()
       await page.emulateMedia({ reducedMotion: 'reduce', colorScheme })

@@ -42,7 +42,7 @@ export async function drawn(page: Page): Promise<void> {
   )
 }
 
-/** What serves the page. */
+/** The server of the page. */
 type Host = Pick<RunningServer, 'url' | 'close'>
 
 /** The served playground, and a browser for it. */

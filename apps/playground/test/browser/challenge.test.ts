@@ -99,7 +99,7 @@ throw new Error(origin + ' ' + failed.join())`
       .getByTestId('graded')
       .getByText(/threw: null .*script,own,database,cache,storage,page/)
       .waitFor({ state: 'attached' })
-    // The server does hear a page that may reach it.
+    // Control: a page that is allowed to reach the server does.
     await page.request.get(`http://${address}/control`)
     expect(requests).toEqual(['/control'])
     await page.getByTestId('to-draft').click()

@@ -5,7 +5,7 @@ import { labs } from '../../src/areas.ts'
 import { findChromium, Playground } from './browser.ts'
 import { speakers } from './speakers.ts'
 
-/** The first violation of an experiment: its sentence, operations, and the time of the last answer. */
+/** The first violation of an experiment: its sentence, operations, and the time of the last response. */
 async function proofOf(id: string) {
   for (const lab of labs) {
     const experiment = lab.experiments.find((one) => one.id === id)

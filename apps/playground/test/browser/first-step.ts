@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 
-/** How the first step of a lesson came to the screen. */
+/** Load metrics for a lesson's first step. */
 export interface ShownStep {
   /** From the beginning of the navigation. */
   readonly drawnMs: number

@@ -4,8 +4,9 @@ import { Playground } from './browser.ts'
 import { showStep } from './show-step.ts'
 
 /**
- * Takes pictures of steps of lessons: `npm run screenshots:lessons -- FOLDER lock-pause:3,6 raft-election:2`.
- * `--lang`, `--width`, `--height`, `--theme` and `--view` choose the look.
+ * Takes screenshots of steps of lessons:
+ * `npm run screenshots:lessons -- FOLDER lock-pause:3,6 raft-election:2`. `--lang`, `--width`, `--height`,
+ * `--theme` and `--view` choose the appearance.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -17,7 +17,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
   let playground: Playground
   const open = (query: string): ReturnType<Playground['open']> =>
     playground.open(`?lang=${language}&${query}`)
-  /** How the text of a step begins, up to its first word with a meaning or name of its own. */
+  /** A step's text up to its first glossary term or placeholder. */
   const beginningOf = (step: string): string => {
     const [text = ''] = (words.experiments[election]?.steps[step]?.text ?? '').split(/[[{]/)
     return text
@@ -109,7 +109,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     await page.route(/\.run\.bin$/, (route) => route.fulfill({ body: '' }))
     await page.routeWebSocket(/./, (socket) => {
       let heard = 0
-      // Only the greeting arrives at once.
+      // Only `welcome` arrives at once.
       socket.connectToServer().onMessage(async (message) => {
         if (heard++ > 0) await released
         socket.send(message)

@@ -7,7 +7,7 @@ import { findChromium, Playground } from './browser.ts'
 
 const living = labs.filter(({ live }) => live !== undefined)
 
-/** Types a line, and tells whether its operation succeeded. */
+/** Types a line, and returns whether its operation succeeded. */
 async function succeeds(page: Page, line: string): Promise<boolean> {
   const ended = page.getByTestId('console-output').locator('li:not([data-outcome="invoke"])')
   const before = await ended.count()

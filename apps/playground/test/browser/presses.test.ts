@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findChromium, Playground } from './browser.ts'
-import { Presser } from './presser.ts'
+import { MonkeyTester } from './monkey-tester.ts'
 
 const presses = process.env['LOCKSTEP_LONG'] === '1' ? 150 : 50
-/** Much more than it takes, for busy machines. */
+/** A generous timeout, for busy machines. */
 const timeout = 600_000
 const seed = Number(process.env['LOCKSTEP_SEED'] ?? 1)
 
@@ -25,7 +25,7 @@ describe.skipIf(!findChromium())('whatever a person presses', () => {
         width,
       )
       await page.locator('[data-node="n1"]').waitFor()
-      const presser = new Presser(page, seed)
+      const presser = new MonkeyTester(page, seed)
       while (presser.done.length < presses && errors.length === 0) await presser.press()
       expect(errors, `LOCKSTEP_SEED=${seed}, after:\n${presser.done.join('\n')}`).toEqual([])
       await page.getByRole('banner').waitFor()

@@ -8,8 +8,8 @@ const colours = ['dark', 'light'] as const
 const languages = ['en', 'zh']
 
 /**
- * Takes pictures of the main views: `npm run screenshots -- [FOLDER] [--only NAME]`. Each view has
- * one for every width, colour scheme and language, such as `lesson-1440-dark-zh.png`.
+ * Takes screenshots of the main views: `npm run screenshots -- [FOLDER] [--only NAME]`. Each view has one for
+ * every width, colour scheme and language, such as `lesson-1440-dark-zh.png`.
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,

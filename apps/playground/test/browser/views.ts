@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
 
-/** A view of the page that has a picture of its own. */
+/** A view of the page to screenshot. */
 export interface PageView {
   readonly name: string
   readonly query: string
-  /** An element that is there once the view is. */
+  /** An element that signals that the view is ready. */
   readonly shows: string
-  /** What to do before the picture is taken. */
+  /** What to do before the screenshot is taken. */
   readonly steps?: (page: Page) => Promise<void>
 }
 

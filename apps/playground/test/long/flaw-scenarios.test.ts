@@ -1,6 +1,6 @@
 /**
- * The scenario of a flaw stresses one rule far more than the usual swarm does. So a real mistake near that
- * rule shows there first.
+ * The scenario of a flaw stresses one rule far more than the default swarm does. So a real bug near that rule
+ * shows there first.
  */
 import { swarm, swarmScenario } from '@lockstep/sim'
 import { expect, test } from 'vitest'

@@ -18,7 +18,7 @@ const pictures = await Promise.all(
 /** The width of half of a small panel, and of panels up to a wide one. */
 const rooms = [170, 218, 312, 452, 700]
 
-/** A horizontal or vertical part of a line. */
+/** A horizontal or vertical segment of a line. */
 interface Part {
   readonly left: number
   readonly right: number
@@ -65,7 +65,7 @@ function behind({ boxes, links }: PictureLayout): readonly string[] {
   )
 }
 
-/** Lines that share a part of their way with another line. */
+/** Lines that share a segment with another line. */
 function shared({ links }: PictureLayout): readonly string[] {
   const parts = links.flatMap((link) => partsOf(link).map((part) => ({ link, part })))
   const found = parts.flatMap(({ link, part }, i) =>

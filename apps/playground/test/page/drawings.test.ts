@@ -6,16 +6,16 @@ import { cardsOf } from '../../src/page/pictures/boxes/cards.ts'
 import { drawLanes } from '../../src/page/pictures/lanes/drawing.ts'
 import { columnsOf, columnsWithout } from '../../src/page/pictures/logs/columns.ts'
 import { logTable } from '../../src/page/pictures/logs/table.ts'
-import { settingOf, type Shot } from '../../src/page/pictures/shot.ts'
+import { setupOf, type PictureInput } from '../../src/page/pictures/picture-input.ts'
 import { played } from './played.ts'
 
 /** A lesson, at any time in milliseconds. */
-async function lesson(id: string): Promise<(atMs: number) => Shot> {
+async function lesson(id: string): Promise<(atMs: number) => PictureInput> {
   const experiment = labs.flatMap(({ experiments }) => experiments).find((one) => one.id === id)
   if (experiment === undefined) throw new Error(`there is no lesson ${id}`)
   const { page, run, verdicts } = await played(experiment.scenario)
   await page.end()
-  const setting = settingOf(run, experiment, 1_200_000, verdicts)
+  const setting = setupOf(run, experiment, 1_200_000, verdicts)
   return (atMs) => ({ ...setting, moment: { at: atMs * 1000, row: run.rowAt(atMs * 1000) } })
 }
 
@@ -24,8 +24,8 @@ const pause = await lesson('lock-pause')
 property.prop([fc.integer({ min: 0, max: 2_000 }), fc.integer({ min: 320, max: 1_400 })])(
   'lanes show nothing of the future, and no caption covers another',
   (atMs, width) => {
-    const { frame, bars, arrows, captions } = drawLanes(pause(atMs), width, 600)
-    const now = frame.x(atMs * 1000)
+    const { layout, bars, arrows, captions } = drawLanes(pause(atMs), width, 600)
+    const now = layout.x(atMs * 1000)
     expect(
       bars.filter(({ look, x, width: length }) => look !== 'ahead' && x + length > now + 3.01),
     ).toEqual([])
@@ -45,15 +45,15 @@ property.prop([fc.integer({ min: 0, max: 2_000 }), fc.integer({ min: 320, max: 1
 
 test('a key ends with its time to live, although Redis takes no step then', () => {
   const redisAt = (atMs: number) =>
-    drawLanes(pause(atMs), 1_000, 600).frame.laneOf('redis')?.stretches[0]
+    drawLanes(pause(atMs), 1_000, 600).layout.laneOf('redis')?.intervals[0]
   const { from = 0 } = redisAt(500) ?? {}
   for (const atMs of [500, 1_000])
     expect(redisAt(atMs)).toMatchObject({ to: from + 400_000, expires: true })
 })
 
 test('two holders are red only where that does harm', async () => {
-  const overlaps = (shot: Shot) =>
-    drawLanes(shot, 1_000, 600).bars.filter(({ look }) => look === 'overlap')
+  const overlaps = (input: PictureInput) =>
+    drawLanes(input, 1_000, 600).bars.filter(({ look }) => look === 'overlap')
   expect(overlaps(pause(700))).toEqual([])
   expect(overlaps(pause(1_100))).toMatchObject([{ isWrong: true }])
   expect(overlaps((await lesson('lock-pause-fenced'))(1_100))).toMatchObject([{ isWrong: false }])
@@ -74,7 +74,7 @@ test('only the minority side of a partition is cut off', async () => {
 test('a node that is down keeps its log, and has no state machine', async () => {
   const crash = await lesson('raft-leader-crash')
   const lines = Array.from({ length: 20 }, (_, i) => logTable(crash(i * 100), 1_000).lines).flat()
-  const down = lines.find(({ life }) => life === 'down')
+  const down = lines.find(({ status }) => status === 'down')
   expect(down?.cells.map(({ is }) => is)).toContain('committed')
   expect(down?.machine).toBeUndefined()
 })
@@ -143,9 +143,9 @@ test('a snapshot deletes nothing, and beginners see no entries of the configurat
 })
 
 test('a partition is drawn once, between its two sides', async () => {
-  const { bars, frame } = drawLanes((await lesson('zab-cap'))(900), 1_000, 600)
+  const { bars, layout } = drawLanes((await lesson('zab-cap'))(900), 1_000, 600)
   const below = bars.flatMap(({ look, y }) =>
-    look === 'partition' ? [frame.lanes.find(({ top }) => top > y)?.id] : [],
+    look === 'partition' ? [layout.lanes.find(({ top }) => top > y)?.id] : [],
   )
   expect(below).toEqual(['n2'])
 })

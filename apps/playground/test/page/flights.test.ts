@@ -11,7 +11,7 @@ function flightsOf(rows: readonly Row[], flights: Flights = new Flights()): Flig
   return flights
 }
 
-/** The messages on their way after some rows, found by walking over them from the start. */
+/** The reference model: the messages in flight after some rows, by linear replay. */
 function replayed(rows: readonly Row[]): readonly number[] {
   const open = new Set<number>()
   rows.forEach(({ kind, cause = -1 }, row) => {
@@ -38,7 +38,7 @@ function agrees(make: () => Flights): void {
   )
 }
 
-/** A planted mistake: what is lost stays on its way. */
+/** A planted bug: lost messages stay in flight. */
 class Lossless extends Flights {
   override note(trace: Trace, row: number): void {
     if (trace.kind[row] !== 'drop') super.note(trace, row)

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Run } from '../../src/page/run/run.ts'
 import { layOut, pointOn } from '../../src/page/stage/geometry.ts'
-import { dotsAt, Ways } from '../../src/page/stage/scene.ts'
+import { dotsAt, Routes } from '../../src/page/stage/scene.ts'
 import { ticks, within, zoomed } from '../../src/page/timeline/scale.ts'
 import { columns, type Row } from './rows.ts'
 
@@ -28,21 +28,21 @@ function dots(rows: readonly Row[], at: number) {
     epoch: 'epoch',
   })
   run.append(columns(rows))
-  const ways = new Ways(layOut(800, 600, ids, []))
-  return { dots: dotsAt(run, { at, row: run.trace.rowAt(at) }, ways), ways }
+  const routes = new Routes(layOut(800, 600, ids, []))
+  return { dots: dotsAt(run, { at, row: run.trace.rowAt(at) }, routes), routes }
 }
 
 describe('the picture of a run', () => {
   it('shows a message half-way at half of its time', () => {
-    const { dots: seen, ways } = dots(
+    const { dots: seen, routes } = dots(
       [
         { kind: 'send', node: 'n1', peer: 'n2', at: 0 },
         { kind: 'deliver', node: 'n2', peer: 'n1', at: 1000, cause: 0 },
       ],
       500,
     )
-    const way = ways.of('n1', 'n2')
-    expect(seen).toMatchObject([{ ...(way && pointOn(way, 0.5)), lost: false }])
+    const route = routes.of('n1', 'n2')
+    expect(seen).toMatchObject([{ ...(route && pointOn(route, 0.5)), lost: false }])
   })
 
   it('lets a message that was cut leave, end in a cross and fade', () => {
@@ -83,8 +83,8 @@ describe('the window of the time line', () => {
         fc.integer({ min: 1000, max: 1e8 }),
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.double({ min: 0.2, max: 5, noNaN: true }),
-        (end, share, factor) => {
-          const around = share * end
+        (end, fraction, factor) => {
+          const around = fraction * end
           const [from, to] = zoomed(within(0, end, end), factor, around, end)
           expect(from).toBeGreaterThanOrEqual(0)
           expect(to).toBeLessThanOrEqual(end * (1 + 1e-9))

@@ -2,7 +2,7 @@ import type { Scenario } from '@lockstep/sim'
 import { Run } from '../../src/page/run/run.ts'
 import { Page } from '../session/page.ts'
 
-/** A complete run as the page holds it, its verdicts, and the session that can tell more of it. */
+/** A complete run as the page holds it, its verdicts, and the session that ran it. */
 export async function played(scenario: Scenario) {
   const page = new Page()
   const judged = await page.run({ type: 'open', scenario })

@@ -71,7 +71,7 @@ const kinds: readonly TraceKind[] = [
   'violation',
 ]
 
-/** Traces in which deliveries and drops end messages that are on their way. */
+/** Traces in which deliveries and drops end messages that are in flight. */
 export const traces: fc.Arbitrary<Row[]> = fc
   .array(
     fc.record({

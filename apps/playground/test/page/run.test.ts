@@ -1,7 +1,7 @@
 import type { Scenario } from '@lockstep/sim'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Opening, Run } from '../../src/page/run/run.ts'
+import { type RunHeader, Run } from '../../src/page/run/run.ts'
 import { roleSpans } from '../../src/page/run/roles.ts'
 import { cutSpans } from '../../src/page/run/spans.ts'
 import type { SummaryChange } from '../../src/session/protocol.ts'
@@ -17,7 +17,7 @@ const scenario: Scenario = {
   healMs: 1,
   quietMs: 1,
 }
-const opening: Opening = {
+const opening: RunHeader = {
   world: 'simulated',
   scenario,
   link: '',
@@ -32,7 +32,7 @@ function runOf(rows: readonly Row[]): Run {
   return run
 }
 
-/** All that a run answers, as plain data. */
+/** A run's observable state, as plain data. */
 function content(run: Run): unknown {
   return {
     at: run.trace.at,
@@ -42,7 +42,7 @@ function content(run: Run): unknown {
     lost: run.flights.lost,
     marks: run.marks,
     violations: run.violations,
-    lives: run.states.lives.all,
+    statuses: run.states.statuses.all,
     links: run.states.links.all,
     active: run.active,
   }
@@ -66,7 +66,7 @@ describe('a run', () => {
           const before = expected.at(-1) ?? opening.nodes
           const filled = Array.from({ length: rows }, (): Row => ({ kind: 'mark', at: 0 }))
           run.append(columns(filled, run.length))
-          run.renode(run.length - 1, nodes, undefined)
+          run.setNodes(run.length - 1, nodes, undefined)
           expected.push(...filled.slice(1).map(() => before), nodes)
         }
         expect(expected.map((_, row) => run.nodesAt(row))).toEqual(expected)
@@ -185,7 +185,7 @@ describe('the spans of a run', () => {
     const told = roleSpans(run, 'n1').map(({ from, to, value }) => [
       from,
       to,
-      value.life,
+      value.status,
       value.epoch,
     ])
     expect(told).toEqual([

@@ -25,11 +25,12 @@ function connected() {
     },
     { status: () => {}, speech: () => {}, message: ({ type }) => heard.push(type) },
   )
-  const say = (message: FromSession | undefined): void => message && session?.message(message)
+  const translate = (message: FromSession | undefined): void => message && session?.message(message)
   const sayRun = (request: number): void => {
-    for (const message of run) say(message.type === 'opened' ? { ...message, request } : message)
+    for (const message of run)
+      translate(message.type === 'opened' ? { ...message, request } : message)
   }
-  return { client, sent, heard, say, sayRun }
+  return { client, sent, heard, say: translate, sayRun }
 }
 
 describe('a client that shows a stored run', () => {
@@ -38,12 +39,12 @@ describe('a client that shows a stored run', () => {
   test('sends all edits in their order, and none before the session has caught up', () => {
     fc.assert(
       fc.property(edits, edits, (early, late) => {
-        const { client, sent, heard, say, sayRun } = connected()
+        const { client, sent, heard, say: translate, sayRun } = connected()
         client.catchUp({ type: 'open', scenario }, traceHash)
-        for (const type of early) void client.ask({ type })
+        for (const type of early) void client.request({ type })
         expect(sent).toEqual([])
-        say(welcome)
-        for (const type of late) void client.ask({ type })
+        translate(welcome)
+        for (const type of late) void client.request({ type })
         expect(sent.map(({ type }) => type)).toEqual(['open'])
         sayRun(1)
         expect(sent.map(({ type }) => type)).toEqual(['open', ...early, ...late])
@@ -53,19 +54,19 @@ describe('a client that shows a stored run', () => {
   })
 
   test("reports the session's run if that has another hash", () => {
-    const { client, heard, say, sayRun } = connected()
+    const { client, heard, say: translate, sayRun } = connected()
     client.catchUp({ type: 'open', scenario }, 'of another build')
-    say(welcome)
+    translate(welcome)
     sayRun(1)
     expect(heard).toEqual(['welcome', ...run.map(({ type }) => type)])
   })
 
   test('hides the run that it asked for earlier, and reports the next one', () => {
-    const { client, heard, say, sayRun } = connected()
-    say(welcome)
-    void client.ask({ type: 'open', scenario })
+    const { client, heard, say: translate, sayRun } = connected()
+    translate(welcome)
+    void client.request({ type: 'open', scenario })
     client.catchUp({ type: 'open', scenario }, traceHash)
-    void client.ask({ type: 'open', scenario })
+    void client.request({ type: 'open', scenario })
     sayRun(1)
     sayRun(2)
     expect(heard).toEqual(['welcome'])
@@ -74,11 +75,11 @@ describe('a client that shows a stored run', () => {
   })
 
   test('refuses an edit if the session could not catch up, because it would change another run', async () => {
-    const { client, sent, heard, say } = connected()
-    say(welcome)
+    const { client, sent, heard, say: translate } = connected()
+    translate(welcome)
     client.catchUp({ type: 'open', scenario }, traceHash)
-    const edit = client.ask({ type: 'undo' })
-    say({ type: 'refused', request: 1, code: 'not-downloaded', text: '' })
+    const edit = client.request({ type: 'undo' })
+    translate({ type: 'refused', request: 1, code: 'not-downloaded', text: '' })
     await expect(edit).rejects.toMatchObject({ code: 'not-downloaded' })
     expect(sent).toHaveLength(1)
     expect(heard).toContain('refused')

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Life, type Link, linkKey, States, wholeLink } from '../../src/page/run/states.ts'
+import {
+  type NodeStatus,
+  type Link,
+  linkKey,
+  States,
+  healthyLink,
+} from '../../src/page/run/states.ts'
 import { Trace } from '../../src/page/run/trace.ts'
 import { columns, type Row, traces } from './rows.ts'
 
@@ -9,15 +15,15 @@ const timers = ['election', 'heartbeat']
 
 /** Everything that the stage reads of nodes and links, as one value. */
 interface Picture {
-  readonly lives: readonly (Life | undefined)[]
+  readonly statuses: readonly (NodeStatus | undefined)[]
   readonly timers: readonly (number | undefined)[]
   readonly unsynced: readonly number[]
   readonly links: readonly Link[]
 }
 
-/** The state after some rows, found by walking over them from the start. */
+/** The reference model: the state after some rows, by linear replay. */
 function replayed(rows: readonly Row[]): Picture {
-  const lives = new Map<string, Life>()
+  const statuses = new Map<string, NodeStatus>()
   const due = new Map<string, number>()
   const appended = new Map<string, number>()
   const synced = new Map<string, number>()
@@ -27,15 +33,15 @@ function replayed(rows: readonly Row[]): Picture {
     waiting.set(node, Math.max(0, (appended.get(node) ?? 0) - (synced.get(node) ?? 0)))
   }
   for (const { kind, node = '', peer = '', name = '', value = 0 } of rows) {
-    const link = links.get(linkKey(node, peer)) ?? wholeLink
-    if (kind === 'start' || kind === 'resume') lives.set(node, 'up')
+    const link = links.get(linkKey(node, peer)) ?? healthyLink
+    if (kind === 'start' || kind === 'resume') statuses.set(node, 'up')
     if (kind === 'start' && value === 1) {
       appended.delete(node)
       synced.delete(node)
     }
-    if (kind === 'pause') lives.set(node, 'paused')
+    if (kind === 'pause') statuses.set(node, 'paused')
     if (kind === 'crash') {
-      lives.set(node, 'down')
+      statuses.set(node, 'down')
       for (const timer of timers) due.delete(node + timer)
       appended.set(node, synced.get(node) ?? 0)
       waiting.set(node, 0)
@@ -51,16 +57,16 @@ function replayed(rows: readonly Row[]): Picture {
       links.set(linkKey(node, peer), { ...link, [kind]: value })
   }
   return {
-    lives: nodes.map((id) => lives.get(id)),
+    statuses: nodes.map((id) => statuses.get(id)),
     timers: nodes.flatMap((id) => timers.map((timer) => due.get(id + timer))),
     unsynced: nodes.map((id) => waiting.get(id) ?? 0),
-    links: nodes.flatMap((a) => nodes.map((b) => links.get(linkKey(a, b)) ?? wholeLink)),
+    links: nodes.flatMap((a) => nodes.map((b) => links.get(linkKey(a, b)) ?? healthyLink)),
   }
 }
 
 function indexed(states: States, row: number): Picture {
   return {
-    lives: nodes.map((id) => states.lives.after(id, row)),
+    statuses: nodes.map((id) => states.statuses.after(id, row)),
     timers: nodes.flatMap((id) => timers.map((timer) => states.timer(id, timer, row)?.dueAt)),
     unsynced: nodes.map((id) => states.unsynced.after(id, row) ?? 0),
     links: nodes.flatMap((a) => nodes.map((b) => states.link(a, b, row))),
@@ -81,8 +87,8 @@ function agrees(make: () => States, parameters = {}): void {
   )
 }
 
-/** A planted mistake: a kind of row is not heard. */
-class Deaf extends States {
+/** A planted bug: one kind of row is ignored. */
+class IgnoringStates extends States {
   readonly #to: string
 
   constructor(to: string) {
@@ -103,7 +109,7 @@ describe('the state of nodes and links', () => {
   it.each(['crash', 'disarm', 'sync', 'mend', 'resume'])(
     'is noticed to be wrong when %s is not heard',
     (kind) => {
-      expect(() => agrees(() => new Deaf(kind), { seed: 1, endOnFailure: true })).toThrow(
+      expect(() => agrees(() => new IgnoringStates(kind), { seed: 1, endOnFailure: true })).toThrow(
         'Property failed',
       )
     },

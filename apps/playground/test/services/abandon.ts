@@ -1,6 +1,6 @@
 import { makeLiveDirectory } from '../../src/session/live-directory.ts'
 
-/** Makes the directory of a live cluster, tells its path, and waits to be killed. */
+/** Makes the directory of a live cluster, reports its path, and waits to be killed. */
 const { path } = await makeLiveDirectory()
 process.on('disconnect', () => process.exit())
 process.send?.(path)

@@ -1,4 +1,4 @@
-/** Raft with a planted mistake: its stage throws when a node is paused. */
+/** Raft with a planted bug: its stage throws when a node is paused. */
 import { raftLab } from '@lockstep/raft/lab'
 import type { Lab } from '@lockstep/sim'
 

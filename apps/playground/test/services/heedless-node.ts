@@ -1,4 +1,4 @@
-/** A node of Raft with a planted mistake: it never gives up a silent link. */
+/** A Raft node with a planted bug: it never closes a silent link. */
 import { type LiveNodeOptions, runNode } from '@lockstep/cluster'
 import { raftLab } from '@lockstep/raft/lab'
 

@@ -91,7 +91,7 @@ describe('a live session', { timeout }, () => {
     for (const [row, { kind, at, cause, node, peer }] of page.rows.entries()) {
       expect(at).toBeGreaterThanOrEqual(page.rows[row - 1]?.at ?? 0)
       if (kind !== 'deliver') continue
-      // Nobody heard of the last moment of a killed process.
+      // A killed process cannot report its last events.
       if (cause < 0 && (peer === crash?.node || isGateway(peer))) continue
       expect(page.rows[cause]).toMatchObject({ kind: 'send', node: peer, peer: node })
     }

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import { Page } from '../session/page.ts'
 
-/** All participants of the lab's own scenario, as the page hears of them. */
+/** All participants of the lab's own scenario, as reported to the page. */
 async function opened(lab: Lab): Promise<{ readonly page: Page; readonly ids: readonly string[] }> {
   const page = new Page()
   // Each fault runs the scenario again, so it has little work.

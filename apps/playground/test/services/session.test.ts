@@ -135,7 +135,7 @@ describe('an edited run', () => {
 /** A request takes some tens of turns of the event loop. */
 const turnsMax = 5_000
 
-/** Whether every one of several quick requests gets an answer. */
+/** Whether every one of several quick requests gets a response. */
 async function isAnswered(
   lens?: (message: FromSession) => FromSession,
 ): Promise<string | undefined> {

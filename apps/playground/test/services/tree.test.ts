@@ -50,7 +50,7 @@ test('sessions, watches and answered writes outlive kill -9 of the leader and of
     const writing = Promise.all([...clients, ...clients, ...clients].map(write))
     const progress = (goal = acknowledged.length + 150) =>
       vi.waitUntil(() => acknowledged.length >= goal, patience)
-    /** A new session at one server sees every write that was answered before. */
+    /** A new session at one server sees every write that was acknowledged before. */
     const hasAll = async (node: NodeId): Promise<void> => {
       const promised = [...acknowledged]
       const reader = new TreeClient(port, { ...options, nodes: [node] })

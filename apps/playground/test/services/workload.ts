@@ -12,7 +12,7 @@ type AnyLab = (typeof labs)[number]
 /** The lab of most of these tests. */
 export const [lab] = labs as [AnyLab]
 
-/** Clients wait long, because an election on a busy machine takes its time. */
+/** A long client timeout, because elections are slow on a busy machine. */
 const timeoutMs = 30_000
 
 /** Three processes, their clients, and the history of all of them. */
@@ -127,7 +127,7 @@ export class LiveTest {
 
 export const keys: readonly string[] = ['a', 'b', 'c']
 
-/** The work of one client. Every value is unique, so that a judge knows who wrote it. */
+/** The work of one client. Every value is unique, so that a checker knows who wrote it. */
 export function work(client: string, operations: number): readonly KvOp[] {
   let last: string | null = null
   return Array.from({ length: operations }, (_, index): KvOp => {

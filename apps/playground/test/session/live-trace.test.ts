@@ -19,7 +19,7 @@ const message: fc.Arbitrary<Message> = fc.record({
 })
 const scene = fc.record({
   messages: fc.array(message, { maxLength: 40 }),
-  /** How wrong the clock of each node is. */
+  /** Each node's clock offset. */
   off: fc.tuple(fc.nat({ max: 2_000 }), fc.nat({ max: 2_000 }), fc.nat({ max: 2_000 })),
   cut: fc.nat({ max: 14_000 }),
 })

@@ -13,7 +13,7 @@ describe('an operation that a person types', () => {
     const at = scenario.healMs / 2
     const hand = console.examples.map((line) => [at, console.parse(line, ['n1'])] as const)
     const { history } = await run(lab, { ...scenario, hand: [...(scenario.hand ?? []), ...hand] })
-    // After an unknown outcome, the person goes on as `you.2`.
+    // After an unknown outcome, the user continues as `you.2`.
     const begun = history.flatMap((event) =>
       event.type === 'invoke' && event.client.split('.')[0] === personId ? [event.op] : [],
     )

@@ -4,20 +4,20 @@ import { libraryOf } from '../../src/session/library.ts'
 import type { FromSession, ToSession } from '../../src/session/protocol.ts'
 import { type GoLive, Session } from '../../src/session/session.ts'
 
-export type Answer<Type extends FromSession['type']> = Extract<FromSession, { type: Type }>
+export type SessionMessage<Type extends FromSession['type']> = Extract<FromSession, { type: Type }>
 
 /** A row as the page holds it. */
 export type HeldRow = Omit<TraceEvent, 'data' | 'row'>
 
 type Without<T> = T extends unknown ? Omit<T, 'request'> : never
 
-/** A page without a screen. It holds the rows that a session sends, and makes requests. */
+/** A headless page, which sends requests and stores the session's rows. */
 export class Page {
   readonly rows: HeldRow[] = []
   readonly messages: FromSession[] = []
-  opened: Answer<'opened'> | undefined
-  judged: Answer<'judged'> | undefined
-  /** Rows that arrived out of their place. */
+  opened: SessionMessage<'opened'> | undefined
+  judged: SessionMessage<'judged'> | undefined
+  /** Rows that arrived out of order. */
   misplaced = 0
   readonly #session: Session
   readonly #waiting = new Set<() => void>()
@@ -45,8 +45,8 @@ export class Page {
   /** The next message that a test waits for. */
   async next<Type extends FromSession['type']>(
     type: Type,
-    isWanted: (message: Answer<Type>) => boolean = () => true,
-  ): Promise<Answer<Type>> {
+    isWanted: (message: SessionMessage<Type>) => boolean = () => true,
+  ): Promise<SessionMessage<Type>> {
     let seen = this.messages.length
     for (;;) {
       for (; seen < this.messages.length; seen++) {
@@ -57,7 +57,7 @@ export class Page {
     }
   }
 
-  /** The first answer to a request, by its number. */
+  /** The first response to a request, by its number. */
   async answer(request: number): Promise<FromSession> {
     const isAnswer = (m: FromSession): boolean => 'request' in m && m.request === request
     for (;;) {
@@ -68,7 +68,7 @@ export class Page {
   }
 
   /** Sends a request, and waits until the run is complete again or the request is refused. */
-  async run(request: Without<ToSession>): Promise<Answer<'judged'> | Answer<'refused'>> {
+  async run(request: Without<ToSession>): Promise<SessionMessage<'judged'> | SessionMessage<'refused'>> {
     const judged = this.next('judged')
     const refused = this.next('refused')
     this.ask(request)
@@ -111,6 +111,6 @@ export class Page {
 function isOf<Type extends FromSession['type']>(
   message: FromSession | undefined,
   type: Type,
-): message is Answer<Type> {
+): message is SessionMessage<Type> {
   return message?.type === type
 }

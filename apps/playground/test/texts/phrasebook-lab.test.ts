@@ -3,10 +3,16 @@ import { defineLab, type Phrases, writeOut } from '@lockstep/sim'
 import { afterEach, expect, test } from 'vitest'
 import { labs, ways } from '../../src/areas.ts'
 import { Run } from '../../src/page/run/run.ts'
-import { sayIn, sayLabel, saySummary } from '../../src/page/speech.ts'
-import { loadPhrases, say, sayWording, setAreaWords, speak } from '../../src/page/texts.ts'
+import { translateFact, translateLabel, translateSummary } from '../../src/page/translate-run.ts'
+import {
+  loadPhrases,
+  translate,
+  translateMessage,
+  setAreaWords,
+  switchLanguage,
+} from '../../src/page/texts.ts'
 import { libraryOf, wordsOf } from '../../src/session/library.ts'
-import { speechOf } from '../../src/session/speech.ts'
+import { vocabularyOf } from '../../src/session/vocabulary.ts'
 
 /** Shows a user's lab in Chinese, beside our labs. */
 async function show(phrases?: Phrases): Promise<Run> {
@@ -21,9 +27,9 @@ async function show(phrases?: Phrases): Promise<Run> {
   setAreaWords(
     await wordsOf(libraryOf({ labs: [...labs, lab], tracedAreas: [] }, ways), 'zh', 'mine'),
   )
-  await Promise.all([speak('zh'), loadPhrases()])
+  await Promise.all([switchLanguage('zh'), loadPhrases()])
   const { scenario } = lab
-  const speech = speechOf(lab, writeOut(lab, scenario), [])
+  const speech = vocabularyOf(lab, writeOut(lab, scenario), [])
   return new Run({
     type: 'opened',
     request: 1,
@@ -46,7 +52,7 @@ const verdictOn = (value: number, model = register(0)) =>
 
 afterEach(() => {
   setAreaWords({})
-  return speak('en')
+  return switchLanguage('en')
 })
 
 test("a lab's phrasebook translates its texts, and wins over our translations", async () => {
@@ -57,23 +63,27 @@ test("a lab's phrasebook translates its texts, and wins over our translations", 
     ['Linearizable: {#n} operation', '{n} 次都对'],
   ]
   const run = await show(phrases)
-  expect(saySummary(run, { shape: 'circle', role: 'leader', epoch: 2, note: 'term 2' })).toEqual({
+  expect(
+    translateSummary(run, { shape: 'circle', role: 'leader', epoch: 2, note: 'term 2' }),
+  ).toEqual({
     role: '主节点',
     note: '第 2 届',
   })
-  expect(say('leader', 'shape.circle')).toBe('主节点')
-  expect(sayLabel(run, 'take 3', undefined)).toBe('取 3 张')
-  expect(sayIn(run, verdictOn(0))).toBe('1 次都对')
-  expect(sayWording({ text: 'take 3' })).toBe('取 3 张')
+  expect(translate('leader', 'shape.circle')).toBe('主节点')
+  expect(translateLabel(run, 'take 3', undefined)).toBe('取 3 张')
+  expect(translateFact(run, verdictOn(0))).toBe('1 次都对')
+  expect(translateMessage({ text: 'take 3' })).toBe('取 3 张')
 })
 
 test.each([{ phrases: [] }, { phrases: undefined }])(
   "the checkers' verdicts are Chinese with the phrases $phrases",
   async ({ phrases }) => {
     const run = await show(phrases)
-    expect(sayIn(run, verdictOn(7))).toBe('不满足线性一致：read（c1）返回 7，其他操作都无法解释它')
-    expect(sayIn(run, { ...verdictOn(7), text: 'Mine' })).toBe('Mine')
+    expect(translateFact(run, verdictOn(7))).toBe(
+      '不满足线性一致：read（c1）返回 7，其他操作都无法解释它',
+    )
+    expect(translateFact(run, { ...verdictOn(7), text: 'Mine' })).toBe('Mine')
     const model = { ...register(0), describe: () => 'peek by c1 returned 7' }
-    expect(sayIn(run, verdictOn(7, model))).toContain('peek（c1）返回 7')
+    expect(translateFact(run, verdictOn(7, model))).toContain('peek（c1）返回 7')
   },
 )

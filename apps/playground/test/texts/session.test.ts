@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Fault } from '@lockstep/process'
 import { describe, expect, test } from 'vitest'
 import { labNamed } from '../../src/areas.ts'
-import { faultFact, wordingOf } from '../../src/session/wording.ts'
+import { faultFact, localizedMessage } from '../../src/session/localized-message.ts'
 import { sessionZh } from '../../src/session/zh.ts'
 import { tracedZh } from '../../src/traced/zh.ts'
 import { verdictOf } from '../../src/traced/verdict.ts'
@@ -17,7 +17,7 @@ function refusalsIn(folder: string): readonly string[] {
   return globSync(`${folder}/**/*.ts`, { cwd: packages })
     .map((file) => readFileSync(join(packages, file), 'utf8'))
     .flatMap((source) => [...source.matchAll(code)])
-    .map(([, say = '']) => say)
+    .map(([, translate = '']) => translate)
 }
 
 describe('in Chinese', () => {
@@ -26,7 +26,7 @@ describe('in Chinese', () => {
     (folder) => {
       const refusals = refusalsIn(folder)
       expect(refusals.length).toBeGreaterThan(8)
-      expect(refusals.filter((say) => !(say in sessionZh))).toEqual([])
+      expect(refusals.filter((translate) => !(translate in sessionZh))).toEqual([])
     },
   )
 
@@ -52,7 +52,7 @@ describe('in Chinese', () => {
 
       { do: 'silence', node },
     ]
-    const said = faults.map((fault) => wordingOf('', faultFact(fault)).zh)
+    const said = faults.map((fault) => localizedMessage('', faultFact(fault)).zh)
     for (const text of said) expect(text).toMatch(/^[^{]+。$/)
     expect(said[11]).toBe('已断开 n1、n2 与 n3 之间的网络。')
   })

@@ -1,17 +1,17 @@
 import { parser } from '@lezer/javascript'
 import { messageOf } from '@lockstep/process/async'
 import { transform } from 'sucrase'
-import { Mistake } from './mistake.ts'
+import { SubmissionError } from './submission-error.ts'
 
 type SyntaxNode = ReturnType<typeof parser.parse>['topNode']
 
 /**
- * The calls that compiled code makes: `looped(line)` in each round of a loop, `called(line)` at the start of each
- * function, and `returned(line, value)` at each return.
+ * The probes injected into compiled code: `looped(line)` in each loop iteration, `called(line)` on function
+ * entry, and `returned(line, value)` at each return.
  */
 export const probes = { looped: '$looped', called: '$called', returned: '$returned' } as const
 
-/** What stands before and after a node of each role. */
+/** The code inserted before and after a syntax node, by its role. */
 const wrappers = {
   loop: (line: number) => [`{${probes.looped}(${line});`, '}'],
   brace: (line: number) => ['', `${probes.called}(${line});`],
@@ -24,7 +24,7 @@ const wrappers = {
 
 /**
  * Turns a TypeScript module into the body of a function that fills `exports`, with probes. Lines keep their
- * numbers. Throws a `Mistake` for a syntax error.
+ * numbers. Throws a `SubmissionError` for a syntax error.
  */
 export function compile(source: string): string {
   return withProbes(withoutTypes(source))
@@ -37,7 +37,10 @@ function withoutTypes(source: string): string {
   } catch (error) {
     const [, message = messageOf(error), line] =
       /^(.*) \((\d+):\d+\)$/s.exec(messageOf(error)) ?? []
-    throw new Mistake({ say: 'syntax', message }, line === undefined ? undefined : Number(line))
+    throw new SubmissionError(
+      { say: 'syntax', message },
+      line === undefined ? undefined : Number(line),
+    )
   }
 }
 
@@ -95,7 +98,7 @@ function roleOf(node: SyntaxNode): keyof typeof wrappers | undefined {
   }
 }
 
-/** The next node on one side that is no comment. */
+/** The nearest sibling on one side, skipping comments. */
 function neighbour(node: SyntaxNode, side: 'prevSibling' | 'nextSibling'): SyntaxNode | undefined {
   let next = node[side]
   while (next?.type.isSkipped === true) next = next[side]

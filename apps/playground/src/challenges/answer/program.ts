@@ -4,22 +4,22 @@ import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
 import { clipped } from '../../clipped.ts'
 import { type Bilingual, codeLengthMax } from '../card.ts'
 import { compile, probes } from './compile.ts'
-import { Mistake } from './mistake.ts'
+import { SubmissionError } from './submission-error.ts'
 import { scopeOf } from './scope.ts'
-import { shown } from './shown.ts'
-import { javaCallIn, lateHandlerIn, syntaxSlipIn } from './slips.ts'
-import { Work } from './work.ts'
+import { formatValue } from './format-value.ts'
+import { javaCallHintFor, lateHandlerHintFor, syntaxHintFor } from './hints.ts'
+import { WorkMeter } from './work-meter.ts'
 
 const outputLinesMax = 200
 const fileName = 'answer.ts'
 
-/** Something to say about a line of the answer. */
+/** A diagnostic about a line of the submission. */
 export interface Note {
   readonly fact: Fact
   readonly line?: number
 }
 
-/** One call of the answer, and what it returned. */
+/** One call into the submission, with its result. */
 export interface Call extends Note {
   /** The goal that this result misses. */
   readonly goal?: string
@@ -29,7 +29,7 @@ export interface Call extends Note {
   readonly client?: NodeId
 }
 
-/** Hears what an answer does in the run that is shown. */
+/** Receives the submission's calls and log output during the displayed run. */
 export interface Observer {
   called(call: Call): void
   readonly output: string[]
@@ -37,11 +37,11 @@ export interface Observer {
 
 type Factory = (...scope: readonly unknown[]) => () => void
 
-/** A reader's code, compiled. It runs with the rights of its thread: whoever runs foreign code must contain it. */
+/** A compiled submission. It runs with its thread's privileges, so callers must sandbox untrusted code. */
 export class Program {
   /** Whether a systematic search can read the state of its nodes. */
   readonly isSearchable: boolean = true
-  /** The first mistake of the code. It stays, also if the code or a library catches the error. */
+  /** The submission's first error. It is kept even if the code or a library catches it. */
   mistake: Note | undefined
   /** The line of the `return` that ran last. */
   returnLine: number | undefined
@@ -53,7 +53,7 @@ export class Program {
     (mistake) => this.#fail(mistake),
     (...values) => this.log(values),
   )
-  readonly #work = new Work(
+  readonly #meter = new WorkMeter(
     (mistake) => this.#fail(mistake),
     () => this.onWork?.(),
   )
@@ -63,11 +63,11 @@ export class Program {
     this.#source = source
   }
 
-  /** Runs the module anew, so that no variable of it survives, and returns one of its exports. */
+  /** Re-evaluates the module, so that no module state survives, and returns one export. */
   load(name: string): unknown {
     const exports: Record<string, unknown> = {}
-    const looped = (line: number): void => this.#work.looped(line)
-    const called = (line: number): void => this.#work.called(line)
+    const looped = (line: number): void => this.#meter.looped(line)
+    const called = (line: number): void => this.#meter.called(line)
     const returned = (line: number, value: unknown): unknown => {
       this.returnLine = line
       return value
@@ -78,24 +78,24 @@ export class Program {
     return exports[name]
   }
 
-  /** A new step begins, with a new allowance of rounds and calls. */
+  /** Resets the per-step budget of iterations and calls. */
   stepped(): void {
-    this.#work.stepped()
+    this.#meter.stepped()
   }
 
   /** Like `load`, for an export that must be a function. */
   loadFunction(name: string): (...args: readonly unknown[]) => unknown {
     const found = this.load(name)
     if (typeof found === 'function') return found as (...args: readonly unknown[]) => unknown
-    throw new Mistake({ say: 'not-exported', name }, this.lineWith(name))
+    throw new SubmissionError({ say: 'not-exported', name }, this.lineWith(name))
   }
 
-  /** Starts a node of a protocol. The view has what its disk kept. */
+  /** Starts a protocol node. The view holds its durable state. */
   startNode(self: AsyncNode, _view: AsyncNodeView): unknown {
     return this.loadFunction('node')(self)
   }
 
-  /** The first line of code that has a word. */
+  /** The first line that contains a word outside a line comment. */
   lineWith(word: string): number | undefined {
     const at = this.#source
       .split('\n')
@@ -103,27 +103,27 @@ export class Program {
     return at < 0 ? undefined : at + 1
   }
 
-  /** Keeps an error as the mistake of the code, unless there is one already. */
+  /** Records an error, unless one is already recorded. */
   report(error: unknown): void {
     if (this.mistake !== undefined) return
     const known =
-      error instanceof Mistake
+      error instanceof SubmissionError
         ? error
-        : (javaCallIn(this.#source, lineOf(error) ?? 0, messageOf(error)) ??
-          lateHandlerIn(this.#source, messageOf(error)))
+        : (javaCallHintFor(this.#source, lineOf(error) ?? 0, messageOf(error)) ??
+          lateHandlerHintFor(this.#source, messageOf(error)))
     const line = known?.line ?? lineOf(error)
     const fact = known?.fact ?? { say: 'threw', message: clipped(messageOf(error), 500) }
     this.mistake = { fact, ...(line !== undefined && { line }) }
   }
 
-  /** Takes the rejection of a promise that nobody awaited. A wrong rule can also cause some in library code. */
+  /** Records an unhandled rejection from the submission. A wrong rule can also cause some in library code. */
   rejected(error: unknown): void {
     if (lineOf(error) !== undefined) this.report(error)
   }
 
   #compile(): Factory {
     if (this.#source.length > codeLengthMax) {
-      throw new Mistake({ say: 'too-long', max: codeLengthMax })
+      throw new SubmissionError({ say: 'too-long', max: codeLengthMax })
     }
     const names = ['exports', ...Object.values(probes), ...Object.keys(this.#scope)]
     try {
@@ -133,12 +133,12 @@ export class Program {
         `(${names.join()})=>function(){${body}\n}\n//# sourceURL=${fileName}`,
       ) as Factory
     } catch (error) {
-      const unknown = new Mistake({ say: 'syntax', message: messageOf(error) })
-      throw syntaxSlipIn(this.#source) ?? (error instanceof Mistake ? error : unknown)
+      const unknown = new SubmissionError({ say: 'syntax', message: messageOf(error) })
+      throw syntaxHintFor(this.#source) ?? (error instanceof SubmissionError ? error : unknown)
     }
   }
 
-  #fail(mistake: Mistake): never {
+  #fail(mistake: SubmissionError): never {
     this.report(mistake)
     throw mistake
   }
@@ -146,7 +146,7 @@ export class Program {
   protected log(values: readonly unknown[]): void {
     const output = this.observer?.output
     if (output === undefined || output.length >= outputLinesMax) return
-    const words = values.map((value) => (typeof value === 'string' ? value : shown(value)))
+    const words = values.map((value) => (typeof value === 'string' ? value : formatValue(value)))
     output.push(clipped(words.join(' '), 300))
   }
 }

@@ -1,7 +1,7 @@
 import * as check from '@lockstep/check'
 import * as process from '@lockstep/process'
 import * as sim from '@lockstep/sim'
-import { Mistake } from './mistake.ts'
+import { SubmissionError } from './submission-error.ts'
 
 const modules: ReadonlyMap<string, object> = new Map<string, object>([
   ['@lockstep/check', check],
@@ -10,21 +10,21 @@ const modules: ReadonlyMap<string, object> = new Map<string, object>([
 ])
 
 /**
- * The names that an answer sees in place of the global ones. Real clocks, timers and random numbers would make
- * two runs of one seed differ, so they fail with a hint. This helps an honest reader, and contains nobody.
+ * Replacements for the globals that a submission sees. Real clocks, timers and random numbers would break
+ * determinism, so they throw with a hint. This is a convenience, not a security boundary.
  */
 export function scopeOf(
-  fail: (mistake: Mistake) => never,
+  fail: (mistake: SubmissionError) => never,
   log: (...values: readonly unknown[]) => void,
 ): Readonly<Record<string, unknown>> {
   const refused = (name: string): (() => never) =>
     function refuse() {
-      return fail(new Mistake({ say: 'impure', name }))
+      return fail(new SubmissionError({ say: 'impure', name }))
     }
   return {
     require: (name: string) => {
       const known = [...modules.keys()]
-      return modules.get(name) ?? fail(new Mistake({ say: 'unknown-module', name, known }))
+      return modules.get(name) ?? fail(new SubmissionError({ say: 'unknown-module', name, known }))
     },
     console: { log, info: log, warn: log, error: log, debug: log },
     Math: Object.create(Math, { random: { value: refused('Math.random') } }) as unknown,

@@ -1,4 +1,4 @@
-/** The scenarios of protocol challenges. They name only links and times, so they fit every answer's messages. */
+/** Scenario builders for challenges. Faults name only links and times, so they apply to any submission's messages. */
 import type { NodeId, TimedFault } from '@lockstep/process'
 import {
   answersDespiteFaults,
@@ -20,12 +20,12 @@ export interface Scenarios {
     more?: Partial<Scenario>,
   ) => Scenario
   /**
-   * As `steady`, but a sync takes almost no time. So the n-th message of an exchange leaves at the same time in
-   * every answer, however often that answer syncs, and a fault can aim at it.
+   * Like `steady`, with near-instant syncs. The n-th message of an exchange then leaves at the same time
+   * however often a submission syncs, so a fault can target it.
    */
-  readonly brisk: Scenarios['steady']
+  readonly fastSync: Scenarios['steady']
   /** Messages are lost, duplicated and reordered, and faults of these kinds come at random. */
-  readonly stormy: (kinds: FaultProfile['kinds'], more?: Partial<Scenario>) => Scenario
+  readonly chaotic: (kinds: FaultProfile['kinds'], more?: Partial<Scenario>) => Scenario
 }
 
 export function scenariosOf(
@@ -45,8 +45,8 @@ export function scenariosOf(
     })
   return {
     steady: even(10),
-    brisk: even(1),
-    stormy: (kinds, more = {}) => ({
+    fastSync: even(1),
+    chaotic: (kinds, more = {}) => ({
       ...common,
       net: { delaySpreadMs: 30, tailShare: 0.05, tailMs: 400, loss: 0.1, duplicate: 0.15 },
       disk: { syncMinMs: 5, syncSpreadMs: 40, loseAll: 0.8 },
@@ -69,7 +69,7 @@ export const crash = (node: NodeId, at: number, forMs = 50): TimedFault => ({
 export const cut = (from: NodeId, to: readonly NodeId[], at: number, until: number): TimedFault[] =>
   to.map((other) => ({ do: 'cut', from, to: other, at, for: until - at }))
 
-/** Loses what one participant sends to others in this time. Unlike a cut, this spares what is in flight. */
+/** Drops the messages sent during an interval. Unlike a cut, it spares those already in flight. */
 export const lose = (
   from: NodeId,
   to: readonly NodeId[],
@@ -78,7 +78,7 @@ export const lose = (
 ): TimedFault[] =>
   to.map((other) => ({ do: 'lose', from, to: other, share: 1, at, for: until - at }))
 
-/** Delays what one participant sends to another in this time. */
+/** Delays the messages sent on one link during an interval. */
 export const delay = (
   from: NodeId,
   to: NodeId,
@@ -94,11 +94,11 @@ export const delay = (
   for: until - at,
 })
 
-/** No sync of these nodes ends in this time. */
+/** Blocks these nodes' disk syncs during an interval. */
 export const stall = (nodes: readonly NodeId[], at: number, until: number): TimedFault[] =>
   nodes.map((node) => ({ do: 'stall', node, by: until - at, at, for: until - at }))
 
-/** No sync of these nodes ends from `at` on, and at `until` they crash. */
+/** Blocks these nodes' disk syncs from `at`, and crashes the nodes at `until`. */
 export const powerLoss = (nodes: readonly NodeId[], at: number, until: number): TimedFault[] =>
   nodes.flatMap((node) => [...stall([node], at, until), crash(node, until)])
 
@@ -110,18 +110,18 @@ export const tornAt = (node: NodeId): readonly Partial<Scenario>[] =>
   }))
 
 /** Separates groups of servers, such as 'n1 n2' and 'n3'. Clients reach them all. */
-export const apart = (groups: readonly string[], at: number, until: number): TimedFault => ({
+export const partition = (groups: readonly string[], at: number, until: number): TimedFault => ({
   do: 'partition',
   groups: groups.map((group) => group.split(' ')),
   at,
   for: until - at,
 })
 
-/** When the faults of a patient scenario end: later than any answer that gives up would wait. */
+/** When a long outage ends: later than any plausible timeout in a submission. */
 export const longMs = 12_000
 
 /** The same scenario with a late heal, and with clients that wait for it. */
-export const patient = (scenario: Scenario): Scenario => ({
+export const withLateHeal = (scenario: Scenario): Scenario => ({
   ...scenario,
   healMs: longMs,
   work: { ...scenario.work, timeoutMs: Math.max(scenario.work.timeoutMs, longMs - 1_000) },
@@ -141,6 +141,6 @@ export const read = (node: NodeId) => ({ type: 'Read', node })
 
 export const readsAt = (nodes: number): readonly NodeOperation[] => nodeIds(nodes).map(read)
 
-/** Only the first attempt goes out: to repeat the operation could apply it twice. */
-export const once = ({ node }: NodeOperation, attempt: number): NodeId | undefined =>
+/** Disables retries, which could apply the operation twice. */
+export const withoutRetry = ({ node }: NodeOperation, attempt: number): NodeId | undefined =>
   attempt === 0 ? node : undefined

@@ -1,24 +1,24 @@
 import type { Fact, Verdict } from '@lockstep/process'
 import { type ExecutionOptions, execute, type Lab, type Run, type Scenario } from '@lockstep/sim'
 import { clipped } from '../../clipped.ts'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import type { Call, Program } from '../answer/program.ts'
 import type { Goal } from '../card.ts'
 import type { Report } from './report.ts'
 
-/** A right answer needs a few thousand steps. A run that reaches these limits does not come to rest. */
+/** A correct submission needs a few thousand steps. A run that hits these limits never quiesces. */
 export const limits = { stepsMax: 40_000, rowsMax: 200_000 } as const satisfies ExecutionOptions
 
-/** Nodes that are stuck only repeat their messages. Those that outbid each other also keep writing. */
+/** Stuck nodes only resend messages, whereas duelling proposers also keep writing. */
 const livelockWritesMin = 100
 
 /** A call with its step in a run. */
-type Placed = Call & { readonly step: number }
+type CallAtStep = Call & { readonly step: number }
 
-/** A run, with all that the answer did in it. */
-export interface Examined {
+/** A run, with the submission's calls and log output. */
+export interface ObservedRun {
   readonly run: Run
-  readonly calls: readonly Placed[]
+  readonly calls: readonly CallAtStep[]
   readonly output: readonly string[]
 }
 
@@ -27,8 +27,8 @@ export async function examine(
   lab: Lab,
   scenario: Scenario,
   stepsMax: number,
-): Promise<Examined> {
-  const calls: Placed[] = []
+): Promise<ObservedRun> {
+  const calls: CallAtStep[] = []
   const output: string[] = []
   const execution = execute(lab, scenario, { ...limits, stepsMax, onStep: () => program.stepped() })
   program.observer = { output, called: (call) => calls.push({ ...call, step: execution.steps }) }
@@ -40,17 +40,17 @@ export async function examine(
   return { run: execution.finish(), calls, output }
 }
 
-/** Whether a run counts against an answer. Throws a `Mistake` if a checker gave up: that is no pass either. */
+/** Whether a verdict fails the submission. Throws a `SubmissionError` if a checker gave up, which is not a pass either. */
 export function isFailure(verdict: Verdict): verdict is Verdict & { readonly by: string } {
   if (verdict.is === 'unknown' && verdict.by !== 'liveness') {
-    throw new Mistake({ say: 'undecided', text: clipped(verdict.text, 500) })
+    throw new SubmissionError({ say: 'undecided', text: clipped(verdict.text, 500) })
   }
   return verdict.is !== 'holds'
 }
 
 export type Diagnosis = Pick<Report, 'result' | 'goal' | 'note' | 'why'>
 
-/** What a call that misses a goal says about the answer. */
+/** Turns a call that misses a goal into a diagnosis. */
 export function diagnosisOfCall(goals: readonly Goal[], call: Call): Diagnosis {
   const { goal, why, client: _client, ...note } = call
   const isSafety = goals.find(({ id }) => id === goal)?.is === 'safety'
@@ -63,7 +63,10 @@ export function diagnosisOfCall(goals: readonly Goal[], call: Call): Diagnosis {
 }
 
 /** Which goal a run misses, and which call is to blame. `undefined` if the run holds and no call is wrong. */
-export function diagnose(goals: readonly Goal[], { run, calls }: Examined): Diagnosis | undefined {
+export function diagnose(
+  goals: readonly Goal[],
+  { run, calls }: ObservedRun,
+): Diagnosis | undefined {
   const { verdict } = run
   const until = (verdict.is === 'violated' ? verdict.step : undefined) ?? run.steps
   const wrong = calls.filter(({ goal, step }) => goal !== undefined && step <= until)
@@ -101,10 +104,10 @@ export function stallOf({ trace, scenario, steps, verdict }: Run): Fact | undefi
 }
 
 /** The reply that completed the contradiction which the checker found. */
-function lastReply({ verdict, trace }: Run, calls: readonly Placed[]): Placed | undefined {
+function lastReply({ verdict, trace }: Run, calls: readonly CallAtStep[]): CallAtStep | undefined {
   if (verdict.is !== 'violated') return undefined
   const { operations: culprits = [], step: seenAt } = verdict
-  // The judge of a search names the step of the reply.
+  // A systematic search reports the step of the reply.
   if (seenAt !== undefined)
     return calls.findLast(({ client, step }) => client !== undefined && step <= seenAt)
   for (let row = trace.length - 1; row >= 0; row--) {

@@ -6,7 +6,7 @@ import type { Report } from './report.ts'
 import type { Input } from '../stepped/protocol.ts'
 import { Relay } from '../stepped/relay.ts'
 
-/** A program to grade. It speaks the stepped protocol, and the challenge is one of a protocol. */
+/** A request to grade an external program on a protocol challenge. The program must speak the stepped protocol. */
 export interface ProgramRequest extends Omit<GradingRequest, 'code'> {
   /** The program and its arguments. */
   readonly command: Command
@@ -15,8 +15,8 @@ export interface ProgramRequest extends Omit<GradingRequest, 'code'> {
 }
 
 /**
- * Grades a program in any language, without the systematic search. One process runs all nodes and all runs, with
- * the rights of this one, and does not outlive the returned promise.
+ * Grades a program in any language, without the systematic search. One process runs all nodes and all runs,
+ * with this process's privileges, and does not outlive the returned promise.
  *
  * @throws `ProgramError` if the program cannot be started.
  */

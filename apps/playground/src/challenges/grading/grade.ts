@@ -1,20 +1,20 @@
 import type { Scenario } from '@lockstep/sim'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
 import type { Challenge, Runs, Trial } from '../challenge.ts'
 import { type Diagnosis, diagnose, diagnosisOfCall, isFailure, limits } from './examine.ts'
 import type { Progress, Report } from './report.ts'
 import { type Outcome, Runner } from './runner.ts'
 
-/** How many fixed seeds may turn a wrong input into a run that can be watched. */
+/** The number of fixed seeds tried to find a run that illustrates a wrong result. */
 const illustratingSeeds = 12
-/** Once an answer has stalled, further runs only look for a violation of safety, which shows early. */
+/** After a stall, further runs only look for safety violations, which show early. */
 const stepsAfterStallMax = 4_000
 
 /**
- * Grades an answer: the table of inputs, the stored scenarios, a bounded search, and then the seeds from `firstSeed`
- * on. Only the last stage depends on the seed. An unsafe answer is reported as that, also if it first failed for
- * being too careful. `onProgress` is called after every run, and now and then during a long one.
+ * Grades a submission: the table of inputs, the stored scenarios, a bounded search, and then the seeds from
+ * `firstSeed` on. Only the last stage depends on the seed. A safety violation takes precedence over an
+ * earlier failure of progress. `onProgress` is called after every run, and periodically during a long one.
  */
 export async function grade(
   challenge: Challenge,
@@ -36,8 +36,8 @@ export async function grade(
   return { result: 'error', tried: grading.tried, note: mistake, output, ...shown }
 }
 
-/** The scenario whose turn it is under a seed. */
-function under(seed: number, seeded: readonly Scenario[]): Scenario | undefined {
+/** Picks the scenario for a seed, round-robin. */
+function scenarioFor(seed: number, seeded: readonly Scenario[]): Scenario | undefined {
   const chosen = seeded[seed % seeded.length]
   return chosen && { ...chosen, seed }
 }
@@ -60,27 +60,27 @@ class Grading {
     this.#challenge = challenge
     this.#program = program
     this.#onProgress = onProgress
-    this.#runner = new Runner(challenge, program, (progress) => this.#tell(progress))
+    this.#runner = new Runner(challenge, program, (progress) => this.#reportProgress(progress))
     program.onWork = () => onProgress(this.#progress)
   }
 
   async outcome(): Promise<Outcome> {
     const runs = this.#challenge.runsOf(this.#program)
-    const input = this.#table()
+    const input = this.#checkInputs()
     if (this.#program.mistake !== undefined) return { result: 'error', output: [] }
-    if (input !== undefined) return this.#illustrated(runs, input)
-    const stored = await this.#stored(runs)
-    if (stored?.isFinal === true) return this.#runner.lesson(stored.trial)
-    const searched = await this.#searched(runs)
+    if (input !== undefined) return this.#illustrate(runs, input)
+    const stored = await this.#runTrials(runs)
+    if (stored?.isFinal === true) return this.#runner.explainFailure(stored.trial)
+    const searched = await this.#runSearch(runs)
     if (searched !== undefined) return searched
-    if (stored !== undefined) return this.#runner.lesson(stored.trial)
-    return (await this.#seeded(runs)) ?? this.#passed(runs)
+    if (stored !== undefined) return this.#runner.explainFailure(stored.trial)
+    return (await this.#runSeeds(runs)) ?? this.#passed(runs)
   }
 
-  #table(): Diagnosis | undefined {
+  #checkInputs(): Diagnosis | undefined {
     const calls = this.#challenge.callsOf(this.#program)
     this.tried.inputs = calls.length
-    this.#tell({ stage: 'inputs', done: calls.length, of: calls.length })
+    this.#reportProgress({ stage: 'inputs', done: calls.length, of: calls.length })
     const wrong = calls
       .filter(({ goal }) => goal !== undefined)
       .map((call) => diagnosisOfCall(this.#challenge.goals, call))
@@ -88,18 +88,18 @@ class Grading {
   }
 
   /** Shows a wrong rule in a run that it breaks, or else in one that makes a wrong call, or else by its input. */
-  async #illustrated({ trials, seeded }: Runs, input: Diagnosis): Promise<Outcome> {
+  async #illustrate({ trials, seeded }: Runs, input: Diagnosis): Promise<Outcome> {
     const drawn = Array.from(
       { length: illustratingSeeds },
-      (_, seed) => under(seed, seeded) ?? [],
+      (_, seed) => scenarioFor(seed, seeded) ?? [],
     ).flat()
     const all: readonly Trial[] = [...trials, ...drawn.map((scenario) => ({ scenario }))]
     let calling: Trial | undefined
     let stepsMax: number = limits.stepsMax
     for (const trial of all) {
       const examined = await this.#runner.examine(trial, stepsMax)
-      this.#tell({ stage: 'scenarios', done: ++this.tried.scenarios, of: all.length })
-      if (this.#program.mistake !== undefined) return this.#runner.lesson(trial)
+      this.#reportProgress({ stage: 'scenarios', done: ++this.tried.scenarios, of: all.length })
+      if (this.#program.mistake !== undefined) return this.#runner.explainFailure(trial)
       const { verdict } = examined.run
       if (verdict.is === 'unknown') stepsMax = stepsAfterStallMax
       const diagnosis = diagnose(this.#challenge.goals, examined)
@@ -107,19 +107,19 @@ class Grading {
       calling ??= trial
       if (verdict.is !== 'violated') continue
       const isStored = trials.includes(trial)
-      return this.#runner.lesson(
+      return this.#runner.explainFailure(
         isStored ? trial : { scenario: await this.#runner.shrunk(trial.scenario) },
       )
     }
-    return calling === undefined ? { ...input, output: [] } : this.#runner.lesson(calling)
+    return calling === undefined ? { ...input, output: [] } : this.#runner.explainFailure(calling)
   }
 
-  /** The first trial that shows an unsafe answer or a mistake, or else the first one that fails. */
-  async #stored({ trials }: Runs): Promise<{ trial: Trial; isFinal: boolean } | undefined> {
+  /** The first trial with a safety violation or an error, or else the first that fails. */
+  async #runTrials({ trials }: Runs): Promise<{ trial: Trial; isFinal: boolean } | undefined> {
     let failed: Trial | undefined
     for (const trial of trials) {
       const examined = await this.#runner.examine(trial, failed && stepsAfterStallMax)
-      this.#tell({ stage: 'scenarios', done: ++this.tried.scenarios, of: trials.length })
+      this.#reportProgress({ stage: 'scenarios', done: ++this.tried.scenarios, of: trials.length })
       if (this.#program.mistake !== undefined) return { trial, isFinal: true }
       const diagnosis = diagnose(this.#challenge.goals, examined)
       if (diagnosis?.result === 'unsafe') return { trial, isFinal: true }
@@ -128,23 +128,25 @@ class Grading {
     return failed && { trial: failed, isFinal: false }
   }
 
-  async #searched({ searchRounds }: Runs): Promise<Outcome | undefined> {
+  async #runSearch({ searchRounds }: Runs): Promise<Outcome | undefined> {
     if (searchRounds === undefined || !this.#program.isSearchable) return undefined
     const { states, scenario } = await this.#runner.search(searchRounds)
     this.tried.states = states
-    return scenario && { ...(await this.#runner.lesson({ scenario })), isFoundBySearch: true }
+    return (
+      scenario && { ...(await this.#runner.explainFailure({ scenario })), isFoundBySearch: true }
+    )
   }
 
-  async #seeded({ seeded, seeds }: Runs): Promise<Outcome | undefined> {
+  async #runSeeds({ seeded, seeds }: Runs): Promise<Outcome | undefined> {
     for (let at = 0; at < seeds; at++) {
       const seed = (this.tried.firstSeed + at) >>> 0
-      const scenario = under(seed, seeded)
+      const scenario = scenarioFor(seed, seeded)
       if (scenario === undefined) return undefined
       const { verdict, steps } = await this.#runner.run(scenario)
-      this.#tell({ stage: 'seeds', done: ++this.tried.seeds, of: seeds })
+      this.#reportProgress({ stage: 'seeds', done: ++this.tried.seeds, of: seeds })
       if (!isFailure(verdict) && this.#program.mistake === undefined) continue
       const small = verdict.is === 'violated' ? await this.#runner.shrunk(scenario) : scenario
-      return { ...(await this.#runner.lesson({ scenario: small })), found: { seed, steps } }
+      return { ...(await this.#runner.explainFailure({ scenario: small })), found: { seed, steps } }
     }
     return undefined
   }
@@ -152,12 +154,12 @@ class Grading {
   async #passed({ trials, seeded }: Runs): Promise<Outcome> {
     const [trial] = [...trials, ...seeded.map((scenario) => ({ scenario }))]
     const outcome = trial && (await this.#runner.passed(trial))
-    if (this.tried.inputs === 0 && !this.#runner.hasJudged)
-      throw new Mistake({ say: 'nothing-tried' })
+    if (this.tried.inputs === 0 && !this.#runner.hasChecked)
+      throw new SubmissionError({ say: 'nothing-tried' })
     return outcome ?? { result: 'passed', output: [] }
   }
 
-  #tell(progress: Progress): void {
+  #reportProgress(progress: Progress): void {
     this.#progress = progress
     this.#onProgress(progress)
   }

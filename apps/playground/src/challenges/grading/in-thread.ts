@@ -1,10 +1,10 @@
 import { Worker } from 'node:worker_threads'
 import { programAt } from '../../node/program.ts'
 import type { RelayEnd } from '../stepped/relay.ts'
-import { type Report, silentReport } from './report.ts'
+import { type Report, noResultReport } from './report.ts'
 import { Watchdog } from './watchdog.ts'
 
-/** An answer to grade. */
+/** A submission to grade. */
 export interface GradingRequest {
   /** The id of the challenge. */
   readonly id: string
@@ -14,7 +14,7 @@ export interface GradingRequest {
   readonly from?: string | undefined
 }
 
-/** What the thread gets. The answer is code, or the way to a program. */
+/** The worker's input. `answer` is source code, or a relay to an external program. */
 export interface ThreadData extends Omit<GradingRequest, 'code'> {
   readonly answer: string | RelayEnd
 }
@@ -27,14 +27,14 @@ function cpuSeconds(): number {
 }
 
 /**
- * Grades an answer in a thread, which is ended if the code hangs or fills the memory. The thread is no sandbox:
- * the code can do whatever this process can.
+ * Grades a submission in a worker thread, which is terminated if it hangs or runs out of memory. The thread
+ * is not a sandbox: the code has this process's privileges.
  */
 export async function gradeInThread({ code, ...rest }: GradingRequest): Promise<Report> {
   return inThread({ ...rest, answer: code })
 }
 
-/** If `failed` rejects, so does this, and the thread is ended. */
+/** Runs the grading worker. If `failed` rejects, terminates the worker and rejects too. */
 export async function inThread(request: ThreadData, failed?: Promise<never>): Promise<Report> {
   const { file, nodeArgs } = programAt(new URL('./thread.ts', import.meta.url))
   const worker = new Worker(file, {
@@ -48,8 +48,8 @@ export async function inThread(request: ThreadData, failed?: Promise<never>): Pr
     return await new Promise<Report>((resolve, reject) => {
       failed?.catch(reject)
       const giveUp = (why: 'silent' | 'too-slow'): void =>
-        resolve(silentReport(why, request.firstSeed))
-      // The first message says that the labs are loaded. Until then no code of the answer has run.
+        resolve(noResultReport(why, request.firstSeed))
+      // The first message signals that the labs have loaded. No submitted code runs before it.
       worker.on('message', (report: Report | undefined) => {
         if (report !== undefined) resolve(report)
         watchdog ??= new Watchdog(giveUp, cpuSeconds)

@@ -1,10 +1,10 @@
 import type { NodeId, Verdict } from '@lockstep/process'
 import { type Lab, platformTurn, type Scenario } from '@lockstep/sim'
-import type { OperationCard, Rows, Speech, SummaryChange } from '../../session/protocol.ts'
+import type { OperationCard, Rows, RunVocabulary, SummaryChange } from '../../session/protocol.ts'
 import { Simulation } from '../../session/simulation.ts'
-import type { Told } from '../../session/speech.ts'
+import type { StepDescription } from '../../session/vocabulary.ts'
 
-/** All that the page needs to play one run, so that it can do so without the code that ran. */
+/** The data that lets the page replay a run without executing its code. */
 export interface Recording {
   readonly lab: string
   readonly seed: number
@@ -12,20 +12,20 @@ export interface Recording {
   readonly epoch: string
   readonly nodes: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  readonly speech: Speech
+  readonly speech: RunVocabulary
   readonly rows: readonly Rows[]
   readonly changes: readonly SummaryChange[]
   readonly operations: readonly OperationCard[]
   readonly verdicts: readonly Verdict[]
   readonly steps: number
   /** What each step did, with its first row. */
-  readonly told: readonly (readonly [row: number, told: Told])[]
-  /** Who is drawn, and the time that lanes show, if the scenario says so. */
+  readonly told: readonly (readonly [row: number, told: StepDescription])[]
+  /** The participants and time window to draw, if the trial specifies them. */
   readonly cast?: readonly NodeId[]
   readonly windowMs?: readonly [from: number, to: number]
 }
 
-/** Runs a scenario as a session does, and keeps what the session would tell the page. */
+/** Runs a scenario as a session would, and records the messages for the page. */
 export async function record(lab: Lab, scenario: Scenario): Promise<Recording> {
   const rows: Rows[] = []
   const changes: SummaryChange[] = []

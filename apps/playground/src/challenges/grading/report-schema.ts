@@ -1,4 +1,4 @@
-/** What a sandbox or a file may give to the page. Foreign code has made it, so every field and size is checked. */
+/** Schemas for reports from the sandbox or a file. They are untrusted, so every field and size is validated. */
 import { type Fact, traceKinds } from '@lockstep/process'
 import * as v from 'valibot'
 import type { Recording } from './recording.ts'
@@ -146,7 +146,7 @@ const rows = v.pipe(
     glyphs: listOf(v.tuple([index, glyph]), chunkMax),
     sentences: listOf(v.tuple([index, text, v.optional(fact)]), chunkMax),
   }),
-  // The page follows causes backwards, and must arrive.
+  // The page follows causes backwards, so they must not form a cycle.
   v.check(({ from, cause }) => cause.every((row, at) => row < from + at)),
 )
 
@@ -219,12 +219,12 @@ const message = v.union([
   }),
 ])
 
-/** A message of a grader. `isPictureLost` says that its recording was not well-formed. */
+/** A message from the grader. `isPictureLost` means that its recording was malformed. */
 export type GraderMessage =
   | { readonly progress: Progress }
   | { readonly report: Report; readonly isPictureLost?: boolean }
 
-/** Reads the JSON text of a message. `undefined` if it is anything else. */
+/** Parses and validates a JSON message. Returns `undefined` if it is invalid. */
 export function readGraderMessage(data: unknown): GraderMessage | undefined {
   if (typeof data !== 'string' || data.length > lengthMax) return undefined
   try {
@@ -236,7 +236,7 @@ export function readGraderMessage(data: unknown): GraderMessage | undefined {
       ? { report: { ...report, recording: played.output as Recording } }
       : { report, isPictureLost: given !== undefined }
   } catch {
-    // It is no JSON, breaks the schema, or is too deep for the stack.
+    // Invalid JSON, a schema violation, or a stack overflow.
     return undefined
   }
 }

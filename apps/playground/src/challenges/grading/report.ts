@@ -4,14 +4,14 @@ import type { Bilingual } from '../card.ts'
 import type { Recording } from './recording.ts'
 
 /**
- * How an answer did.
+ * The possible results of grading.
  *
  * | result | meaning |
  * |---|---|
  * | `passed` | nothing that was tried broke it |
- * | `unsafe` | it misses a goal of safety |
+ * | `unsafe` | it misses a safety goal |
  * | `too-careful` | a rule refuses something that is safe, and that a goal needs |
- * | `no-progress` | a run misses a goal of progress |
+ * | `no-progress` | a run misses a progress goal |
  * | `error` | the code could not be graded |
  */
 export const results = ['passed', 'unsafe', 'too-careful', 'no-progress', 'error'] as const
@@ -19,7 +19,7 @@ export const results = ['passed', 'unsafe', 'too-careful', 'no-progress', 'error
 /** The stages of grading, in their order. */
 export const stages = ['inputs', 'scenarios', 'search', 'seeds', 'shrinking'] as const
 
-/** How far grading is. */
+/** Progress within a stage of grading. */
 export interface Progress {
   readonly stage: (typeof stages)[number]
   readonly done: number
@@ -40,11 +40,11 @@ export interface Report {
   }
   /** The id of the goal that was missed. */
   readonly goal?: string
-  /** The mistake, or the call that went wrong. `step` is its step in the recording. */
+  /** The error, or the call that went wrong. `step` is its step in the recording. */
   readonly note?: Note & { readonly step?: number }
   /** Why the call is wrong, or what the stored scenario did. */
   readonly why?: Bilingual
-  /** What the checker said of the failing run. A run in which a wrong call did no damage has none. */
+  /** The checker's verdict on the failing run. A run in which a wrong call did no damage has none. */
   readonly verdict?: Verdict
   /** The seed of the failing run, and its steps before it was shrunk. Stored scenarios have none. */
   readonly found?: { readonly seed: number; readonly steps: number }
@@ -56,8 +56,11 @@ export interface Report {
   readonly output: readonly string[]
 }
 
-/** The report on code that never came back. */
-export function silentReport(say: 'silent' | 'too-slow' | 'unreadable', firstSeed: number): Report {
+/** The report for a grader that never returned a result. */
+export function noResultReport(
+  say: 'silent' | 'too-slow' | 'unreadable',
+  firstSeed: number,
+): Report {
   const tried = { scenarios: 0, inputs: 0, seeds: 0, firstSeed }
   return { result: 'error', tried, note: { fact: { say } }, output: [] }
 }

@@ -8,15 +8,15 @@ import {
   type Scenario,
   shrink,
 } from '@lockstep/sim'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import { Program } from '../answer/program.ts'
 import type { Challenge, Trial } from '../challenge.ts'
 import { sayNote } from '../sentences.ts'
-import { diagnose, type Examined, examine, isFailure, limits, stallOf } from './examine.ts'
+import { diagnose, type ObservedRun, examine, isFailure, limits, stallOf } from './examine.ts'
 import { record } from './recording.ts'
 import type { Progress, Report } from './report.ts'
 
-/** People wait for these runs. */
+/** Kept low, because the user waits for these runs. */
 const shrinkRunsMax = 80
 const briefTimeoutMs = 300
 const openingMs = 20
@@ -24,14 +24,14 @@ const briefStepsMax = 10_000
 
 export type Outcome = Omit<Report, 'tried'>
 
-/** Runs one answer in the lab of its challenge, and turns a run into what a report says of it. */
+/** Runs a submission in its challenge's lab, and turns runs into report outcomes. */
 export class Runner {
-  /** Whether a checker or an invariant had something to judge in any run. */
-  hasJudged = false
+  /** Whether any run gave a checker or an invariant something to check. */
+  hasChecked = false
   readonly #challenge: Challenge
   readonly #program: Program
   readonly #onProgress: (progress: Progress) => void
-  readonly #quick = {
+  readonly #verdictOnly = {
     ...limits,
     keeping: { rows: 'none', hash: 'none' },
     turn: platformTurn(),
@@ -46,16 +46,16 @@ export class Runner {
 
   /** A run that keeps only its verdict. */
   async run(scenario: Scenario): Promise<Run> {
-    return this.#noted(await run(this.#lab({ scenario }), scenario, this.#quick))
+    return this.#trackChecked(await run(this.#lab({ scenario }), scenario, this.#verdictOnly))
   }
 
-  async examine(trial: Trial, stepsMax: number = limits.stepsMax): Promise<Examined> {
+  async examine(trial: Trial, stepsMax: number = limits.stepsMax): Promise<ObservedRun> {
     const examined = await examine(this.#program, this.#lab(trial), trial.scenario, stepsMax)
-    this.#noted(examined.run)
+    this.#trackChecked(examined.run)
     return examined
   }
 
-  /** Searches breadth first, for a number of rounds and not for a time, so every machine finds the same. */
+  /** Searches breadth first. The bound is in rounds, not time, so every machine gets the same result. */
   async search(roundsMax: number): Promise<{ states: number; scenario: Scenario | undefined }> {
     this.#onProgress({ stage: 'search', done: 0, of: 1 })
     try {
@@ -67,7 +67,7 @@ export class Runner {
       })
       return { states, scenario: counterexample?.scenario }
     } catch (error) {
-      // Nodes that never stop talking cannot be searched in rounds. The report then counts no states.
+      // Nodes that never stop sending cannot be searched in rounds. The report then counts no states.
       if (error instanceof ExploreError && error.code === 'bad-search') {
         return { states: 0, scenario: undefined }
       }
@@ -77,7 +77,7 @@ export class Runner {
 
   async shrunk(scenario: Scenario): Promise<Scenario> {
     const shrunk = await shrink(this.#lab({ scenario }), scenario, {
-      ...this.#quick,
+      ...this.#verdictOnly,
       runsMax: shrinkRunsMax,
       // One node teaches nothing, and with less time to recover every answer fails.
       isAllowed: ({ nodes, quietMs }) => nodes === scenario.nodes && quietMs === scenario.quietMs,
@@ -86,21 +86,21 @@ export class Runner {
     if (shrunk === undefined) return scenario
     const solved = this.#challenge.labOf(new Program(this.#challenge.solution))
     if (solved.name !== scenario.lab) return shrunk.scenario
-    const { verdict } = await run(solved, shrunk.scenario, this.#quick)
+    const { verdict } = await run(solved, shrunk.scenario, this.#verdictOnly)
     return isFailure(verdict) ? scenario : shrunk.scenario
   }
 
   /** Runs a failing trial again, to find the call that went wrong and to record it. */
-  async lesson(trial: Trial): Promise<Outcome> {
+  async explainFailure(trial: Trial): Promise<Outcome> {
     const examined = await this.examine(trial)
     const { run: failing, output } = examined
     const { verdict } = failing
     if (this.#program.mistake !== undefined) {
-      const shown = verdict.is === 'violated' && (await this.#recorded(trial, failing))
+      const shown = verdict.is === 'violated' && (await this.#record(trial, failing))
       return { result: 'error', output, ...shown }
     }
     const diagnosis = diagnose(this.#challenge.goals, examined)
-    if (diagnosis === undefined) throw new Mistake({ say: 'not-deterministic' })
+    if (diagnosis === undefined) throw new SubmissionError({ say: 'not-deterministic' })
     const stall = diagnosis.result === 'no-progress' ? stallOf(failing) : undefined
     const { why } = trial
     return {
@@ -110,43 +110,44 @@ export class Runner {
       ...(verdict.is === 'violated' && { verdict: withoutAssertion(verdict) }),
       ...(verdict.is === 'unknown' && stall === undefined && { verdict }),
       ...(await (stall === undefined && verdict.is !== 'unknown'
-        ? this.#recorded(trial, failing)
-        : this.#beginning(trial))),
+        ? this.#record(trial, failing)
+        : this.#recordPrefix(trial))),
       output,
     }
   }
 
-  /** The outcome of an answer that nothing broke, with the run of this trial. */
+  /** The outcome for a passing submission, with a recording of this trial. */
   async passed(trial: Trial): Promise<Outcome> {
     const { run: first, output } = await this.examine(trial)
     const { run: second } = await this.examine(trial)
-    const said = (one: Run): string => JSON.stringify([one.traceHash, one.history])
-    if (said(first) !== said(second)) throw new Mistake({ say: 'not-deterministic' })
-    return { result: 'passed', output, ...(await this.#recorded(trial, first)) }
+    const fingerprintOf = (one: Run): string => JSON.stringify([one.traceHash, one.history])
+    if (fingerprintOf(first) !== fingerprintOf(second))
+      throw new SubmissionError({ say: 'not-deterministic' })
+    return { result: 'passed', output, ...(await this.#record(trial, first)) }
   }
 
-  /** The beginning of a run that goes on and on: its clients give up early, or else it ends before they begin. */
-  async #beginning(trial: Trial): Promise<Pick<Outcome, 'recording'>> {
+  /** Records the start of an endless run, with shorter client timeouts or else without operations. */
+  async #recordPrefix(trial: Trial): Promise<Pick<Outcome, 'recording'>> {
     const { scenario } = trial
     const work = { ...scenario.work, timeoutMs: Math.min(scenario.work.timeoutMs, briefTimeoutMs) }
     const idle = { work: { script: [], timeoutMs: openingMs }, faults: [], healMs: openingMs }
     for (const shorter of [{ work }, idle]) {
       const brief = { ...trial, scenario: { ...scenario, ...shorter, quietMs: 0 } }
       const { run: first } = await this.examine(brief, briefStepsMax)
-      if (first.steps < briefStepsMax) return this.#recorded(brief, first)
+      if (first.steps < briefStepsMax) return this.#record(brief, first)
     }
     return {}
   }
 
-  async #recorded(trial: Trial, { steps }: Run): Promise<Pick<Outcome, 'recording'>> {
+  async #record(trial: Trial, { steps }: Run): Promise<Pick<Outcome, 'recording'>> {
     if (steps >= limits.stepsMax) return {}
     const { scenario, cast, windowMs } = trial
     const recording = await record(this.#lab(trial), scenario)
     return { recording: { ...recording, ...(cast && { cast }), ...(windowMs && { windowMs }) } }
   }
 
-  #noted(ended: Run): Run {
-    this.hasJudged ||= !ended.verdicts.some(({ fact }) => fact?.say === 'nothing-judged')
+  #trackChecked(ended: Run): Run {
+    this.hasChecked ||= !ended.verdicts.some(({ fact }) => fact?.say === 'nothing-judged')
     return ended
   }
 
@@ -156,7 +157,7 @@ export class Runner {
   }
 }
 
-/** An assertion of the code around a rule means nothing to its reader. */
+/** Hides a library assertion, which would mean nothing to the rule's author. */
 function withoutAssertion(verdict: Run['verdict'] & { is: 'violated' }): Run['verdict'] {
   if (verdict.by !== 'no process throws') return verdict
   const fact = { say: 'node-stopped' }

@@ -1,4 +1,4 @@
-/** Grades one answer in a worker thread. Each empty message is a sign of life, and the last one is the report. */
+/** Grades one submission in a worker thread. It posts empty messages as heartbeats, then the report. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { Program } from '../answer/program.ts'
 import { loadChallenges } from '../load.ts'
@@ -19,9 +19,9 @@ const program =
   typeof answer === 'string'
     ? new Program(answer)
     : new SteppedProgram((input) => exchange(answer, input))
-const showLife = (): void => parentPort?.postMessage(undefined)
+const sendHeartbeat = (): void => parentPort?.postMessage(undefined)
 process.on('unhandledRejection', (error) => program.rejected(error))
-showLife()
-// A blank lab's pictures may hold anything, so the report travels as JSON would.
-const report = JSON.stringify(await grade(challenge, program, firstSeed, showLife))
+sendHeartbeat()
+// A user-defined lab's pictures may hold any value, so the report is normalized through JSON.
+const report = JSON.stringify(await grade(challenge, program, firstSeed, sendHeartbeat))
 parentPort?.postMessage(JSON.parse(report))

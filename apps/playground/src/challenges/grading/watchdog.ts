@@ -1,12 +1,12 @@
-/** A grader shows a sign of life after some milliseconds of work. */
+/** A healthy grader sends a heartbeat every few milliseconds of work. */
 const silentSecondsMax = 8
 const secondsMax = 600
 /** A grader that waits for something uses no CPU, so a second counts for at least this much. */
 const shareMin = 0.1
 
 /**
- * Notices a grader that hangs where no step is counted, such as in a regular expression. It counts its own ticks,
- * so a machine that slept is no alarm. With `cpuSeconds`, a tick counts only as far as the grader got to run in it.
+ * Detects a grader that hangs in uninstrumented code, such as a regular expression. It counts its own ticks,
+ * so system sleep raises no alarm. With `cpuSeconds`, each tick is weighted by the CPU time used.
  */
 export class Watchdog {
   readonly #ticking: ReturnType<typeof setInterval>
@@ -26,7 +26,7 @@ export class Watchdog {
     }, 1000)
   }
 
-  /** The grader has shown a sign of life. */
+  /** Records a heartbeat. */
   feed(): void {
     this.#silentSeconds = 0
   }

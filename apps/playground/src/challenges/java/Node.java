@@ -37,7 +37,7 @@ final class Node {
     on(type, Object.class, (body, from) -> handler.get());
   }
 
-  /** Sends a message once, and wants no reply. */
+  /** Sends a message once, without waiting for a reply. */
   void send(String to, String type, Object body) {
     emit("do", "send", "to", to, "type", type, "body", body);
   }
@@ -48,12 +48,12 @@ final class Node {
         .thenApply(reply -> Json.as(replyType, reply));
   }
 
-  /** Sends a request again every 200 ms until its reply comes. */
+  /** Retries a request every 200 ms until its reply arrives. */
   <R> CompletableFuture<R> ask(String to, String type, Object body, Class<R> replyType) {
     return await("do", "ask", "to", to, "type", type, "body", body).thenApply(reply -> Json.as(replyType, reply));
   }
 
-  /** Asks all nodes, and completes with the first replies of count different ones. */
+  /** Sends a request to all nodes, and completes with the replies of the first count nodes. */
   <R> CompletableFuture<List<R>> quorum(String type, Object body, Class<R> replyType, int count) {
     return await("do", "quorum", "type", type, "body", body, "count", count)
         .thenApply(replies -> ((List<?>) replies).stream().map(reply -> Json.as(replyType, reply)).toList());
@@ -111,7 +111,7 @@ final class Node {
     });
   }
 
-  /** A number in [0, 1) that the seed decides. */
+  /** A seeded random number in [0, 1). */
   double random() {
     return random.nextDouble();
   }
@@ -129,7 +129,7 @@ final class Node {
   private final Map<String, BiFunction<Object, String, Object>> handlers = new HashMap<>();
   private final Map<String, Durable<?>> durables = new HashMap<>();
   private final Map<Long, Stage<Object>> waiting = new HashMap<>();
-  /** The futures that nothing continues. An exception in one of them would go unnoticed. */
+  /** Futures without a dependent stage. An exception in one of them would go unnoticed. */
   private final Set<Stage<?>> ends = new LinkedHashSet<>();
   private final Map<?, ?> disk;
   private final SplittableRandom random;
@@ -223,7 +223,7 @@ final class Node {
     }
   }
 
-  /** All nodes and runs share one JVM, so a static field would be a memory that no crash erases. */
+  /** All nodes and runs share one JVM, so a static field would survive crashes. */
   private static void refuseStaticState() throws IllegalAccessException {
     for (Field field : Main.class.getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers())) continue;
@@ -275,7 +275,7 @@ final class Json {
   private final String text;
   private int at;
 
-  /** The text is Lockstep's, so it is valid and has no spaces between tokens. */
+  /** The input comes from Lockstep, so it is valid and has no spaces between tokens. */
   Json(String text) {
     this.text = text;
   }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { ChallengeCard } from '../card.ts'
 import { javaAnswers } from './answers.ts'
 
-/** The package has its sources beside what was built of them, so this path is right from both. */
+/** The package ships `src` next to `dist`, so this path works from both. */
 const libraryUrl = new URL('../../../src/challenges/java/Node.java', import.meta.url)
 
 const constructed = {
@@ -10,7 +10,7 @@ const constructed = {
   zh: '节点每次启动都会新建一个 Main。它能做的所有事情见下面的 Node 类。',
 }
 
-/** The whole texts of `Main.java`. */
+/** The complete sources of `Main.java`. */
 export interface JavaFiles {
   readonly starter: string
   readonly solution: string

@@ -1,15 +1,15 @@
 import { type Lab, parseScenario } from '@lockstep/sim'
 import * as v from 'valibot'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge } from '../challenge.ts'
-import { reporting } from './reporting.ts'
+import { withErrorReporting } from './error-reporting.ts'
 
 const lab = v.object({ name: v.string(), processes: v.function(), client: v.function() })
 const seeds = 100
 
-/** A challenge whose answer is a whole lab file, with its own clients and checkers. */
+/** A challenge whose submission is a complete lab file, with its own clients and checkers. */
 export function labChallenge(card: ChallengeCard): Challenge {
   return {
     ...card,
@@ -23,12 +23,12 @@ export function labChallenge(card: ChallengeCard): Challenge {
       }
     },
     callsOf: () => [],
-    labOf: (program) => reporting(labIn(program), program),
+    labOf: (program) => withErrorReporting(labIn(program), program),
   }
 }
 
 function labIn(program: Program): Lab {
   const found = program.load('default')
   if (v.is(lab, found)) return found as unknown as Lab
-  throw new Mistake({ say: 'no-lab' })
+  throw new SubmissionError({ say: 'no-lab' })
 }

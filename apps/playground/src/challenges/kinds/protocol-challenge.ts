@@ -18,32 +18,32 @@ import {
   type OperationDraw,
   type ServerDefinition,
 } from '@lockstep/sim'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import type { Program } from '../answer/program.ts'
-import { shown } from '../answer/shown.ts'
+import { formatValue } from '../answer/format-value.ts'
 import type { ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
-import { reporting } from './reporting.ts'
+import { withErrorReporting } from './error-reporting.ts'
 import type { ResultType } from './result-type.ts'
-import { type ProtocolSearch, searching } from './searching.ts'
+import { type ProtocolSearch, searchOf } from './protocol-search.ts'
 
 /** How a whole protocol is graded. The `lab` of its scenarios is the id of the challenge. */
 export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOptions<Op> {
-  /** Draws one operation of the generated work. */
+  /** Generates one operation of the workload. */
   operation(drawn: OperationDraw): Op
   readonly finalReads: readonly Op[]
   /** The type of the reply, by the type of the operation. Other replies are only acknowledgements. */
   readonly replies: Readonly<Record<string, ResultType<unknown>>>
   readonly judges: readonly Judge<Op, never>[]
-  /** What every run must achieve beside them. */
+  /** Requirements for every run, in addition to the checkers. */
   readonly demands?: readonly Demand<Op, never>[]
   /** What the systematic search tries, in `searchRounds` rounds. */
   readonly search?: ProtocolSearch<Op>
-  /** Whether the duplicates of a client's request are dropped before the answer sees them. */
+  /** Whether duplicate client requests are dropped before they reach the submission. */
   readonly dropsDuplicates?: boolean
-  /** Servers beside the nodes, by their ids. */
+  /** Auxiliary servers, by id. */
   readonly services?: Readonly<Record<NodeId, NodeProgram>>
-  /** Runs on each node before the answer. */
+  /** Runs on each node before the submission. */
   readonly given?: NodeProgram
 }
 
@@ -60,7 +60,7 @@ export function protocolChallenge<Op extends NodeOperation>(
     isProtocol: true,
     runsOf: () => exam,
     callsOf: () => [],
-    labOf: (program) => reporting(labOf(card, exam, program), program),
+    labOf: (program) => withErrorReporting(labOf(card, exam, program), program),
   }
 }
 
@@ -79,7 +79,7 @@ function labOf<Op extends NodeOperation>(
     title: card.words.en.title,
     ...drawnOperations((drawn) => exam.operation(drawn)),
     servers: ({ nodes, net }) => {
-      // A search replays its requests, and its network doubles none.
+      // A search retries requests itself, and its network duplicates none.
       const dropsDuplicates = exam.dropsDuplicates === true && net.duplicate > 0
       return serversOf({ ...exam, dropsDuplicates }, nodeIds(nodes), program, lines).map(
         (server) => ({
@@ -94,14 +94,14 @@ function labOf<Op extends NodeOperation>(
     },
     client: (seat) => {
       const record = typeChecked(seat.record, exam, (fact) =>
-        program.report(new Mistake(fact, lines.get(seat.port.id))),
+        program.report(new SubmissionError(fact, lines.get(seat.port.id))),
       )
       return client({ ...seat, record })
     },
     finalReads: () => exam.finalReads,
     judges,
     demands: [...demands, answersAfterHeal],
-    ...(search && { exploring: searching(search, judges, (process) => ids.get(process)) }),
+    ...(search && { exploring: searchOf(search, judges, (process) => ids.get(process)) }),
     views: asyncViews,
   })
 }
@@ -123,8 +123,8 @@ function serversOf<Op extends NodeOperation>(
         const reply: unknown = returned instanceof Promise ? await returned : returned
         if (!isClient(from)) return reply
         const line = reply === undefined ? program.lineWith(type) : program.returnLine
-        const request = `${type} ${shown(body)}`.replace(/ \{\}$/, '')
-        const fact = { say: 'replied', node: self.id, request, result: shown(reply) }
+        const request = `${type} ${formatValue(body)}`.replace(/ \{\}$/, '')
+        const fact = { say: 'replied', node: self.id, request, result: formatValue(reply) }
         lines.set(from, line)
         program.observer?.called({ fact, client: from, ...(line !== undefined && { line }) })
         return reply
@@ -162,11 +162,11 @@ function serversOf<Op extends NodeOperation>(
   ]
 }
 
-/** A recorder that keeps replies of the wrong type from the checkers. */
+/** Wraps a recorder so that ill-typed replies never reach the checkers. */
 function typeChecked<Op extends NodeOperation>(
   record: Recorder<Op>,
   { replies }: ProtocolExam<Op>,
-  complain: (fact: Mistake['fact']) => void,
+  onTypeError: (fact: SubmissionError['fact']) => void,
 ): Recorder<Op> {
   let call = ''
   return {
@@ -177,7 +177,7 @@ function typeChecked<Op extends NodeOperation>(
     ok: (id, value) => {
       const type = replies[call]
       if (type === undefined || type.is(value)) return record.ok(id, value)
-      complain({ say: 'wrong-type', call, result: shown(value), type: type.name })
+      onTypeError({ say: 'wrong-type', call, result: formatValue(value), type: type.name })
       record.info(id, 'no answer')
     },
     fail: (id, why) => record.fail(id, why),

@@ -5,7 +5,7 @@ export interface ResultType<Result> {
   is(value: unknown): value is Result
 }
 
-/** The usual types of results. */
+/** Common result types. */
 export const resultTypes = {
   boolean: { name: 'boolean', is: (value) => typeof value === 'boolean' } as ResultType<boolean>,
   number: { name: 'number', is: (value) => Number.isFinite(value) } as ResultType<number>,

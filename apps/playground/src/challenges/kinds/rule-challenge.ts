@@ -1,7 +1,7 @@
 import type { Lab } from '@lockstep/sim'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import { type Call, Program } from '../answer/program.ts'
-import { shown } from '../answer/shown.ts'
+import { formatValue } from '../answer/format-value.ts'
 import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import type { ResultType } from './result-type.ts'
@@ -11,13 +11,13 @@ export interface RuleExam<Args extends readonly unknown[], Result> extends Runs 
   /** The name of the function that an answer exports. Its arguments are plain data. */
   readonly rule: string
   readonly returns: ResultType<Result>
-  /** The lab that follows a rule. */
+  /** Builds the lab with the given rule plugged in. */
   lab(rule: (...args: Args) => Result): Lab
   /** The table of inputs. */
   readonly inputs: readonly Args[]
   /**
-   * The id of the goal that a result misses, or `undefined` if the result is one of the right ones. `rule` tells
-   * what the answer returns for other inputs.
+   * The id of the goal that a result misses, or `undefined` if the result is one of the right ones. `rule`
+   * evaluates the submission on other inputs.
    */
   missed(args: Args, result: Result, rule: (...args: Args) => Result): string | undefined
   /** One sentence on why a result that misses a goal is wrong. */
@@ -31,7 +31,7 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
 ): Challenge {
   const { rule: name, returns } = exam
   const solution = new Program(card.solution)
-  const textOf = (args: Args): string => `${name}(${args.map(shown).join(', ')})`
+  const textOf = (args: Args): string => `${name}(${args.map(formatValue).join(', ')})`
   const resultOf = (program: Program, args: Args): Result => {
     const rule = program.loadFunction(name)
     program.returnLine = undefined
@@ -40,13 +40,14 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
     const fact = {
       say: 'wrong-type',
       call: textOf(args),
-      result: shown(result),
+      result: formatValue(result),
       type: returns.name,
     }
     const line = result === undefined ? undefined : program.returnLine
-    throw new Mistake(fact, line ?? program.lineWith(name))
+    throw new SubmissionError(fact, line ?? program.lineWith(name))
   }
-  // Library code may swallow an error, or reject with it. So after a mistake the run goes on with the solution.
+  // Library code may swallow an error or reject with it, so after one the run continues with the reference
+  // solution.
   const ruleOf =
     (program: Program) =>
     (...args: Args): Result => {
@@ -63,7 +64,7 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
     if (goal !== undefined && !card.goals.some(({ id }) => id === goal)) {
       throw new RangeError(`The challenge ${card.id} has no goal '${goal}'`)
     }
-    const fact = { say: 'returned', call: textOf(args), result: shown(result) }
+    const fact = { say: 'returned', call: textOf(args), result: formatValue(result) }
     const why = goal === undefined ? undefined : exam.why?.(args, result, ruleOf(program))
     return {
       fact,

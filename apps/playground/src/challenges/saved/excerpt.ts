@@ -1,15 +1,15 @@
 import type { TraceEvent, TraceKind } from '@lockstep/process'
 import type { Trace } from '@lockstep/sim'
 
-/** The timers of a run in real time are the runner's, and say nothing of the program. */
+/** In a real-time run, timer events come from the test runner, not the program. */
 const timers: ReadonlySet<TraceKind> = new Set(['arm', 'disarm', 'fire'])
 const beginnings: ReadonlySet<TraceKind> = new Set(['send', 'invoke', 'mark'])
 const arrivals: ReadonlySet<TraceKind> = new Set(['deliver', 'drop'])
 const outcomes: ReadonlySet<TraceKind> = new Set(['ok', 'fail', 'info'])
 
-/** The events that are kept of a trace. */
+/** A subset of a trace's events. */
 export interface Excerpt {
-  /** Rows, causes and steps are numbered anew. A delivery has its message as data. */
+  /** Rows, causes and steps are renumbered. A delivery has its message as data. */
   readonly events: readonly TraceEvent[]
   readonly isWhole: boolean
 }
@@ -51,7 +51,7 @@ function renumbered(trace: Trace, chosen: ReadonlySet<number>): readonly TraceEv
     if (!isKept(event)) continue
     const { kind, value } = event
     if (kind === 'invoke') operations.add(value)
-    // A step with logs would be told by them, and not by its messages.
+    // Log lines get their own step, or they would displace the messages in its description.
     const place = `${event.step} ${event.at} ${kind === 'mark'}`
     if (place !== before) [step, before] = [step + 1, place]
     const cause = rows.get(event.cause) ?? -1

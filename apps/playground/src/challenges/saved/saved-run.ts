@@ -4,11 +4,11 @@ import type { Recording } from '../grading/recording.ts'
 import { recordingSchema, reportSchema } from '../grading/report-schema.ts'
 import type { Report } from '../grading/report.ts'
 
-/** A run with what its report says of it. */
+/** A recorded run with its diagnosis. */
 export interface SavedRun extends Pick<Report, 'verdict' | 'note' | 'why' | 'output'> {
   readonly title: string
   readonly recording: Recording
-  /** Whether the run was too long, so that only the stretches around its evidence have their messages. */
+  /** Whether the run was too long, so that only the messages near its evidence were kept. */
   readonly isExcerpt?: boolean
 }
 
@@ -23,19 +23,19 @@ const savedRun = v.object({
   isExcerpt: v.exactOptional(v.boolean()),
 })
 
-/** The text of the file, or `undefined` if the run is larger than the page accepts. */
+/** Serializes a run. Returns `undefined` if it exceeds the page's limits. */
 export function savedRunText(run: SavedRun): string | undefined {
   const text = JSON.stringify({ format, ...run })
   return readSavedRun(text) === undefined ? undefined : text
 }
 
-/** Reads a file from anywhere. `undefined` if it is no saved run. */
+/** Parses and validates an untrusted file. Returns `undefined` if it is not a saved run. */
 export function readSavedRun(text: string): SavedRun | undefined {
   if (text.length > savedRunLengthMax) return undefined
   try {
     return v.parse(savedRun, JSON.parse(text), { abortEarly: true }) as SavedRun
   } catch {
-    // It is no JSON, breaks the schema, or is too deep for the stack.
+    // Invalid JSON, a schema violation, or a stack overflow.
     return undefined
   }
 }

@@ -5,8 +5,8 @@ import { clipped } from '../../clipped.ts'
 import { historyCards } from '../../session/history-cards.ts'
 import type { OperationCard, Rows } from '../../session/protocol.ts'
 import { RowsBuilder } from '../../session/rows.ts'
-import { speechOf, toldOf } from '../../session/speech.ts'
-import { SummaryWatch } from '../../session/summary-watch.ts'
+import { vocabularyOf, describeStep } from '../../session/vocabulary.ts'
+import { SummaryTracker } from '../../session/summary-tracker.ts'
 import type { Recording } from '../grading/recording.ts'
 import { excerptOf } from './excerpt.ts'
 import type { SavedRun } from './saved-run.ts'
@@ -14,12 +14,12 @@ import type { SavedRun } from './saved-run.ts'
 /** Each takes about 600 bytes of the file. */
 const keptMax = 20_000
 const evidenceMax = 10
-const rowsAChunk = 8_192
+const rowsPerChunk = 8_192
 /** With more clients, lanes show only those of the evidence. */
 const clientsShownMax = 6
 const participantsShownMax = 64
 
-/** A run of `testProgram` as the page draws it. It cannot be run again, so this is made from its trace. */
+/** Converts a `testProgram` run for the page. It cannot be replayed, so the recording is built from its trace. */
 export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): SavedRun {
   const verdict = shortened(run.verdict)
   const evidence = (verdict.is === 'violated' ? verdict.operations : undefined) ?? []
@@ -35,7 +35,7 @@ export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): 
     lab.views,
   )
   const shown = operations.filter(({ id }) => evidence.includes(id))
-  const summaries = new SummaryWatch(lab.views)
+  const summaries = new SummaryTracker(lab.views)
   for (const { id, is } of servers) summaries.look(id, { role: is }, 0)
   const recording: Recording = {
     lab: lab.name,
@@ -43,20 +43,23 @@ export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): 
     epoch: lab.views.legend.epoch,
     nodes,
     clients,
-    speech: speechOf(lab, run.scenario, [...nodes, ...clients]),
+    speech: vocabularyOf(lab, run.scenario, [...nodes, ...clients]),
     rows: chunksOf(lab, events),
     changes: summaries.take(0),
     operations,
     verdicts: [verdict],
     steps: events.at(-1)?.step ?? 0,
-    told: toldSteps(lab, events),
+    told: describeSteps(lab, events),
     cast: castOf(nodes, clients, shown),
     windowMs: windowOf(operations, shown),
   }
   return { title: lab.title, verdict, recording, output: [], isExcerpt: !isWhole }
 }
 
-/** The first and the last operations of long evidence. Its step is one of the checker, and its fact may be huge. */
+/**
+ * Trims evidence to its first and last operations. Drops the step, which is the checker's, and the fact,
+ * which may be huge.
+ */
 function shortened(verdict: Verdict): Verdict {
   const text = clipped(verdict.text, 2_000)
   if (verdict.is !== 'violated') return { ...verdict, text }
@@ -71,13 +74,16 @@ function chunksOf({ views }: Lab, events: readonly TraceEvent[]): readonly Rows[
   const builder = new RowsBuilder(views, 0)
   return events.flatMap((event) => {
     builder.add(event)
-    return builder.length === rowsAChunk || event === events.at(-1) ? [builder.take()] : []
+    return builder.length === rowsPerChunk || event === events.at(-1) ? [builder.take()] : []
   })
 }
 
-function toldSteps(lab: Lab, events: readonly TraceEvent[]): Recording['told'] {
+function describeSteps(lab: Lab, events: readonly TraceEvent[]): Recording['told'] {
   const firsts = events.filter(({ row, step }) => step !== events[row - 1]?.step)
-  return firsts.map(({ row }, at) => [row, toldOf(lab, events.slice(row, firsts[at + 1]?.row))])
+  return firsts.map(({ row }, at) => [
+    row,
+    describeStep(lab, events.slice(row, firsts[at + 1]?.row)),
+  ])
 }
 
 function castOf(
@@ -90,7 +96,7 @@ function castOf(
   return [...clients.filter(isShown), ...nodes].slice(0, participantsShownMax)
 }
 
-/** A stretch of about eight operations that ends just after the evidence, or else after the last operation. */
+/** A window of about eight operations that ends just after the evidence, or else after the last operation. */
 function windowOf(
   operations: readonly OperationCard[],
   evidence: readonly OperationCard[],

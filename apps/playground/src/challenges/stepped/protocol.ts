@@ -42,7 +42,7 @@ const effect = v.variant('do', [
 
 export type Effect = v.InferOutput<typeof effect>
 
-/** Reads a line of the program. If it is no effect, returns why. */
+/** Parses a line of the program's output. Returns an error message if it is not an effect. */
 export function readEffect(line: string): Effect | string {
   let parsed: unknown
   try {

@@ -1,40 +1,41 @@
 /**
- * Carries steps between the grader's thread and a program. The grader blocks until the answer is there, so a step is
- * as synchronous as one in TypeScript. The main thread owns the process, and stays free for signals and timeouts.
+ * Carries steps between the grader's thread and a program. The grader blocks until the response arrives, so a
+ * step is as synchronous as one in TypeScript. The main thread owns the process, and stays free for signals
+ * and timeouts.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import { type Command, ProgramError } from '@lockstep/maelstrom'
 import { Child } from '@lockstep/maelstrom/internal'
 import type { Milliseconds } from '@lockstep/process'
 
-/** The most characters of the effects of one step. */
+/** The output limit per step, in characters. */
 const stepLengthMax = 8_000_000
 const logsMax = 200
 const ticksMax = 10
 
 /** What the program printed in one step. */
-export interface Printed {
+export interface StepOutput {
   readonly lines: readonly string[]
-  /** The lines of stderr that have come since the step before. */
+  /** The stderr lines since the previous step. */
   readonly logs: readonly string[]
 }
 
 /** The grader's end of a relay. */
 export interface RelayEnd {
   readonly port: MessagePort
-  /** Its one element is 1 while an answer is waiting. */
+  /** Its one element is 1 while a response is waiting. */
   readonly signal: Int32Array
 }
 
 /** Gives the program one input, and blocks until it has ended the step. */
-export function exchange({ port, signal }: RelayEnd, input: string): Printed {
+export function exchange({ port, signal }: RelayEnd, input: string): StepOutput {
   port.postMessage(input)
-  // The notification of the step before may come late, so a wake-up proves nothing.
+  // The previous step's notification may arrive late, so wake-ups can be spurious.
   while (Atomics.exchange(signal, 0, 0) === 0) Atomics.wait(signal, 0, 0)
-  return receiveMessageOnPort(port)?.message as Printed
+  return receiveMessageOnPort(port)?.message as StepOutput
 }
 
-/** The main thread's end, with the program. */
+/** The main thread's end of the relay. It owns the child process. */
 export class Relay {
   readonly end: RelayEnd
   /** Rejects with a `ProgramError` if the program ends, hangs or floods. */
@@ -49,7 +50,7 @@ export class Relay {
   #logs: string[] = []
   #length = 0
   #hasAnswered = false
-  /** For how many ticks the answer has been due; `undefined` between steps. */
+  /** Ticks spent waiting for the current response; `undefined` between steps. */
   #ticks: number | undefined
 
   constructor(command: Command, stepTimeoutMs: Milliseconds) {
@@ -93,7 +94,7 @@ export class Relay {
 
   #endStep(): void {
     if (this.#ticks === undefined) return this.#refuse('printed an empty line that ends no step')
-    const printed: Printed = { lines: this.#lines, logs: this.#logs }
+    const printed: StepOutput = { lines: this.#lines, logs: this.#logs }
     this.#lines = []
     this.#logs = []
     this.#length = 0

@@ -2,15 +2,15 @@ import { hash } from 'node:crypto'
 import { type NodeId, unreachable } from '@lockstep/process'
 import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
 import { clipped } from '../../clipped.ts'
-import { Mistake } from '../answer/mistake.ts'
+import { SubmissionError } from '../answer/submission-error.ts'
 import { Program } from '../answer/program.ts'
 import { type Effect, type Input, readEffect } from './protocol.ts'
-import type { Printed } from './relay.ts'
+import type { StepOutput } from './relay.ts'
 
-/** A node that waits for what is already there gets its next input in the same step of the simulator. */
+/** Waiting for an already completed effect delivers the next input within the same simulator step. */
 const inputsPerStepMax = 10_000
-/** How many characters of earlier answers are kept, with their keys. */
-const rememberedLengthMax = 30_000_000
+/** The capacity of the output cache in characters, keys included. */
+const outputsLengthMax = 30_000_000
 
 /** One start of a node. */
 interface Incarnation {
@@ -19,19 +19,19 @@ interface Incarnation {
   readonly unanswered: Map<number, (value: unknown) => void>
   lastId: number
   /** A hash of all its inputs. */
-  past: string
+  historyHash: string
 }
 
-/** An answer that runs in another process. It does for that process what an answer in TypeScript does itself. */
+/** A submission that runs in another process. Applies the effects it prints to the simulated node. */
 export class SteppedProgram extends Program {
   override readonly isSearchable = false
-  readonly #exchange: (input: string) => Printed
-  /** What the program printed after each past. A deterministic one never prints anything else. */
-  readonly #remembered = new Map<string, string>()
-  #rememberedLength = 0
+  readonly #exchange: (input: string) => StepOutput
+  /** The program's output by input-history hash, to detect nondeterminism. */
+  readonly #outputs = new Map<string, string>()
+  #outputsLength = 0
   #inputs = 0
 
-  constructor(exchange: (input: string) => Printed) {
+  constructor(exchange: (input: string) => StepOutput) {
     super('')
     this.#exchange = exchange
   }
@@ -44,7 +44,7 @@ export class SteppedProgram extends Program {
   override startNode(self: AsyncNode, { durable }: AsyncNodeView): void {
     const { id: node, nodes } = self
     const [disk, seed] = [Object.fromEntries(durable), Math.floor(self.random() * 2 ** 32)]
-    const incarnation = { self, unanswered: new Map(), lastId: 0, past: '' }
+    const incarnation = { self, unanswered: new Map(), lastId: 0, historyHash: '' }
     this.#step(incarnation, { node, event: 'start', nodes, disk, seed })
   }
 
@@ -52,39 +52,43 @@ export class SteppedProgram extends Program {
     if (this.mistake !== undefined) return
     try {
       if (++this.#inputs > inputsPerStepMax) {
-        throw new Mistake({ say: 'endless-step', node: input.node, count: inputsPerStepMax })
+        throw new SubmissionError({
+          say: 'endless-step',
+          node: input.node,
+          count: inputsPerStepMax,
+        })
       }
       const text = JSON.stringify(input)
       const { lines, logs } = this.#exchange(text)
       for (const line of logs) this.log([line])
       const effects = lines.map((line) => effectOf(input.node, line))
-      this.#compare(incarnation, text, lines.join(' '))
+      this.#checkDeterminism(incarnation, text, lines.join(' '))
       for (const effect of effects) this.#apply(incarnation, effect)
     } catch (error) {
       this.report(error)
     }
   }
 
-  #compare(incarnation: Incarnation, input: string, printed: string): void {
-    incarnation.past = hash('sha1', incarnation.past + input, 'base64')
-    const { past, self } = incarnation
-    const before = this.#remembered.get(past)
+  #checkDeterminism(incarnation: Incarnation, input: string, printed: string): void {
+    incarnation.historyHash = hash('sha1', incarnation.historyHash + input, 'base64')
+    const { historyHash, self } = incarnation
+    const before = this.#outputs.get(historyHash)
     if (before === printed) return
     if (before !== undefined) {
       const facts = {
         node: self.id,
-        input: shown(input),
-        first: shown(before),
-        second: shown(printed),
+        input: abbreviated(input),
+        first: abbreviated(before),
+        second: abbreviated(printed),
       }
-      throw new Mistake({ say: 'not-repeated', ...facts })
+      throw new SubmissionError({ say: 'not-repeated', ...facts })
     }
-    this.#rememberedLength += past.length + printed.length
-    if (this.#rememberedLength > rememberedLengthMax) {
-      this.#remembered.clear()
-      this.#rememberedLength = 0
+    this.#outputsLength += historyHash.length + printed.length
+    if (this.#outputsLength > outputsLengthMax) {
+      this.#outputs.clear()
+      this.#outputsLength = 0
     }
-    this.#remembered.set(past, printed)
+    this.#outputs.set(historyHash, printed)
   }
 
   #apply(incarnation: Incarnation, effect: Effect): void {
@@ -144,10 +148,15 @@ function effectOf(node: NodeId, line: string): Effect {
   return effect
 }
 
-function badEffect(node: NodeId, line: string, why: string): Mistake {
-  return new Mistake({ say: 'bad-effect', node, printed: shown(line), reason: shown(why) })
+function badEffect(node: NodeId, line: string, why: string): SubmissionError {
+  return new SubmissionError({
+    say: 'bad-effect',
+    node,
+    printed: abbreviated(line),
+    reason: abbreviated(why),
+  })
 }
 
-function shown(text: string): string {
+function abbreviated(text: string): string {
   return clipped(text, 200)
 }

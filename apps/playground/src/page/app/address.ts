@@ -1,35 +1,35 @@
 /**
- * What the page shows: the first page, one experiment for a reader, the same run with every
- * instrument, the run beside another one, the challenges, or a run from a file.
+ * The top-level screens: home, a guided lesson, the workbench, a side-by-side comparison, the challenges, and
+ * a run loaded from a file.
  */
-export type Face = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge' | 'run'
+export type ScreenName = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge' | 'run'
 
-const named: readonly Face[] = ['workbench', 'compare', 'challenge', 'run']
+const named: readonly ScreenName[] = ['workbench', 'compare', 'challenge', 'run']
 
-/** Whether a face plays recordings in a player of its own, and not the run of the session. */
-export function playsRecordings(face: Face): boolean {
-  return face === 'challenge' || face === 'run'
+/** Whether a screen plays recordings in its own player instead of the session's run. */
+export function playsRecordings(screen: ScreenName): boolean {
+  return screen === 'challenge' || screen === 'run'
 }
 
-/** The parts of the first page: the course, the map of all topics, a quiz, or a chapter's sheet. */
+/** The home page's tabs: the course, the map of all topics, a quiz, or a chapter's sheet. */
 export type Tab = 'course' | 'map' | 'quiz' | 'sheet'
 
 const tabs: readonly Tab[] = ['course', 'map', 'quiz', 'sheet']
 
-/** What the address of the page says: which face, which run, and which moment of it. */
+/** The state encoded in the URL: the screen, the run and the playback position. */
 export interface Address {
-  readonly face: Face
-  /** On the first page: the name of the area whose lessons it lists. */
+  readonly screen: ScreenName
+  /** The area whose lessons the home page lists. */
   readonly area: string | undefined
-  /** On the first page: the part that the reader chose. */
+  /** The selected tab of the home page. */
   readonly tab: Tab | undefined
   /** The chapter of a quiz or a sheet. A quiz without one asks what was answered wrongly. */
   readonly chapter: string | undefined
   /** The id of an experiment. */
   readonly experiment: string | undefined
-  /** The id of a challenge. Without one, the face of the challenges lists them. */
+  /** The id of a challenge. Without one, the challenge screen shows the list. */
   readonly challenge: string | undefined
-  /** The scenario, if it is not that of the experiment. In a challenge: somebody's code. */
+  /** The encoded scenario, if it differs from the experiment's. In a challenge, shared code. */
   readonly link: string | undefined
   /** The step of the guide, from 0. */
   readonly step: number
@@ -37,9 +37,9 @@ export interface Address {
   readonly atMs: number | undefined
 }
 
-/** The first page. */
+/** The home page. */
 export const homeAddress: Address = {
-  face: 'home',
+  screen: 'home',
   area: undefined,
   tab: undefined,
   chapter: undefined,
@@ -53,7 +53,7 @@ export const homeAddress: Address = {
 /** These parameters belong to the run. All others, such as the language, stay. */
 const own = ['area', 'tab', 'chapter', 'experiment', 'challenge', 'view', 'step', 'at'] as const
 
-/** Reads an address. A number that makes no sense counts as missing. */
+/** Parses a URL. Invalid numbers count as missing. */
 export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Address {
   const given = new URLSearchParams(search)
   const experiment = given.get('experiment') ?? undefined
@@ -64,7 +64,7 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   const step = Number(given.get('step') ?? 1)
   const at = Number(given.get('at') ?? Number.NaN)
   return {
-    face: named.find((face) => face === view) ?? (isHome ? 'home' : 'lesson'),
+    screen: named.find((screen) => screen === view) ?? (isHome ? 'home' : 'lesson'),
     area: given.get('area') ?? undefined,
     tab: tabs.find((tab) => tab === given.get('tab')),
     chapter: given.get('chapter') ?? undefined,
@@ -79,7 +79,7 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
 /** Writes an address into a URL. */
 export function writeAddress(
   into: URL,
-  { face, area, tab, chapter, experiment, challenge, link, step, atMs }: Address,
+  { screen, area, tab, chapter, experiment, challenge, link, step, atMs }: Address,
 ): URL {
   const url = new URL(into)
   for (const name of own) url.searchParams.delete(name)
@@ -89,7 +89,7 @@ export function writeAddress(
   if (chapter !== undefined) url.searchParams.set('chapter', chapter)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
   if (challenge !== undefined) url.searchParams.set('challenge', challenge)
-  else if (named.includes(face)) url.searchParams.set('view', face)
+  else if (named.includes(screen)) url.searchParams.set('view', screen)
   if (step > 0) url.searchParams.set('step', String(step + 1))
   if (atMs !== undefined) url.searchParams.set('at', String(atMs))
   return url

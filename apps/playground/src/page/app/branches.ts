@@ -5,7 +5,7 @@ import { texts } from '../texts.ts'
 import { runTitle } from './scenarios.ts'
 import type { Model } from './model.ts'
 
-/** A run that is kept as it was, so that people can return to it. */
+/** A bookmarked run that the user can return to. */
 export interface Branch {
   readonly title: string
   readonly scenario: Scenario
@@ -16,14 +16,14 @@ export interface Branch {
 const branchesMax = 20
 const [kept, setKept] = createSignal<readonly Branch[]>([])
 
-/** The kept runs, oldest first. */
+/** The bookmarked runs, oldest first. */
 export const branches: Accessor<readonly Branch[]> = kept
 
-/** Keeps the run and the cursor as they are now. */
+/** Bookmarks the current run and cursor. */
 export function keepBranch(model: Model): void {
   const opening = model.run()?.opening
   if (opening === undefined) {
-    model.notices.tell(texts.do.openFirst)
+    model.notices.show(texts.do.openFirst)
     return
   }
   const { at } = model.player.moment
@@ -35,10 +35,10 @@ export function keepBranch(model: Model): void {
     at,
   }
   setKept((before) => [...before, branch].slice(-branchesMax))
-  model.notices.tell(texts.rail.branchKept(at))
+  model.notices.show(texts.rail.branchKept(at))
 }
 
-/** Returns to a kept run. */
+/** Returns to a bookmarked run. */
 export function returnTo(model: Model, branch: Branch): void {
   void model.open(branch.scenario, branch.experiment, branch.at)
 }

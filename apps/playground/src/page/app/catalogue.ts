@@ -2,9 +2,9 @@ import type { ExperimentCard } from '../../session/protocol.ts'
 import type { Model } from './model.ts'
 import type { View } from './view.ts'
 import { coreLessons } from './course.ts'
-import { say, texts } from '../texts.ts'
+import { translate, texts } from '../texts.ts'
 
-/** Experiments that belong together, in the order in which they teach. */
+/** Related experiments, in teaching order. */
 export interface Group {
   readonly name: string
   readonly title: string
@@ -18,7 +18,7 @@ export function groupOf(card: ExperimentCard): string {
 
 export function groupTitle(model: Model, card: ExperimentCard): string {
   if (card.kind === 'traced') return texts.rail.groups[card.group] ?? card.group
-  return say(
+  return translate(
     model.catalogue()?.labs.find(({ name }) => name === card.area)?.title ?? card.area,
     `lab.${card.area}`,
   )
@@ -36,7 +36,7 @@ export function groupsOf(model: Model): readonly Group[] {
   return [...found.values()]
 }
 
-/** The group whose lessons the first page lists. `undefined` on the map. */
+/** The group whose lessons the home page lists. `undefined` on the map. */
 export function shownGroup(model: Model, view: View): Group | undefined {
   return groupsOf(model).find(({ name }) => name === view.home().area)
 }
@@ -49,7 +49,7 @@ export function following(model: Model, card: ExperimentCard): ExperimentCard | 
   return cards[cards.findIndex(({ id }) => id === card.id) + 1]
 }
 
-/** Those of some lessons that the session has, in the given order. */
+/** Looks up lessons by id, in order, skipping unknown ones. */
 export function cardsOf(model: Model, ids: readonly string[]): readonly ExperimentCard[] {
   const known = model.catalogue()?.experiments ?? []
   return ids.flatMap((id) => known.find((card) => card.id === id) ?? [])

@@ -1,12 +1,12 @@
 import type { ChallengeCard, ChallengeWords } from '../../challenges/card.ts'
 import { language } from '../texts.ts'
 
-/** What a challenge says in the language of the page. */
+/** A challenge's text in the current language. */
 export function wordsOf({ words }: ChallengeCard): ChallengeWords {
   return words[language()] ?? words.en
 }
 
-/** How `Finished` knows a challenge that was passed. */
+/** The id under which a passed challenge is stored. */
 export function passKey({ id }: ChallengeCard): string {
   return `challenge:${id}`
 }

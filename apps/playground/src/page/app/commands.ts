@@ -8,9 +8,9 @@ import { keepBranch } from './branches.ts'
 import { joiningNode, memberActions } from './members.ts'
 import { copyLink } from './history.ts'
 import { newSeed, openExperiment, titleOf } from './scenarios.ts'
-import { goToMark, goToNodeEvent, goToSentence, goToStop, goToViolation } from './walks.ts'
+import { goToMark, goToNodeEvent, goToSentence, goToStop, goToViolation } from './navigation.ts'
 
-/** Something that a key or the palette does. */
+/** An action bound to a shortcut or listed in the command palette. */
 export interface Command {
   readonly group: keyof typeof texts.commands.groups
   readonly title: string
@@ -27,16 +27,16 @@ function group(name: Command['group'], rows: readonly Row[]): readonly Command[]
 
 const speedStep = Math.sqrt(10)
 
-/** The commands that have a key on the present face of the page, in the order of the help. */
+/** The current screen's keyboard shortcuts, in help order. */
 export function keyCommands(app: App): readonly Command[] {
-  const face = app.view.face()
-  if (playsRecordings(face)) return group('page', pageRows(app))
+  const screen = app.view.screen()
+  if (playsRecordings(screen)) return group('page', pageRows(app))
   const isTraced = app.model.traced() !== undefined
   return [
-    ...(face === 'lesson' ? group('go', stepRows(app)) : []),
-    ...(face === 'home' ? [] : playCommands(app)),
-    ...(face === 'workbench' ? group('go', placeRows(app)) : []),
-    ...(face === 'home' || face === 'compare' || isTraced ? [] : group('do', doRows(app))),
+    ...(screen === 'lesson' ? group('go', stepRows(app)) : []),
+    ...(screen === 'home' ? [] : playCommands(app)),
+    ...(screen === 'workbench' ? group('go', jumpRows(app)) : []),
+    ...(screen === 'home' || screen === 'compare' || isTraced ? [] : group('do', doRows(app))),
     ...group('page', pageRows(app)),
   ]
 }
@@ -46,7 +46,7 @@ export function playCommands(app: App): readonly Command[] {
   return group('play', playRows(app))
 }
 
-/** The way through a guide. */
+/** Shortcuts for the guide's steps. */
 function stepRows({ guide }: App): readonly Row[] {
   return [
     [texts.commands.next, ['n', 'Enter'], () => guide.go(guide.index() + 1)],
@@ -56,60 +56,60 @@ function stepRows({ guide }: App): readonly Row[] {
 
 function playRows({ model, view }: App): readonly Row[] {
   const { player } = model
-  const say = texts.commands
+  const labels = texts.commands
   const rows: readonly Row[] = [
-    [say.toggle, [' '], () => player.toggle()],
-    [say.back, ['ArrowLeft'], () => player.step(-1)],
-    [say.forward, ['ArrowRight'], () => player.step(1)],
-    [say.start, ['Home'], () => player.seek(0)],
-    [say.end, ['End'], () => player.seek(Number.POSITIVE_INFINITY)],
-    [say.slower, ['-'], () => player.setSpeed(player.presentSpeed / speedStep)],
-    [say.faster, ['+', '='], () => player.setSpeed(player.presentSpeed * speedStep)],
+    [labels.toggle, [' '], () => player.toggle()],
+    [labels.back, ['ArrowLeft'], () => player.step(-1)],
+    [labels.forward, ['ArrowRight'], () => player.step(1)],
+    [labels.start, ['Home'], () => player.seek(0)],
+    [labels.end, ['End'], () => player.seek(Number.POSITIVE_INFINITY)],
+    [labels.slower, ['-'], () => player.setSpeed(player.currentSpeed / speedStep)],
+    [labels.faster, ['+', '='], () => player.setSpeed(player.currentSpeed * speedStep)],
   ]
-  if (view.face() !== 'workbench') return rows
+  if (view.screen() !== 'workbench') return rows
   return [
     ...rows,
-    [say.nodeBack, ['Shift+ArrowLeft'], () => goToNodeEvent(model, -1)],
-    [say.nodeForward, ['Shift+ArrowRight'], () => goToNodeEvent(model, 1)],
+    [labels.nodeBack, ['Shift+ArrowLeft'], () => goToNodeEvent(model, -1)],
+    [labels.nodeForward, ['Shift+ArrowRight'], () => goToNodeEvent(model, 1)],
   ]
 }
 
-/** The places of a run that the panels of the workbench list. */
-function placeRows(app: App): readonly Row[] {
+/** Shortcuts that jump to the events listed in the workbench's panels. */
+function jumpRows(app: App): readonly Row[] {
   const { model, view } = app
-  const say = texts.commands
+  const labels = texts.commands
   return [
-    [say.markBack, ['['], () => goToMark(model, -1)],
-    [say.markForward, [']'], () => goToMark(model, 1)],
-    [say.stopBack, [','], () => goToStop(model, -1)],
-    [say.stopForward, ['.'], () => goToStop(model, 1)],
-    [say.listForward, ['j'], () => goToSentence(app, 1)],
-    [say.listBack, ['k'], () => goToSentence(app, -1)],
-    [say.violation, ['g'], () => goToViolation(model)],
-    [say.searchEvents, ['/'], () => openSearch(view)],
+    [labels.markBack, ['['], () => goToMark(model, -1)],
+    [labels.markForward, [']'], () => goToMark(model, 1)],
+    [labels.stopBack, [','], () => goToStop(model, -1)],
+    [labels.stopForward, ['.'], () => goToStop(model, 1)],
+    [labels.listForward, ['j'], () => goToSentence(app, 1)],
+    [labels.listBack, ['k'], () => goToSentence(app, -1)],
+    [labels.violation, ['g'], () => goToViolation(model)],
+    [labels.searchEvents, ['/'], () => openSearch(view)],
   ]
 }
 
 function doRows(app: App): readonly Row[] {
   const { model, view } = app
-  const say = texts.commands
+  const labels = texts.commands
   const rows: readonly Row[] = [
-    [say.operate, ['c'], () => openConsole(view)],
-    [say.breakRule, ['b'], () => openRules(view)],
-    [say.crash, ['x'], () => crashSelected(app)],
-    [say.partition, ['p'], () => view.setDialog('partition')],
-    [say.undo, ['Mod+z'], () => void model.undo()],
-    [say.redo, ['Mod+y'], () => void model.redo()],
+    [labels.operate, ['c'], () => openConsole(view)],
+    [labels.breakRule, ['b'], () => openRules(view)],
+    [labels.crash, ['x'], () => crashSelected(app)],
+    [labels.partition, ['p'], () => view.setDialog('partition')],
+    [labels.undo, ['Mod+z'], () => void model.undo()],
+    [labels.redo, ['Mod+y'], () => void model.redo()],
   ]
-  return view.face() === 'workbench'
-    ? [...rows, [say.branch, ['f'], () => keepBranch(model)]]
+  return view.screen() === 'workbench'
+    ? [...rows, [labels.branch, ['f'], () => keepBranch(model)]]
     : rows
 }
 
 function pageRows({ view }: App): readonly Row[] {
   const search: Row = [texts.home.search, ['/'], openLessonSearch]
   return [
-    ...(view.face() === 'workbench' ? [] : [search]),
+    ...(view.screen() === 'workbench' ? [] : [search]),
     [texts.commands.help, ['?'], () => view.setDialog('help')],
     [texts.commands.palette, ['Mod+k'], () => view.setDialog('palette')],
   ]
@@ -118,14 +118,14 @@ function pageRows({ view }: App): readonly Row[] {
 /** All commands for the palette, with and without a key. */
 export function allCommands(app: App): readonly Command[] {
   const { model, view } = app
-  const say = texts.commands
-  const run = playsRecordings(view.face()) ? undefined : model.run()
+  const labels = texts.commands
+  const run = playsRecordings(view.screen()) ? undefined : model.run()
   const rows: Row[] =
     run === undefined
       ? []
       : [
-          [say.heal, [], () => void model.fault({ do: 'heal' })],
-          [say.newSeed, [], () => newSeed(model)],
+          [labels.heal, [], () => void model.fault({ do: 'heal' })],
+          [labels.newSeed, [], () => newSeed(model)],
           ...run
             .nodesAt(model.player.moment.row)
             .flatMap((id) =>
@@ -139,18 +139,18 @@ export function allCommands(app: App): readonly Command[] {
     ...keyCommands(app),
     ...group('do', rows),
     ...group('page', [
-      [say.spaceTime, [], () => view.setSpaceTime(!view.spaceTime())],
-      [say.theme, [], view.toggleTheme],
-      [say.share, [], () => void copyLink(app)],
+      [labels.spaceTime, [], () => view.setSpaceTime(!view.spaceTime())],
+      [labels.theme, [], view.toggleTheme],
+      [labels.share, [], () => void copyLink(app)],
     ]),
     ...group(
       'go',
       (model.welcome()?.experiments ?? []).map(
         (card): Row => [
-          say.experiment(titleOf(model, card)),
+          labels.experiment(titleOf(model, card)),
           [],
           () => {
-            if (view.face() === 'home' || playsRecordings(view.face())) view.setFace('lesson')
+            if (view.screen() === 'home' || playsRecordings(view.screen())) view.setScreen('lesson')
             void openExperiment(model, card)
           },
         ],
@@ -175,7 +175,7 @@ function memberRows(model: Model): readonly Row[] {
 function crashSelected({ model }: App): void {
   const run = model.run()
   const selection = model.selection()
-  const isSomebody = selection?.kind === 'node' || selection?.kind === 'client'
-  if (run === undefined || !isSomebody) model.notices.tell(texts.do.selectFirst)
+  const isParticipant = selection?.kind === 'node' || selection?.kind === 'client'
+  if (run === undefined || !isParticipant) model.notices.show(texts.do.selectFirst)
   else void model.fault(crashOrRestart(run, selection.id, model.player.moment.row))
 }

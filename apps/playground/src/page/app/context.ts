@@ -1,18 +1,18 @@
 import { createContext, useContext } from 'solid-js'
 import type { Address } from './address.ts'
 import type { Guide } from './guide.ts'
-import type { Answered, Finished } from './finished.ts'
+import type { QuizAnswers, FinishedIds } from './stored-ids.ts'
 import type { View } from './view.ts'
 import type { Model } from './model.ts'
 
-/** The things that every part of the page can reach. */
+/** The application context, available to every component. */
 export interface App {
   readonly model: Model
   readonly view: View
   readonly guide: Guide
-  readonly finished: Finished
-  readonly answered: Answered
-  /** Goes to a place of the page. */
+  readonly finished: FinishedIds
+  readonly answered: QuizAnswers
+  /** Navigates to an address. */
   readonly open: (address: Address) => void
 }
 

@@ -178,8 +178,8 @@ export const chapters: readonly Chapter[] = [
 export const coreLessons: readonly string[] = chapters.flatMap(({ lessons }) => lessons)
 
 /**
- * Where 'Continue' leads: the first open core lesson after the one that was finished last, or else the first open
- * one. `undefined` once the course is complete.
+ * The target of 'Continue': the first unfinished core lesson after the last finished one, wrapping around.
+ * `undefined` once the course is complete.
  */
 export function nextLesson(finished: ReadonlySet<string>): string | undefined {
   const last = [...finished].findLast((id) => coreLessons.includes(id))

@@ -1,2 +1,2 @@
-/** A download of its own, because only a link with a scenario needs the decompressor. */
+/** A separate chunk, because only a link with a scenario needs the decompressor. */
 export { decodeLink } from '@lockstep/sim'

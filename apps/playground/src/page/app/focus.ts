@@ -8,9 +8,9 @@ export const focusIds = {
   rules: 'rules-to-break',
 } as const
 
-/** Opens the panel of the workbench that tells all about the selected thing. */
+/** Opens the workbench's inspector panel. */
 export function openInspector(view: View): void {
-  view.setFace('workbench')
+  view.setScreen('workbench')
   view.setSideOpen(true)
 }
 
@@ -33,7 +33,7 @@ export function openLessonSearch(): void {
 
 /** Opens the list of safety rules in the workbench, and moves the focus there. */
 export function openRules(view: View): void {
-  view.setFace('workbench')
+  view.setScreen('workbench')
   view.setRailOpen(true)
   focus(focusIds.rules)
 }
@@ -41,7 +41,7 @@ export function openRules(view: View): void {
 function focus(id: string): void {
   requestAnimationFrame(() => {
     const element = document.getElementById(id)
-    // Nothing in a folded part can have the focus.
+    // Elements in a collapsed section cannot take focus.
     element?.closest('details')?.setAttribute('open', '')
     element?.focus()
   })

@@ -9,55 +9,55 @@ import {
 } from '@lockstep/sim'
 import { type Accessor, createEffect, createMemo, createSignal, on } from 'solid-js'
 import { texts } from '../texts.ts'
-import type { Finished } from './finished.ts'
+import type { FinishedIds } from './stored-ids.ts'
 import type { Model } from './model.ts'
 import { outcomeOf, stepsTo, wordsTo } from '../guide/outcomes.ts'
-import { doneAt, type Place, placesOf, tracedPlaces } from '../guide/places.ts'
+import { doneAt, type StepPosition, locateSteps, locateTracedSteps } from '../guide/positions.ts'
 
-/** The guide through the run that is shown: its steps, the present one, and the reader's answers. */
+/** The state of the current lesson's guide: its steps, the current step, and the user's answers. */
 export interface Guide {
   readonly steps: Accessor<readonly Step[]>
   readonly words: Accessor<ExperimentWords | undefined>
   /** Where the steps are in the run. Empty until the run is complete. */
-  readonly places: Accessor<readonly Place[]>
+  readonly places: Accessor<readonly StepPosition[]>
   /** When the last step takes place, in microseconds. */
   readonly lastAt: Accessor<number>
   readonly knobs: Accessor<readonly Knob[]>
-  /** The number of the present step, from 0. */
+  /** The current step's 0-based index. */
   readonly index: Accessor<number>
-  /** The place of the present step. */
-  readonly place: Accessor<Place | undefined>
-  /** What the page points at: participants by their ids, and parts of the page. */
+  /** The current step's position in the run. */
+  readonly place: Accessor<StepPosition | undefined>
+  /** The participants and page elements to highlight. */
   readonly targets: Accessor<readonly string[]>
-  /** The reader's answer to the question of the present step. */
+  /** The user's answer to the current step's question. */
   readonly answer: Accessor<string | undefined>
   readonly choose: (choice: string) => void
-  /** Whether the present step's question has an answer, or its task is done. */
+  /** Whether the current step's question has an answer, or its task is done. */
   readonly isSolved: Accessor<boolean>
-  /** What a choice is called in this run: the id of the participant that a moment named. */
-  readonly meaning: (choice: string) => string
-  /** Goes to a step. The player moves to its moment, and plays the way there if it lies ahead. */
+  /** Resolves an alias, such as `leader`, to its participant id in this run. */
+  readonly resolveAlias: (choice: string) => string
+  /** Goes to a step, animating the playback if the step lies ahead. */
   readonly go: (index: number) => void
-  /** Opens the guide at a step, and rests at its moment once the run is there, if that is wanted. */
-  readonly arrive: (index: number, rests: boolean) => void
-  /** Rests at a step once the changed run is complete again; at the last one if its guide lacks that step. */
+  /** Opens the guide at a step. With `pauses`, pauses at that step once the run has loaded. */
+  readonly arrive: (index: number, pauses: boolean) => void
+  /** Pauses at a step once the edited run completes, or at the last step if that one is gone. */
   readonly stay: (step: string | undefined) => void
 }
 
 const noSteps: readonly Step[] = []
 
-export function createGuide(model: Model, finished: Finished): Guide {
+export function createGuide(model: Model, finished: FinishedIds): Guide {
   const [chosen, setIndex] = createSignal(0)
   const [arriving, setArriving] = createSignal(false)
   const [answers, setAnswers] = createSignal<ReadonlyMap<string, string>>(new Map())
   const id = (): string | undefined => model.experiment()?.id
-  // A run that is executed again brings another copy of the same guide.
+  // A rerun delivers an equal copy of the guide.
   const own = createMemo(() => ownGuide(model.run()?.opening.scenario.guide), undefined, {
     equals: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   })
-  const { steps, words } = createTelling(model, own)
+  const { steps, words } = createContent(model, own)
   const index = (): number => Math.max(0, Math.min(chosen(), steps().length - 1))
-  const places = createPlaces(model, steps)
+  const places = createPositions(model, steps)
   createEffect(on(own, () => warnOfUnknownTargets(model)))
   createEffect(
     on([id, own], ([card, guide]) => {
@@ -67,17 +67,17 @@ export function createGuide(model: Model, finished: Finished): Guide {
     }),
   )
   createEffect(() => {
-    const there = places()[index()]
-    if (!arriving() || there === undefined || model.recording.judged() === undefined) return
+    const target = places()[index()]
+    if (!arriving() || target === undefined || model.recording.judged() === undefined) return
     setArriving(false)
-    model.player.rest(there.row)
+    model.player.pauseAt(target.row)
   })
   const step = (): Step | undefined => steps()[index()]
-  const place = (): Place | undefined => places()[index()]
-  const meaning = (name: string): string => place()?.names.get(name) ?? name
+  const place = (): StepPosition | undefined => places()[index()]
+  const resolveAlias = (name: string): string => place()?.names.get(name) ?? name
   const answer = (): string | undefined => answers().get(step()?.id ?? '')
   const isDone = createTask(model, step, place)
-  // A link to the last step, as the quiz has them, does not finish a lesson.
+  // Opening the last step by link, as the quiz does, does not finish a lesson.
   const moveTo = (next: number): void => {
     const now = id()
     setIndex(next)
@@ -91,25 +91,25 @@ export function createGuide(model: Model, finished: Finished): Guide {
     knobs: () => knobsOf(model),
     index,
     place,
-    targets: createMemo(() => (step()?.look ?? []).map((name) => resolved(name, meaning))),
+    targets: createMemo(() => (step()?.look ?? []).map((name) => resolved(name, resolveAlias))),
     answer,
     choose: (choice) => setAnswers((before) => new Map([...before, [step()?.id ?? '', choice]])),
     isSolved: () => isDone() || answer() !== undefined,
-    meaning,
+    resolveAlias,
     go: (next) => {
       const to = Math.max(0, Math.min(next, steps().length - 1))
       const isAhead = to > index()
       moveTo(to)
-      const there = places()[to]
+      const target = places()[to]
       // The run is not complete yet.
-      if (there === undefined) setArriving(true)
-      if (there?.isFound !== true) return
-      if (isAhead) model.player.travel(there.row)
-      else model.player.rest(there.row)
+      if (target === undefined) setArriving(true)
+      if (target?.isFound !== true) return
+      if (isAhead) model.player.animateTo(target.row)
+      else model.player.pauseAt(target.row)
     },
-    arrive: (next, rests) => {
+    arrive: (next, pauses) => {
       setIndex(Math.min(next, steps().length - 1))
-      setArriving(rests)
+      setArriving(pauses)
     },
     stay: (name) => {
       const kept = steps().findIndex((one) => one.id === name)
@@ -119,8 +119,8 @@ export function createGuide(model: Model, finished: Finished): Guide {
   }
 }
 
-/** The steps and words of the scenario's own guide, or of the experiment with its knobs as they are. */
-function createTelling(
+/** The steps and text of the scenario's embedded guide, or of the experiment at its current knob settings. */
+function createContent(
   model: Model,
   own: Accessor<ReturnType<typeof ownGuide>>,
 ): Pick<Guide, 'steps' | 'words'> {
@@ -129,15 +129,17 @@ function createTelling(
     const isOpen = card?.kind === 'simulated' && scenario !== undefined && !model.isSwitching()
     return isOpen ? outcomeOf(card.staging, scenario) : undefined
   })
-  const usual = (): readonly Step[] => model.experiment()?.steps ?? noSteps
+  const defaultSteps = (): readonly Step[] => model.experiment()?.steps ?? noSteps
   return {
     steps: createMemo(() => {
       const ending = outcome()
-      return own()?.steps ?? (ending === undefined ? usual() : stepsTo(ending, usual()))
+      return (
+        own()?.steps ?? (ending === undefined ? defaultSteps() : stepsTo(ending, defaultSteps()))
+      )
     }),
     words: () => {
       const [ending, words] = [outcome(), model.words().experiments[model.experiment()?.id ?? '']]
-      return own()?.words ?? (ending && words ? wordsTo(ending, usual(), words) : words)
+      return own()?.words ?? (ending && words ? wordsTo(ending, defaultSteps(), words) : words)
     },
   }
 }
@@ -148,35 +150,38 @@ function warnOfUnknownTargets(model: Model): void {
   if (opening === undefined || guide === undefined) return
   const unknown = unknownTargets(guide, [...opening.nodes, ...opening.clients])
   if (unknown.length === 0) return
-  model.notices.tell(texts.share.unknownTargets(unknown.slice(0, 5).join(', ')), 'error')
+  model.notices.show(texts.share.unknownTargets(unknown.slice(0, 5).join(', ')), 'error')
 }
 
-/** Where the steps are in the run. Nowhere while another experiment opens: the run is not yet its own. */
-function createPlaces(model: Model, steps: Accessor<readonly Step[]>): Accessor<readonly Place[]> {
-  return createMemo<readonly Place[]>((before) => {
+/** The steps' positions in the run. Empty while switching experiments, because the run is still the old one. */
+function createPositions(
+  model: Model,
+  steps: Accessor<readonly Step[]>,
+): Accessor<readonly StepPosition[]> {
+  return createMemo<readonly StepPosition[]>((before) => {
     if (model.isSwitching()) return []
     const run = model.run()
     const traced = model.traced()
-    if (traced !== undefined) return tracedPlaces(traced, steps())
+    if (traced !== undefined) return locateTracedSteps(traced, steps())
     if (run === undefined || run.opening.world === 'live') return []
-    // A run that is executed again after an edit keeps its places until it is complete.
+    // A rerun keeps the old positions until it completes.
     if (model.recording.judged() === undefined) return before
     const stored = model.recording.stored?.places ?? []
     const isStored =
       stored.length === steps().length && steps().every(({ id }, i) => id === stored[i]?.step)
-    if (!isStored) return placesOf(run, steps())
+    if (!isStored) return locateSteps(run, steps())
     return stored.map(({ row, names, isFound }) => ({ row, names: new Map(names), isFound }))
   }, [])
 }
 
 /**
- * Whether the task of a step is done. Once the reader has changed the run so that it will be, the player goes
- * there. The task counts as done when it has arrived.
+ * Whether a step's task is done. When the user's edit solves it, the player moves to that event, and the task
+ * counts as done on arrival.
  */
 function createTask(
   model: Model,
   step: Accessor<Step | undefined>,
-  place: Accessor<Place | undefined>,
+  place: Accessor<StepPosition | undefined>,
 ): Accessor<boolean> {
   const row = createMemo(() => {
     const [run, judged, from, ask] = [model.run(), model.recording.judged(), place(), step()?.ask]
@@ -184,7 +189,7 @@ function createTask(
     return isTask && run && judged && from ? doneAt(run, ask, from, judged.verdicts) : undefined
   })
   createEffect(
-    on(row, (there) => there !== undefined && model.player.travel(there), { defer: true }),
+    on(row, (target) => target !== undefined && model.player.animateTo(target), { defer: true }),
   )
   return createMemo(() => model.player.shown().row >= (row() ?? Number.POSITIVE_INFINITY))
 }
@@ -195,7 +200,7 @@ function knobsOf(model: Model): readonly Knob[] {
   return (isOpen ? card.staging.knobs : undefined) ?? []
 }
 
-/** The guide of a scenario in the form of all others. Its steps are numbered. */
+/** Normalizes a scenario's embedded guide, using indexes as step ids. */
 function ownGuide(
   guide: OwnGuide | undefined,
 ): { readonly steps: readonly Step[]; readonly words: ExperimentWords } | undefined {
@@ -208,11 +213,15 @@ function ownGuide(
 }
 
 /** Whether an answer is the right one. */
-export function isRight({ right }: Question, answer: string, meaning: Guide['meaning']): boolean {
-  return meaning(answer) === meaning(right)
+export function isRight(
+  { right }: Question,
+  answer: string,
+  resolveAlias: Guide['resolveAlias'],
+): boolean {
+  return resolveAlias(answer) === resolveAlias(right)
 }
 
-/** A target with its names replaced: `leader>n1` points at a link. */
-function resolved(target: string, meaning: Guide['meaning']): string {
-  return target.split('>').map(meaning).join('>')
+/** Resolves the aliases in a target. `leader>n1` denotes a link. */
+function resolved(target: string, resolveAlias: Guide['resolveAlias']): string {
+  return target.split('>').map(resolveAlias).join('>')
 }

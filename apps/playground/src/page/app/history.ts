@@ -7,49 +7,49 @@ import { isEdited } from './scenarios.ts'
 const settleMs = 250
 
 /** The address of what the page shows now. */
-function presentAddress({ model, view, guide }: App): Address {
-  const face = view.face()
+function currentAddress({ model, view, guide }: App): Address {
+  const screen = view.screen()
   const { at, row } = model.player.shown()
   const run = model.run()
   const experiment = model.experiment()
   const isSimulated = run?.opening.world === 'simulated'
   const isOwn = isSimulated && (experiment === undefined || isEdited(model))
-  if (face === 'home') {
+  if (screen === 'home') {
     const { area, tab, chapter } = view.home()
     return { ...homeAddress, area, tab, chapter }
   }
-  if (face === 'run') return { ...homeAddress, face }
-  if (face === 'challenge') {
+  if (screen === 'run') return { ...homeAddress, screen }
+  if (screen === 'challenge') {
     const { challenge, link } = view.challenge()
-    return { ...homeAddress, face, challenge, link }
+    return { ...homeAddress, screen, challenge, link }
   }
-  const isAtStep = face === 'lesson' && (guide.place()?.row ?? -1) === row
+  const isAtStep = screen === 'lesson' && (guide.place()?.row ?? -1) === row
   return {
     ...homeAddress,
-    face,
+    screen,
     experiment: experiment?.id,
     link: isOwn ? run.opening.link : undefined,
-    step: face === 'lesson' ? guide.index() : 0,
+    step: screen === 'lesson' ? guide.index() : 0,
     atMs: row < 0 || isAtStep || !isSimulated ? undefined : Math.round(at) / 1000,
   }
 }
 
 /**
- * Keeps the address of the page true, so that reload, Back, bookmarks and copied addresses work. A
- * new run or face is a new entry of the history. While an address is being opened, it says more than
- * the page does, so it stays as it is.
+ * Keeps the URL in sync with the page, so that reload, Back, bookmarks and copied links work. A new run or
+ * screen pushes a history entry. The URL is left alone while it is being opened, because the page lags behind
+ * it.
  */
-export function followAddress(app: App, isOpening: Accessor<boolean>): void {
+export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
   const { model, open } = app
-  let shown = placeOf(readAddress(location))
+  let shown = historyKeyOf(readAddress(location))
   let waiting: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     if (isOpening() || model.isSwitching()) return
-    const address = presentAddress(app)
+    const address = currentAddress(app)
     const url = writeAddress(new URL(location.href), address)
-    const isNew = placeOf(address) !== shown
+    const isNew = historyKeyOf(address) !== shown
     if (model.player.playing() && !isNew) return
-    shown = placeOf(address)
+    shown = historyKeyOf(address)
     if (url.href === location.href) return
     if (isNew) history.pushState(null, '', url)
     else history.replaceState(null, '', url)
@@ -57,18 +57,18 @@ export function followAddress(app: App, isOpening: Accessor<boolean>): void {
   createEffect(
     on(
       () =>
-        [presentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
+        [currentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
       ([address]) => {
         clearTimeout(waiting)
-        // Until a new place is in the history, Back would skip the place before it.
-        waiting = setTimeout(write, placeOf(address) === shown ? settleMs : 0)
+        // Push a new location at once, or Back would skip the previous one.
+        waiting = setTimeout(write, historyKeyOf(address) === shown ? settleMs : 0)
       },
       { defer: true },
     ),
   )
   const onPop = (): void => {
     const address = readAddress(location)
-    shown = placeOf(address)
+    shown = historyKeyOf(address)
     open(address)
   }
   addEventListener('popstate', onPop)
@@ -78,18 +78,18 @@ export function followAddress(app: App, isOpening: Accessor<boolean>): void {
   })
 }
 
-function placeOf({ face, area, tab, chapter, experiment, challenge }: Address): string {
-  return [face, experiment ?? challenge ?? area, tab, chapter].join(' ')
+function historyKeyOf({ screen, area, tab, chapter, experiment, challenge }: Address): string {
+  return [screen, experiment ?? challenge ?? area, tab, chapter].join(' ')
 }
 
 /** Copies the address of the run, with its moment and its step, or another address. */
-export async function copyLink(app: App, address = presentAddress(app)): Promise<void> {
+export async function copyLink(app: App, address = currentAddress(app)): Promise<void> {
   const url = writeAddress(new URL(location.href), address)
   const { notices } = app.model
   try {
     await navigator.clipboard.writeText(url.href)
-    notices.tell(texts.share.copied)
+    notices.show(texts.share.copied)
   } catch {
-    notices.tell(texts.share.copyFailed(url.href), 'error')
+    notices.show(texts.share.copyFailed(url.href), 'error')
   }
 }

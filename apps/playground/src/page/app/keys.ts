@@ -12,14 +12,11 @@ const controlKeys: Readonly<Record<string, string>> = {
   End: moved,
 }
 
-/**
- * Listens for the keys of commands. They do nothing while a person types, or a dialog or menu is
- * open.
- */
+/** Installs keyboard shortcuts. They are inactive while the user types, or a dialog or menu is open. */
 export function listenForKeys(commands: () => readonly Command[]): () => void {
   const ending = new AbortController()
   const { signal } = ending
-  /** A control that the pointer reached leaves its keys to the page. */
+  /** A control focused by pointer does not capture shortcuts. */
   let byPointer = false
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.altKey) return
@@ -53,8 +50,8 @@ export function listenForKeys(commands: () => readonly Command[]): () => void {
 }
 
 /**
- * While somebody types Chinese, Enter and the arrows choose among characters, and no field may act on them. Safari ends
- * the composition before it reports that Enter, and marks it only with the code 229.
+ * During IME composition, Enter and the arrows choose among characters, and no field may act on them. Safari
+ * ends the composition before it reports that Enter, and marks it only with the code 229.
  */
 function isForInputMethod({ isComposing, keyCode }: KeyboardEvent): boolean {
   return isComposing || keyCode === 229

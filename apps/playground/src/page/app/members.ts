@@ -3,13 +3,13 @@ import { liveNodesMax, type MemberChange } from '../../session/protocol.ts'
 import { texts } from '../texts.ts'
 import type { Model } from './model.ts'
 
-/** A change of the members that is possible now, with the title of its button. */
+/** An available membership change, with its button label. */
 export interface MemberAction {
   readonly title: string
   readonly run: () => void
 }
 
-/** Whether nodes can join and leave. They can in a live cluster whose lab says how. */
+/** Whether this is a live cluster whose lab supports membership changes. */
 export function canChange(model: Model): boolean {
   const run = model.run()
   return run?.opening.world === 'live' && run.next !== undefined

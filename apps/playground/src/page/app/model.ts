@@ -11,19 +11,19 @@ import {
 import { nextStop } from '../conditions/stops.ts'
 import type { Run } from '../run/run.ts'
 import {
-  type Answer,
-  Refused,
+  type SessionMessage,
+  RefusedError,
   type Request,
   SessionClient,
   type Status,
-  wordingIn,
+  localizedError,
 } from '../session/session.ts'
 import type { Connect } from '../session/transport.ts'
 import type { StoredLesson } from '../stored/format.ts'
 import type { LoadLesson } from '../stored/load.ts'
 import { language, loadPhrases, setAreaWords, texts } from '../texts.ts'
 import { Watches } from './watches.ts'
-import type { Frames } from './frames.ts'
+import type { FrameScheduler } from './frame-scheduler.ts'
 import { createNotices, type Notices } from './notices.ts'
 import type { Player } from './player.ts'
 import { Recording } from './recording.ts'
@@ -32,61 +32,58 @@ import type { TracedRun } from '../run/traced-run.ts'
 
 const edits: ReadonlySet<Request['type']> = new Set(['open', 'fault', 'operate', 'undo', 'redo'])
 
-/**
- * The state that the parts of the page share: the session, the run, the place in it, and the
- * selection.
- */
+/** The page's shared state: the session, the run, the cursor and the selection. */
 export class Model {
   /** How the page reaches its session. */
   connect: Connect
   readonly watches: Watches = new Watches()
   readonly recording: Recording = new Recording((run, after, upTo) => {
     const stop = nextStop(run, this.watches.stops, after, upTo)
-    if (stop !== undefined) this.notices.tell(texts.watches.stopped(stop.condition.text))
+    if (stop !== undefined) this.notices.show(texts.watches.stopped(stop.condition.text))
     return stop?.row
   })
   readonly player: Player = this.recording.player
-  readonly frames: Frames = this.recording.frames
+  readonly frames: FrameScheduler = this.recording.frames
   readonly run: Accessor<Run | undefined> = this.recording.run
   readonly traced: Accessor<TracedRun | undefined> = this.recording.traced
   readonly notices: Notices = createNotices()
   readonly status: Accessor<Status>
-  readonly welcome: Accessor<Answer<'welcome'> | undefined>
-  /** The labs and lessons of the session. Until it has greeted, those that came with a stored lesson. */
+  readonly welcome: Accessor<SessionMessage<'welcome'> | undefined>
+  /** The session's labs and lessons. Before `welcome`, those bundled with a stored lesson. */
   readonly catalogue: Accessor<StoredLesson['catalogue'] | undefined>
-  /** What the areas say, in the language of the page. */
+  /** The areas' text in the current language. */
   readonly words: Accessor<AreaWords>
   /** The experiment that the run began with; `undefined` for a link or a file. */
   readonly experiment: Accessor<ExperimentCard | undefined>
-  /** Whether another experiment is being opened. Until then the run is that of the one before. */
+  /** Whether another experiment is opening. Meanwhile `run` is still the previous one. */
   readonly isSwitching: Accessor<boolean>
-  /** How far the search for a run in which a broken rule does harm is. */
-  readonly searching: Accessor<Answer<'searching'> | undefined>
-  /** The change of the members of a live cluster that is under way. */
+  /** The progress of a search for a run that exposes a flaw. */
+  readonly searching: Accessor<SessionMessage<'searching'> | undefined>
+  /** The live cluster's membership change in flight. */
   readonly changing: Accessor<MemberChange | undefined>
   readonly selection: Accessor<Selection | undefined>
   readonly select: (selection: Selection | undefined) => void
-  /** The experiment to which people return from a live cluster. */
+  /** The experiment to return to after a live cluster. */
   simulated: ExperimentCard | undefined
-  readonly #setSearching: Setter<Answer<'searching'> | undefined>
+  readonly #setSearching: Setter<SessionMessage<'searching'> | undefined>
   readonly #setSwitching: Setter<boolean>
   readonly #setStatus: Setter<Status>
   readonly #setWords: (words: AreaWords) => void
-  readonly #setWelcome: Setter<Answer<'welcome'> | undefined>
+  readonly #setWelcome: Setter<SessionMessage<'welcome'> | undefined>
   readonly #setChanging: Setter<MemberChange | undefined>
   readonly #setExperiment: (card: ExperimentCard | undefined) => void
   readonly #begin: (model: Model) => void
   readonly #loadLesson: LoadLesson | undefined
   readonly #setStoredCatalogue: Setter<StoredLesson['catalogue'] | undefined>
-  readonly #greeting = Promise.withResolvers<void>()
+  readonly #welcomeReceived = Promise.withResolvers<void>()
   #client: SessionClient
   /** Whether a connection has failed or broken, so that the next session knows nothing of the run. */
   #isInterrupted = false
-  /** Count the lessons, runs and words that were asked for. Only the newest ones are wanted. */
+  /** Generation counters for lesson, run and text requests, used to discard stale responses. */
   #lookups = 0
   #openings = 0
-  #learnings = 0
-  /** Resolves once the newest edit of the scenario has its answer. */
+  #wordRequests = 0
+  /** Resolves once the latest scenario edit has a response. */
   #edited: Promise<unknown> = Promise.resolve()
 
   /** `begin` opens the first run. With `loadLesson`, the default run of a lesson does not wait for the session. */
@@ -97,9 +94,9 @@ export class Model {
     this.catalogue = () => this.welcome() ?? storedCatalogue()
     this.#setStoredCatalogue = setStoredCatalogue
     const [status, setStatus] = createSignal<Status>('connecting')
-    const [welcome, setWelcome] = createSignal<Answer<'welcome'>>()
+    const [welcome, setWelcome] = createSignal<SessionMessage<'welcome'>>()
     const [words, setWords] = createSignal<AreaWords>({ experiments: {} })
-    const [searching, setSearching] = createSignal<Answer<'searching'>>()
+    const [searching, setSearching] = createSignal<SessionMessage<'searching'>>()
     const [experiment, setExperiment] = createSignal<ExperimentCard>()
     const [changing, setChanging] = createSignal<MemberChange>()
     const [selection, select] = createSignal<Selection>()
@@ -129,20 +126,19 @@ export class Model {
     this.#setWelcome = setWelcome
     this.#setExperiment = (card) => setExperiment(() => card)
     this.#begin = begin
-    this.#client = this.#converse(connect)
+    this.#client = this.#createClient(connect)
     queueMicrotask(() => begin(this))
   }
 
-  /**
-   * The cards among which to look for a lesson: those that are stored with it, or else all of the session. `undefined`
-   * if another run was asked for meanwhile.
-   */
+  /** The cards to search for a lesson: those stored with it, or else the session's. `undefined` if superseded. */
   async cardsWith(id: string | undefined): Promise<readonly ExperimentCard[] | undefined> {
-    const mine = ++this.#lookups
+    const generation = ++this.#lookups
     const isEarly = this.welcome() === undefined && id !== undefined
     const stored = isEarly ? await this.#loadLesson?.(id, language()) : undefined
-    if (stored === undefined) await this.#greeting.promise
-    return mine === this.#lookups ? (this.welcome() ?? stored?.catalogue)?.experiments : undefined
+    if (stored === undefined) await this.#welcomeReceived.promise
+    return generation === this.#lookups
+      ? (this.welcome() ?? stored?.catalogue)?.experiments
+      : undefined
   }
 
   /** Runs a scenario from its start. With `at`, the cursor goes to that time. */
@@ -173,15 +169,18 @@ export class Model {
     return this.#openAs(card, { type: 'trace', experiment: card.id }, undefined)
   }
 
-  /** Runs the same code, with the same settings and rules, as OS processes. Where that is impossible, it tells how to get there. */
+  /**
+   * Runs the same code, with the same settings and rules, as OS processes. If the session cannot, shows
+   * instructions.
+   */
   async goLive({
     lab,
     nodes,
     config = {},
     flaws = [],
   }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
-    await this.#greeting.promise
-    if (this.welcome()?.live === false) return this.notices.tell(texts.home.liveElsewhere, 'error')
+    await this.#welcomeReceived.promise
+    if (this.welcome()?.live === false) return this.notices.show(texts.home.liveElsewhere, 'error')
     this.#openings++
     this.#setSwitching(false)
     this.simulated = this.experiment() ?? this.simulated
@@ -190,7 +189,7 @@ export class Model {
     else this.recording.stopWaiting()
   }
 
-  /** Does something to the run at the moment that is shown, and moves the cursor there. */
+  /** Injects faults at the cursor, and moves the cursor just past them. */
   async fault(...faults: readonly Fault[]): Promise<void> {
     for (const fault of faults) {
       const at = Math.round(this.player.moment.at)
@@ -198,46 +197,43 @@ export class Model {
     }
   }
 
-  /** Runs an operation of the person's own client. Rejects with `Refused`. */
+  /** Runs an operation of the user's client. Rejects with `RefusedError`. */
   async operate(line: string): Promise<void> {
     const at = Math.round(this.player.moment.at)
-    this.recording.aim = at + 1
-    await this.ask({ type: 'operate', at, line })
+    this.recording.seekTarget = at + 1
+    await this.request({ type: 'operate', at, line })
   }
 
-  /**
-   * Adds a node to the live cluster or removes one, and tells the result. Changes wait for each
-   * other.
-   */
+  /** Adds or removes a live node, and shows the result. Only one change may be in flight. */
   async changeMembers(change: MemberChange): Promise<void> {
     const before = this.changing()
-    if (before !== undefined) return this.notices.tell(texts.members.wait(before))
+    if (before !== undefined) return this.notices.show(texts.members.wait(before))
     this.#setChanging(change)
     try {
-      const answer = await this.ask({ type: 'members', change })
-      if (answer.type === 'done') this.notices.tell(answer)
+      const response = await this.request({ type: 'members', change })
+      if (response.type === 'done') this.notices.show(response)
     } catch (error) {
-      this.notices.tell(wordingIn(error), 'error')
+      this.notices.show(localizedError(error), 'error')
     } finally {
       this.#setChanging(undefined)
     }
   }
 
-  /** Searches for a small run in which a broken rule does harm, and opens it. */
+  /** Searches for a small run that exposes a flaw, and opens it. */
   async search(lab: string, flaw: string): Promise<void> {
     this.#setSearching({ type: 'searching', phase: 'search', runs: 0, of: 1 })
     try {
-      const answer = await this.ask({ type: 'search', lab, flaw })
-      if (answer.type === 'found') await this.open(answer.scenario, undefined)
+      const response = await this.request({ type: 'search', lab, flaw })
+      if (response.type === 'found') await this.open(response.scenario, undefined)
     } catch (error) {
-      if (!(error instanceof Refused && error.code === 'stopped'))
-        this.notices.tell(wordingIn(error), 'error')
+      if (!(error instanceof RefusedError && error.code === 'stopped'))
+        this.notices.show(localizedError(error), 'error')
     } finally {
       this.#setSearching(undefined)
     }
   }
 
-  /** Undoes the last fault or operation of the person. */
+  /** Undoes the user's last fault or operation. */
   async undo(): Promise<void> {
     await this.#attempt({ type: 'undo' }, this.player.moment.at)
   }
@@ -248,56 +244,57 @@ export class Model {
   }
 
   /**
-   * Learns the titles of all lessons, and all that one area says, in the language of the page. Until the session has
-   * greeted, it learns only the words that are stored with the lesson.
+   * Loads all lesson titles and one area's full text, in the current language. Before `welcome`, loads only
+   * the text stored with the lesson.
    */
-  async learn(area: string | undefined): Promise<void> {
-    const mine = ++this.#learnings
+  async loadWords(area: string | undefined): Promise<void> {
+    const generation = ++this.#wordRequests
     if (this.welcome() === undefined) {
       const id = this.experiment()?.id
       const stored = id === undefined ? undefined : await this.#loadLesson?.(id, language())
-      if (stored !== undefined && mine === this.#learnings) this.#setWords(stored.words)
+      if (stored !== undefined && generation === this.#wordRequests) this.#setWords(stored.words)
       return
     }
     try {
-      const answer = await this.ask({
+      const response = await this.request({
         type: 'words',
         language: language(),
         ...(area !== undefined && { area }),
       })
-      if (answer.type === 'words' && mine === this.#learnings) this.#setWords(answer.words)
+      if (response.type === 'words' && generation === this.#wordRequests)
+        this.#setWords(response.words)
     } catch {
-      // The connection is lost. The next welcome asks again.
+      // The connection was lost. The next `welcome` triggers a retry.
     }
   }
 
-  /** Asks the session. Rejects with `Refused`. */
-  ask(request: Request): Promise<FromSession> {
-    const answer = this.#client.ask(request)
-    if (edits.has(request.type)) this.#edited = Promise.allSettled([this.#edited, answer])
-    return answer.catch((error: unknown) => {
-      // A session that follows a lost one knows nothing of the live cluster on the page.
-      const isUnknown = error instanceof Refused && error.code === 'nothing-open'
+  /** Sends a request to the session. Rejects with `RefusedError`. */
+  request(request: Request): Promise<FromSession> {
+    const response = this.#client.request(request)
+    if (edits.has(request.type)) this.#edited = Promise.allSettled([this.#edited, response])
+    return response.catch((error: unknown) => {
+      // After a reconnect, the new session does not know the displayed live cluster.
+      const isUnknown = error instanceof RefusedError && error.code === 'nothing-open'
       if (!isUnknown || this.run()?.opening.world !== 'live') throw error
-      throw new Refused(error.code, texts.stage.liveEnded)
+      throw new RefusedError(error.code, texts.stage.liveEnded)
     })
   }
 
-  /** Ends the conversation with the session. */
+  /** Closes the session. */
   end(): void {
     this.player.pause()
     this.#client.close()
   }
 
-  /** Starts again with another transport to a session. */
+  /** Reconnects through another transport. */
   reconnect(connect: Connect): void {
     this.connect = connect
     this.#isInterrupted = true
     this.#client.close()
-    this.#client = this.#converse(connect)
+    this.#client = this.#createClient(connect)
   }
 
-  #converse(connect: Connect): SessionClient {
+  #createClient(connect: Connect): SessionClient {
     return new SessionClient(connect, {
       status: (status) => {
         if (status === 'lost') this.#isInterrupted = true
@@ -309,17 +306,17 @@ export class Model {
   }
 
   #receive(message: FromSession): void {
-    if (message.type === 'welcome') this.#welcomed(message)
-    else if (message.type === 'refused') this.notices.tell(message, 'error')
+    if (message.type === 'welcome') this.#onWelcome(message)
+    else if (message.type === 'refused') this.notices.show(message, 'error')
     else if (message.type === 'searching') this.#setSearching(message)
     else this.recording.receive(message)
   }
 
   /** After a lost connection the same scenario runs again, and the cursor stays in its place. */
-  #welcomed(message: Answer<'welcome'>): void {
+  #onWelcome(message: SessionMessage<'welcome'>): void {
     this.#setWelcome(message)
-    if (message.version !== protocolVersion) this.notices.tell(texts.rail.otherVersion, 'error')
-    this.#greeting.resolve()
+    if (message.version !== protocolVersion) this.notices.show(texts.rail.otherVersion, 'error')
+    this.#welcomeReceived.resolve()
     if (!this.#isInterrupted) return
     const opening = this.run()?.opening
     if (opening === undefined) this.#begin(this)
@@ -327,16 +324,16 @@ export class Model {
       void this.open(opening.scenario, this.experiment(), this.player.moment.at)
     else {
       this.recording.endLive()
-      this.notices.tell(texts.stage.liveEnded, 'error')
+      this.notices.show(texts.stage.liveEnded, 'error')
     }
   }
 
   async #openAs(
     card: ExperimentCard | undefined,
     request: Request,
-    aim: number | undefined,
+    seekTarget: number | undefined,
   ): Promise<boolean> {
-    const mine = ++this.#openings
+    const generation = ++this.#openings
     this.#lookups++
     const before = this.experiment()
     this.#setSwitching(card !== before)
@@ -344,13 +341,13 @@ export class Model {
     const isDefault =
       request.type !== 'open' || (card?.kind === 'simulated' && request.scenario === card.scenario)
     const stored = card && isDefault ? await this.#loadLesson?.(card.id, language()) : undefined
-    if (mine !== this.#openings) return false
+    if (generation !== this.#openings) return false
     if (card !== undefined && stored !== undefined) {
-      this.#showStored(card, stored, request, aim)
+      this.#showStored(card, stored, request, seekTarget)
       return true
     }
-    const opened = await this.#attempt(request, aim)
-    if (mine !== this.#openings) return false
+    const opened = await this.#attempt(request, seekTarget)
+    if (generation !== this.#openings) return false
     if (!opened) this.#setExperiment(before)
     this.#setSwitching(false)
     return opened
@@ -360,11 +357,11 @@ export class Model {
     { id }: ExperimentCard,
     stored: StoredLesson,
     request: Request,
-    aim: number | undefined,
+    seekTarget: number | undefined,
   ): void {
     const judged = stored.messages.find((message) => message.type === 'judged')
     this.#client.catchUp(request, judged?.traceHash)
-    this.recording.aim = aim
+    this.recording.seekTarget = seekTarget
     batch(() => {
       this.#setStoredCatalogue(stored.catalogue)
       if (stored.language === language()) this.#setWords(withLesson(this.words(), stored.words, id))
@@ -373,21 +370,21 @@ export class Model {
     })
   }
 
-  /** Sends a request of the person, and tells them if it was refused. */
-  async #attempt(request: Request, aim: number | undefined): Promise<boolean> {
-    this.recording.aim = aim
+  /** Sends a user's request, and shows a notice if it fails. */
+  async #attempt(request: Request, seekTarget: number | undefined): Promise<boolean> {
+    this.recording.seekTarget = seekTarget
     try {
-      await this.ask(request)
+      await this.request(request)
       return true
     } catch (error) {
-      if (!(error instanceof Refused && error.code === 'overtaken'))
-        this.notices.tell(wordingIn(error), 'error')
+      if (!(error instanceof RefusedError && error.code === 'overtaken'))
+        this.notices.show(localizedError(error), 'error')
       return false
     }
   }
 }
 
-/** The words that are known, and those that were stored with a lesson. Of other lessons, these have only titles. */
+/** Merges a stored lesson's text into the loaded text. For other lessons it has only titles. */
 function withLesson(known: AreaWords, stored: AreaWords, id: string): AreaWords {
   const own = stored.experiments[id]
   return {

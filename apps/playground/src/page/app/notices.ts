@@ -1,15 +1,15 @@
 import { type Accessor, createSignal } from 'solid-js'
-import type { Wording } from '../../session/protocol.ts'
+import type { LocalizedMessage } from '../../session/protocol.ts'
 
-interface Notice extends Wording {
+interface Notice extends LocalizedMessage {
   readonly id: number
   readonly tone: 'note' | 'error'
 }
 
-/** Short notes to the person. They disappear by themselves, but errors stay until they are closed. */
+/** Toast notifications. They expire, except errors, which stay until dismissed. */
 export interface Notices {
   readonly shown: Accessor<readonly Notice[]>
-  tell(message: string | Wording, tone?: Notice['tone']): void
+  show(message: string | LocalizedMessage, tone?: Notice['tone']): void
   dismiss(id: number): void
 }
 
@@ -25,8 +25,9 @@ export function createNotices(): Notices {
   return {
     shown,
     dismiss,
-    tell(message, tone = 'note') {
-      const { text, zh }: Wording = typeof message === 'string' ? { text: message } : message
+    show(message, tone = 'note') {
+      const { text, zh }: LocalizedMessage =
+        typeof message === 'string' ? { text: message } : message
       const id = ++ids
       setShown((notices) =>
         [...notices.filter((notice) => notice.text !== text), { id, text, zh, tone }].slice(

@@ -1,20 +1,17 @@
 import { type Accessor, createSignal } from 'solid-js'
 import type { Track } from '../run/track.ts'
-import { Journey } from './journey.ts'
+import { SeekAnimation } from './seek-animation.ts'
 
-/**
- * A place in a run. The rows up to `row` have happened (-1: none), and the time is `at`
- * microseconds.
- */
+/** A playback position. The rows up to `row` have happened (-1: none), and the time is `at` microseconds. */
 export interface Moment {
   readonly row: number
   readonly at: number
 }
 
-/** Virtual time per real time, from the fastest down. */
+/** The range of playback speeds, in virtual time per real time. */
 export const slowest = 1 / 1000
 export const fastest = 1
-/** The speed follows what happens. */
+/** Adapts the speed to the events. */
 export const automatic = 0
 
 const shownEveryMs = 100
@@ -24,15 +21,15 @@ const shownEveryMs = 100
  */
 const liveLagMs = 250
 const reducedStepMs = 500
-/** How long after its event a moment is shown, in usual delays of a message. */
+/** How long after an event the player pauses, in typical message delays. */
 const after = 0.4
 
-/** What the player must know of the run. */
-export interface Tape {
+/** The player's view of the run. */
+export interface PlaybackSource {
   track(): Track | undefined
   /** Whether all rows of the run are here. */
   complete(): boolean
-  /** The newest instant of a live run, in microseconds of the run, and when the page heard of it. */
+  /** The newest instant of a live run, in microseconds of the run, and when the page received it. */
   head(): { readonly at: number; readonly seenAt: number } | undefined
   changed(): void
   /** The row between two others at which playing must stop, if there is one. */
@@ -51,18 +48,18 @@ export class Player {
   readonly playing: Accessor<boolean>
   readonly following: Accessor<boolean>
   readonly speed: Accessor<number>
-  readonly #tape: Tape
+  readonly #source: PlaybackSource
   readonly #setShown: (moment: Moment) => void
   readonly #setPlaying: (playing: boolean) => void
   readonly #setFollowing: (following: boolean) => void
   readonly #setSpeed: (speed: number) => void
   readonly #reduced: MediaQueryList = matchMedia('(prefers-reduced-motion: reduce)')
   #last = 0
-  #journey: Journey | undefined
+  #animation: SeekAnimation | undefined
   #lastShown = 0
 
-  constructor(tape: Tape, speed: readonly [Accessor<number>, (speed: number) => void]) {
-    this.#tape = tape
+  constructor(source: PlaybackSource, speed: readonly [Accessor<number>, (speed: number) => void]) {
+    this.#source = source
     const [shown, setShown] = createSignal<Moment>(this.moment)
     const [playing, setPlaying] = createSignal(false)
     const [following, setFollowing] = createSignal(false)
@@ -77,16 +74,16 @@ export class Player {
   }
 
   play(): void {
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return
-    if (this.#tape.complete() && this.moment.row >= track.length - 1) this.restore(0)
+    if (this.#source.complete() && this.moment.row >= track.length - 1) this.restore(0)
     this.#last = performance.now()
     this.#setPlaying(true)
-    this.#tape.changed()
+    this.#source.changed()
   }
 
   pause(): void {
-    this.#journey = undefined
+    this.#animation = undefined
     this.#setPlaying(false)
     this.#setFollowing(false)
     this.#show(performance.now())
@@ -102,7 +99,7 @@ export class Player {
     this.#setFollowing(true)
     this.#last = performance.now()
     this.#setPlaying(true)
-    this.#tape.changed()
+    this.#source.changed()
   }
 
   /** Sets a fixed speed, or `automatic`. */
@@ -110,37 +107,37 @@ export class Player {
     this.#setSpeed(speed === automatic ? speed : Math.min(fastest, Math.max(slowest, speed)))
   }
 
-  /** The speed now, as a number in any case. */
-  get presentSpeed(): number {
-    return this.speed() || (this.#tape.track()?.speedAt(this.moment.at) ?? fastest)
+  /** The effective speed, with `automatic` resolved. */
+  get currentSpeed(): number {
+    return this.speed() || (this.#source.track()?.speedAt(this.moment.at) ?? fastest)
   }
 
   /** Plays up to the event of a row: quickly at first, and slowly at its end. Then it pauses. */
-  travel(row: number): void {
-    const track = this.#tape.track()
+  animateTo(row: number): void {
+    const track = this.#source.track()
     if (track === undefined) return
-    const to = this.#restAfter(track, row)
+    const to = this.#pauseTimeAfter(track, row)
     const from = this.moment.at
     if (to <= from || this.#reduced.matches) {
-      this.rest(row)
+      this.pauseAt(row)
       return
     }
     this.#setFollowing(false)
     this.#setPlaying(true)
-    this.#journey = new Journey(row, from, to, track.delay)
-    this.#tape.changed()
+    this.#animation = new SeekAnimation(row, from, to, track.delay)
+    this.#source.changed()
   }
 
-  /** Pauses right after the event of a row, while the messages that it sent are on their way. */
-  rest(row: number): void {
-    const track = this.#tape.track()
+  /** Pauses right after the event of a row, while the messages that it sent are in flight. */
+  pauseAt(row: number): void {
+    const track = this.#source.track()
     if (track === undefined) return
     this.pause()
     const last = row < 0 ? -1 : track.eventEnd(row)
-    this.#move({ row: last, at: this.#restAfter(track, row) })
+    this.#move({ row: last, at: this.#pauseTimeAfter(track, row) })
   }
 
-  #restAfter(track: Track, row: number): number {
+  #pauseTimeAfter(track: Track, row: number): number {
     if (row < 0) return 0
     const at = track.timeOf(row)
     const next = track.eventEnd(row) + 1
@@ -150,18 +147,18 @@ export class Player {
 
   /** Shows what another player shows, frame by frame. */
   mirror(at: number): void {
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return
     const within = Math.min(at, track.end)
     this.moment = { at: within, row: track.rowAt(within) }
     const now = performance.now()
     if (now - this.#lastShown >= shownEveryMs) this.#show(now)
-    this.#tape.changed()
+    this.#source.changed()
   }
 
   /** Goes to a time. */
   seek(at: number): void {
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return
     const within = Math.max(0, Math.min(at, track.end))
     this.#setFollowing(false)
@@ -170,7 +167,7 @@ export class Player {
 
   /** Goes to the moment after a row and the rest of its event. */
   seekRow(row: number): void {
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return
     const last = row < 0 ? -1 : track.eventEnd(row)
     this.#setFollowing(false)
@@ -179,7 +176,7 @@ export class Player {
 
   /** Steps a number of events forward, or back if it is negative, and pauses. */
   step(events: number): void {
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return
     this.pause()
     let { row } = this.moment
@@ -187,25 +184,25 @@ export class Player {
     this.seekRow(row)
   }
 
-  /** Returns to a place that still exists, after the run was cut or replaced. */
+  /** Restores the cursor after the run was truncated or replaced. */
   restore(at: number): void {
-    this.#move({ at, row: this.#tape.track()?.rowAt(at) ?? -1 })
+    this.#move({ at, row: this.#source.track()?.rowAt(at) ?? -1 })
   }
 
-  /** Moves on while playing; `now` is in milliseconds. Returns whether there was anything to do. */
+  /** Advances playback; `now` is in milliseconds. Returns whether there was anything to do. */
   tick(now: number): boolean {
     if (!this.playing()) return false
-    const track = this.#tape.track()
+    const track = this.#source.track()
     if (track === undefined) return false
     const passed = now - this.#last
     if (this.#reduced.matches && passed < reducedStepMs) return true
     this.#last = now
-    if (this.#journey !== undefined) return this.#goOn(track, this.#journey, now)
-    const head = this.#tape.head()
+    if (this.#animation !== undefined) return this.#animate(track, this.#animation, now)
+    const head = this.#source.head()
     const before = this.moment.row
     if (this.following() && head !== undefined) this.#followHead(track, head, now)
-    else this.#advance(track, passed * 1000 * this.presentSpeed)
-    const stop = this.#tape.stop(before, this.moment.row)
+    else this.#advance(track, passed * 1000 * this.currentSpeed)
+    const stop = this.#source.stop(before, this.moment.row)
     if (stop !== undefined) {
       this.pause()
       this.seekRow(stop)
@@ -214,10 +211,10 @@ export class Player {
     return true
   }
 
-  #goOn(track: Track, journey: Journey, now: number): boolean {
-    const at = journey.timeAt(now)
+  #animate(track: Track, animation: SeekAnimation, now: number): boolean {
+    const at = animation.timeAt(now)
     if (at === undefined) {
-      this.rest(journey.row)
+      this.pauseAt(animation.row)
       return false
     }
     this.moment = { at, row: track.rowAt(at) }
@@ -239,16 +236,16 @@ export class Player {
     const at = Math.min(end, this.moment.at + by)
     this.moment = { at, row: track.rowAt(at) }
     if (at < end) return
-    if (this.#tape.head() !== undefined) this.#setFollowing(true)
-    else if (this.#tape.complete()) this.pause()
+    if (this.#source.head() !== undefined) this.#setFollowing(true)
+    else if (this.#source.complete()) this.pause()
   }
 
   #move(moment: Moment): void {
-    if (this.#journey !== undefined) this.#setPlaying(false)
-    this.#journey = undefined
+    if (this.#animation !== undefined) this.#setPlaying(false)
+    this.#animation = undefined
     this.moment = moment
     this.#show(performance.now())
-    this.#tape.changed()
+    this.#source.changed()
   }
 
   #show(now: number): void {

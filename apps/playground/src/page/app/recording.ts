@@ -1,18 +1,18 @@
 import type { NodeId } from '@lockstep/process'
 import { type Accessor, batch, createSignal, type Setter } from 'solid-js'
-import type { FromSession, Speech } from '../../session/protocol.ts'
+import type { FromSession, RunVocabulary } from '../../session/protocol.ts'
 import { Run } from '../run/run.ts'
 import { TracedRun } from '../run/traced-run.ts'
-import type { Answer } from '../session/session.ts'
+import type { SessionMessage } from '../session/session.ts'
 import type { StoredRun } from '../stored/format.ts'
-import { Frames } from './frames.ts'
+import { FrameScheduler } from './frame-scheduler.ts'
 import { automatic, Player } from './player.ts'
 import { createSetting } from './settings.ts'
 
 const notifyEveryMs = 100
 
-/** How far the start of a live cluster is. */
-export interface Starting {
+/** A live cluster's startup progress. */
+export interface StartupProgress {
   readonly nodes: readonly NodeId[]
   readonly ready: readonly NodeId[]
 }
@@ -23,24 +23,24 @@ export class Recording {
   readonly run: Accessor<Run | undefined>
   /** The traced run, if one is open instead of a run. */
   readonly traced: Accessor<TracedRun | undefined>
-  readonly judged: Accessor<Answer<'judged'> | undefined>
-  readonly progress: Accessor<Answer<'progress'> | undefined>
+  readonly judged: Accessor<SessionMessage<'judged'> | undefined>
+  readonly progress: Accessor<SessionMessage<'progress'> | undefined>
   /** The nodes of a live cluster whose processes start, and those that run already. */
-  readonly starting: Accessor<Starting | undefined>
+  readonly starting: Accessor<StartupProgress | undefined>
   /** The gateways of a live cluster that runs, if its lab has them. */
-  readonly gateway: Accessor<Answer<'gateway'> | undefined>
-  readonly frames: Frames
+  readonly gateway: Accessor<SessionMessage<'gateway'> | undefined>
+  readonly frames: FrameScheduler
   readonly player: Player
-  /** The time for the cursor once its rows are here. It is set before a run opens again. */
-  aim: number | undefined
-  /** What the build stored of the run, until the run changes. */
+  /** Where to put the cursor once its rows arrive. Set before a run reopens. */
+  seekTarget: number | undefined
+  /** The run prerecorded at build time, until it is edited. */
   stored: StoredRun | undefined
   readonly #setRun: (run: Run | undefined) => void
   readonly #setTraced: (traced: TracedRun | undefined) => void
-  readonly #setJudged: Setter<Answer<'judged'> | undefined>
-  readonly #setStarting: Setter<Starting | undefined>
-  readonly #setProgress: Setter<Answer<'progress'> | undefined>
-  readonly #setGateway: Setter<Answer<'gateway'> | undefined>
+  readonly #setJudged: Setter<SessionMessage<'judged'> | undefined>
+  readonly #setStarting: Setter<StartupProgress | undefined>
+  readonly #setProgress: Setter<SessionMessage<'progress'> | undefined>
+  readonly #setGateway: Setter<SessionMessage<'gateway'> | undefined>
   #run: Run | undefined
   #head: { readonly at: number; readonly seenAt: number } | undefined
   #notifying: ReturnType<typeof setTimeout> | undefined
@@ -49,10 +49,10 @@ export class Recording {
   constructor(stop: (run: Run, after: number, upTo: number) => number | undefined) {
     const [run, setRun] = createSignal<Run | undefined>(undefined, { equals: false })
     const [traced, setTraced] = createSignal<TracedRun>()
-    const [judged, setJudged] = createSignal<Answer<'judged'>>()
-    const [progress, setProgress] = createSignal<Answer<'progress'>>()
-    const [starting, setStarting] = createSignal<Starting>()
-    const [gateway, setGateway] = createSignal<Answer<'gateway'>>()
+    const [judged, setJudged] = createSignal<SessionMessage<'judged'>>()
+    const [progress, setProgress] = createSignal<SessionMessage<'progress'>>()
+    const [starting, setStarting] = createSignal<StartupProgress>()
+    const [gateway, setGateway] = createSignal<SessionMessage<'gateway'>>()
     this.gateway = gateway
     this.#setGateway = setGateway
     this.starting = starting
@@ -65,7 +65,7 @@ export class Recording {
     this.#setTraced = (next) => setTraced(() => next)
     this.#setJudged = setJudged
     this.#setProgress = setProgress
-    this.frames = new Frames((now) => this.player.tick(now))
+    this.frames = new FrameScheduler((now) => this.player.tick(now))
     this.player = new Player(
       {
         track: () => this.#run ?? traced(),
@@ -94,7 +94,7 @@ export class Recording {
         this.#notifySoon()
         break
       case 'nodes':
-        this.#run?.renode(message.row, message.nodes, message.next)
+        this.#run?.setNodes(message.row, message.nodes, message.next)
         this.#notifySoon()
         break
       case 'history':
@@ -106,7 +106,7 @@ export class Recording {
         this.#setJudged(message)
         break
       case 'starting':
-        this.#hear(message.ready)
+        this.#onStarting(message.ready)
         break
       case 'gateway':
         this.#setGateway(message)
@@ -130,7 +130,7 @@ export class Recording {
     }
   }
 
-  /** Takes a whole run at once. */
+  /** Loads a complete prerecorded run. */
   receiveStored(stored: StoredRun): void {
     batch(() => {
       for (const message of stored.messages) this.receive(message)
@@ -139,7 +139,7 @@ export class Recording {
   }
 
   /** Replaces the sentences of the run. */
-  setSpeech(speech: Speech): void {
+  setSpeech(speech: RunVocabulary): void {
     if (this.#run !== undefined) this.#run.opening = { ...this.#run.opening, speech }
   }
 
@@ -156,12 +156,12 @@ export class Recording {
     this.player.pause()
   }
 
-  #hear(ready: readonly NodeId[]): void {
+  #onStarting(ready: readonly NodeId[]): void {
     const nodes = this.#run?.opening.nodes ?? []
     this.#setStarting(ready.length < nodes.length ? { nodes, ready } : undefined)
   }
 
-  #opened(message: Answer<'opened'>): void {
+  #opened(message: SessionMessage<'opened'>): void {
     this.stored = undefined
     if (this.#run === undefined || message.fromRow === 0) this.#run = new Run(message)
     else {
@@ -176,12 +176,12 @@ export class Recording {
       this.#setJudged(undefined)
       this.#setProgress(undefined)
       this.#notify()
-      this.player.restore(this.aim ?? 0)
+      this.player.restore(this.seekTarget ?? 0)
       if (this.#head !== undefined) this.player.follow()
     })
   }
 
-  #openTraced(message: Answer<'traced'>): void {
+  #openTraced(message: SessionMessage<'traced'>): void {
     this.stored = undefined
     this.#run = undefined
     this.#head = undefined
@@ -195,7 +195,7 @@ export class Recording {
     })
   }
 
-  #addRows(message: Answer<'rows'>): void {
+  #addRows(message: SessionMessage<'rows'>): void {
     const run = this.#run
     if (run === undefined) return
     const { player } = this

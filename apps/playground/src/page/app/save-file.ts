@@ -1,4 +1,4 @@
-/** Lets the browser download a text as a file. */
+/** Downloads a string as a file. */
 export function saveFile(name: string, text: string, type: string): void {
   const url = URL.createObjectURL(new Blob([text], { type }))
   const anchor = document.createElement('a')

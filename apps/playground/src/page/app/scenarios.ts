@@ -1,8 +1,8 @@
 import { messageOf } from '@lockstep/process/async'
-import { turnedLike } from '../guide/outcomes.ts'
+import { withKnobsOf } from '../guide/outcomes.ts'
 import type { OwnGuide, Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
-import { say, texts } from '../texts.ts'
+import { translate, texts } from '../texts.ts'
 import { type Address, playsRecordings } from './address.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
@@ -12,16 +12,16 @@ import { saveFile } from './save-file.ts'
 const seeds = 2 ** 32
 
 /**
- * Opens what an address says: the first page, an experiment, or the scenario of a link. The
- * workbench without a run opens the first experiment.
+ * Opens an address: the home page, an experiment, or the scenario of a link. The workbench without a run
+ * opens the first experiment.
  */
 export async function openAddress(app: App, address: Address): Promise<void> {
   const { model, view, guide } = app
-  const { face, experiment, link, step, atMs } = address
+  const { screen, experiment, link, step, atMs } = address
   view.setHome(address)
   view.setChallenge(address)
-  view.setFace(face)
-  if (face === 'home' || playsRecordings(face)) {
+  view.setScreen(screen)
+  if (screen === 'home' || playsRecordings(screen)) {
     model.player.pause()
     return
   }
@@ -29,7 +29,7 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   if (cards === undefined) return
   const card = cards.find(({ id }) => id === experiment)
   if (experiment !== undefined && card === undefined)
-    model.notices.tell(texts.share.unknownExperiment(experiment), 'error')
+    model.notices.show(texts.share.unknownExperiment(experiment), 'error')
   const at = atMs === undefined ? undefined : Math.round(atMs * 1000)
   if (link !== undefined) await openLink(model, link, card, at)
   else await openExperiment(model, card ?? cards[0], at)
@@ -59,28 +59,28 @@ async function openLink(
 ): Promise<void> {
   model.select(undefined)
   const codec = await import('./decode-link.ts').catch(() => undefined)
-  if (codec === undefined) return model.notices.tell(texts.challenge.notDownloaded, 'error')
+  if (codec === undefined) return model.notices.show(texts.challenge.notDownloaded, 'error')
   try {
     const scenario = codec.decodeLink(fragment)
     // An address may name an experiment of another area than its scenario. Then its guide does not fit.
     const named = isScenarioLike(scenario) && card?.area === scenario.lab ? card : undefined
     if (isScenarioLike(scenario)) await model.open(scenario, named ?? cardOf(model, scenario), at)
-    else model.notices.tell(texts.share.notScenario(texts.top.fromLink), 'error')
+    else model.notices.show(texts.share.notScenario(texts.top.fromLink), 'error')
   } catch {
-    model.notices.tell(texts.share.badLink, 'error')
+    model.notices.show(texts.share.badLink, 'error')
   }
 }
 
-/** Opens a scenario file that the person chose. */
+/** Opens a scenario file that the user chose. */
 export async function openFile(model: Model, file: File): Promise<void> {
   let scenario: unknown
   try {
     scenario = JSON.parse(await file.text())
   } catch (error) {
-    model.notices.tell(texts.share.unreadable(file.name, messageOf(error)), 'error')
+    model.notices.show(texts.share.unreadable(file.name, messageOf(error)), 'error')
     return
   }
-  if (!isScenarioLike(scenario)) model.notices.tell(texts.share.notScenario(file.name), 'error')
+  if (!isScenarioLike(scenario)) model.notices.show(texts.share.notScenario(file.name), 'error')
   else await model.open(scenario, cardOf(model, scenario))
 }
 
@@ -121,7 +121,7 @@ export function newSeed(model: Model): void {
   change(model, { seed: seed % seeds })
 }
 
-/** Breaks one more rule on purpose, or stops breaking it. */
+/** Enables or disables a deliberate bug. */
 export function toggleFlaw(model: Model, flaw: string): void {
   void model.change(({ flaws = [], ...scenario }) => ({
     ...scenario,
@@ -136,7 +136,7 @@ export function runTitle(model: Model): string | undefined {
   const card = model.experiment()
   if (card !== undefined) return titleOf(model, card)
   const title = labOf(model)?.title ?? lab
-  return title === undefined ? undefined : say(title, `lab.${lab}`)
+  return title === undefined ? undefined : translate(title, `lab.${lab}`)
 }
 
 /** The title of an experiment, in the language of the page. */
@@ -144,7 +144,7 @@ export function titleOf(model: Model, { id }: ExperimentCard): string {
   return model.words().experiments[id]?.title ?? id
 }
 
-/** Whether the run is an experiment without any change. */
+/** Whether the run's scenario differs from its experiment's. */
 export function isEdited(model: Model): boolean {
   const card = model.experiment()
   const scenario = model.run()?.opening.scenario
@@ -155,12 +155,12 @@ export function isEdited(model: Model): boolean {
   )
 }
 
-/** Whether the run differs from its experiment by more than its knobs, so that no words describe it. */
+/** Whether the run differs from its experiment by more than its knobs, so that the guide no longer describes it. */
 export function isOffGuide(model: Model): boolean {
   const card = model.experiment()
   const scenario = model.run()?.opening.scenario
   if (card?.kind !== 'simulated' || scenario === undefined || model.isSwitching()) return false
-  return canonical(turnedLike(card.scenario, scenario, card.staging)) !== canonical(scenario)
+  return canonical(withKnobsOf(card.scenario, scenario, card.staging)) !== canonical(scenario)
 }
 
 function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {
@@ -170,7 +170,7 @@ function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {
     ?.experiments.find((card) => card.kind === 'simulated' && canonical(card.scenario) === text)
 }
 
-/** The text of a scenario, whatever the order of its keys and with or without empty lists. */
+/** Serializes a scenario canonically: keys sorted, empty lists omitted. */
 function canonical(scenario: Scenario): string {
   const sorted = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(sorted)
@@ -185,7 +185,7 @@ function canonical(scenario: Scenario): string {
   return JSON.stringify(sorted(scenario))
 }
 
-/** Checks just enough to send the scenario. The session says exactly what is wrong with the rest. */
+/** A minimal check. The session validates the rest and reports precise errors. */
 function isScenarioLike(value: unknown): value is Scenario {
   return typeof value === 'object' && value !== null && 'lab' in value && 'seed' in value
 }

@@ -1,14 +1,11 @@
 import type { Run } from '../run/run.ts'
 import type { Sentence } from '../run/trace.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
-/**
- * The sentences that contain a text as the page shows them, in upper or lower case. Without a text
- * these are all sentences.
- */
+/** Filters the event list by its displayed text, ignoring case. An empty query matches everything. */
 export function sentencesMatching(run: Run, query: string): readonly Sentence[] {
   const wanted = query.trim().toLowerCase()
   const { sentences } = run.trace
   if (wanted === '') return sentences
-  return sentences.filter((sentence) => sayIn(run, sentence).toLowerCase().includes(wanted))
+  return sentences.filter((sentence) => translateFact(run, sentence).toLowerCase().includes(wanted))
 }

@@ -2,8 +2,8 @@ import { type Accessor, createSignal, onCleanup } from 'solid-js'
 import { readSetting, storageKey } from './storage.ts'
 
 /**
- * A signal of a string, a number or a boolean that survives a reload. Without storage it lives as
- * long as the page, and `onUnsaved` is called at each change. One that `followsTabs` takes what other tabs store.
+ * A signal of a string, a number or a boolean that survives a reload. Without storage it lives as long as the
+ * page, and `onUnsaved` is called at each change. With `followsTabs`, it picks up other tabs' writes.
  */
 export function createSetting<T>(
   key: string,
@@ -12,7 +12,7 @@ export function createSetting<T>(
 ): [Accessor<T>, (value: T) => void] {
   const [value, setValue] = createSignal<T>(readSetting(key, initial))
   if (followsTabs) {
-    // This only reads. To write the value back could replace a newer one of the other tab.
+    // Read only: writing back could overwrite the other tab's newer value.
     const onStorage = (event: StorageEvent): void => {
       if (event.key === null || event.key === storageKey(key))
         setValue(() => readSetting(key, initial))

@@ -1,13 +1,13 @@
 import type { Verdict } from '@lockstep/process'
 import { type Knob, type Scenario, withKnob } from '@lockstep/sim'
 import { type Accessor, createEffect, createSignal, untrack } from 'solid-js'
-import { sweptMax } from '../../session/protocol.ts'
+import { sweepScenariosMax } from '../../session/protocol.ts'
 import type { Model } from './model.ts'
 
 /** The verdict for each value of a knob. It is `undefined` until its run has ended. */
 export type Strip = readonly (Verdict['is'] | undefined)[]
 
-/** Verdicts that are remembered while the reader turns knobs. */
+/** The capacity of the verdict cache. */
 const knownMax = 1_000
 
 /** Has the session run the scenario with every value of every knob, once the run that is shown is complete. */
@@ -22,10 +22,10 @@ export function createStrips(
     return now === undefined ? [] : knob.values.map((_, position) => withKnob(now, knob, position))
   }
   const sweep = async (scenarios: readonly Scenario[]): Promise<void> => {
-    // A newer sweep may overtake this one. After a lost connection the run opens again, and asks again.
-    const answer = await model.ask({ type: 'sweep', scenarios }).catch(() => undefined)
-    if (answer?.type !== 'swept') return
-    const found = answer.verdicts.map((is, i) => [JSON.stringify(scenarios[i]), is] as const)
+    // A newer sweep may supersede this one. After a reconnect, the run reopens and retries.
+    const response = await model.request({ type: 'sweep', scenarios }).catch(() => undefined)
+    if (response?.type !== 'swept') return
+    const found = response.verdicts.map((is, i) => [JSON.stringify(scenarios[i]), is] as const)
     setKnown((before) => new Map([...before, ...found].slice(-knownMax)))
   }
   createEffect(() => {
@@ -33,7 +33,7 @@ export function createStrips(
     const missing = knobs()
       .flatMap(variantsOf)
       .filter((one) => !untrack(known).has(JSON.stringify(one)))
-    if (missing.length > 0) void sweep(missing.slice(0, sweptMax))
+    if (missing.length > 0) void sweep(missing.slice(0, sweepScenariosMax))
   })
   return (knob) => variantsOf(knob).map((one) => known().get(JSON.stringify(one)))
 }

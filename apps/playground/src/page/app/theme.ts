@@ -3,7 +3,7 @@ import { createSetting } from './settings.ts'
 
 export type Theme = 'dark' | 'light'
 
-/** The present theme, chosen by the person or the system, and a way to switch it. */
+/** The current theme, from the user or the system, and its toggle. */
 export function createTheme(): [theme: Accessor<Theme>, toggle: () => void] {
   const light = matchMedia('(prefers-color-scheme: light)')
   const [system, setSystem] = createSignal<Theme>(light.matches ? 'light' : 'dark')

@@ -1,6 +1,6 @@
 import type { PictureKind } from '@lockstep/sim'
 import { type Accessor, createSignal } from 'solid-js'
-import { type Address, type Face, readAddress } from './address.ts'
+import { type Address, type ScreenName, readAddress } from './address.ts'
 import { createSetting } from './settings.ts'
 import { createTheme, type Theme } from './theme.ts'
 
@@ -12,9 +12,9 @@ type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 
 /** The arrangement of the page: open panels, and their filters. */
 export interface View {
-  readonly face: Accessor<Face>
-  readonly setFace: (face: Face) => void
-  /** What the first page shows. */
+  readonly screen: Accessor<ScreenName>
+  readonly setScreen: (screen: ScreenName) => void
+  /** What the home page shows. */
   readonly home: Accessor<HomePart>
   readonly setHome: (part: HomePart) => void
   /** The challenge that is open, and the code that came with its link. */
@@ -35,7 +35,7 @@ export interface View {
   readonly setSideOpen: (open: boolean) => void
   readonly spaceTime: Accessor<boolean>
   readonly setSpaceTime: (open: boolean) => void
-  /** The part of the run that the time line was told to show last, in microseconds. */
+  /** The range last requested for the timeline, in microseconds. */
   readonly shownTime: Accessor<readonly [from: number, to: number] | undefined>
   readonly showTime: (from: number, to: number) => void
   readonly dialog: Accessor<Dialog | undefined>
@@ -45,7 +45,7 @@ export interface View {
   readonly setQuery: (query: string) => void
 }
 
-/** On wide screens a person opens and closes this panel. On narrow ones it opens only on demand. */
+/** A panel's open state: persisted on wide screens, and closed by default on narrow ones. */
 function createPanel(
   key: string,
   wide: Accessor<boolean>,
@@ -69,7 +69,7 @@ export function createView(): View {
   const [railOpen, setRailOpen] = createPanel('rail', wide)
   const [sideOpen, setSideOpen] = createPanel('side', wide)
   const [spaceTime, setSpaceTime] = createSetting('space-time', false)
-  const [face, setFace] = createSignal<Face>(readAddress(location).face)
+  const [screen, setScreen] = createSignal<ScreenName>(readAddress(location).screen)
   const [shownTime, setShownTime] = createSignal<readonly [from: number, to: number]>()
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
@@ -88,8 +88,8 @@ export function createView(): View {
     setHome: (next) => setHome(next),
     picture,
     setPicture: (next) => setPicture(next),
-    face,
-    setFace: (next) => setFace(next),
+    screen,
+    setScreen: (next) => setScreen(next),
     theme,
     toggleTheme,
     wide,

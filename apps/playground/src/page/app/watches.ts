@@ -17,12 +17,12 @@ export interface Watch {
 }
 
 /** The value of a watch at a moment, or the reason why it has none. */
-export type Watched = { readonly value: string } | { readonly problem: string }
+export type WatchValue = { readonly value: string } | { readonly problem: string }
 
 const watchesMax = 12
 const valueLengthMax = 80
 
-/** The watches of a person. They survive a reload, and do not belong to a run. */
+/** The user's watch expressions. They persist across reloads and runs. */
 export class Watches {
   readonly all: Accessor<readonly Watch[]>
   readonly #set: (watches: readonly Watch[]) => void
@@ -37,12 +37,12 @@ export class Watches {
     }
   }
 
-  /** The conditions that the player stops for. */
+  /** The conditions that act as breakpoints. */
   get stops(): readonly Expression[] {
     return this.all().flatMap(({ expression, stops }) => (stops ? [expression] : []))
   }
 
-  /** Adds an expression once, and returns what is wrong with it, if anything. */
+  /** Adds an expression unless it exists. Returns an error message on failure. */
   add(text: string): string | undefined {
     const watches = this.all()
     if (watches.some(({ expression }) => expression.text === text)) return undefined
@@ -67,7 +67,7 @@ export class Watches {
 }
 
 /** The value of an expression after a row of a run. */
-export function watchedAt({ expression }: Watch, run: Run, row: number): Watched {
+export function watchedAt({ expression }: Watch, run: Run, row: number): WatchValue {
   try {
     return { value: textOf(expression.evaluate(sceneAt(run, Math.max(0, row)))) }
   } catch (error) {

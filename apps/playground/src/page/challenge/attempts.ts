@@ -1,9 +1,9 @@
 import { type Accessor, createSignal, onCleanup } from 'solid-js'
 import type { Progress } from '../../challenges/grading/report.ts'
-import { type Graded, Sandbox } from './sandbox/sandbox.ts'
+import { type GradingResult, Sandbox } from './sandbox/sandbox.ts'
 
 /** The outcome of one attempt, with the code that was graded. */
-export type Attempt = Graded & { readonly code: string }
+export type Attempt = GradingResult & { readonly code: string }
 
 /** The grading of one challenge: what runs now, and how the last attempt ended. */
 export interface Attempts {
@@ -11,13 +11,13 @@ export interface Attempts {
   /** The newest progress of each stage. */
   readonly progress: Accessor<readonly Progress[]>
   readonly last: Accessor<Attempt | undefined>
-  /** Whether the last attempt had no grader. */
+  /** Whether the grader failed to start for the last attempt. */
   readonly isUnavailable: Accessor<boolean>
   run(code: string): Promise<Attempt | undefined>
   stop(): void
 }
 
-/** Every attempt gets a sandbox of its own, so that nothing of an earlier one is left. */
+/** Every attempt gets a fresh sandbox, so no state leaks between attempts. */
 export function createAttempts(id: string): Attempts {
   const [running, setRunning] = createSignal<Sandbox>()
   const [progress, setProgress] = createSignal<readonly Progress[]>([])

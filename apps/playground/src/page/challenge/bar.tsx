@@ -4,7 +4,7 @@ import { LanguageSwitch } from '../panels/language-switch.tsx'
 import { Brand } from '../parts/brand.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
 
-/** The top of the challenges and of a saved run. The children say where the reader is. */
+/** The header of the challenge and saved-run screens. The children are breadcrumbs. */
 export function Bar(props: { children: JSX.Element }): JSX.Element {
   return (
     <header class="lesson-bar">

@@ -6,11 +6,11 @@ import { Notices } from '../panels/notices.tsx'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
 import { Bar } from './bar.tsx'
-import { Desk } from './desk.tsx'
+import { Workspace } from './workspace.tsx'
 import { passKey, wordsOf } from '../app/challenge-words.ts'
 import '../styles/challenge.css'
 
-/** The face of the challenges: one of them, or the list. */
+/** The challenge screen: one challenge, or the list. */
 export function Challenges(): JSX.Element {
   const { view } = useApp()
   const card = createMemo(() => cards.find(({ id }) => id === view.challenge().challenge))
@@ -22,12 +22,12 @@ export function Challenges(): JSX.Element {
     <div class={card() === undefined ? 'home' : 'challenge'}>
       <Bar>
         <Show when={title()}>
-          <Link to={{ face: 'challenge' }}>{texts.challenge.all}</Link>
+          <Link to={{ screen: 'challenge' }}>{texts.challenge.all}</Link>
           <strong>{title()}</strong>
         </Show>
       </Bar>
       <Show when={card()} keyed fallback={<List />}>
-        {(open) => <Desk card={open} />}
+        {(open) => <Workspace card={open} />}
       </Show>
       <Notices />
     </div>
@@ -49,11 +49,11 @@ function List(): JSX.Element {
       </Show>
       <div class="area">
         <For each={[false, true]}>
-          {(ofProtocols) => (
+          {(showsProtocols) => (
             <section>
-              <h2>{ofProtocols ? texts.challenge.protocols : texts.challenge.rules}</h2>
+              <h2>{showsProtocols ? texts.challenge.protocols : texts.challenge.rules}</h2>
               <ol>
-                <For each={cards.filter((card) => isProtocol(card) === ofProtocols)}>
+                <For each={cards.filter((card) => isProtocol(card) === showsProtocols)}>
                   {(card) => <Entry card={card} />}
                 </For>
               </ol>
@@ -70,7 +70,7 @@ function Entry(props: { card: ChallengeCard }): JSX.Element {
   const { card } = props
   return (
     <li>
-      <Link to={{ face: 'challenge', challenge: card.id }} data-challenge={card.id}>
+      <Link to={{ screen: 'challenge', challenge: card.id }} data-challenge={card.id}>
         <span class="number">
           <Show
             when={finished.ids().has(passKey(card))}

@@ -1,6 +1,6 @@
 import { type Accessor, createSignal, onCleanup } from 'solid-js'
 
-/** A reader's code for one challenge. It is stored at every change, so no run can cost it. */
+/** The user's code for one challenge. It is saved on every change, so a run cannot lose it. */
 export interface Draft {
   /** `undefined` until the reader has changed the starter. */
   readonly code: Accessor<string | undefined>

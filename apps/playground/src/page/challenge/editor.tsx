@@ -5,7 +5,7 @@ import { Compartment, EditorState } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { createEffect, type JSX, onCleanup, onMount } from 'solid-js'
 import { texts } from '../texts.ts'
-import { type LineNote, look, showNote } from './editor-look.ts'
+import { type LineNote, editorTheme, showNote } from './editor-theme.ts'
 
 /** A TypeScript editor. Without `onChange` its code can only be read. Tab leaves it, as it leaves every control. */
 export function Editor(props: {
@@ -18,7 +18,7 @@ export function Editor(props: {
   host.className = 'editor'
   // The page's policy forbids style elements. In a shadow root, CodeMirror needs none.
   const root = host.attachShadow({ mode: 'open' })
-  // The page's keys would not see that somebody types.
+  // Global shortcuts cannot detect typing inside the shadow root.
   host.addEventListener('keydown', (event) => event.stopPropagation())
   onMount(() => {
     const label = new Compartment()
@@ -37,7 +37,7 @@ export function Editor(props: {
         bracketMatching(),
         javascript({ typescript: true }),
         keymap.of([{ key: 'Mod-Enter', run }, ...defaultKeymap, ...historyKeymap]),
-        look,
+        editorTheme,
         label.of([]),
         EditorView.lineWrapping,
         EditorState.readOnly.of(props.onChange === undefined),

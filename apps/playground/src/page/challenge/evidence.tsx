@@ -3,7 +3,7 @@ import type { SavedRun } from '../../challenges/saved/saved-run.ts'
 import { sayNote } from '../../challenges/sentences.ts'
 import { useApp } from '../app/context.ts'
 import { countUpTo } from '../run/changes.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 import { language, texts } from '../texts.ts'
 
 const logLinesShown = 12
@@ -14,13 +14,13 @@ export function Evidence(props: { saved: SavedRun; children: JSX.Element }): JSX
   const { title, verdict, note, why, recording, output, isExcerpt } = props.saved
   const ids = (verdict?.is === 'violated' ? verdict.operations : undefined) ?? []
   const operations = recording.operations.filter(({ id }) => ids.includes(id)).slice(0, 20)
-  const goTo = (at: number): void => model.player.rest(model.run()?.rowAt(at) ?? 0)
+  const goTo = (at: number): void => model.player.pauseAt(model.run()?.rowAt(at) ?? 0)
   return (
     <aside class="story-panel panel evidence" data-testid="evidence">
       <div class="story-head">
         <h1>{title}</h1>
       </div>
-      <Show when={verdict}>{(one) => <p>{sayIn(model.run(), one())}</p>}</Show>
+      <Show when={verdict}>{(one) => <p>{translateFact(model.run(), one())}</p>}</Show>
       <Show when={note}>
         {(one) => <p>{texts.challenge.note(sayNote(one().fact, language()), one().line)}</p>}
       </Show>
@@ -58,8 +58,8 @@ function Logs(props: { saved: SavedRun }): JSX.Element {
   const { model } = useApp()
   const logs = props.saved.recording.rows
     .flatMap(({ sentences }) => sentences)
-    .flatMap(([row, , { say, node, line } = { say: '' }]) =>
-      say === 'logged' && typeof node === 'string' && typeof line === 'string'
+    .flatMap(([row, , { say: code, node, line } = { say: '' }]) =>
+      code === 'logged' && typeof node === 'string' && typeof line === 'string'
         ? [{ row, text: `${node}: ${line}` }]
         : [],
     )

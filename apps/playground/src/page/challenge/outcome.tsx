@@ -3,7 +3,7 @@ import { For, Index, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import type { Progress, Report } from '../../challenges/grading/report.ts'
 import { noteSentences, sayNote } from '../../challenges/sentences.ts'
-import { language, say, texts } from '../texts.ts'
+import { language, translate, texts } from '../texts.ts'
 import type { Attempt } from './attempts.ts'
 import { wordsOf } from '../app/challenge-words.ts'
 
@@ -79,10 +79,10 @@ export function Outcome(props: {
 
 function verdictOf({ verdict, recording }: Report): string | undefined {
   if (verdict === undefined) return undefined
-  if (verdict.fact === undefined || recording === undefined) return say(verdict.text)
+  if (verdict.fact === undefined || recording === undefined) return translate(verdict.text)
   const { names, sentences } = recording.speech
   const known = { ...noteSentences[language()], ...sentences[language()] }
-  if ('text' in verdict.fact && !(verdict.fact.say in known)) return say(verdict.text)
+  if ('text' in verdict.fact && !(verdict.fact.say in known)) return translate(verdict.text)
   const options = { language: language(), sentences: known, names: new Map(names) }
   return new Speaker(options).say(verdict.fact)
 }

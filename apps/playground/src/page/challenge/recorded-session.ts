@@ -4,13 +4,13 @@ import { type FromSession, protocolVersion, type ToSession } from '../../session
 import type { Connect } from '../session/transport.ts'
 import { texts } from '../texts.ts'
 
-/** The page's model wants a scenario, and a recording needs only its name. */
+/** A placeholder scenario, which the model requires even for a recording. */
 export function scenarioOf({ lab, seed, nodes }: Recording): Scenario {
   const work = { script: [], timeoutMs: 1 }
   return { v: 1, lab, seed, nodes: nodes.length, work, faults: [], healMs: 1, quietMs: 0 }
 }
 
-/** A session that has one finished run. It runs no code, so nothing can be done to that run. */
+/** A read-only session that serves one recorded run and executes no code. */
 export function connectRecording(recording: Recording): Connect {
   return (listener) => {
     const send = (messages: readonly FromSession[]): void =>
@@ -21,18 +21,18 @@ export function connectRecording(recording: Recording): Connect {
     send([
       { type: 'welcome', version: protocolVersion, labs: [], experiments: [], ways, live: false },
     ])
-    return { send: (request) => send(answersTo(request, recording)), close: () => {} }
+    return { send: (request) => send(responsesTo(request, recording)), close: () => {} }
   }
 }
 
-function answersTo(asked: ToSession, recording: Recording): readonly FromSession[] {
-  const { request } = asked
-  if (asked.type === 'open') return opening(request, recording)
-  if (asked.type !== 'tell') {
+function responsesTo(incoming: ToSession, recording: Recording): readonly FromSession[] {
+  const { request } = incoming
+  if (incoming.type === 'open') return opening(request, recording)
+  if (incoming.type !== 'tell') {
     return [{ type: 'refused', request, code: 'recorded', text: texts.challenge.recorded }]
   }
-  const [, told = { text: '' }] = recording.told.findLast(([row]) => row <= asked.row) ?? []
-  return [{ type: 'told', request, row: asked.row, ...told }]
+  const [, told = { text: '' }] = recording.told.findLast(([row]) => row <= incoming.row) ?? []
+  return [{ type: 'told', request, row: incoming.row, ...told }]
 }
 
 function opening(request: number, recording: Recording): readonly FromSession[] {

@@ -11,10 +11,10 @@ import { Model } from '../app/model.ts'
 import { PlayerBar } from '../lesson/player-bar.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
-import { Telling } from '../pictures/telling.tsx'
+import { StepCaption } from '../pictures/step-caption.tsx'
 import { findingsOf } from '../run/findings.ts'
 import { texts } from '../texts.ts'
-import { windowOf } from './focus.ts'
+import { windowOf } from './time-window.ts'
 import { connectRecording, scenarioOf } from './recorded-session.ts'
 
 /** The run of a report in the area's own pictures, with a player of its own. The children use that player. */
@@ -47,7 +47,7 @@ export function Replay(props: {
       const endMs = windowMs[0] + (windowMs[1] - windowMs[0]) * 0.82
       const isInSight =
         row !== undefined && (pictures[0] !== 'lanes' || whole.timeOf(row) <= windowMs[1] * 1000)
-      if (isInSight) model.player.rest(row)
+      if (isInSight) model.player.pauseAt(row)
       else model.player.seek(endMs * 1000)
     }),
   )
@@ -61,7 +61,7 @@ export function Replay(props: {
               type="button"
               class="link"
               data-testid="to-call"
-              onClick={() => model.player.rest(callRow())}
+              onClick={() => model.player.pauseAt(callRow())}
             >
               {texts.challenge.toCall}
             </button>
@@ -70,7 +70,7 @@ export function Replay(props: {
             <button
               type="button"
               class="link"
-              onClick={() => model.player.rest(violationRow() ?? 0)}
+              onClick={() => model.player.pauseAt(violationRow() ?? 0)}
             >
               {texts.verdict.toViolation}
             </button>
@@ -81,7 +81,7 @@ export function Replay(props: {
           <Notices />
         </div>
         <div class="replay-foot">
-          <Telling />
+          <StepCaption />
           <PlayerBar />
         </div>
       </section>

@@ -10,13 +10,13 @@ import { Evidence } from './evidence.tsx'
 import { Replay } from './replay.tsx'
 import '../styles/challenge.css'
 
-/** The face of a saved run: the one that the server has, or a file that the reader picks. Nothing is executed. */
-export function SavedRunFace(): JSX.Element {
+/** The screen for a saved run: the one that the server has, or a file that the reader picks. Nothing is executed. */
+export function SavedRunScreen(): JSX.Element {
   const { model } = useApp()
   const [saved, setSaved] = createSignal<SavedRun>()
   const open = async (name: string, reading: Promise<string>): Promise<void> => {
     const run = readSavedRun(await reading.catch(() => ''))
-    if (run === undefined) model.notices.tell(texts.challenge.saved.unreadable(name), 'error')
+    if (run === undefined) model.notices.show(texts.challenge.saved.unreadable(name), 'error')
     else setSaved(run)
   }
   const pick = (file: File): Promise<void> =>

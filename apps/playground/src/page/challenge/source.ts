@@ -5,7 +5,7 @@ import { useApp } from '../app/context.ts'
 import { language, texts } from '../texts.ts'
 import { createDraft, type Draft } from './draft.ts'
 
-/** The code in the editor. That of a link and the solution never touch the draft unless the reader says so. */
+/** The code in the editor. Shared code and the solution replace the draft only on request. */
 export interface Source {
   readonly kind: Accessor<'draft' | 'link' | 'solution'>
   readonly code: Accessor<string>
@@ -22,7 +22,7 @@ export function createSource(card: ChallengeCard): Source {
   const linked = createMemo(() => codeIn(link()))
   createEffect(() => {
     if (link() !== undefined && linked() === undefined)
-      model.notices.tell(texts.challenge.badLink, 'error')
+      model.notices.show(texts.challenge.badLink, 'error')
   })
   const kind = createMemo(() => {
     if (isSolution()) return 'solution'
@@ -47,7 +47,7 @@ function codeIn(link: string | undefined): string | undefined {
   try {
     const data = link === undefined ? undefined : decodeLink(link)
     const code = typeof data === 'object' && data !== null && 'code' in data && data.code
-    // The editor would turn other line ends into these.
+    // Normalize line endings as the editor would.
     return typeof code === 'string' && code.length <= codeLengthMax
       ? code.replaceAll(/\r\n?/g, '\n')
       : undefined

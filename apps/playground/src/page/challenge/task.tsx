@@ -27,7 +27,7 @@ export function Task(props: Props): JSX.Element {
   const isPassed = (): boolean => props.report?.result === 'passed'
   const share = (): void => {
     const link = encodeLink({ code: source.code() })
-    void copyLink(app, { ...homeAddress, face: 'challenge', challenge: card.id, link })
+    void copyLink(app, { ...homeAddress, screen: 'challenge', challenge: card.id, link })
   }
   return (
     <aside class="story-panel panel" aria-label={texts.challenge.task}>
@@ -76,7 +76,7 @@ export function Task(props: Props): JSX.Element {
       </Show>
       <Show when={isPassed() && cards[cards.indexOf(card) + 1]}>
         {(next) => (
-          <Link to={{ face: 'challenge', challenge: next().id }}>
+          <Link to={{ screen: 'challenge', challenge: next().id }}>
             {texts.lesson.onward(wordsOf(next()).title)}
           </Link>
         )}
@@ -87,7 +87,7 @@ export function Task(props: Props): JSX.Element {
 }
 
 function Goals(props: Omit<Props, 'source'>): JSX.Element {
-  const standing = (id: string): 'met' | 'missed' | 'open' => {
+  const stateOf = (id: string): 'met' | 'missed' | 'open' => {
     if (props.report?.result === 'passed') return 'met'
     return props.report?.goal === id ? 'missed' : 'open'
   }
@@ -97,8 +97,8 @@ function Goals(props: Omit<Props, 'source'>): JSX.Element {
       <ul>
         <For each={props.card.goals}>
           {({ id }) => (
-            <li data-standing={standing(id)}>
-              <span aria-hidden="true">{{ met: '✓', missed: '✕', open: '·' }[standing(id)]}</span>
+            <li data-standing={stateOf(id)}>
+              <span aria-hidden="true">{{ met: '✓', missed: '✕', open: '·' }[stateOf(id)]}</span>
               {wordsOf(props.card).goals[id]}
             </li>
           )}
@@ -124,7 +124,7 @@ function Reference(props: { card: ChallengeCard }): JSX.Element {
       <div class="small-print">
         <For each={lessons}>
           {(experiment) => (
-            <Link to={{ face: 'lesson', experiment }}>
+            <Link to={{ screen: 'lesson', experiment }}>
               {texts.challenge.lesson(model.words().experiments[experiment]?.title ?? experiment)}
             </Link>
           )}

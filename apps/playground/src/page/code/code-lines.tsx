@@ -16,7 +16,7 @@ export function CodeLines(props: {
   )
 }
 
-/** One line. If it is too long, it goes on below, a little to the right of its beginning. */
+/** One line, wrapped with a hanging indent. */
 function Line(props: { line: CodeLine; isCurrent: boolean }): JSX.Element {
   return (
     <code

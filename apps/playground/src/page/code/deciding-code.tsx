@@ -4,7 +4,7 @@ import { texts } from '../texts.ts'
 import { CodeLines } from './code-lines.tsx'
 import { loadBuilt } from './load-built.ts'
 
-/** The declaration that decides in the current step of a lesson. It loads when the tab opens. */
+/** The source declaration behind the lesson's current step. It loads when the tab opens. */
 export function DecidingCode(props: { experiment: string; reference: string }): JSX.Element {
   const [excerpts, { refetch }] = createResource(
     () => `code/${props.experiment}.json`,

@@ -2,15 +2,15 @@ import { createEffect, createMemo, For, type JSX, on, onCleanup, Show } from 'so
 import { type App, AppContext, useApp } from '../app/context.ts'
 import { Model } from '../app/model.ts'
 import { runTitle } from '../app/scenarios.ts'
-import { Telling } from '../pictures/telling.tsx'
+import { StepCaption } from '../pictures/step-caption.tsx'
 import { LessonBar } from '../lesson/lesson-bar.tsx'
 import { PlayerBar } from '../lesson/player-bar.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { Pictures } from '../pictures/pictures.tsx'
 import { texts } from '../texts.ts'
 import { costAt } from './cost.ts'
-import { partingOf } from './parting.ts'
-import { type Side, sidesOf } from '../app/sides.ts'
+import { divergenceOf } from './divergence.ts'
+import { type ComparedRun, sidesOf } from '../app/compared-runs.ts'
 
 /** Two to four runs side by side, at the same moment, with what each has cost so far. */
 export function Compare(): JSX.Element {
@@ -21,7 +21,7 @@ export function Compare(): JSX.Element {
       <LessonBar />
       <main style={{ '--sides': sides().length + 1 }}>
         <Column title={runTitle(app.model) ?? ''} />
-        <For each={sides()}>{(side) => <Beside side={side} />}</For>
+        <For each={sides()}>{(side) => <ComparedColumn side={side} />}</For>
         <Notices />
       </main>
       <Show when={sides().length === 0 && app.model.recording.judged()}>
@@ -32,22 +32,22 @@ export function Compare(): JSX.Element {
   )
 }
 
-/** A run of its own session, which follows the time of the present run. */
-function Beside(props: { side: Side }): JSX.Element {
+/** A run in its own session, synchronized with the main run's cursor. */
+function ComparedColumn(props: { side: ComparedRun }): JSX.Element {
   const app = useApp()
   const model = new Model(app.model.connect, (own) => {
     void own.open(props.side.scenario, props.side.card)
   })
   const other: App = { ...app, model }
-  // Frames keep the two together while they play, and the shown moment is exact when they rest.
+  // Sync on every frame during playback, and seek exactly when paused.
   const stop = app.model.frames.paint(() => model.player.mirror(app.model.player.moment.at))
   createEffect(
     on([app.model.player.shown, model.recording.judged], ([{ at }]) => model.player.seek(at)),
   )
-  const partsAt = createMemo(() => {
+  const divergesAt = createMemo(() => {
     const [one, two] = [app.model.run(), model.run()]
     return one && two && app.model.recording.judged() && model.recording.judged()
-      ? partingOf(one, two)
+      ? divergenceOf(one, two)
       : undefined
   })
   onCleanup(() => {
@@ -57,7 +57,7 @@ function Beside(props: { side: Side }): JSX.Element {
   return (
     <AppContext.Provider value={other}>
       <Column title={props.side.title}>
-        <Show when={partsAt()}>
+        <Show when={divergesAt()}>
           {(at) => (
             <button
               type="button"
@@ -91,7 +91,7 @@ function Column(props: { title: string; children?: JSX.Element }): JSX.Element {
           {(run) => <Pictures run={run()} />}
         </Show>
       </div>
-      <Telling />
+      <StepCaption />
       <Show when={cost()}>
         {(now) => (
           <dl class="cost" data-testid="cost">
@@ -100,7 +100,7 @@ function Column(props: { title: string; children?: JSX.Element }): JSX.Element {
             <dt>{texts.compare.answers}</dt>
             <dd>{texts.count(now().answers)}</dd>
             <dt>{texts.compare.each}</dt>
-            <dd>{now().answerUs === undefined ? '–' : texts.duration(now().answerUs ?? 0)}</dd>
+            <dd>{now().latencyUs === undefined ? '–' : texts.duration(now().latencyUs ?? 0)}</dd>
             <dt>{texts.compare.verdict}</dt>
             <dd data-verdict={model.recording.judged()?.verdict.is}>
               {texts.verdict[model.recording.judged()?.verdict.is ?? 'running']}
@@ -112,7 +112,8 @@ function Column(props: { title: string; children?: JSX.Element }): JSX.Element {
   )
 }
 
-function isSame(a: readonly Side[], b: readonly Side[]): boolean {
-  const text = (sides: readonly Side[]): string => JSON.stringify(sides.map((one) => one.scenario))
+function isSame(a: readonly ComparedRun[], b: readonly ComparedRun[]): boolean {
+  const text = (sides: readonly ComparedRun[]): string =>
+    JSON.stringify(sides.map((one) => one.scenario))
   return text(a) === text(b)
 }

@@ -4,10 +4,10 @@ import type { Run } from '../run/run.ts'
 /** What a run has cost up to a moment. */
 export interface Cost {
   readonly messages: number
-  /** Operations of clients that were answered. */
+  /** The number of successful client operations. */
   readonly answers: number
-  /** The mean time from the beginning of an operation to its answer, in microseconds. */
-  readonly answerUs: number | undefined
+  /** Their mean latency in microseconds. */
+  readonly latencyUs: number | undefined
 }
 
 export function costAt(run: Run, { row, at }: Moment): Cost {
@@ -18,6 +18,6 @@ export function costAt(run: Run, { row, at }: Moment): Cost {
   return {
     messages: run.flights.sentUpTo(row),
     answers: answered.length,
-    answerUs: answered.length === 0 ? undefined : total / answered.length,
+    latencyUs: answered.length === 0 ? undefined : total / answered.length,
   }
 }

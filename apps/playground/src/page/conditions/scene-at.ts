@@ -14,7 +14,7 @@ export function sceneAt(run: Run, row: number): Scene {
           id,
           nodeScene(
             id,
-            states.lives.after(id, row) ?? 'down',
+            states.statuses.after(id, row) ?? 'down',
             summaries.after(id, row),
             opening.epoch,
           ),

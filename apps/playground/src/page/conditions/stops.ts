@@ -2,7 +2,7 @@ import type { Expression } from '@lockstep/patterns/behavioral/interpreter/expre
 import type { Run } from '../run/run.ts'
 import { sceneAt } from './scene-at.ts'
 
-/** An event after which a condition holds, and before which it did not. */
+/** A breakpoint hit: an event at which a condition becomes true. */
 export interface Stop {
   /** The last row of the event. */
   readonly row: number

@@ -6,24 +6,24 @@ import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { Dialog } from '../parts/dialog.tsx'
 import { Keys } from '../parts/keys.tsx'
-import { say, texts } from '../texts.ts'
+import { translate, texts } from '../texts.ts'
 import { GlyphSample, ShapeSample } from './samples.tsx'
 
-/** Explains what the present face shows, what to do first, and its keys. */
+/** The help dialog for the current screen: legend, first steps and shortcuts. */
 export function Help(): JSX.Element {
   const app = useApp()
   const commands = createMemo(() => keyCommands(app))
   const half = (): number => Math.ceil(commands().length / 2)
   return (
     <Dialog title={texts.help.title} class="help" close={() => app.view.setDialog(undefined)}>
-      <Show when={app.view.face() !== 'home' && !playsRecordings(app.view.face())}>
+      <Show when={app.view.screen() !== 'home' && !playsRecordings(app.view.screen())}>
         <h3>{texts.help.legend}</h3>
         <Show when={app.model.traced() === undefined} fallback={<p>{texts.help.calls}</p>}>
           <Legend />
         </Show>
       </Show>
       <h3>{texts.help.first}</h3>
-      <p>{texts.help.firstOn[app.view.face()]}</p>
+      <p>{texts.help.firstOn[app.view.screen()]}</p>
       <h3>{texts.help.keys}</h3>
       <div class="columns">
         <For each={[commands().slice(0, half()), commands().slice(half())]}>
@@ -31,7 +31,7 @@ export function Help(): JSX.Element {
         </For>
       </div>
       <p class="meta">{texts.help.keysHint}</p>
-      <Show when={app.view.face() === 'workbench'}>
+      <Show when={app.view.screen() === 'workbench'}>
         <p class="meta">{texts.help.words}</p>
       </Show>
       <p class="meta">
@@ -75,7 +75,7 @@ function Legend(): JSX.Element {
           {([shape, text]) => (
             <li>
               <ShapeSample shape={shape} />
-              {say(text, `shape.${shape}`)}
+              {translate(text, `shape.${shape}`)}
             </li>
           )}
         </For>
@@ -85,13 +85,13 @@ function Legend(): JSX.Element {
           {([shape, text]) => (
             <li>
               <GlyphSample shape={shape} />
-              {say(text, `glyph.${shape}`)}
+              {translate(text, `glyph.${shape}`)}
             </li>
           )}
         </For>
       </ul>
       <p>
-        {say(legend()?.around ?? '', 'legend.around')} {texts.help.disk} {texts.help.links}
+        {translate(legend()?.around ?? '', 'legend.around')} {texts.help.disk} {texts.help.links}
       </p>
     </>
   )

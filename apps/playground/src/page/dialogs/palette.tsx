@@ -7,7 +7,7 @@ import { texts } from '../texts.ts'
 
 const shownMax = 60
 
-/** Every command by name. */
+/** The command palette. */
 export function Palette(): JSX.Element {
   const app = useApp()
   const [query, setQuery] = createSignal('')

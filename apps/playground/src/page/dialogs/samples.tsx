@@ -2,23 +2,23 @@ import type { GlyphShape, Shape } from '@lockstep/sim'
 import { type JSX, onMount } from 'solid-js'
 import { fitCanvas } from '../stage/canvas.ts'
 import { drawNode } from '../stage/draw-nodes.ts'
-import type { NodeLook } from '../stage/look.ts'
+import type { NodeAppearance } from '../stage/appearance.ts'
 import { traceGlyph } from '../stage/glyphs.ts'
-import { epochColour, readInk } from '../stage/ink.ts'
+import { epochColour, readCanvasTheme } from '../stage/canvas-theme.ts'
 
 const size = { width: 44, height: 44 }
 
-/** A small role, drawn as on the stage. */
+/** A legend icon for a node's role or state. */
 export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.Element {
   return (
     <Sample
       draw={(context) => {
         const { shape } = props
         const down = shape === 'down'
-        const look: NodeLook = {
+        const look: NodeAppearance = {
           id: '',
           name: '',
-          life: down ? 'down' : shape === 'paused' ? 'paused' : 'up',
+          status: down ? 'down' : shape === 'paused' ? 'paused' : 'up',
           summary: {
             shape: shape === 'down' || shape === 'paused' ? 'circle' : shape,
             role: '',
@@ -41,7 +41,7 @@ export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.El
             nodes: new Map([['', { x: size.width / 2, y: size.height / 2 }]]),
             clients: new Map(),
           },
-          readInk(),
+          readCanvasTheme(),
           { pinned: false, hovered: false, bare: true },
         )
       }}
@@ -54,7 +54,7 @@ export function GlyphSample(props: { shape: GlyphShape }): JSX.Element {
   return (
     <Sample
       draw={(context) => {
-        context.fillStyle = epochColour(readInk(), 2)
+        context.fillStyle = epochColour(readCanvasTheme(), 2)
         context.beginPath()
         traceGlyph(context, props.shape, size.width / 2, size.height / 2, 0, 7)
         context.fill()

@@ -8,7 +8,7 @@ import {
   withKnob,
 } from '@lockstep/sim'
 
-/** The first outcome whose settings a scenario has. Without one, the experiment's own guide is true. */
+/** The first outcome that matches a scenario's knob settings. Without one, the default guide applies. */
 export function outcomeOf(
   { knobs = [], outcomes = [] }: Staging,
   scenario: Scenario,
@@ -51,8 +51,12 @@ function taskOf(steps: readonly Step[]): Step | undefined {
   return steps.find(({ ask }) => ask !== undefined && 'task' in ask)
 }
 
-/** A scenario with its knobs where another one has them. Values that no knob offers stay as they are. */
-export function turnedLike(scenario: Scenario, other: Scenario, { knobs = [] }: Staging): Scenario {
+/** Copies the knob settings of `other` to a scenario, ignoring values that no knob offers. */
+export function withKnobsOf(
+  scenario: Scenario,
+  other: Scenario,
+  { knobs = [] }: Staging,
+): Scenario {
   return knobs.reduce((turned, knob) => {
     const position = knobPosition(other, knob)
     return position < 0 || position === knobPosition(turned, knob)

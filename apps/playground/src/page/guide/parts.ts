@@ -2,15 +2,15 @@ import type { NodeId } from '@lockstep/process'
 import { type Knob, knobPosition } from '@lockstep/sim'
 import { sceneAt } from '../conditions/scene-at.ts'
 import type { Run } from '../run/run.ts'
-import { speakerOf } from '../speech.ts'
-import type { Place } from './places.ts'
+import { speakerOf } from '../translate-run.ts'
+import type { StepPosition } from './positions.ts'
 
 /** A piece of a guide's text. */
 export type Part =
   | { readonly is: 'text' | 'code' | 'strong'; readonly text: string }
-  /** A participant that the page can point at, by its telling name. */
+  /** A reference to a participant, with its display name. */
   | { readonly is: 'node'; readonly text: string; readonly id: NodeId }
-  /** A word of the glossary, as it stands in the sentence. */
+  /** A glossary term, as written in the sentence. */
   | { readonly is: 'word'; readonly text: string; readonly key: string }
 
 /** `` `code` ``, `**strong**`, `{leader}`, `{leader.term}`, `[term]` or `[terms|term]`. */
@@ -18,14 +18,11 @@ const hole = /`([^`]+)`|\*\*([^*]+)\*\*|\{([^{}]+)\}|\[([^[\]|]+)(?:\|([^[\]]+))
 const chinese = String.raw`[\p{Script=Han}，。：；、？（）“”]`
 const spaceBetweenChinese = new RegExp(`^${chinese} ${chinese}$`, 'u')
 
-/**
- * Reads a text of a guide, and fills in what the run says at its place. A name that the run does not
- * give stays as it is written.
- */
+/** Parses guide markup, and fills placeholders from the run at the step's position. Unknown names stay as written. */
 export function partsOf(
   text: string,
   run: Run | undefined,
-  place: Place | undefined,
+  place: StepPosition | undefined,
   knobs: readonly Knob[] = [],
 ): Part[] {
   const parts: Part[] = []
@@ -43,7 +40,7 @@ export function partsOf(
   return parts.map(withoutSpareSpaces)
 }
 
-/** Chinese has a space beside a Latin name, and none beside a Chinese one. Its texts always write one. */
+/** Removes the space between Chinese text and a Chinese name. Templates always have one, for Latin names. */
 function withoutSpareSpaces(part: Part, i: number, parts: readonly Part[]): Part {
   if (part.is !== 'text') return part
   const [before, after] = [parts[i - 1]?.text.at(-1) ?? '', parts[i + 1]?.text.at(0) ?? '']
@@ -61,7 +58,7 @@ function knobValue(path: string, run: Run | undefined, knobs: readonly Knob[]): 
   return { is: 'text', text: typeof value === 'number' ? String(Math.abs(value)) : '?' }
 }
 
-function valueOf(path: string, run: Run | undefined, place: Place | undefined): Part {
+function valueOf(path: string, run: Run | undefined, place: StepPosition | undefined): Part {
   const [name = '', field] = path.split('.')
   const id = place?.names.get(name) ?? name
   if (field === undefined)

@@ -7,7 +7,7 @@ import { titleOf } from '../app/scenarios.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
 
-/** The lessons of one area by chapter, in the order in which they teach. */
+/** The lessons of one area by chapter, in teaching order. */
 export function Area(props: { group: Group }): JSX.Element {
   const { model } = useApp()
   const chapterOf = (card: ExperimentCard | undefined): string | undefined =>
@@ -41,7 +41,7 @@ function Entry(props: { card: ExperimentCard; number: number }): JSX.Element {
   const { model, finished } = useApp()
   return (
     <li>
-      <Link to={{ face: 'lesson', experiment: props.card.id }} data-experiment={props.card.id}>
+      <Link to={{ screen: 'lesson', experiment: props.card.id }} data-experiment={props.card.id}>
         <span class="number">
           <Show when={finished.ids().has(props.card.id)} fallback={props.number}>
             <span aria-hidden="true">✓</span>

@@ -1,15 +1,15 @@
 import { createSignal, Index, type JSX, onCleanup, Show } from 'solid-js'
 import type { CampaignCard, FailureCard } from '../../session/campaign-card.ts'
-import { say, sayName, texts } from '../texts.ts'
+import { translate, translateName, texts } from '../texts.ts'
 
-const askEveryMs = 2000
+const pollEveryMs = 2000
 
 /** The campaigns that the server knows, kept up to date. Without campaigns it shows nothing. */
 export function Campaigns(): JSX.Element {
   const [cards, setCards] = createSignal<readonly CampaignCard[]>([])
   const [isStale, setStale] = createSignal(false)
   let isShown = 'campaigns' in document.documentElement.dataset
-  const ask = async (): Promise<void> => {
+  const refresh = async (): Promise<void> => {
     if (!isShown) return
     try {
       setCards((await (await fetch('./campaigns')).json()) as readonly CampaignCard[])
@@ -17,9 +17,9 @@ export function Campaigns(): JSX.Element {
     } catch {
       setStale(true)
     }
-    setTimeout(() => void ask(), askEveryMs)
+    setTimeout(() => void refresh(), pollEveryMs)
   }
-  void ask()
+  void refresh()
   onCleanup(() => (isShown = false))
   return (
     <Show when={cards().length > 0}>
@@ -57,7 +57,7 @@ function Campaign(card: CampaignCard): JSX.Element {
           <summary>{texts.campaigns.marks(reached(), card.marks.length)}</summary>
           <ul>
             <Index each={card.marks}>
-              {(one) => <li>{texts.campaigns.mark(say(one().mark), one().count)}</li>}
+              {(one) => <li>{texts.campaigns.mark(translate(one().mark), one().count)}</li>}
             </Index>
           </ul>
         </details>
@@ -69,8 +69,8 @@ function Campaign(card: CampaignCard): JSX.Element {
 function Failure(failure: FailureCard): JSX.Element {
   return (
     <a href={`#${failure.link}`}>
-      <strong>{sayName('checker', failure.by)}</strong>
-      <span>{say(failure.text)}</span>
+      <strong>{translateName('checker', failure.by)}</strong>
+      <span>{translate(failure.text)}</span>
       <span class="meta">
         {texts.campaigns.seen(failure.count, failure.firstSeed, failure.isShrunk)}
       </span>

@@ -1,4 +1,4 @@
-/** The ways to the challenges from the map and from lessons. Their texts are downloaded once one is shown. */
+/** Links to the challenges from the map and from lessons. The cards are loaded lazily. */
 import { type Accessor, createSignal, For, type JSX, Show } from 'solid-js'
 import type { ChallengeCard } from '../../challenges/card.ts'
 import { useApp } from '../app/context.ts'
@@ -27,7 +27,7 @@ export function ChallengeTile(): JSX.Element {
   const passed = (): number => graded().filter((card) => finished.ids().has(passKey(card))).length
   return (
     <section>
-      <Link to={{ face: 'challenge' }} data-testid="challenges">
+      <Link to={{ screen: 'challenge' }} data-testid="challenges">
         <Sketch kind="code" />
         <h2>{texts.challenge.onMap}</h2>
         <span class="meta">
@@ -61,7 +61,7 @@ function Titles(props: { cards: readonly ChallengeCard[] }): JSX.Element {
       <For each={props.cards}>
         {(card) => (
           <li>
-            <Link to={{ face: 'challenge', challenge: card.id }} data-challenge={card.id}>
+            <Link to={{ screen: 'challenge', challenge: card.id }} data-challenge={card.id}>
               {wordsOf(card).title}
             </Link>
           </li>

@@ -25,7 +25,7 @@ export function Continue(): JSX.Element {
     <Show when={card()}>
       {(next) => (
         <Link
-          to={{ face: 'lesson', experiment: next().id }}
+          to={{ screen: 'lesson', experiment: next().id }}
           class="button large primary"
           data-testid="continue"
         >
@@ -46,7 +46,9 @@ export function Course(): JSX.Element {
     <Show when={isKnown()} fallback={<p class="meta">{texts.loading}</p>}>
       <div class="course">
         <ol>
-          <For each={chapters}>{(chapter, i) => <Part chapter={chapter} number={i() + 1} />}</For>
+          <For each={chapters}>
+            {(chapter, i) => <ChapterItem chapter={chapter} number={i() + 1} />}
+          </For>
         </ol>
         <Progress />
       </div>
@@ -54,7 +56,7 @@ export function Course(): JSX.Element {
   )
 }
 
-function Part(props: { chapter: Chapter; number: number }): JSX.Element {
+function ChapterItem(props: { chapter: Chapter; number: number }): JSX.Element {
   const { model, finished } = useApp()
   const title = (): string => texts.course.chapters[props.chapter.id]
   const all = (): number => props.chapter.lessons.length
@@ -103,7 +105,7 @@ function Lessons(props: { cards: readonly ExperimentCard[] }): JSX.Element {
         {(card) => (
           <li>
             <Link
-              to={{ face: 'lesson', experiment: card.id }}
+              to={{ screen: 'lesson', experiment: card.id }}
               data-experiment={card.id}
               aria-current={card.id === nextLesson(finished.ids()) ? 'step' : undefined}
             >
@@ -123,7 +125,7 @@ function Lessons(props: { cards: readonly ExperimentCard[] }): JSX.Element {
   )
 }
 
-/** After the last lesson of a chapter: the way to its quiz. */
+/** Links to the quiz after a chapter's last lesson. */
 export function ChapterEnd(): JSX.Element {
   const { model } = useApp()
   const ended = () => chapters.find(({ lessons }) => lessons.at(-1) === model.experiment()?.id)

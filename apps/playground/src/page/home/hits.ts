@@ -1,13 +1,13 @@
 import { type Accessor, createEffect, createSignal } from 'solid-js'
 import type { Hit } from '../../search/lesson-search.ts'
 import { useApp } from '../app/context.ts'
-import { wordingIn } from '../session/session.ts'
+import { localizedError } from '../session/session.ts'
 
-/** The lessons that fit a query. The session searches, because it has the words of all languages. */
+/** The lessons that match a query. The session runs the search, because it has the text of all languages. */
 export function createHits(query: Accessor<string>): {
-  /** `undefined` without a query, and until the first answer. */
+  /** `undefined` without a query, and until the first response. */
   readonly hits: Accessor<readonly Hit[] | undefined>
-  /** The hits of the query as it is now, once they are there. */
+  /** Resolves with the hits for the current query. */
   readonly settled: () => Promise<readonly Hit[]>
 } {
   const { model } = useApp()
@@ -15,18 +15,18 @@ export function createHits(query: Accessor<string>): {
   let newest: Promise<readonly Hit[] | undefined> = Promise.resolve(undefined)
   const find = async (text: string): Promise<readonly Hit[] | undefined> => {
     if (text.trim() === '' || model.status() !== 'ready') return undefined
-    const answer = await model.ask({ type: 'find', query: text }).catch((error: unknown) => {
-      // The page says elsewhere that the connection is lost. With the next one, this asks again.
+    const response = await model.request({ type: 'find', query: text }).catch((error: unknown) => {
+      // A lost connection is reported elsewhere, and the search is retried on reconnect.
       if (model.status() === 'ready' && error instanceof Error)
-        model.notices.tell(wordingIn(error), 'error')
+        model.notices.show(localizedError(error), 'error')
       return undefined
     })
-    return answer?.type === 'hits' ? answer.hits : undefined
+    return response?.type === 'hits' ? response.hits : undefined
   }
   createEffect(() => {
-    const mine = find(query())
-    newest = mine
-    void mine.then((found) => newest === mine && setHits(found))
+    const pending = find(query())
+    newest = pending
+    void pending.then((found) => newest === pending && setHits(found))
   })
   return { hits, settled: async () => (await newest) ?? [] }
 }

@@ -16,12 +16,12 @@ import { Campaigns } from './campaigns.tsx'
 import { Continue, Course } from './course.tsx'
 import { AreaMap } from './map.tsx'
 import { Search } from './search.tsx'
-import { Ways } from './ways.tsx'
+import { QuickStarts } from './quick-starts.tsx'
 
-/** The questions are a download of their own. */
+/** The questions are a separate chunk. */
 const review = download(() => import('../review/review.tsx'))
 
-/** The first page: a search, the ways in, and the course or the map. Its address may name an area or a review. */
+/** The home page: search, quick starts, and the course or the map. The URL may select an area or a review. */
 export function Home(): JSX.Element {
   const { model, view } = useApp()
   const group = () => shownGroup(model, view)
@@ -75,7 +75,7 @@ export function Home(): JSX.Element {
 
 function Overview(): JSX.Element {
   const { model, view } = useApp()
-  /** Somebody who has brought a lab of their own finds it on the map. */
+  /** A user-defined lab appears only on the map. */
   const hasOwnLab = (): boolean =>
     groupsOf(model).some(({ name }) => !chapters.some(({ groups }) => groups.includes(name)))
   const tab = (): Tab => view.home().tab ?? (hasOwnLab() ? 'map' : 'course')
@@ -86,7 +86,7 @@ function Overview(): JSX.Element {
       <div class="ways-in">
         <Search />
         <Continue />
-        <Ways />
+        <QuickStarts />
       </div>
       <Campaigns />
       <nav class="home-tabs" aria-label={texts.course.parts}>
@@ -101,7 +101,7 @@ function Overview(): JSX.Element {
             </Link>
           )}
         </For>
-        <Link to={{ face: 'challenge' }}>{texts.course.tabs.challenges}</Link>
+        <Link to={{ screen: 'challenge' }}>{texts.course.tabs.challenges}</Link>
       </nav>
       <Show when={tab() === 'map'} fallback={<Course />}>
         <AreaMap />

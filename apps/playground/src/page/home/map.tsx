@@ -36,7 +36,7 @@ export function AreaMap(): JSX.Element {
               <For each={chipsOf(model, group)}>
                 {({ name, experiment, step }) => (
                   <li>
-                    <Link to={{ face: 'lesson', experiment, step }} data-experiment={experiment}>
+                    <Link to={{ screen: 'lesson', experiment, step }} data-experiment={experiment}>
                       {name}
                     </Link>
                   </li>
@@ -84,7 +84,7 @@ const sketches: ReadonlyMap<string, SketchKind> = new Map([
   ['framework.framework', 'container'],
 ])
 
-/** The area's own sign, or else the main picture of its first lesson. */
+/** The area's own thumbnail, or else the main picture of its first lesson. */
 function sketchOf({ name, cards: [first] }: Group): SketchKind {
   const picture = first?.kind === 'simulated' ? (first.staging.pictures?.[0] ?? 'ring') : 'sequence'
   return sketches.get(name) ?? picture

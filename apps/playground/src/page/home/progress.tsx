@@ -27,23 +27,23 @@ export function Progress(): JSX.Element {
     const text = file.size > progressBytesMax ? '' : await file.text().catch(() => '')
     const progress = readProgress(text)
     if (progress === undefined)
-      return model.notices.tell(texts.course.notProgress(file.name), 'error')
+      return model.notices.show(texts.course.notProgress(file.name), 'error')
     const isNew = (id: string): boolean => !right.ids().has(id) && !wrong.ids().has(id)
     const count = (): number => finished.ids().size + right.ids().size + wrong.ids().size
     const before = count()
     finished.add(...progress.finished)
     wrong.add(...progress.wrong.filter(isNew))
     right.add(...progress.right.filter(isNew))
-    model.notices.tell(count() > before ? texts.course.imported : texts.course.nothingNew)
+    model.notices.show(count() > before ? texts.course.imported : texts.course.nothingNew)
   }
   const done = (): number => coreLessons.filter((id) => finished.ids().has(id)).length
   return (
     <div class="progress">
       <section>
         <h2>{texts.course.review}</h2>
-        <Show when={wrong.ids().size > 0} fallback={<Missed count={0} />}>
+        <Show when={wrong.ids().size > 0} fallback={<MissedQuestions count={0} />}>
           <questions.Show>
-            {({ questionsAmong }) => <Missed count={questionsAmong(wrong.ids()).length} />}
+            {({ questionsAmong }) => <MissedQuestions count={questionsAmong(wrong.ids()).length} />}
           </questions.Show>
         </Show>
       </section>
@@ -76,7 +76,7 @@ export function Progress(): JSX.Element {
   )
 }
 
-function Missed(props: { count: number }): JSX.Element {
+function MissedQuestions(props: { count: number }): JSX.Element {
   return (
     <Show when={props.count > 0} fallback={<p>{texts.course.noneWrong}</p>}>
       <p>{texts.course.wrongOnes(props.count)}</p>

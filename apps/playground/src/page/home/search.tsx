@@ -20,7 +20,7 @@ export function Search(): JSX.Element {
     if (hit === undefined) return
     setQuery('')
     document.getElementById(focusIds.lessons)?.blur()
-    open({ ...homeAddress, face: 'lesson', experiment: hit.experiment, step: hit.step })
+    open({ ...homeAddress, screen: 'lesson', experiment: hit.experiment, step: hit.step })
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const count = Math.max(1, hits()?.length ?? 0)
@@ -57,7 +57,7 @@ export function Search(): JSX.Element {
       <div class="hits" hidden={!isListed()}>
         <div id="lesson-hits" role="listbox" aria-label={texts.home.search}>
           <For each={hits()}>
-            {(hit, i) => <Found hit={hit} place={i()} isActive={i() === active()} go={go} />}
+            {(hit, i) => <HitOption hit={hit} place={i()} isActive={i() === active()} go={go} />}
           </For>
         </div>
         <Show when={hits()?.length === 0}>
@@ -70,7 +70,7 @@ export function Search(): JSX.Element {
   )
 }
 
-function Found(props: {
+function HitOption(props: {
   hit: Hit
   place: number
   isActive: boolean

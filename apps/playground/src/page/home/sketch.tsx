@@ -1,8 +1,8 @@
 import type { PictureKind } from '@lockstep/sim'
 import { For, type JSX } from 'solid-js'
-import { epochVariable } from '../stage/ink.ts'
+import { epochVariable } from '../stage/canvas-theme.ts'
 
-/** A picture, a sign for an area whose picture others have too, or the editor of a challenge. */
+/** A thumbnail kind: a picture, an area-specific motif, or the challenge editor. */
 export type SketchKind =
   | PictureKind
   | 'phases'
@@ -124,7 +124,7 @@ const sketches: Readonly<
   },
 }
 
-/** A small sign for the picture that an area mostly shows. */
+/** A thumbnail of an area's main picture. */
 export function Sketch(props: { kind: SketchKind }): JSX.Element {
   return (
     <svg class="sketch" viewBox="0 0 200 72" aria-hidden="true">

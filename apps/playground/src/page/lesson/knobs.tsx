@@ -3,7 +3,7 @@ import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } 
 import { useApp } from '../app/context.ts'
 import { createStrips, type Strip } from '../app/strips.ts'
 import { texts } from '../texts.ts'
-import { Said } from '../telling/said.tsx'
+import { GuideText } from '../guide-text/guide-text.tsx'
 
 /** The settings of the experiment that the reader can change, each with the verdicts of all its values. */
 export function Knobs(): JSX.Element {
@@ -52,7 +52,7 @@ function KnobView(props: KnobProps): JSX.Element {
         {(choices) => (
           <>
             <h2 id={label}>
-              <Said text={props.words.label} />
+              <GuideText text={props.words.label} />
             </h2>
             <div class="row wrap">
               <Index each={choices()}>
@@ -65,7 +65,7 @@ function KnobView(props: KnobProps): JSX.Element {
                     aria-pressed={i === props.position}
                     onClick={() => props.turn(i)}
                   >
-                    <Said text={choice()} isPlain />
+                    <GuideText text={choice()} isPlain />
                   </button>
                 )}
               </Index>
@@ -78,7 +78,7 @@ function KnobView(props: KnobProps): JSX.Element {
 }
 
 function Slider(props: KnobProps & { label: string }): JSX.Element {
-  /** Where the reader holds the slider. The run follows when they let go. */
+  /** The slider's position during a drag. The run updates on release. */
   const [held, setHeld] = createSignal<number>()
   const textAt = (position: number): string => {
     const value = props.knob.values.at(position)
@@ -91,7 +91,7 @@ function Slider(props: KnobProps & { label: string }): JSX.Element {
   return (
     <>
       <h2 id={props.label}>
-        <Said text={props.words.label} /> <output>{shown()}</output>
+        <GuideText text={props.words.label} /> <output>{shown()}</output>
       </h2>
       <input
         type="range"

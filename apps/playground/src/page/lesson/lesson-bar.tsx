@@ -1,6 +1,6 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { sidesOf } from '../app/sides.ts'
+import { sidesOf } from '../app/compared-runs.ts'
 import { groupOf, groupTitle } from '../app/catalogue.ts'
 import { runTitle } from '../app/scenarios.ts'
 import { Search } from '../home/search.tsx'
@@ -12,7 +12,7 @@ import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
 import { Brand } from '../parts/brand.tsx'
 
-/** Where the reader is, and the way to the workbench. */
+/** The lesson's header: breadcrumbs, search and the link to the workbench. */
 export function LessonBar(): JSX.Element {
   const { model, view } = useApp()
   return (
@@ -32,9 +32,9 @@ export function LessonBar(): JSX.Element {
           type="button"
           class="button"
           data-testid="to-compare"
-          aria-pressed={view.face() === 'compare'}
+          aria-pressed={view.screen() === 'compare'}
           title={texts.compare.hint}
-          onClick={() => view.setFace(view.face() === 'compare' ? 'lesson' : 'compare')}
+          onClick={() => view.setScreen(view.screen() === 'compare' ? 'lesson' : 'compare')}
         >
           {texts.compare.title}
         </button>
@@ -44,7 +44,7 @@ export function LessonBar(): JSX.Element {
         class="button"
         data-testid="to-workbench"
         title={texts.lesson.workbenchHint}
-        onClick={() => view.setFace('workbench')}
+        onClick={() => view.setScreen('workbench')}
       >
         {texts.lesson.workbench}
       </button>

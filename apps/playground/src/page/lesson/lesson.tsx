@@ -1,26 +1,26 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Pictures } from '../pictures/pictures.tsx'
-import { Telling } from '../pictures/telling.tsx'
+import { StepCaption } from '../pictures/step-caption.tsx'
 import { CentreState } from '../panels/centre-state.tsx'
 import { Notices } from '../panels/notices.tsx'
 import { download } from '../parts/download.tsx'
 import { LessonBar } from './lesson-bar.tsx'
 import { PlayerBar } from './player-bar.tsx'
-import { Story } from './story.tsx'
+import { GuidePanel } from './guide-panel.tsx'
 
 export const tracedParts = download(() => import('../sequence/lesson-parts.ts'))
 
 /**
- * One experiment for a reader: the story, the picture, what just happened, and the player.
- * A pattern also has its words, pictures and code.
+ * The lesson screen: guide, picture, step caption and player. Patterns also get a side panel with code and
+ * diagrams.
  */
 export function Lesson(): JSX.Element {
   const { model } = useApp()
   return (
     <div class="lesson" classList={{ 'with-side': model.traced() !== undefined }}>
       <LessonBar />
-      <Story />
+      <GuidePanel />
       <main class="lesson-centre">
         <div class="lesson-stage">
           <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
@@ -34,7 +34,7 @@ export function Lesson(): JSX.Element {
           <CentreState />
           <Notices />
         </div>
-        <Telling />
+        <StepCaption />
         <PlayerBar />
       </main>
       <Show when={model.traced()}>

@@ -2,18 +2,18 @@ import Pause from 'lucide-solid/icons/pause'
 import Play from 'lucide-solid/icons/play'
 import { createMemo, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { wayThrough } from '../guide/way.ts'
+import { sliderScaleOf } from '../guide/slider-scale.ts'
 import { texts } from '../texts.ts'
 
-/** Play, step, and the way through the run with the moments of the guide. */
+/** The playback controls, and a slider marked with the guide's steps. */
 export function PlayerBar(): JSX.Element {
   const { model, guide } = useApp()
   const { player } = model
   const track = () => model.run() ?? model.traced()
   const end = (): number => Math.max(1, track()?.end ?? 1)
-  const way = createMemo(() => {
+  const scale = createMemo(() => {
     const times = guide.places().flatMap(({ row, isFound }) => (isFound ? [timeOf(row)] : []))
-    return wayThrough(times, end())
+    return sliderScaleOf(times, end())
   })
   return (
     <div class="player-bar panel" role="group" aria-label={texts.play.label}>
@@ -42,15 +42,15 @@ export function PlayerBar(): JSX.Element {
           min="0"
           max="1"
           step="any"
-          value={way().shareOf(player.shown().at)}
+          value={scale().fractionOf(player.shown().at)}
           aria-label={texts.line.scrubber}
           aria-valuetext={texts.line.valueText(player.shown().at, end())}
           onInput={(event) => {
             player.pause()
-            player.seek(way().timeAt(Number(event.currentTarget.value)))
+            player.seek(scale().timeAt(Number(event.currentTarget.value)))
           }}
         />
-        <Moments placeOf={(row) => way().shareOf(timeOf(row))} />
+        <StepMarkers placeOf={(row) => scale().fractionOf(timeOf(row))} />
       </div>
       <Show when={model.run()}>
         <output class="time" data-testid="clock" aria-live="off">
@@ -69,7 +69,7 @@ export function PlayerBar(): JSX.Element {
 const numberPx = 16
 
 /** The numbers of the steps, where they are in the run. */
-function Moments(props: { placeOf: (row: number) => number }): JSX.Element {
+function StepMarkers(props: { placeOf: (row: number) => number }): JSX.Element {
   const { guide } = useApp()
   /** How many steps before this one share its moment. Their numbers stand side by side. */
   const before = (i: number): number => {

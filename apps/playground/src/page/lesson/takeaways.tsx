@@ -1,5 +1,5 @@
 import { For, type JSX, Show } from 'solid-js'
-import { Said } from '../telling/said.tsx'
+import { GuideText } from '../guide-text/guide-text.tsx'
 
 /** Some lines of the guide under a heading: what to remember, or what other systems call it. */
 export function Takeaways(props: {
@@ -14,7 +14,7 @@ export function Takeaways(props: {
           <For each={props.lines}>
             {(line) => (
               <li>
-                <Said text={line} />
+                <GuideText text={line} />
               </li>
             )}
           </For>

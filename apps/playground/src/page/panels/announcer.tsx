@@ -1,13 +1,13 @@
 import { createEffect, createSignal, type JSX, onCleanup } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
-const restsMs = 1200
+const pauseMs = 1200
 
 /** Gives the newest sentence to screen readers, with a pause between two. */
 export function Announcer(): JSX.Element {
   const { model } = useApp()
-  const [said, setSaid] = createSignal('')
+  const [announcement, setAnnouncement] = createSignal('')
   let waiting: ReturnType<typeof setTimeout> | undefined
   let last = -1
   createEffect(() => {
@@ -18,17 +18,20 @@ export function Announcer(): JSX.Element {
     waiting ??= setTimeout(() => {
       waiting = undefined
       const now = model.player.moment.row
-      setSaid(sentenceAt(now))
-    }, restsMs)
+      setAnnouncement(sentenceAt(now))
+    }, pauseMs)
   })
   const sentenceAt = (row: number): string => {
     const sentence = model.run()?.trace.sentences.findLast((one) => one.row <= row)
-    return sayIn(model.run(), sentence ?? { text: model.traced()?.lines[row]?.trim() ?? '' })
+    return translateFact(
+      model.run(),
+      sentence ?? { text: model.traced()?.lines[row]?.trim() ?? '' },
+    )
   }
   onCleanup(() => clearTimeout(waiting))
   return (
     <div class="for-ears" aria-live="polite">
-      {said()}
+      {announcement()}
     </div>
   )
 }

@@ -5,7 +5,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { branches, keepBranch, returnTo } from '../app/branches.ts'
 import { useApp } from '../app/context.ts'
 import { isEdited, openExperiment } from '../app/scenarios.ts'
-import { Fold } from '../parts/fold.tsx'
+import { Collapsible } from '../parts/collapsible.tsx'
 import { texts } from '../texts.ts'
 
 /** The kept runs, and the buttons that undo and redo changes. */
@@ -14,7 +14,7 @@ export function Branches(): JSX.Element {
   const simulated = (): boolean => model.run()?.opening.world === 'simulated'
   return (
     <Show when={simulated()}>
-      <Fold name="branches" title={texts.rail.branches}>
+      <Collapsible name="branches" title={texts.rail.branches}>
         <Show when={branches().length > 0} fallback={<p class="hint">{texts.rail.branchesHint}</p>}>
           <ul class="branches">
             <For each={branches()}>
@@ -58,7 +58,7 @@ export function Branches(): JSX.Element {
             </button>
           )}
         </Show>
-      </Fold>
+      </Collapsible>
     </Show>
   )
 }

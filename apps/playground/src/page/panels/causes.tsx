@@ -12,7 +12,7 @@ export function Causes(props: { row: number }): JSX.Element {
     const run = model.run()
     return run === undefined ? [] : causesOf(run, props.row)
   })
-  const say = (row: number): string => {
+  const describeRow = (row: number): string => {
     const trace = model.run()?.trace
     const kind = trace?.kind[row]
     if (trace === undefined || kind === undefined) return ''
@@ -33,7 +33,7 @@ export function Causes(props: { row: number }): JSX.Element {
                 }}
               >
                 <time>{texts.clockMs(model.run()?.trace.at[row] ?? 0)}</time>
-                <span>{say(row)}</span>
+                <span>{describeRow(row)}</span>
               </button>
             </li>
           )}

@@ -4,7 +4,7 @@ import { useApp } from '../app/context.ts'
 import { focusIds } from '../app/focus.ts'
 import { texts } from '../texts.ts'
 
-/** The input for operations. Up and Down bring back earlier lines. */
+/** The input for operations. Up and Down recall earlier lines. */
 export function CommandLine(props: {
   /** Resolves with whether the line was accepted. */
   submit: (line: string) => Promise<boolean>
@@ -13,19 +13,19 @@ export function CommandLine(props: {
 }): JSX.Element {
   const { model } = useApp()
   const [line, setLine] = createSignal('')
-  const [said, setSaid] = createSignal<readonly string[]>([])
+  const [entered, setEntered] = createSignal<readonly string[]>([])
   let back = 0
   createEffect(on(model.experiment, () => setLine(''), { defer: true }))
   const idle = (): boolean => model.run() === undefined
   const submit = async (text: string): Promise<void> => {
     if (!(await props.submit(text))) return
-    setSaid((lines) => [...lines, text])
+    setEntered((lines) => [...lines, text])
     back = 0
     setLine('')
   }
   const recall = (by: number): void => {
-    back = Math.max(0, Math.min(said().length, back + by))
-    setLine(back === 0 ? '' : (said().at(-back) ?? ''))
+    back = Math.max(0, Math.min(entered().length, back + by))
+    setLine(back === 0 ? '' : (entered().at(-back) ?? ''))
   }
   const onKeyDown = (event: KeyboardEvent & { currentTarget: HTMLInputElement }): void => {
     if (event.key === 'Escape') event.currentTarget.blur()

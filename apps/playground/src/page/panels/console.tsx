@@ -1,28 +1,28 @@
 import { personId } from '@lockstep/sim'
 import { createEffect, createMemo, createSignal, For, type JSX, on, Show } from 'solid-js'
-import type { OperationCard, Wording } from '../../session/protocol.ts'
+import type { OperationCard, LocalizedMessage } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
-import { wordingIn } from '../session/session.ts'
-import { sayLabel } from '../speech.ts'
-import { sayWording, texts } from '../texts.ts'
+import { localizedError } from '../session/session.ts'
+import { translateLabel } from '../translate-run.ts'
+import { translateMessage, texts } from '../texts.ts'
 import { CommandLine } from './command-line.tsx'
 import { outcomeOf } from './outcome.ts'
 
 const ownClient = personId
 
-/** Lets the person be a client: operations by hand, and their results. */
+/** A client console, in which the user types operations and sees their results. */
 export function Console(): JSX.Element {
   const { model } = useApp()
-  const [problem, setProblem] = createSignal<Wording>()
+  const [problem, setProblem] = createSignal<LocalizedMessage>()
   createEffect(on(model.experiment, () => setProblem(undefined), { defer: true }))
   const examples = createMemo(() => labOf(model)?.consoleExamples ?? [])
   /** Returns whether the line was accepted. */
   const submit = async (text: string): Promise<boolean> => {
     if (text.trim() === '') return false
-    const life = model.run()?.lifeAt(ownClient, model.player.moment.row)
-    if (life === 'down' || life === 'paused') {
-      setProblem({ text: texts.console.away[life] })
+    const status = model.run()?.statusAt(ownClient, model.player.moment.row)
+    if (status === 'down' || status === 'paused') {
+      setProblem({ text: texts.console.away[status] })
       return false
     }
     setProblem(undefined)
@@ -30,7 +30,7 @@ export function Console(): JSX.Element {
       await model.operate(text)
       return true
     } catch (error) {
-      setProblem(wordingIn(error))
+      setProblem(localizedError(error))
       return false
     }
   }
@@ -48,7 +48,7 @@ export function Console(): JSX.Element {
       <Show when={problem()}>
         {(text) => (
           <p class="problem" role="alert">
-            {sayWording(text())}
+            {translateMessage(text())}
           </p>
         )}
       </Show>
@@ -100,7 +100,7 @@ function OwnOperation(props: { operation: OperationCard }): JSX.Element {
           model.player.seek(props.operation.endedAt ?? props.operation.invokedAt)
         }}
       >
-        <code>{sayLabel(model.run(), props.operation.text, props.operation.label)}</code>
+        <code>{translateLabel(model.run(), props.operation.text, props.operation.label)}</code>
         <span>{outcomeOf(props.operation)}</span>
       </button>
     </li>

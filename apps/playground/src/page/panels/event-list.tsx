@@ -5,7 +5,7 @@ import { VirtualList } from '../parts/virtual-list.tsx'
 import type { Sentence } from '../run/trace.ts'
 import { texts } from '../texts.ts'
 import { EventSearch } from './event-search.tsx'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
 const rowHeight = 24
 
@@ -57,7 +57,7 @@ function EventRow(props: { sentence: Sentence; ahead: boolean; now: boolean }): 
       type="button"
       class="event"
       tabindex="-1"
-      title={sayIn(model.run(), props.sentence)}
+      title={translateFact(model.run(), props.sentence)}
       data-kind={model.run()?.trace.kind[props.sentence.row]}
       classList={{ ahead: props.ahead, now: props.now }}
       onClick={() => {
@@ -66,7 +66,7 @@ function EventRow(props: { sentence: Sentence; ahead: boolean; now: boolean }): 
       }}
     >
       <time>{texts.clockMs(model.run()?.trace.at[props.sentence.row] ?? 0)}</time>
-      <span>{sayIn(model.run(), props.sentence)}</span>
+      <span>{translateFact(model.run(), props.sentence)}</span>
     </button>
   )
 }

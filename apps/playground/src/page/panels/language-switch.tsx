@@ -14,7 +14,7 @@ const names: readonly (readonly [Language, tag: string, name: string])[] = [
 export function LanguageSwitch(): JSX.Element {
   const { notices } = useApp().model
   const choose = (next: Language): void => {
-    chooseLanguage(next).catch(() => notices.tell(texts.languages.failed, 'error'))
+    chooseLanguage(next).catch(() => notices.show(texts.languages.failed, 'error'))
   }
   return (
     <div class="languages" role="group" aria-label={texts.languages.label}>

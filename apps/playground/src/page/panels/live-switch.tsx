@@ -3,7 +3,7 @@ import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { openExperiment } from '../app/scenarios.ts'
-import { say, texts } from '../texts.ts'
+import { translate, texts } from '../texts.ts'
 
 /** Switches between the simulation and OS processes. */
 export function LiveSwitch(): JSX.Element {
@@ -13,9 +13,10 @@ export function LiveSwitch(): JSX.Element {
   const change = (): void => {
     const run = opening()
     if (isLive()) void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
-    else if (run?.notLive !== undefined) model.notices.tell(say(run.notLive, 'reason.notLive'))
+    else if (run?.notLive !== undefined)
+      model.notices.show(translate(run.notLive, 'reason.notLive'))
     else if (run !== undefined) {
-      view.setFace('workbench')
+      view.setScreen('workbench')
       void model.goLive(run.scenario)
     }
   }

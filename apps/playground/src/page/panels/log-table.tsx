@@ -2,8 +2,8 @@ import type { LogRow, Summary } from '@lockstep/sim'
 import { createMemo, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { VirtualList } from '../parts/virtual-list.tsx'
-import { sayEpoch, sayLabel } from '../speech.ts'
-import { epochVariable } from '../stage/ink.ts'
+import { translateEpoch, translateLabel } from '../translate-run.ts'
+import { epochVariable } from '../stage/canvas-theme.ts'
 import { texts } from '../texts.ts'
 
 const rowHeight = 22
@@ -19,7 +19,7 @@ export function LogTable(props: {
   const { model } = useApp()
   const commit = (): number => props.log?.commit ?? 0
   const active = createMemo(() => props.rows.findLastIndex(({ index }) => index <= commit()))
-  const standing = ({ index }: LogRow): string => {
+  const stateOf = ({ index }: LogRow): string => {
     if (index <= (props.log?.applied ?? 0)) return texts.inspector.applied
     return index <= commit() ? texts.inspector.committed : ''
   }
@@ -43,14 +43,14 @@ export function LogTable(props: {
                 style={{ '--epoch': epochVariable(row.epoch) }}
                 title={
                   row.label === undefined
-                    ? sayEpoch(props.epoch, row.epoch)
-                    : sayLabel(model.run(), row.label, row.labelFact)
+                    ? translateEpoch(props.epoch, row.epoch)
+                    : translateLabel(model.run(), row.label, row.labelFact)
                 }
               >
                 {row.label ?? row.epoch}
               </span>
               <code title={row.text}>{row.text}</code>
-              <span class="meta">{standing(row)}</span>
+              <span class="meta">{stateOf(row)}</span>
             </div>
           )}
         </VirtualList>

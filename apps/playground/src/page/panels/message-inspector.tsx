@@ -4,7 +4,7 @@ import { texts } from '../texts.ts'
 import { Causes } from './causes.tsx'
 import { TimeLink } from './operation-inspector.tsx'
 
-/** One message in full: its way, its end, its content, and its causes. */
+/** A message's route, fate, content and causes. */
 export function MessageInspector(props: { row: number }): JSX.Element {
   const { model } = useApp()
   const flight = createMemo(() => {
@@ -14,8 +14,8 @@ export function MessageInspector(props: { row: number }): JSX.Element {
   const [content] = createResource(
     () => props.row,
     async (row) => {
-      const answer = await model.ask({ type: 'message', row }).catch(() => undefined)
-      return answer?.type === 'message' ? answer.message : undefined
+      const response = await model.request({ type: 'message', row }).catch(() => undefined)
+      return response?.type === 'message' ? response.message : undefined
     },
   )
   return (

@@ -4,33 +4,33 @@ import type { NodeView } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { nodeActions } from '../app/actions.ts'
 import { memberActions } from '../app/members.ts'
-import { createViews } from '../app/looking.ts'
-import { lookAt } from '../stage/look.ts'
-import { sayName, texts } from '../texts.ts'
+import { createNodeViews } from '../app/node-views.ts'
+import { appearanceAt } from '../stage/appearance.ts'
+import { translateName, texts } from '../texts.ts'
 import { ActionButtons } from '../parts/action-buttons.tsx'
 import { LogTable } from './log-table.tsx'
 
 /** One node in full: its role, its timers, its log, and its whole state. */
 export function NodeInspector(props: { id: NodeId }): JSX.Element {
   const { model } = useApp()
-  const views = createViews(model)
+  const views = createNodeViews(model)
   const node = createMemo<NodeView | undefined>(() =>
     views.nodes()?.find(({ id }) => id === props.id),
   )
   const look = createMemo(() => {
     const run = model.run()
-    return run === undefined ? undefined : lookAt(run, props.id, model.player.shown())
+    return run === undefined ? undefined : appearanceAt(run, props.id, model.player.shown())
   })
   return (
     <>
       <p class="lead" data-epoch={look()?.summary?.epoch}>
         <code>{props.id}</code>
-        <Show when={look()?.life !== 'down' ? look()?.summary : undefined}>
+        <Show when={look()?.status !== 'down' ? look()?.summary : undefined}>
           <span class="meta">
             {look()?.role}, {look()?.note}
           </span>
         </Show>
-        <span class="meta">{texts.stage.state[look()?.life ?? 'down']}</span>
+        <span class="meta">{texts.stage.state[look()?.status ?? 'down']}</span>
       </p>
       <NodeActions id={props.id} />
       <Show when={views.problem()}>
@@ -108,7 +108,7 @@ function Timers(props: { node: NodeView }): JSX.Element {
         <For each={props.node.timers}>
           {(timer) => (
             <>
-              <dt>{sayName('timer', timer.name)}</dt>
+              <dt>{translateName('timer', timer.name)}</dt>
               <dd>{texts.inspector.timerDue(timer.dueAt - model.player.shown().at)}</dd>
             </>
           )}

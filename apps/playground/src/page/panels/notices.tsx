@@ -2,9 +2,9 @@ import X from 'lucide-solid/icons/x'
 import { For, type JSX } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { IconButton } from '../parts/icon-button.tsx'
-import { sayWording, texts } from '../texts.ts'
+import { translateMessage, texts } from '../texts.ts'
 
-/** Notes to the person, above the time line. */
+/** Renders toast notifications above the timeline. */
 export function Notices(): JSX.Element {
   const { notices } = useApp().model
   return (
@@ -12,7 +12,7 @@ export function Notices(): JSX.Element {
       <For each={notices.shown()}>
         {(notice) => (
           <div class="notice" data-tone={notice.tone}>
-            <span>{sayWording(notice)}</span>
+            <span>{translateMessage(notice)}</span>
             <IconButton label={texts.close} onClick={() => notices.dismiss(notice.id)}>
               <X size={14} />
             </IconButton>

@@ -9,9 +9,9 @@ import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
 import { Causes } from './causes.tsx'
 import { outcomeOf } from './outcome.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
-/** One operation: its client, its time, how it ended, and what the judges say about it. */
+/** One operation: its client, its time, how it ended, and the violations that involve it. */
 export function OperationInspector(props: { id: number }): JSX.Element {
   const { model } = useApp()
   const operation = createMemo(() => model.run()?.operations.find(({ id }) => id === props.id))
@@ -56,7 +56,7 @@ function rowOf(run: Run | undefined, { id, outcome }: OperationCard): number {
   return kind.findLastIndex((one, row) => one === outcome && value[row] === id)
 }
 
-/** What the judges say about an operation, and the other operations that they name. */
+/** The violations that involve an operation, with their other operations. */
 function Contradictions(props: { id: number }): JSX.Element {
   const { model } = useApp()
   const findings = createMemo(() =>
@@ -67,7 +67,7 @@ function Contradictions(props: { id: number }): JSX.Element {
       {({ operations, ...finding }) => (
         <>
           <p class="verdict-text" data-verdict="violated">
-            {sayIn(model.run(), finding)}
+            {translateFact(model.run(), finding)}
           </p>
           <OperationList operations={operations.filter(({ id }) => id !== props.id)} />
         </>

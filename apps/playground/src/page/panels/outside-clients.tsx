@@ -44,9 +44,9 @@ function CopyButton(props: { text: string }): JSX.Element {
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(props.text)
-      notices.tell(texts.outside.copied)
+      notices.show(texts.outside.copied)
     } catch {
-      notices.tell(texts.outside.copyFailed, 'error')
+      notices.show(texts.outside.copyFailed, 'error')
     }
   }
   return (
@@ -71,8 +71,8 @@ function Client(props: { client: OutsideClientCard }): JSX.Element {
         </span>
       </h3>
       <dl class="facts">
-        <Held name={texts.outside.sessions} all={props.client.sessions} />
-        <Held name={texts.outside.watches} all={props.client.watches} />
+        <ListFact name={texts.outside.sessions} all={props.client.sessions} />
+        <ListFact name={texts.outside.watches} all={props.client.watches} />
         <dt>{texts.outside.requests}</dt>
         <dd>{props.client.asked}</dd>
       </dl>
@@ -96,7 +96,7 @@ function Client(props: { client: OutsideClientCard }): JSX.Element {
   )
 }
 
-function Held(props: { name: string; all: readonly string[] }): JSX.Element {
+function ListFact(props: { name: string; all: readonly string[] }): JSX.Element {
   return (
     <Show when={props.all.length > 0}>
       <dt>{props.name}</dt>

@@ -5,24 +5,24 @@ import { useApp } from '../app/context.ts'
 import { focusIds } from '../app/focus.ts'
 import { labOf } from '../app/lab.ts'
 import { change, openExperiment, toggleFlaw } from '../app/scenarios.ts'
-import { Fold } from '../parts/fold.tsx'
-import { say, texts } from '../texts.ts'
+import { Collapsible } from '../parts/collapsible.tsx'
+import { translate, texts } from '../texts.ts'
 
 const nodeCounts = [3, 5, 7]
 
-/** The safety rules that a person can break, and the number of nodes. */
+/** The safety rules that the user can break, and the number of nodes. */
 export function Rules(): JSX.Element {
   const { model } = useApp()
   const flaws = () => (model.run()?.opening.world === 'live' ? [] : (labOf(model)?.flaws ?? []))
   return (
     <Show when={flaws().length > 0}>
-      <Fold name="rules" title={texts.rail.rules}>
+      <Collapsible name="rules" title={texts.rail.rules}>
         <p class="hint">{texts.rail.rulesHint}</p>
         <ul class="rules" id={focusIds.rules} tabindex="-1" aria-label={texts.rail.rules}>
           <For each={flaws()}>{(flaw) => <Rule flaw={flaw} />}</For>
         </ul>
         <NodeCounts />
-      </Fold>
+      </Collapsible>
     </Show>
   )
 }
@@ -42,7 +42,7 @@ function Rule(props: { flaw: Flaw }): JSX.Element {
         />
         <span>
           <code>{props.flaw.name}</code>
-          <span class="flaw-text">{say(props.flaw.text, `flaw.${props.flaw.name}`)}</span>
+          <span class="flaw-text">{translate(props.flaw.text, `flaw.${props.flaw.name}`)}</span>
         </span>
       </label>
       <Show when={isBroken() && model.recording.judged()?.verdict.is === 'holds'}>
@@ -87,7 +87,7 @@ function Harmless(props: { flaw: string }): JSX.Element {
             <button
               type="button"
               class="button"
-              onClick={() => void model.ask({ type: 'stop-search' })}
+              onClick={() => void model.request({ type: 'stop-search' })}
             >
               {texts.rail.stopSearch}
             </button>

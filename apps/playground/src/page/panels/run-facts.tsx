@@ -1,18 +1,18 @@
 import Copy from 'lucide-solid/icons/copy'
 import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { Fold } from '../parts/fold.tsx'
+import { Collapsible } from '../parts/collapsible.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
 import { texts } from '../texts.ts'
 
-/** Facts of the whole run: its size, its marks, and its hash. */
+/** Run statistics: size, coverage marks and trace hash. */
 export function RunFacts(): JSX.Element {
   const { model } = useApp()
   const judged = model.recording.judged
   const marks = () => Object.entries(judged()?.marks ?? {})
   return (
     <Show when={model.run()}>
-      <Fold name="run" title={texts.rail.run}>
+      <Collapsible name="run" title={texts.rail.run}>
         <dl class="facts">
           <dt>{texts.rail.steps}</dt>
           <dd>{texts.count(judged()?.steps ?? model.recording.progress()?.steps ?? 0)}</dd>
@@ -41,7 +41,7 @@ export function RunFacts(): JSX.Element {
             </For>
           </dl>
         </Show>
-      </Fold>
+      </Collapsible>
     </Show>
   )
 }
@@ -50,7 +50,7 @@ function CopyHash(props: { hash: string | undefined }): JSX.Element {
   const { model } = useApp()
   const copy = async (hash: string): Promise<void> => {
     await navigator.clipboard.writeText(hash)
-    model.notices.tell(texts.rail.hashCopied)
+    model.notices.show(texts.rail.hashCopied)
   }
   return (
     <Show when={props.hash}>

@@ -4,14 +4,14 @@ import { useApp } from '../app/context.ts'
 import { copyLink } from '../app/history.ts'
 import { openFile, saveScenario } from '../app/scenarios.ts'
 import { IconButton } from '../parts/icon-button.tsx'
-import { Menu, type MenuAt, type MenuItem } from '../parts/menu.tsx'
+import { Menu, type PositionedMenu, type MenuItem } from '../parts/menu.tsx'
 import { texts } from '../texts.ts'
 
-/** Links and files that take a run to another person. */
+/** The menu for sharing a run as a link or a file. */
 export function ShareMenu(): JSX.Element {
   const app = useApp()
   const { model } = app
-  const [menu, setMenu] = createSignal<MenuAt>()
+  const [menu, setMenu] = createSignal<PositionedMenu>()
   let picker!: HTMLInputElement
   const items = (): readonly MenuItem[] => [
     ...(model.traced() === undefined

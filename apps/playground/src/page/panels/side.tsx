@@ -6,7 +6,7 @@ import { Console } from './console.tsx'
 import { EventList } from './event-list.tsx'
 import { Inspector } from './inspector.tsx'
 
-/** The inspector, the event list, and the person's own client. */
+/** The workbench's right sidebar: inspector, event list and client console. */
 export function Side(): JSX.Element {
   const [events, setEvents] = createSetting('size.events', 250)
   const [client, setClient] = createSetting('size.client', 230)

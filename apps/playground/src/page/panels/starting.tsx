@@ -2,7 +2,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 
-/** What happens while the processes of a live cluster start. */
+/** Shows a live cluster's startup progress. */
 export function Starting(): JSX.Element {
   const { model } = useApp()
   const { starting } = model.recording

@@ -20,7 +20,7 @@ const seedMax = 2 ** 32 - 1
 export function TopBar(): JSX.Element {
   const { model, view, guide } = useApp()
   const live = (): boolean => model.run()?.opening.world === 'live'
-  /** A traced run has a verdict only if it did not do what its story says. */
+  /** A traced run shows a verdict only if its calls differ from the expected ones. */
   const differs = (): boolean => model.recording.judged()?.verdict.is === 'violated'
   return (
     <header class="top-bar">
@@ -50,7 +50,7 @@ export function TopBar(): JSX.Element {
             class="button"
             data-testid="to-lesson"
             title={texts.lesson.toLessonHint}
-            onClick={() => view.setFace('lesson')}
+            onClick={() => view.setScreen('lesson')}
           >
             {texts.lesson.toLesson}
           </button>
@@ -99,7 +99,7 @@ function Seed(): JSX.Element {
     const next = Number(input.value)
     const valid =
       Number.isInteger(next) && next >= 0 && next <= seedMax && input.value.trim() !== ''
-    if (!valid) model.notices.tell(texts.top.seedNeeded(input.value, seedMax), 'error')
+    if (!valid) model.notices.show(texts.top.seedNeeded(input.value, seedMax), 'error')
     if (valid && input.value !== seed()) change(model, { seed: next })
     else input.value = seed()
   }

@@ -6,7 +6,7 @@ import { type JSX, Match, Switch } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { flawsOf } from '../app/lab.ts'
 import { texts } from '../texts.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
 /** The verdict in one word. A click shows its reasons. */
 export function VerdictChip(): JSX.Element {
@@ -14,9 +14,9 @@ export function VerdictChip(): JSX.Element {
   const is = () => model.recording.judged()?.verdict.is
   const onPurpose = (): boolean => is() === 'violated' && flawsOf(model).length > 0
   const text = (): string => {
-    const said = is()
+    const current = is()
     if (onPurpose()) return texts.verdict.brokenOnPurpose
-    if (said !== undefined) return texts.verdict[said]
+    if (current !== undefined) return texts.verdict[current]
     const idle = model.run() === undefined && model.traced() === undefined
     return idle ? texts.verdict.none : texts.verdict.running
   }
@@ -27,7 +27,7 @@ export function VerdictChip(): JSX.Element {
       data-testid="verdict-chip"
       classList={{ 'on-purpose': onPurpose() }}
       data-verdict={is() ?? 'none'}
-      title={sayIn(model.run(), model.recording.judged()?.verdict ?? { text: text() })}
+      title={translateFact(model.run(), model.recording.judged()?.verdict ?? { text: text() })}
       onClick={() => {
         model.select(undefined)
         view.setSideOpen(true)

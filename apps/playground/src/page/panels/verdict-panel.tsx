@@ -3,12 +3,12 @@ import { createMemo, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { findingsIn } from '../app/findings.ts'
 import { flawsOf } from '../app/lab.ts'
-import { goToViolation, showEvidence } from '../app/walks.ts'
-import { say, sayName, texts } from '../texts.ts'
+import { goToViolation, showEvidence } from '../app/navigation.ts'
+import { translate, translateName, texts } from '../texts.ts'
 import { OperationList } from './operation-inspector.tsx'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 
-/** The verdicts of all judges, and the operations that prove them. */
+/** The verdicts of all checkers, and the operations that prove them. */
 export function VerdictPanel(): JSX.Element {
   const app = useApp()
   const { model } = app
@@ -18,16 +18,16 @@ export function VerdictPanel(): JSX.Element {
   )
   return (
     <div class="verdict-panel">
-      <Purpose />
+      <ActiveFlaws />
       <Show when={judged()} fallback={<p class="empty">{texts.verdict.running}</p>}>
-        {(said) => (
+        {(current) => (
           <>
-            <VerdictText verdict={said().verdict} main />
+            <VerdictText verdict={current().verdict} main />
             <p class="meta">
-              {texts.verdict.examined(model.run()?.operations.length ?? 0, said().steps)}
+              {texts.verdict.examined(model.run()?.operations.length ?? 0, current().steps)}
             </p>
-            <Expectation is={said().verdict.is} />
-            <Show when={said().verdict.is === 'violated'}>
+            <Expectation is={current().verdict.is} />
+            <Show when={current().verdict.is === 'violated'}>
               <div class="row wrap ways">
                 <button
                   type="button"
@@ -63,13 +63,13 @@ export function VerdictPanel(): JSX.Element {
 }
 
 /** The rules that the run breaks on purpose. */
-function Purpose(): JSX.Element {
+function ActiveFlaws(): JSX.Element {
   const { model } = useApp()
   return (
     <For each={flawsOf(model)}>
       {({ name, text }) => (
         <p class="purpose" data-testid="purpose">
-          {texts.verdict.onPurpose(say(text, `flaw.${name}`))}
+          {texts.verdict.onPurpose(translate(text, `flaw.${name}`))}
         </p>
       )}
     </For>
@@ -98,18 +98,17 @@ function VerdictText(props: { verdict: Verdict; main?: boolean }): JSX.Element {
       classList={{ main: props.main === true }}
       data-verdict={props.verdict.is}
     >
-      {sayIn(model.run(), props.verdict)}
+      {translateFact(model.run(), props.verdict)}
       <Show when={props.verdict.is !== 'holds' ? props.verdict : undefined}>
-        {(broken) => <span class="meta">{texts.verdict.by(sayName('checker', broken().by))}</span>}
+        {(broken) => (
+          <span class="meta">{texts.verdict.by(translateName('checker', broken().by))}</span>
+        )}
       </Show>
     </p>
   )
 }
 
-/**
- * Whether the run ended as the story of the experiment says. If a rule is broken on purpose, a
- * violation needs no comment.
- */
+/** Whether the run ended as the experiment expects. If a rule is broken on purpose, a violation needs no comment. */
 function Expectation(props: { is: Verdict['is'] }): JSX.Element {
   const { model } = useApp()
   const text = (): string | undefined => {
@@ -120,5 +119,5 @@ function Expectation(props: { is: Verdict['is'] }): JSX.Element {
     if (expect === props.is) return texts.verdict.expected
     return texts.verdict.unexpected(texts.verdict[expect].toLowerCase())
   }
-  return <Show when={text()}>{(said) => <p class="meta">{said()}</p>}</Show>
+  return <Show when={text()}>{(current) => <p class="meta">{current()}</p>}</Show>
 }

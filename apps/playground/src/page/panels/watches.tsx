@@ -4,11 +4,11 @@ import X from 'lucide-solid/icons/x'
 import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { type Watch, watchedAt } from '../app/watches.ts'
-import { Fold } from '../parts/fold.tsx'
+import { Collapsible } from '../parts/collapsible.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
 import { texts } from '../texts.ts'
 
-/** Expressions over the run, with their present values, and the stops of the player. */
+/** Watch expressions with their current values and breakpoint toggles. */
 export function Watches(): JSX.Element {
   const { model } = useApp()
   const { watches } = model
@@ -23,7 +23,7 @@ export function Watches(): JSX.Element {
   }
   return (
     <Show when={model.run()}>
-      <Fold name="watches" title={texts.watches.title}>
+      <Collapsible name="watches" title={texts.watches.title}>
         <Show when={watches.all().length > 0} fallback={<p class="hint">{texts.watches.hint}</p>}>
           <ul class="watches" data-testid="watches">
             <For each={watches.all()}>{(watch) => <WatchRow watch={watch} />}</For>
@@ -58,13 +58,13 @@ export function Watches(): JSX.Element {
           </IconButton>
         </form>
         <Show when={problem()}>
-          {(said) => (
+          {(current) => (
             <pre class="plain" role="alert" data-testid="watch-problem">
-              {said()}
+              {current()}
             </pre>
           )}
         </Show>
-      </Fold>
+      </Collapsible>
     </Show>
   )
 }

@@ -3,14 +3,14 @@ import { useApp } from '../app/context.ts'
 import type { Action } from '../app/actions.ts'
 
 /**
- * A button for each action. The actions are new at every step of a run. The buttons must stay, or they would
- * lose the focus, and a click that has begun.
+ * One button per action. Actions are recreated at every step, so buttons are keyed by index to preserve focus
+ * and clicks in progress.
  */
 export function ActionButtons(props: { actions: readonly Action[] }): JSX.Element {
   return <Index each={props.actions}>{(action) => <ActionButton action={action()} />}</Index>
 }
 
-/** Does something to the run at the moment that is shown. */
+/** Injects an action's faults at the cursor. */
 function ActionButton(props: { action: Action }): JSX.Element {
   const { model } = useApp()
   return (

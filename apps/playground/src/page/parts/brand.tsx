@@ -3,7 +3,7 @@ import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 
-/** The name of the page. It leads to the first page. */
+/** The logo, which links to the home page. */
 export function Brand(): JSX.Element {
   const { open } = useApp()
   return (

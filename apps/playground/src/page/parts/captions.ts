@@ -1,4 +1,4 @@
-/** A text in a drawing. `x` is its left end, and `y` its middle. */
+/** A label in a drawing. `x` is its left end, and `y` its middle. */
 export interface Caption {
   readonly x: number
   readonly y: number
@@ -13,7 +13,7 @@ const linePx = 14
 const latinEm = 0.61
 const wide = /[\u2e80-\uffef]/u
 
-/** About how wide a caption is. Layouts are pure, so they cannot ask the browser. */
+/** Estimates a caption's width. Layout functions are pure, so they cannot measure in the browser. */
 export function widthOf(text: string): number {
   return Array.from(text).reduce((sum, one) => sum + fontPx * (wide.test(one) ? 1 : latinEm), 0)
 }
@@ -38,7 +38,7 @@ export class Captions {
     this.#right = right
   }
 
-  /** Puts a caption at the first of some places that is free. Without one it is left out. */
+  /** Places a caption at the first free candidate position, or omits it. */
   place(
     caption: Omit<Caption, 'x' | 'y'>,
     places: readonly (readonly [x: number, y: number])[],
@@ -53,7 +53,7 @@ export class Captions {
     this.reserve(caption.text, x, y)
   }
 
-  /** Keeps the room of a text free. */
+  /** Reserves the space that a label occupies. */
   reserve(text: string, x: number, y: number): void {
     this.#taken.push({ x, y, text })
   }

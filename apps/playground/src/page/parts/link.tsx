@@ -2,7 +2,7 @@ import { type JSX, splitProps } from 'solid-js'
 import { type Address, homeAddress, writeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 
-/** A real link to a place of the page. A plain click goes there without loading the page again. */
+/** An anchor with client-side navigation on a plain click. */
 export function Link(
   props: JSX.AnchorHTMLAttributes<HTMLAnchorElement> & { to: Partial<Address> },
 ): JSX.Element {

@@ -4,12 +4,12 @@ import { Portal } from 'solid-js/web'
 export interface MenuItem {
   readonly title: string
   readonly run: () => void
-  /** Whether a line stands above it. */
+  /** Whether a separator precedes it. */
   readonly apart?: boolean
 }
 
-/** A menu at a place of the page, with its subject. */
-export interface MenuAt {
+/** A menu's position, heading and items. */
+export interface PositionedMenu {
   readonly x: number
   readonly y: number
   readonly label: string
@@ -19,7 +19,7 @@ export interface MenuAt {
 const edge = 8
 
 /** A menu with arrow keys. It closes after Escape, a choice, or a click elsewhere. */
-export function Menu(props: { at: MenuAt; close: () => void }): JSX.Element {
+export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Element {
   let list!: HTMLDivElement
   const [place, setPlace] = createSignal<JSX.CSSProperties>({ opacity: 0 })
   const before = document.activeElement

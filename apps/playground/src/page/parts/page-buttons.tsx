@@ -6,7 +6,7 @@ import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
 import { IconButton } from './icon-button.tsx'
 
-/** The buttons that every face of the page has: the dark or light look, and help. */
+/** The theme and help buttons, shared by all screens. */
 export function PageButtons(): JSX.Element {
   const { view } = useApp()
   return (

@@ -9,7 +9,7 @@ export function Prose(props: { text: string }): JSX.Element {
   )
 }
 
-/** The same within a line. */
+/** Inline text in which backticks mark code. */
 export function CodeText(props: { text: string }): JSX.Element {
   return (
     <For each={props.text.split('`')}>

@@ -2,7 +2,7 @@ import { type Changes, countUpTo } from '../run/changes.ts'
 import type { Run } from '../run/run.ts'
 
 /** A value, and when it began to hold. */
-export interface Timed<T> {
+export interface TimedValue<T> {
   readonly row: number
   readonly at: number
   readonly value: T
@@ -14,7 +14,7 @@ export function changesSince<T>(
   changes: Changes<T> | undefined,
   from: number,
   lastRow: number,
-): readonly Timed<T>[] {
+): readonly TimedValue<T>[] {
   if (changes === undefined) return []
   const end = countUpTo(changes.rows, lastRow)
   const first = Math.max(0, Math.min(end, countUpTo(changes.rows, run.rowAt(from))) - 1)

@@ -1,16 +1,19 @@
 import { createSignal, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { Menu, type MenuAt } from '../parts/menu.tsx'
+import { Menu, type PositionedMenu } from '../parts/menu.tsx'
 import { menuFor } from '../stage/menu-for.ts'
-import type { Standing } from './standing.ts'
+import type { ParticipantInfo } from './participant-info.ts'
 
-/** The name and role of a participant in a picture. A press selects it, and offers what can be done to it. */
-export function Participant(props: { standing: Standing; style?: JSX.CSSProperties }): JSX.Element {
+/** The name and role of a participant in a picture. A click selects it and opens its action menu. */
+export function Participant(props: {
+  participant: ParticipantInfo
+  style?: JSX.CSSProperties
+}): JSX.Element {
   const { model, view, guide } = useApp()
-  const [menu, setMenu] = createSignal<MenuAt>()
+  const [menu, setMenu] = createSignal<PositionedMenu>()
   const open = (event: MouseEvent & { readonly currentTarget: HTMLElement }): void => {
     event.preventDefault()
-    const { id } = props.standing
+    const { id } = props.participant
     const kind = model.run()?.isClient(id) === true ? 'client' : 'node'
     if (kind === 'node') model.select({ kind, id })
     const offer = menuFor(model, view, { kind, id })
@@ -23,17 +26,17 @@ export function Participant(props: { standing: Standing; style?: JSX.CSSProperti
         type="button"
         class="participant"
         classList={{
-          pointed: view.face() === 'lesson' && guide.targets().includes(props.standing.id),
+          pointed: view.screen() === 'lesson' && guide.targets().includes(props.participant.id),
         }}
-        data-participant={props.standing.id}
-        data-life={props.standing.life}
+        data-participant={props.participant.id}
+        data-life={props.participant.status}
         aria-haspopup="menu"
         style={props.style}
         onClick={open}
         onContextMenu={open}
       >
-        <strong>{props.standing.name}</strong>
-        <Index each={props.standing.notes}>{(note) => <span>{note()}</span>}</Index>
+        <strong>{props.participant.name}</strong>
+        <Index each={props.participant.notes}>{(note) => <span>{note()}</span>}</Index>
       </button>
       <Show when={menu()}>{(at) => <Menu at={at()} close={() => setMenu(undefined)} />}</Show>
     </>

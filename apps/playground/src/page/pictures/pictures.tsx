@@ -3,7 +3,7 @@ import { createMemo, createSignal, For, type JSX, Match, onCleanup, Show, Switch
 import { useApp } from '../app/context.ts'
 import { DecidingCode } from '../code/deciding-code.tsx'
 import type { Run } from '../run/run.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 import { Stage } from '../stage/stage.tsx'
 import { texts } from '../texts.ts'
 import { Bits } from './bits/bits.tsx'
@@ -11,7 +11,13 @@ import { Boxes } from './boxes/boxes.tsx'
 import { Chart } from './chart/chart.tsx'
 import { Lanes } from './lanes/lanes.tsx'
 import { Logs } from './logs/logs.tsx'
-import { kindsOf, type Setting, settingOf, type Shot, usualPictures } from './shot.ts'
+import {
+  kindsOf,
+  type PictureSetup,
+  setupOf,
+  type PictureInput,
+  defaultPictures,
+} from './picture-input.ts'
 
 /** The main picture of the run, with a tab for each other one. The workbench begins with the ring. */
 export function Pictures(props: { run: Run }): JSX.Element {
@@ -19,15 +25,15 @@ export function Pictures(props: { run: Run }): JSX.Element {
   const staging = createMemo((): Staging => {
     const card = model.experiment()
     const own = card?.kind === 'simulated' ? card.staging : {}
-    return view.face() === 'lesson'
+    return view.screen() === 'lesson'
       ? { ...own, ...guide.steps()[guide.index()] }
       : { ...own, hidesRoutine: false, logs: props.run.everyNode }
   })
-  // `model.run` tells of new rows, although the run stays the same object.
+  // `model.run` signals new rows, although the run stays the same object.
   const run = (): Run => model.run() ?? props.run
   const kinds = createMemo(() => kindsOf(run()))
   const main = (): readonly PictureKind[] =>
-    (view.face() === 'workbench' ? undefined : staging().pictures) ?? usualPictures(kinds())
+    (view.screen() === 'workbench' ? undefined : staging().pictures) ?? defaultPictures(kinds())
   const tabs = createMemo(() => [
     ...new Set([...main().slice(0, 1), ...pictureKinds.filter((kind) => kinds().has(kind))]),
   ])
@@ -35,8 +41,8 @@ export function Pictures(props: { run: Run }): JSX.Element {
     tabs().find((kind) => kind === view.picture()) ?? main()[0]
   const shown = (): readonly PictureKind[] =>
     chosen() === main()[0] ? main() : [chosen() ?? 'ring']
-  const setting = createMemo(() =>
-    settingOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
+  const setup = createMemo(() =>
+    setupOf(run(), staging(), guide.lastAt(), model.recording.judged()?.verdicts ?? []),
   )
   const code = (): string | undefined => (view.picture() === 'code' ? staging().code : undefined)
   return (
@@ -63,12 +69,12 @@ export function Pictures(props: { run: Run }): JSX.Element {
       >
         <div class="stack" data-main={shown()[0]} data-with={shown()[1]}>
           <For each={shown()}>
-            {(kind) => <Picture kind={kind} setting={setting()} isMain={kind === shown()[0]} />}
+            {(kind) => <Picture kind={kind} setup={setup()} isMain={kind === shown()[0]} />}
           </For>
         </div>
       </Show>
-      <Show when={view.face() !== 'workbench' && setting().findings.find(isPlayed)}>
-        {(finding) => <p class="finding">{sayIn(run(), finding())}</p>}
+      <Show when={view.screen() !== 'workbench' && setup().findings.find(isPlayed)}>
+        {(finding) => <p class="finding">{translateFact(run(), finding())}</p>}
       </Show>
     </div>
   )
@@ -96,16 +102,16 @@ function Tab(props: {
   )
 }
 
-function Picture(props: { kind: PictureKind; setting: Setting; isMain: boolean }): JSX.Element {
+function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolean }): JSX.Element {
   const { model, view, guide } = useApp()
   const { player } = model
   // Lanes and charts move with every frame. The other pictures change with events, and need fewer updates.
   const [exact, setExact] = createSignal(player.moment)
   onCleanup(model.frames.paint(() => setExact(player.moment)))
-  const moving = (): Shot => ({ ...props.setting, moment: exact() })
-  const resting = (): Shot => ({ ...props.setting, moment: player.shown() })
+  const moving = (): PictureInput => ({ ...props.setup, moment: exact() })
+  const resting = (): PictureInput => ({ ...props.setup, moment: player.shown() })
   const isPointed = (): boolean =>
-    view.face() === 'lesson' && !props.isMain && guide.targets().includes('logs')
+    view.screen() === 'lesson' && !props.isMain && guide.targets().includes('logs')
   return (
     <div
       class="picture"
@@ -117,19 +123,19 @@ function Picture(props: { kind: PictureKind; setting: Setting; isMain: boolean }
     >
       <Switch fallback={<Stage />}>
         <Match when={props.kind === 'lanes'}>
-          <Lanes shot={moving()} />
+          <Lanes input={moving()} />
         </Match>
         <Match when={props.kind === 'chart'}>
-          <Chart shot={moving()} />
+          <Chart input={moving()} />
         </Match>
         <Match when={props.kind === 'logs'}>
-          <Logs shot={resting()} isMain={props.isMain} />
+          <Logs input={resting()} isMain={props.isMain} />
         </Match>
         <Match when={props.kind === 'boxes'}>
-          <Boxes shot={resting()} isBrief={!props.isMain} />
+          <Boxes input={resting()} isBrief={!props.isMain} />
         </Match>
         <Match when={props.kind === 'bits'}>
-          <Bits shot={resting()} />
+          <Bits input={resting()} />
         </Match>
       </Switch>
     </div>

@@ -1,8 +1,8 @@
 import { Index, type JSX } from 'solid-js'
-import { epochVariable } from '../stage/ink.ts'
+import { epochVariable } from '../stage/canvas-theme.ts'
 import { texts } from '../texts.ts'
 import type { Caption } from '../parts/captions.ts'
-import type { TimeWindow } from './shot.ts'
+import type { TimeWindow } from './picture-input.ts'
 import { ticksBetween } from './ticks.ts'
 
 const tickPx = 110

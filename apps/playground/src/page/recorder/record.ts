@@ -4,32 +4,32 @@ import type { ExperimentCard, FromSession, Language, ToSession } from '../../ses
 import { Session } from '../../session/session.ts'
 import { coreLessons } from '../app/course.ts'
 import { outcomeOf, stepsTo } from '../guide/outcomes.ts'
-import { placesOf } from '../guide/places.ts'
+import { locateSteps } from '../guide/positions.ts'
 import { Run } from '../run/run.ts'
 import type { StoredRun } from '../stored/format.ts'
 
-/** Lets a session run a lesson, and keeps what it sends. Rejects if the session refuses. */
+/** Runs a lesson in a session and records its messages. Rejects if the request is refused. */
 export async function recordRun(library: Library, card: ExperimentCard): Promise<StoredRun> {
-  const ask = converse(library)
+  const send = openSession(library)
   const catalogue = catalogueOf(library, card)
   if (card.kind === 'traced') {
-    const messages = await ask({ type: 'trace', request: 1, experiment: card.id }, 'judged')
+    const messages = await send({ type: 'trace', request: 1, experiment: card.id }, 'judged')
     return { catalogue, messages, places: [], told: [] }
   }
-  const messages = await ask({ type: 'open', request: 1, scenario: card.scenario }, 'judged')
+  const messages = await send({ type: 'open', request: 1, scenario: card.scenario }, 'judged')
   const run = runOf(messages)
   const outcome = outcomeOf(card.staging, card.scenario)
   const steps: readonly Step[] = outcome === undefined ? card.steps : stepsTo(outcome, card.steps)
-  const places = placesOf(run, steps).map((place, i) => ({
+  const places = locateSteps(run, steps).map((place, i) => ({
     ...place,
     step: steps[i]?.id ?? '',
     names: [...place.names],
   }))
   const told: StoredRun['told'][number][] = []
   for (const row of new Set(places.map((place) => run.eventEnd(place.row)))) {
-    const [answer] = await ask({ type: 'tell', request: 2, row }, 'told')
-    if (answer?.type === 'told')
-      told.push([row, { text: answer.text, ...(answer.facts && { facts: answer.facts }) }])
+    const [response] = await send({ type: 'tell', request: 2, row }, 'told')
+    if (response?.type === 'told')
+      told.push([row, { text: response.text, ...(response.facts && { facts: response.facts }) }])
   }
   return withUsedSentences({ catalogue, messages, places, told })
 }
@@ -67,8 +67,8 @@ export async function recordWords(
       return [[id, id === card.id ? words : { title: words.title, summary: '', steps: {} }]]
     }),
   )
-  const said = JSON.stringify(experiments)
-  const terms = Object.entries(all.glossary ?? {}).filter(([name]) => said.includes(name))
+  const serialized = JSON.stringify(experiments)
+  const terms = Object.entries(all.glossary ?? {}).filter(([name]) => serialized.includes(name))
   const english = JSON.stringify(
     [run.catalogue.labs, run.messages, run.told],
     (key, value: unknown) => (key === 'speech' ? undefined : value),
@@ -91,10 +91,13 @@ export async function recordWords(
   }
 }
 
-type Ask = (request: ToSession, last: FromSession['type']) => Promise<readonly FromSession[]>
+type SendRequest = (
+  request: ToSession,
+  last: FromSession['type'],
+) => Promise<readonly FromSession[]>
 
 /** A session that takes one request at a time, and returns its messages up to one of a type. */
-function converse(library: Library): Ask {
+function openSession(library: Library): SendRequest {
   let listener: ((message: FromSession) => void) | undefined
   const session = new Session({ library, send: (message) => listener?.(message) })
   return (request, last) =>

@@ -13,7 +13,7 @@ export function MomentLink(props: { question: ReviewQuestion }): JSX.Element {
       {(card) => {
         const step = (): number => card().steps.findIndex(({ id }) => id === props.question.step)
         return (
-          <Link to={{ face: 'lesson', experiment: card().id, step: step() }} class="moment">
+          <Link to={{ screen: 'lesson', experiment: card().id, step: step() }} class="moment">
             {texts.course.seeIt} ›
           </Link>
         )

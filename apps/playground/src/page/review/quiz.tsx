@@ -81,7 +81,7 @@ function Turn(props: {
     wrong.remove(id)
     ;(choice === 0 ? right : wrong).add(id)
   }
-  const standing = (choice: number): string | undefined => {
+  const stateOf = (choice: number): string | undefined => {
     if (chosen() === undefined) return undefined
     return choice === 0 ? 'right' : choice === chosen() ? 'wrong' : undefined
   }
@@ -103,12 +103,12 @@ function Turn(props: {
           <button
             type="button"
             class="button large choice"
-            data-standing={standing(choice)}
+            data-standing={stateOf(choice)}
             disabled={chosen() !== undefined}
             onClick={() => choose(choice)}
           >
             <CodeText text={words().choices[choice] ?? ''} />
-            {standing(choice) === 'right' && ' ✓'}
+            {stateOf(choice) === 'right' && ' ✓'}
           </button>
         )}
       </For>

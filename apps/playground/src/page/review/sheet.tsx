@@ -17,8 +17,8 @@ export function Sheet(props: { chapter: Chapter }): JSX.Element {
     async ({ language: spoken, cards }) => {
       const byArea = new Map<string, AreaWords>()
       for (const area of new Set(cards.map((card) => card.area))) {
-        const answer = await model.ask({ type: 'words', language: spoken, area })
-        if (answer.type === 'words') byArea.set(area, answer.words)
+        const response = await model.request({ type: 'words', language: spoken, area })
+        if (response.type === 'words') byArea.set(area, response.words)
       }
       return cards.flatMap(({ id, area }) => byArea.get(area)?.experiments[id] ?? [])
     },

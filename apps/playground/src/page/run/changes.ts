@@ -1,4 +1,4 @@
-/** How many of the sorted `values` are at most `limit`. */
+/** Counts the sorted `values` that are at most `limit`, by binary search. */
 export function countUpTo(values: readonly number[], limit: number): number {
   let low = 0
   let high = values.length
@@ -15,7 +15,7 @@ export class Changes<T> {
   readonly rows: number[] = []
   readonly values: T[] = []
 
-  /** Notes the value from `row` on. Rows never go back, and the last note of a row counts. */
+  /** Records the value from `row` on. Rows must not decrease, and the last write to a row wins. */
   note(row: number, value: T): void {
     if (this.rows.at(-1) === row) this.values[this.values.length - 1] = value
     else {
@@ -24,12 +24,12 @@ export class Changes<T> {
     }
   }
 
-  /** The value after `row` happened; `undefined` before the first note. */
+  /** The value after `row` happened; `undefined` before the first change. */
   after(row: number): T | undefined {
     return this.values[countUpTo(this.rows, row) - 1]
   }
 
-  /** Forgets the notes of `row` and later rows. */
+  /** Discards the changes from `row` on. */
   truncate(row: number): void {
     const kept = countUpTo(this.rows, row - 1)
     this.rows.length = kept
@@ -37,7 +37,7 @@ export class Changes<T> {
   }
 }
 
-/** The changes of each key. They are made at the first request. */
+/** A change history per key, created on first use. */
 export class ChangesByKey<Key, T> {
   readonly all: Map<Key, Changes<T>> = new Map()
 

@@ -4,11 +4,11 @@ import type { Run } from './run.ts'
 
 /** A violation, with its place in the run. */
 export interface Finding {
-  /** The sentence of the judge. */
+  /** The checker's message. */
   readonly text: string
   readonly fact?: Fact
   readonly by: string
-  /** The row after which everybody could see the violation. */
+  /** The row at which the violation becomes observable. */
   readonly row: number
   /** The operations that contradict each other, in the order in which they began. */
   readonly operations: readonly OperationCard[]
@@ -33,7 +33,7 @@ function rowOfStep(run: Run, step: number): number {
   return row < 0 ? trace.length - 1 : row
 }
 
-/** A contradiction is complete with its last answer. Missing answers are certain at the end only. */
+/** A contradiction is complete at its last response. A missing response is certain only at the end of the run. */
 function rowOfLastAnswer(run: Run, operations: readonly OperationCard[]): number {
   const answers = operations.flatMap(({ outcome, endedAt }) =>
     outcome === 'ok' && endedAt !== undefined ? [endedAt] : [],

@@ -4,7 +4,7 @@ import { countUpTo } from './changes.ts'
 import { linkKey } from './states.ts'
 import type { Trace } from './trace.ts'
 
-/** One message from the row that sent or doubled it to the row that ended it. */
+/** One message from the row that sent or duplicated it to the row that ended it. */
 export interface Flight {
   readonly row: number
   readonly from: NodeId
@@ -49,7 +49,7 @@ export class Flights {
     else if (kind === 'deliver' || kind === 'drop') this.#end(trace, row, kind)
   }
 
-  /** The message that a row sent, doubled, delivered or dropped. */
+  /** The message that a row sent, duplicated, delivered or dropped. */
   touching(row: number): Flight | undefined {
     return this.byRow.get(row) ?? this.#byEnd.get(row)
   }
@@ -77,7 +77,7 @@ export class Flights {
     }
   }
 
-  /** How many messages were sent or doubled up to a row. */
+  /** How many messages were sent or duplicated up to a row. */
   sentUpTo(row: number): number {
     return countUpTo(this.#rows, row)
   }

@@ -2,18 +2,18 @@ import type { TraceKind } from '@lockstep/process'
 import { countUpTo } from './changes.ts'
 import type { Trace } from './trace.ts'
 
-/** How long a message of usual delay flies on the screen while something new happens. */
+/** The on-screen duration of a typical message near a new kind of event. */
 const flightUs = 1_300_000
-/** Silence passes so many times as quickly. */
-const silence = 40
-/** Each repetition of an event passes twice as quickly as the one before, up to this. */
-const habitMax = 16
-/** How far the slow part reaches before and after an event, in usual delays of a message. */
-const around = 1.5
+/** The speedup during idle periods. */
+const idleSpeedup = 40
+/** Each repetition of an event doubles the speed, up to this factor. */
+const repeatSpeedupMax = 16
+/** The extent of the slowdown around an event, in typical message delays. */
+const slowRadius = 1.5
 /** How many events before and after a moment are looked at. */
 const neighbours = 3
 
-const news: ReadonlySet<TraceKind> = new Set<TraceKind>([
+const notableKinds: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'mark',
   'append',
   'crash',
@@ -25,35 +25,32 @@ const news: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'violation',
 ])
 
-/**
- * A speed that follows what happens. It is slow around events, quicker where they repeat, and
- * quickest through silence.
- */
+/** Adaptive playback speed: slow around events, faster when they repeat, and fastest when idle. */
 export class Pace {
   readonly #at: number[] = []
-  readonly #habit: number[] = []
+  readonly #speedups: number[] = []
   readonly #seen: Map<string, number> = new Map()
 
   note(trace: Trace, row: number): void {
     const kind = trace.kind[row]
-    if (kind === undefined || !news.has(kind)) return
+    if (kind === undefined || !notableKinds.has(kind)) return
     const key = `${kind} ${trace.name[row]}`
     const times = (this.#seen.get(key) ?? 0) + 1
     this.#seen.set(key, times)
     this.#at.push(trace.at[row] ?? 0)
-    this.#habit.push(Math.min(habitMax, 2 ** (times - 1)))
+    this.#speedups.push(Math.min(repeatSpeedupMax, 2 ** (times - 1)))
   }
 
-  /** Virtual time per real time at a moment; `delay` is the usual delay of a message. */
+  /** Virtual time per real time at a moment; `delay` is the typical message delay. */
   speedAt(at: number, delay: number): number {
     const slow = delay / flightUs
     const next = countUpTo(this.#at, at)
-    let times = silence
+    let times = idleSpeedup
     for (let i = Math.max(0, next - neighbours); i < next + neighbours; i++) {
       const event = this.#at[i]
       if (event === undefined) break
-      const away = Math.max(0, Math.abs(event - at) / delay - around)
-      times = Math.min(times, (this.#habit[i] ?? 1) * 4 ** away)
+      const away = Math.max(0, Math.abs(event - at) / delay - slowRadius)
+      times = Math.min(times, (this.#speedups[i] ?? 1) * 4 ** away)
     }
     return Math.min(1, slow * times)
   }

@@ -2,27 +2,27 @@ import type { NodeId } from '@lockstep/process'
 import type { Summary } from '@lockstep/sim'
 import type { Run } from './run.ts'
 import type { Span } from './spans.ts'
-import type { Life } from './states.ts'
+import type { NodeStatus } from './states.ts'
 
 /** The role of a node for some time. */
 export interface Role {
-  readonly life: Life
+  readonly status: NodeStatus
   readonly shape: Summary['shape'] | undefined
   readonly epoch: number
 }
 
 /** The roles of a node since the start of the run. Equal neighbours are one span. */
 export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
-  const lives = run.states.lives.all.get(node)
+  const statuses = run.states.statuses.all.get(node)
   const summaries = run.summaries.all.get(node)
-  const rows = [...new Set([...(lives?.rows ?? []), ...(summaries?.rows ?? [])])].sort(
+  const rows = [...new Set([...(statuses?.rows ?? []), ...(summaries?.rows ?? [])])].sort(
     (a, b) => a - b,
   )
   const found: { from: number; to: number; value: Role }[] = []
   for (const row of rows) {
     const summary = summaries?.after(row)
     const value: Role = {
-      life: lives?.after(row) ?? 'down',
+      status: statuses?.after(row) ?? 'down',
       shape: summary?.shape,
       epoch: summary?.epoch ?? 0,
     }
@@ -36,6 +36,6 @@ export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
 }
 
 function isSame(a: Role, b: Role): boolean {
-  if (a.life !== b.life) return false
-  return a.life === 'down' || (a.shape === b.shape && a.epoch === b.epoch)
+  if (a.status !== b.status) return false
+  return a.status === 'down' || (a.shape === b.shape && a.epoch === b.epoch)
 }

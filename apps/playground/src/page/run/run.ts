@@ -4,13 +4,13 @@ import type {
   OperationCard,
   Rows,
   ShownSummary,
-  Speech,
+  RunVocabulary,
   SummaryChange,
 } from '../../session/protocol.ts'
 import { Changes, ChangesByKey } from './changes.ts'
 import { Flights } from './flights.ts'
 import { Pace } from './pace.ts'
-import { type Life, States } from './states.ts'
+import { type NodeStatus, States } from './states.ts'
 import type { Track } from './track.ts'
 import { Trace } from './trace.ts'
 
@@ -18,7 +18,7 @@ import { Trace } from './trace.ts'
 const logRowsMax = 60
 
 /** The session's description of a new run. */
-export interface Opening {
+export interface RunHeader {
   readonly world: 'simulated' | 'live'
   readonly scenario: Scenario
   readonly link: string
@@ -28,7 +28,7 @@ export interface Opening {
   readonly next?: NodeId
   /** The lab's word for epochs, such as 'term'. */
   readonly epoch: string
-  readonly speech?: Speech
+  readonly speech?: RunVocabulary
   /** Why this scenario cannot run live, although its lab can. */
   readonly notLive?: string
 }
@@ -40,7 +40,7 @@ export interface Opening {
  * Rows are only added at the end, or cut off when the session answers an edit.
  */
 export class Run implements Track {
-  opening: Opening
+  opening: RunHeader
   readonly trace: Trace = new Trace()
   flights: Flights = new Flights()
   states: States = new States()
@@ -48,7 +48,7 @@ export class Run implements Track {
   readonly summaries: ChangesByKey<NodeId, ShownSummary> = new ChangesByKey()
   /** The newest entries of each log, for labs that have one. */
   readonly logs: ChangesByKey<NodeId, readonly LogRow[]> = new ChangesByKey()
-  /** What the pictures show of each participant, and the kinds of picture that this has fed. */
+  /** Each participant's drawable state, and the picture kinds that it has data for. */
   readonly portraits: ChangesByKey<NodeId, Portrait> = new ChangesByKey()
   readonly portrayed: Set<PictureKind> = new Set()
   /** The rows of cells of each participant, for labs that have them. */
@@ -64,7 +64,7 @@ export class Run implements Track {
   readonly #nodes: Changes<readonly NodeId[]> = new Changes()
   #indexed = 0
 
-  constructor(opening: Opening) {
+  constructor(opening: RunHeader) {
     this.opening = opening
     this.next = opening.next
     this.#nodes.note(-1, opening.nodes)
@@ -81,7 +81,7 @@ export class Run implements Track {
   }
 
   /** Notes which nodes exist from a row on, and which node can join next. */
-  renode(row: number, nodes: readonly NodeId[], next: NodeId | undefined): void {
+  setNodes(row: number, nodes: readonly NodeId[], next: NodeId | undefined): void {
     this.#nodes.note(row, nodes)
     this.next = next
   }
@@ -103,8 +103,8 @@ export class Run implements Track {
    * Whether a participant runs after a row. A client runs from the start, and a server from its
    * first start.
    */
-  lifeAt(id: NodeId, row: number): Life {
-    return this.states.lives.after(id, row) ?? (this.isClient(id) ? 'up' : 'down')
+  statusAt(id: NodeId, row: number): NodeStatus {
+    return this.states.statuses.after(id, row) ?? (this.isClient(id) ? 'up' : 'down')
   }
 
   append(rows: Rows): void {
@@ -119,20 +119,20 @@ export class Run implements Track {
    */
   summarize(changes: readonly SummaryChange[]): void {
     for (const { row, node, summary, log, board, portrait } of changes) {
-      noteAgain(this.summaries.of(node), row, summary)
+      overwriteFrom(this.summaries.of(node), row, summary)
       if (log !== undefined) {
         const logs = this.logs.of(node)
         logs.truncate(row)
         const kept = (logs.values.at(-1) ?? []).filter(({ index }) => index < log.from)
         logs.note(row, [...kept, ...log.rows].slice(-logRowsMax))
       }
-      if (board !== undefined) noteAgain(this.boards.of(node), row, board)
+      if (board !== undefined) overwriteFrom(this.boards.of(node), row, board)
       if (portrait !== undefined) this.#portray(node, row, portrait)
     }
   }
 
   #portray(node: NodeId, row: number, portrait: Portrait): void {
-    noteAgain(this.portraits.of(node), row, portrait)
+    overwriteFrom(this.portraits.of(node), row, portrait)
     const { boxes, bits, readings, dots } = portrait
     if (boxes !== undefined) this.portrayed.add('boxes')
     if (bits !== undefined) this.portrayed.add('bits')
@@ -226,8 +226,8 @@ export class Run implements Track {
   }
 }
 
-/** Notes a value, and forgets what was noted for this row and later ones. */
-function noteAgain<T>(changes: Changes<T>, row: number, value: T): void {
+/** Records a value, discarding any from this row on. */
+function overwriteFrom<T>(changes: Changes<T>, row: number, value: T): void {
   changes.truncate(row)
   changes.note(row, value)
 }

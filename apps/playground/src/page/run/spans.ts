@@ -24,7 +24,7 @@ export function spans<T>(
   })
 }
 
-/** Links that were cut in one step, until the last of them is mended. */
+/** Links that were cut in one step, until the last of them is healed. */
 export interface CutSpan extends Span<readonly (readonly [from: NodeId, to: NodeId])[]> {
   readonly row: number
   /** 0, or higher where spans of a lower level overlap it. */

@@ -3,7 +3,7 @@ import { ChangesByKey } from './changes.ts'
 import type { Trace } from './trace.ts'
 
 /** Whether a node runs. A node that never started is down. */
-export type Life = 'up' | 'down' | 'paused'
+export type NodeStatus = 'up' | 'down' | 'paused'
 
 /** A timer that is set. Both in microseconds. */
 export interface Timer {
@@ -21,7 +21,7 @@ export interface Link {
 }
 
 /** A link that no fault touched. */
-export const wholeLink: Link = { cut: false, slow: 0, lose: 0 }
+export const healthyLink: Link = { cut: false, slow: 0, lose: 0 }
 
 /** The key of the link from one node to another. */
 export function linkKey(from: NodeId, to: NodeId): string {
@@ -30,7 +30,7 @@ export function linkKey(from: NodeId, to: NodeId): string {
 
 /** The state of nodes and links after each row, from the trace. */
 export class States {
-  readonly lives: ChangesByKey<NodeId, Life> = new ChangesByKey()
+  readonly statuses: ChangesByKey<NodeId, NodeStatus> = new ChangesByKey()
   readonly incarnations: ChangesByKey<NodeId, number> = new ChangesByKey()
   readonly links: ChangesByKey<string, Link> = new ChangesByKey()
   /** Appends that are not durable, per node. */
@@ -54,8 +54,8 @@ export class States {
     const value = trace.value[row] ?? 0
     if (kind === 'start') this.#start(node, row, value)
     else if (kind === 'crash') this.#crash(node, row)
-    else if (kind === 'pause') this.lives.of(node).note(row, 'paused')
-    else if (kind === 'resume') this.lives.of(node).note(row, 'up')
+    else if (kind === 'pause') this.statuses.of(node).note(row, 'paused')
+    else if (kind === 'resume') this.statuses.of(node).note(row, 'up')
     else if (kind === 'clock') this.offsets.of(node).note(row, value)
     else if (kind === 'stall') this.stalls.of(node).note(row, value)
     else if (kind === 'throttle') this.throttles.of(node).note(row, value)
@@ -83,12 +83,12 @@ export class States {
   }
 
   link(from: NodeId, to: NodeId, row: number): Link {
-    return this.links.after(linkKey(from, to), row) ?? wholeLink
+    return this.links.after(linkKey(from, to), row) ?? healthyLink
   }
 
   #start(node: NodeId, row: number, incarnation: number): void {
     this.incarnations.of(node).note(row, incarnation)
-    this.lives.of(node).note(row, 'up')
+    this.statuses.of(node).note(row, 'up')
     if (incarnation === 1) {
       this.#appended.delete(node)
       this.#synced.delete(node)
@@ -97,7 +97,7 @@ export class States {
 
   /** A crash loses everything volatile: timers, and writes that were not yet on the disk. */
   #crash(node: NodeId, row: number): void {
-    this.lives.of(node).note(row, 'down')
+    this.statuses.of(node).note(row, 'down')
     for (const changes of this.#timers.get(node)?.all.values() ?? [])
       if (changes.values.at(-1) !== undefined) changes.note(row, undefined)
     this.#appended.set(node, this.#synced.get(node) ?? 0)
@@ -133,7 +133,7 @@ export class States {
     const kind = trace.kind[row]
     if (kind !== 'cut' && kind !== 'mend' && kind !== 'slow' && kind !== 'lose') return
     const changes = this.links.of(linkKey(node, trace.peer[row] ?? ''))
-    const before = changes.values.at(-1) ?? wholeLink
+    const before = changes.values.at(-1) ?? healthyLink
     if (kind === 'slow' || kind === 'lose')
       changes.note(row, { ...before, [kind]: trace.value[row] ?? 0 })
     else changes.note(row, { ...before, cut: kind === 'cut' })

@@ -1,10 +1,10 @@
 import type { TracedRun } from './traced-run.ts'
-import { sayCaption } from '../texts.ts'
+import { translateCaption } from '../texts.ts'
 
 /** A step of a diagram in one line: a call as code, or the title of a scene in the page's language. */
 export function stepText({ diagram, lines }: TracedRun, row: number): string {
   const step = diagram.steps[row]
-  if (step?.type === 'scene') return sayCaption(step.title, step.id)
+  if (step?.type === 'scene') return translateCaption(step.title, step.id)
   const headingOf = (name: string): string => diagram.labels?.[name] ?? name
   return (lines[row] ?? '')
     .trim()

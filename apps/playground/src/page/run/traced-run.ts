@@ -1,10 +1,10 @@
 import type { ClassPicture, SequenceDiagram, StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import type { Track } from './track.ts'
-import type { Answer } from '../session/session.ts'
+import type { SessionMessage } from '../session/session.ts'
 
 /** A traced run has no time of its own. At 1/20 of real time, a step takes 0.4 seconds. */
 const stepUs = 20_000
-const usualSpeed = 1 / 40
+const defaultSpeed = 1 / 40
 
 /** A traced run as the page holds it. Each step of its diagram is a row for the player. */
 export class TracedRun implements Track {
@@ -17,7 +17,7 @@ export class TracedRun implements Track {
   /** Rows where a scene begins. */
   readonly scenes: readonly number[]
 
-  constructor({ experiment, diagram, pictures, lines, boxes, graphs }: Answer<'traced'>) {
+  constructor({ experiment, diagram, pictures, lines, boxes, graphs }: SessionMessage<'traced'>) {
     this.id = experiment
     this.diagram = diagram
     this.pictures = pictures
@@ -40,7 +40,7 @@ export class TracedRun implements Track {
   }
 
   speedAt(): number {
-    return usualSpeed
+    return defaultSpeed
   }
 
   rowAt(at: number): number {

@@ -3,9 +3,9 @@ export interface Track {
   readonly length: number
   /** When the last row happened. */
   readonly end: number
-  /** How long a message usually flies, in microseconds. */
+  /** The typical message delay, in microseconds. */
   readonly delay: number
-  /** The speed at which people can follow what happens at a time: virtual time per real time. */
+  /** The adaptive playback speed at a time, in virtual time per real time. */
   speedAt(at: number): number
   /** The last row that happened at or before a time; -1 before the first. */
   rowAt(at: number): number

@@ -1,26 +1,26 @@
 import type { Activation } from '@lockstep/patterns/lab'
 import type { Moment } from '../app/player.ts'
 import { fitCanvas } from '../stage/canvas.ts'
-import { type Ink, readInk } from '../stage/ink.ts'
+import { type CanvasTheme, readCanvasTheme } from '../stage/canvas-theme.ts'
 import { callLanes } from './call-lanes.ts'
 import { drawCursor } from '../timeline/draw-cursor.ts'
 import { type Scale, toX } from '../timeline/scale.ts'
 import { TimeWindow } from '../timeline/time-window.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { sayCaption } from '../texts.ts'
+import { translateCaption } from '../texts.ts'
 
 const marginPx = 16
 const scenesPx = 24
 const barMaxPx = 24
 const apartPx = 3
 
-/** The time line of a traced run. Calls are bars, and each bar stands on the call that made it. */
+/** A traced run's timeline, as a flame chart of its calls. */
 export class CallChart {
   readonly window: TimeWindow = new TimeWindow()
-  #ink: Ink = readInk()
+  #theme: CanvasTheme = readCanvasTheme()
 
   recolour(): void {
-    this.#ink = readInk()
+    this.#theme = readCanvasTheme()
   }
 
   draw(canvas: HTMLCanvasElement, run: TracedRun, moment: Moment): void {
@@ -43,7 +43,7 @@ export class CallChart {
       this.#drawBar(context, run, activation, scale, { y, pitch }, moment.row)
     }
     context.restore()
-    drawCursor(context, scale, moment.at, { width, height }, this.#ink)
+    drawCursor(context, scale, moment.at, { width, height }, this.#theme)
   }
 
   #drawScenes(
@@ -52,16 +52,16 @@ export class CallChart {
     scale: Scale,
     height: number,
   ): void {
-    context.font = `11px ${this.#ink.sans}`
+    context.font = `11px ${this.#theme.sans}`
     context.textBaseline = 'middle'
     for (const row of run.scenes) {
       const step = run.diagram.steps[row]
       const x = Math.round(toX(scale, run.timeOf(row - 1)))
-      context.fillStyle = this.#ink.line
+      context.fillStyle = this.#theme.line
       context.fillRect(x, 0, 1, height)
-      context.fillStyle = this.#ink.text3
+      context.fillStyle = this.#theme.text3
       if (step?.type === 'scene')
-        context.fillText(sayCaption(step.title, step.id), x + 6, scenesPx / 2 + 1)
+        context.fillText(translateCaption(step.title, step.id), x + 6, scenesPx / 2 + 1)
     }
   }
 
@@ -73,22 +73,22 @@ export class CallChart {
     { y, pitch }: { readonly y: number; readonly pitch: number },
     now: number,
   ): void {
-    const ink = this.#ink
+    const theme = this.#theme
     const { participant, from, to } = activation
     const x = toX(scale, run.timeOf(from - 1)) + 1
     const width = toX(scale, run.timeOf(to)) - x - 1
     const height = Math.max(2, pitch - apartPx)
     const current = from <= now && now <= to
-    context.fillStyle = current ? ink.raised : ink.panel
-    context.strokeStyle = current ? ink.text2 : ink.control
+    context.fillStyle = current ? theme.raised : theme.panel
+    context.strokeStyle = current ? theme.text2 : theme.control
     context.lineWidth = 1
     context.beginPath()
     context.roundRect(x + 0.5, Math.round(y) + 0.5, Math.max(1, width - 1), height - 1, 2.5)
     context.fill()
     context.stroke()
     if (height < 11) return
-    context.font = `11px ${ink.mono}`
-    context.fillStyle = current ? ink.text : ink.text2
+    context.font = `11px ${theme.mono}`
+    context.fillStyle = current ? theme.text : theme.text2
     if (context.measureText(participant).width + 10 <= width)
       context.fillText(participant, x + 6, y + height / 2 + 0.5)
   }

@@ -1,7 +1,7 @@
 import type { ClassPicture, Relation } from '@lockstep/patterns/lab'
 import { createMemo, createSignal, For, type JSX, onCleanup, onMount, Show } from 'solid-js'
 import type { TracedRun } from '../run/traced-run.ts'
-import { sayCaption, texts } from '../texts.ts'
+import { translateCaption, texts } from '../texts.ts'
 import { arrangePicture, type Box, type Link, shownMethods } from './picture-layout.ts'
 
 const betweenPx = 16
@@ -52,7 +52,7 @@ function Picture(props: { picture: ClassPicture; width: number }): JSX.Element {
   return (
     <figure class="class-picture">
       <Show when={props.picture.title !== ''}>
-        <figcaption>{sayCaption(props.picture.title, props.picture.id)}</figcaption>
+        <figcaption>{translateCaption(props.picture.title, props.picture.id)}</figcaption>
       </Show>
       <svg width={layout().width} height={layout().height} aria-hidden="true">
         <For each={layout().links}>{(link) => <Line kind={link.kind} points={link.points} />}</For>

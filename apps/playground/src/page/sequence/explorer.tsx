@@ -1,6 +1,6 @@
 import type { StateGraph, TracedBox } from '@lockstep/patterns/lab'
 import { createSignal, Index, type JSX } from 'solid-js'
-import { sayCaption, texts } from '../texts.ts'
+import { translateCaption, texts } from '../texts.ts'
 import { TracedBoxes } from './traced-boxes.tsx'
 
 /** A graph of states, in which the reader chooses each move. */
@@ -10,7 +10,7 @@ export function Explorer(props: { graph: StateGraph }): JSX.Element {
   const boxesAt = (at = 0): readonly TracedBox[] =>
     props.graph.states[at]?.boxes.flatMap((box) => props.graph.boxes[box] ?? []) ?? []
   const outcome = (): string =>
-    sayCaption(state()?.outcome?.text, state()?.outcome?.id) || texts.sequence.chooseMove
+    translateCaption(state()?.outcome?.text, state()?.outcome?.id) || texts.sequence.chooseMove
   return (
     <div class="explorer" data-testid="explorer">
       <TracedBoxes boxes={boxesAt(path().at(-1))} before={boxesAt(path().at(-2))} />

@@ -1,7 +1,7 @@
 import type { SequenceDiagram, Step } from '@lockstep/patterns/lab'
 import { clipped } from '../../clipped.ts'
 
-/** The places of a sequence diagram's parts, in pixels. */
+/** The geometry of a sequence diagram, in pixels. */
 export interface SequenceLayout {
   readonly width: number
   readonly height: number
@@ -156,7 +156,7 @@ export function arrowOf(
   return { from, to, y, loops, label: labelOf(step, x, layout.width) }
 }
 
-/** From where to where an arrow and its label reach, with a margin. A scene's title stands at the left edge. */
+/** The horizontal extent of an arrow and its label, with a margin. Scene titles are at the left edge. */
 export function extentOf(arrow: Arrow | undefined): readonly [left: number, right: number] {
   if (arrow === undefined) return [0, 0]
   const { from, to, label } = arrow

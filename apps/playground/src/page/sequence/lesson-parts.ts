@@ -1,3 +1,3 @@
-/** What only the lessons with traced calls need, as one download. */
+/** The lazily loaded chunk for lessons with traced calls. */
 export { SequenceSide } from './sequence-side.tsx'
 export { TracedPictures } from './traced-pictures.tsx'

@@ -1,10 +1,10 @@
-import { type Layers, layerWidth, type Place, type Wire } from './picture-layers.ts'
+import { type Layers, layerWidth, type Slot, type Wire } from './picture-layers.ts'
 
-/** The horizontal places of a picture's boxes and lines, in pixels. */
+/** The horizontal positions of a class diagram's boxes and lines, in pixels. */
 export interface Columns {
-  /** The middle of a place. */
-  readonly middleOf: (place: Place) => number
-  /** Where a wire leaves its upper place, and where it reaches its lower place. */
+  /** A slot's centre. */
+  readonly middleOf: (slot: Slot) => number
+  /** The x at which a wire leaves its upper slot and enters its lower one. */
   readonly endsOf: (wire: Wire) => readonly [upper: number, lower: number]
 }
 
@@ -14,7 +14,7 @@ const rounds = 40
 /** A line that passes several layers should be straight there. */
 const passWeight = 6
 
-/** Moves connected places below each other, so that most lines are straight. */
+/** Aligns connected slots vertically, so that most lines are straight. */
 export function arrangeColumns({ layers, wires }: Layers, room: number): Columns {
   const ports = new Map<Wire, readonly [upper: number, lower: number]>()
   for (const [at, between] of wires.entries()) {
@@ -22,66 +22,66 @@ export function arrangeColumns({ layers, wires }: Layers, room: number): Columns
     const lowers = portsOf(between, layers[at] ?? [], 'lower', 'upper')
     for (const wire of between) ports.set(wire, [uppers.get(wire) ?? 0, lowers.get(wire) ?? 0])
   }
-  const middles = new Map<Place, number>()
-  const middleOf = (place: Place): number => middles.get(place) ?? room / 2
+  const middles = new Map<Slot, number>()
+  const middleOf = (slot: Slot): number => middles.get(slot) ?? room / 2
   const endsOf = (wire: Wire): readonly [number, number] => {
     const [upper, lower] = ports.get(wire) ?? [0, 0]
     return [middleOf(wire.upper) + upper, middleOf(wire.lower) + lower]
   }
   const all = wires.flat()
-  const wished = (place: Place): number => {
+  const targetOf = (slot: Slot): number => {
     let [sum, weights] = [0, 0]
     for (const wire of all) {
-      if (wire.upper !== place && wire.lower !== place) continue
+      if (wire.upper !== slot && wire.lower !== slot) continue
       const [upper, lower] = endsOf(wire)
       const weight = wire.upper.type === undefined && wire.lower.type === undefined ? passWeight : 1
-      sum += weight * (wire.upper === place ? lower - upper : upper - lower)
+      sum += weight * (wire.upper === slot ? lower - upper : upper - lower)
       weights += weight
     }
-    return middleOf(place) + (weights === 0 ? 0 : sum / weights)
+    return middleOf(slot) + (weights === 0 ? 0 : sum / weights)
   }
   for (const layer of layers) settle(layer, layer.map(middleOf), room, middles)
   for (let round = 0; round < rounds; round++) {
     for (const layer of round % 2 === 0 ? layers : layers.toReversed())
-      settle(layer, layer.map(wished), room, middles)
+      settle(layer, layer.map(targetOf), room, middles)
   }
   centre(middles, room)
   return { middleOf, endsOf }
 }
 
-/** The distance of each wire from the middle of its place. Wires leave in the order of their ends. */
+/** Each wire's offset from its slot's centre, ordered by the wires' far ends. */
 function portsOf(
   wires: readonly Wire[],
-  others: readonly Place[],
+  others: readonly Slot[],
   near: 'upper' | 'lower',
   far: 'upper' | 'lower',
 ): ReadonlyMap<Wire, number> {
   const ports = new Map<Wire, number>()
-  for (const [place, group] of Map.groupBy(wires, (wire) => wire[near])) {
+  for (const [slot, group] of Map.groupBy(wires, (wire) => wire[near])) {
     const sorted = group.toSorted((a, b) => others.indexOf(a[far]) - others.indexOf(b[far]))
-    const pitch = Math.min(portPx, (place.width - portPx) / Math.max(1, sorted.length - 1))
+    const pitch = Math.min(portPx, (slot.width - portPx) / Math.max(1, sorted.length - 1))
     for (const [i, wire] of sorted.entries()) ports.set(wire, (i - (sorted.length - 1) / 2) * pitch)
   }
   return ports
 }
 
 /**
- * Places a layer as close as possible to the wished middles, in order and without overlap. This is
- * a regression with a rising result: neighbours that would overlap form a block at their mean.
+ * Places a layer as close as possible to the target centres, in order and without overlap. This is isotonic
+ * regression: neighbours that would overlap are pooled at their mean.
  */
 function settle(
-  layer: readonly Place[],
-  wishes: readonly number[],
+  layer: readonly Slot[],
+  targets: readonly number[],
   room: number,
-  middles: Map<Place, number>,
+  middles: Map<Slot, number>,
 ): void {
   const [first] = layer
   if (first === undefined) return
-  /** The middle of each place if the layer begins at 0 without any spare room. */
+  /** Each slot's centre if the layer is packed tightly from 0. */
   const packed = layer.map((one, i) => layerWidth(layer.slice(0, i + 1)) - one.width / 2)
   const blocks: Block[] = []
-  for (const [i, wish] of wishes.entries()) {
-    let block: Block = { sum: wish - (packed[i] ?? 0), count: 1 }
+  for (const [i, target] of targets.entries()) {
+    let block: Block = { sum: target - (packed[i] ?? 0), count: 1 }
     for (let last = blocks.at(-1); last && meanOf(last) >= meanOf(block); last = blocks.at(-1)) {
       blocks.pop()
       block = { sum: last.sum + block.sum, count: last.count + block.count }
@@ -94,8 +94,8 @@ function settle(
     middles.set(one, (packed[i] ?? 0) + Math.max(0, Math.min(spare, shifts[i] ?? 0)))
 }
 
-/** Moves the whole picture into the middle of the room. */
-function centre(middles: Map<Place, number>, room: number): void {
+/** Centres the diagram in the available width. */
+function centre(middles: Map<Slot, number>, room: number): void {
   const left = Math.min(...Array.from(middles, ([{ width }, x]) => x - width / 2))
   const right = Math.max(...Array.from(middles, ([{ width }, x]) => x + width / 2))
   const shift = (room - left - right) / 2

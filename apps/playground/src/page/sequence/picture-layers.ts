@@ -1,7 +1,7 @@
 import type { ClassPicture, PicturedType, Relation } from '@lockstep/patterns/lab'
 
-/** A place in a layer: the box of a type, or a gap through which a line passes. */
-export interface Place {
+/** A slot in a layer: the box of a type, or a gap through which a line passes. */
+export interface Slot {
   readonly type?: PicturedType
   readonly width: number
 }
@@ -9,20 +9,20 @@ export interface Place {
 /** The part of a relation's line between two neighbouring layers. */
 export interface Wire {
   readonly relation: Relation
-  readonly upper: Place
-  readonly lower: Place
+  readonly upper: Slot
+  readonly lower: Slot
 }
 
 /** The types of a picture in layers. `wires[i]` connects `layers[i]` and `layers[i + 1]`. */
 export interface Layers {
-  readonly layers: readonly (readonly Place[])[]
+  readonly layers: readonly (readonly Slot[])[]
   readonly wires: readonly (readonly Wire[])[]
 }
 
-/** The space between two places of a layer. */
+/** The space between two slots of a layer. */
 const betweenPx = 18
 const passPx = 4
-/** Which types stand above others: a base above its heirs, and a user above the types that it uses. */
+/** Ranking priority. Supertypes go above subtypes, and dependents above their dependencies. */
 const order: readonly Relation['kind'][] = ['extends', 'implements', 'creates', 'has', 'uses']
 
 /**
@@ -47,11 +47,11 @@ export function layersOf(
 }
 
 /** The width that a layer needs. */
-export function layerWidth(layer: readonly Place[]): number {
+export function layerWidth(layer: readonly Slot[]): number {
   return layer.reduce((sum, { width }) => sum + width, betweenPx * (layer.length - 1))
 }
 
-/** The layer of each type. A relation that would close a circle is ignored. */
+/** The layer of each type. A relation that would close a cycle is ignored. */
 function ranksOf({ types, relations }: ClassPicture): Map<string, number> {
   const above = new Map<string, string[]>(types.map(({ name }) => [name, []]))
   const reaches = (from: string, to: string): boolean =>
@@ -88,11 +88,11 @@ function spread(
   widthOf: (type: PicturedType) => number,
 ): Layers {
   const rankOf = (name: string): number => ranks.get(name) ?? 0
-  const layers: Place[][] = Array.from({ length: Math.max(...ranks.values()) + 1 }, () => [])
-  const boxes = new Map<string, Place>()
-  const add = (rank: number, place: Place): Place => {
-    layers[rank]?.push(place)
-    return place
+  const layers: Slot[][] = Array.from({ length: Math.max(...ranks.values()) + 1 }, () => [])
+  const boxes = new Map<string, Slot>()
+  const add = (rank: number, slot: Slot): Slot => {
+    layers[rank]?.push(slot)
+    return slot
   }
   for (const type of types)
     boxes.set(type.name, add(rankOf(type.name), { type, width: widthOf(type) }))

@@ -4,7 +4,7 @@ import { layersOf, layerWidth } from './picture-layers.ts'
 import { withFewCrossings } from './picture-order.ts'
 import { tracksOf } from './picture-tracks.ts'
 
-/** A type at its place, in pixels. */
+/** A type's bounding box, in pixels. */
 export interface Box extends PicturedType {
   readonly x: number
   readonly y: number
@@ -38,8 +38,8 @@ const methodPx = 16
 const methodsMax = 4
 
 /**
- * Arranges types in layers, with bases and users at the top. No line crosses a box, and no two
- * lines share a part of their way.
+ * Arranges types in layers, with supertypes and dependents at the top. No line crosses a box, and no two
+ * lines share a segment.
  */
 export function arrangePicture(picture: ClassPicture, panel: number): PictureLayout {
   const { layers, wires } = withFewCrossings(layersOf(picture, panel - 2, widthOf))
@@ -49,12 +49,12 @@ export function arrangePicture(picture: ClassPicture, panel: number): PictureLay
   const lines = new Map<Relation, (readonly [x: number, y: number])[]>()
   let y = 1
   for (const [at, layer] of layers.entries()) {
-    const types = layer.flatMap((place) => (place.type ? [{ ...place, type: place.type }] : []))
+    const types = layer.flatMap((slot) => (slot.type ? [{ ...slot, type: slot.type }] : []))
     const bottom = y + Math.max(0, ...types.map(({ type }) => heightOf(type)))
-    for (const place of layer) {
-      if (place.type === undefined) continue
-      const x = 1 + middleOf(place) - place.width / 2
-      boxes.push({ ...place.type, x, y, width: place.width, height: heightOf(place.type) })
+    for (const slot of layer) {
+      if (slot.type === undefined) continue
+      const x = 1 + middleOf(slot) - slot.width / 2
+      boxes.push({ ...slot.type, x, y, width: slot.width, height: heightOf(slot.type) })
     }
     const between = wires[at] ?? []
     const tracks = tracksOf(between, endsOf)

@@ -1,8 +1,8 @@
-import type { Layers, Place, Wire } from './picture-layers.ts'
+import type { Layers, Slot, Wire } from './picture-layers.ts'
 
 const sweeps = 6
 
-/** Orders the places of each layer from left to right, so that few lines cross. */
+/** Orders the slots of each layer from left to right, so that few lines cross. */
 export function withFewCrossings({ layers, wires }: Layers): Layers {
   let best = { layers, crossings: crossingsOf({ layers, wires }) }
   const now = layers.map((layer) => [...layer])
@@ -20,9 +20,9 @@ export function withFewCrossings({ layers, wires }: Layers): Layers {
   return { layers: exchanged(best.layers, wires), wires }
 }
 
-/** Sorts a layer by the mean position of the places that it is connected with in another one. */
+/** Sorts a layer by the barycentre of each slot's neighbours in another layer. */
 function sortByNeighbours(
-  layers: Place[][],
+  layers: Slot[][],
   at: number,
   wires: readonly Wire[],
   other: number,
@@ -30,21 +30,21 @@ function sortByNeighbours(
   const around = layers[other]
   const layer = layers[at]
   if (around === undefined || layer === undefined) return
-  const mean = (place: Place, index: number): number => {
+  const mean = (slot: Slot, index: number): number => {
     const near = wires.flatMap(({ upper, lower }) =>
-      upper === place ? [around.indexOf(lower)] : lower === place ? [around.indexOf(upper)] : [],
+      upper === slot ? [around.indexOf(lower)] : lower === slot ? [around.indexOf(upper)] : [],
     )
     return near.length === 0 ? index : near.reduce((a, b) => a + b, 0) / near.length
   }
-  const means = new Map(layer.map((place, index) => [place, mean(place, index)]))
+  const means = new Map(layer.map((slot, index) => [slot, mean(slot, index)]))
   layer.sort((a, b) => (means.get(a) ?? 0) - (means.get(b) ?? 0))
 }
 
 /** Exchanges neighbours as long as this removes a crossing. */
 function exchanged(
-  layers: readonly (readonly Place[])[],
+  layers: readonly (readonly Slot[])[],
   wires: Layers['wires'],
-): readonly (readonly Place[])[] {
+): readonly (readonly Slot[])[] {
   const crossings = crossingsOf({ layers, wires })
   for (const [at, layer] of layers.entries()) {
     for (let i = 1; i < layer.length; i++) {

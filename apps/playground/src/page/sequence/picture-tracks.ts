@@ -1,7 +1,7 @@
 import type { Wire } from './picture-layers.ts'
 
 /** A wire whose ends are not below each other. It runs along a horizontal track. */
-interface Bent {
+interface BentWire {
   readonly wire: Wire
   readonly upper: number
   readonly lower: number
@@ -24,13 +24,13 @@ export function tracksOf(
   endsOf: (wire: Wire) => readonly [upper: number, lower: number],
 ): ReadonlyMap<Wire, number> {
   const waiting = wires
-    .map((wire): Bent => {
+    .map((wire): BentWire => {
       const [upper, lower] = endsOf(wire)
       return { wire, upper, lower }
     })
     .filter(({ upper, lower }) => upper !== lower)
     .toSorted(outerFirst)
-  const placed: (Bent & { readonly track: number })[] = []
+  const placed: (BentWire & { readonly track: number })[] = []
   while (waiting.length > 0) {
     const free = waiting.findIndex((one) =>
       waiting.every((other) => other === one || !mustBeAbove(other, one)),
@@ -44,18 +44,18 @@ export function tracksOf(
   return new Map(placed.map(({ wire, track }) => [wire, track]))
 }
 
-function mustBeAbove(one: Bent, other: Bent): boolean {
+function mustBeAbove(one: BentWire, other: BentWire): boolean {
   return Math.abs(one.upper - other.lower) < apartPx
 }
 
-function overlap(one: Bent, other: Bent): boolean {
+function overlap(one: BentWire, other: BentWire): boolean {
   const [left, right] = [Math.min(one.upper, one.lower), Math.max(one.upper, one.lower)]
   const [from, to] = [Math.min(other.upper, other.lower), Math.max(other.upper, other.lower)]
   return left < to + apartPx && from < right + apartPx
 }
 
 /** Wires to the right begin with the rightmost one, and wires to the left with the leftmost one. */
-function outerFirst(a: Bent, b: Bent): number {
+function outerFirst(a: BentWire, b: BentWire): number {
   const [right, otherRight] = [a.lower > a.upper, b.lower > b.upper]
   if (right !== otherRight) return right ? -1 : 1
   return right ? b.upper - a.upper : a.upper - b.upper

@@ -4,7 +4,7 @@ import { useApp } from '../app/context.ts'
 import { createSetting } from '../app/settings.ts'
 import { loadBuilt } from '../code/load-built.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { sayIn } from '../speech.ts'
+import { translateFact } from '../translate-run.ts'
 import { language, texts } from '../texts.ts'
 import { CodePanel } from './code-panel.tsx'
 import { PatternPanel } from './pattern-panel.tsx'
@@ -28,7 +28,7 @@ export function SequenceSide(props: { run: TracedRun }): JSX.Element {
     showsDesign() ? undefined : loaded()?.sources.find((one) => one.path === path())
   const difference = (): string | undefined => {
     const verdict = model.recording.judged()?.verdict
-    return verdict?.is === 'violated' ? sayIn(undefined, verdict) : undefined
+    return verdict?.is === 'violated' ? translateFact(undefined, verdict) : undefined
   }
   return (
     <aside class="side panel traced-side" aria-label={texts.sequence.code}>
@@ -79,9 +79,9 @@ function Copy(props: { listing: SourceExcerpt }): JSX.Element {
     const lines = props.listing.parts.flat().map(({ text }) => `${text}\n`)
     try {
       await navigator.clipboard.writeText(lines.join(''))
-      notices.tell(texts.sequence.copied(props.listing.path))
+      notices.show(texts.sequence.copied(props.listing.path))
     } catch {
-      notices.tell(texts.sequence.copyFailed, 'error')
+      notices.show(texts.sequence.copyFailed, 'error')
     }
   }
   return (

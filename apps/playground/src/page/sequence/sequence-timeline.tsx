@@ -7,7 +7,7 @@ import { texts } from '../texts.ts'
 import { CallChart } from './call-chart.ts'
 import type { TracedRun } from '../run/traced-run.ts'
 
-/** The time line of a traced run, with the same controls as any run. */
+/** The timeline of a traced run, with the same controls as any run. */
 export function SequenceTimeline(props: { run: TracedRun }): JSX.Element {
   const { player } = useApp().model
   const chart = new CallChart()
@@ -23,7 +23,7 @@ export function SequenceTimeline(props: { run: TracedRun }): JSX.Element {
           surface={chart}
           end={() => props.run.end}
           valueText={() => texts.sequence.stepOf(player.shown().row + 1, props.run.length)}
-          tell={() => undefined}
+          showTip={() => undefined}
         />
       </div>
     </section>

@@ -11,7 +11,7 @@ import {
   Show,
 } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { sayCaption, texts } from '../texts.ts'
+import { translateCaption, texts } from '../texts.ts'
 import { CallList } from './call-list.tsx'
 import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } from './layout.ts'
 import type { TracedRun } from '../run/traced-run.ts'
@@ -167,7 +167,7 @@ function StepMark(props: {
         when={arrow()}
         fallback={
           <SceneTitle
-            title={'title' in props.step ? sayCaption(props.step.title, props.step.id) : ''}
+            title={'title' in props.step ? translateCaption(props.step.title, props.step.id) : ''}
             y={y()}
           />
         }

@@ -2,7 +2,7 @@ import type { TracedBox } from '@lockstep/patterns/lab'
 import { Index, type JSX, Show } from 'solid-js'
 import { BoxView } from '../pictures/boxes/box.tsx'
 import type { ShownBox } from '../pictures/boxes/shown-box.ts'
-import { sayCaption, texts } from '../texts.ts'
+import { translateCaption, texts } from '../texts.ts'
 
 /** Boxes side by side. Rows that the boxes `before` did not have are marked as new. */
 export function TracedBoxes(props: {
@@ -29,13 +29,13 @@ export function TracedBoxes(props: {
 
 function shown({ id, title, note, noteId, rows }: TracedBox, before: TracedBox): ShownBox {
   return {
-    title: sayCaption(title, id),
-    note: sayCaption(note, noteId),
-    emptiness: texts.pictures.empty,
+    title: translateCaption(title, id),
+    note: translateCaption(note, noteId),
+    placeholder: texts.pictures.empty,
     rows: rows.map((row) => ({
       ...row,
       value: row.value ?? '',
-      note: sayCaption(row.note, row.noteId),
+      note: translateCaption(row.note, row.noteId),
       isNew: !before.rows.some(({ name, value }) => name === row.name && value === row.value),
     })),
   }

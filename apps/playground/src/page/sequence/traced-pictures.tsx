@@ -2,17 +2,17 @@ import type { StateGraph } from '@lockstep/patterns/lab'
 import { createEffect, createSignal, For, type JSX, on, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import type { TracedRun } from '../run/traced-run.ts'
-import { sayCaption, texts } from '../texts.ts'
+import { translateCaption, texts } from '../texts.ts'
 import { Explorer } from './explorer.tsx'
 import { Sequence } from './sequence.tsx'
 import { TracedBoxes } from './traced-boxes.tsx'
 
-/** What the components hold, above their calls. Each graph of states that the reader can walk is a tab. */
+/** The components' state above their sequence diagram, plus a tab for each explorable state graph. */
 export function TracedPictures(props: { run: TracedRun }): JSX.Element {
   const { player } = useApp().model
   const [graph, setGraph] = createSignal<StateGraph>()
   const row = (): number => Math.max(0, player.shown().row)
-  // The story and the player speak of the calls.
+  // Return to the calls, which the guide and the player refer to.
   createEffect(on([() => props.run, () => player.shown().row], () => setGraph(undefined)))
   return (
     <div class="pictures traced">
@@ -21,7 +21,7 @@ export function TracedPictures(props: { run: TracedRun }): JSX.Element {
           <For each={[undefined, ...props.run.graphs]}>
             {(one) => (
               <button type="button" aria-pressed={one === graph()} onClick={() => setGraph(one)}>
-                {one === undefined ? texts.sequence.calls : sayCaption(one.title, one.id)}
+                {one === undefined ? texts.sequence.calls : translateCaption(one.title, one.id)}
               </button>
             )}
           </For>

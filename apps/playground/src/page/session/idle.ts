@@ -1,9 +1,9 @@
 import type { Connect, Transport } from './transport.ts'
 
-/** The longest wait. Safari, which does not tell when a page is idle, always waits as long. */
+/** The maximum delay. Safari has no idle callback, so it always waits this long. */
 const delayMsMax = 300
 
-/** Opens each connection once the page is idle, so that the session does not compete with the first picture. */
+/** Opens each connection once the page is idle, so that the session does not compete with the first render. */
 export function whenIdle(connect: Connect): Connect {
   return (listener) => {
     let transport: Transport | undefined

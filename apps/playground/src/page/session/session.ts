@@ -1,10 +1,15 @@
 import { messageOf } from '@lockstep/process/async'
-import type { FromSession, Speech, ToSession, Wording } from '../../session/protocol.ts'
+import type {
+  FromSession,
+  RunVocabulary,
+  ToSession,
+  LocalizedMessage,
+} from '../../session/protocol.ts'
 import type { RunRequest } from '../../session/run.ts'
 import type { Connect, Listener, Transport } from './transport.ts'
 
-/** The session could not do what the page asked. `message` says how to mend it. */
-export class Refused extends Error {
+/** The session rejected a request. `message` says how to fix it. */
+export class RefusedError extends Error {
   readonly code: string
   readonly zh: string | undefined
 
@@ -16,8 +21,8 @@ export class Refused extends Error {
 }
 
 /** The message of an error, with its Chinese if the session sent it. */
-export function wordingIn(error: unknown): Wording {
-  return { text: messageOf(error), zh: error instanceof Refused ? error.zh : undefined }
+export function localizedError(error: unknown): LocalizedMessage {
+  return { text: messageOf(error), zh: error instanceof RefusedError ? error.zh : undefined }
 }
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
@@ -25,20 +30,20 @@ type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
 /** A request without its number, which the session client adds. */
 export type Request = Without<ToSession, 'request'>
 
-export type Answer<T extends FromSession['type']> = Extract<FromSession, { type: T }>
+export type SessionMessage<T extends FromSession['type']> = Extract<FromSession, { type: T }>
 
-interface Waiting {
+interface PendingRequest {
   readonly resolve: (message: FromSession) => void
   readonly reject: (reason: Error) => void
 }
 
-/** An answer that also begins a run. */
-function opensRun(message: FromSession): message is Answer<'opened' | 'traced'> {
+/** Whether a response also starts a run. */
+function opensRun(message: FromSession): message is SessionMessage<'opened' | 'traced'> {
   return message.type === 'opened' || message.type === 'traced'
 }
 
 /** The messages that make up a run. */
-const ofRun: ReadonlySet<FromSession['type']> = new Set([
+const runMessages: ReadonlySet<FromSession['type']> = new Set([
   'opened',
   'traced',
   'rows',
@@ -51,8 +56,8 @@ const ofRun: ReadonlySet<FromSession['type']> = new Set([
   'progress',
 ])
 
-/** The requests that are about the session's present run. */
-const aboutRun: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
+/** The requests that apply to the session's current run. */
+const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
   'fault',
   'operate',
   'members',
@@ -74,12 +79,12 @@ interface CatchUp {
 const queuedMax = 100
 const retryDelaysMs = [300, 600, 1200, 2400, 4800]
 
-/** The events of the connection, and every message that is more than the answer to a question. */
+/** Callbacks for connection status, and for messages that are more than a response. */
 export interface SessionListener {
   status(status: Status): void
   message(message: FromSession): void
   /** All sentences for the run that the session catches up with. The stored run has only those that occur in it. */
-  speech(speech: Speech): void
+  speech(speech: RunVocabulary): void
 }
 
 /**
@@ -89,26 +94,26 @@ export interface SessionListener {
 export type Status = 'connecting' | 'ready' | 'lost' | 'failed'
 
 /**
- * One conversation with a session. It survives connections that break. Requests wait in their order until the session
- * has greeted, and has caught up with the run that the page shows.
+ * A reconnecting session client. Requests are queued in order until the session has sent `welcome` and caught
+ * up with the displayed run.
  */
 export class SessionClient {
   readonly #connect: Connect
   readonly #listener: SessionListener
-  readonly #waiting: Map<number, Waiting> = new Map()
+  readonly #waiting: Map<number, PendingRequest> = new Map()
   #queue: { readonly request: ToSession; readonly catchUp?: CatchUp }[] = []
   #catchUp: CatchUp | undefined
   /** The number of the newest request whose run the page holds already. No run up to it is reported. */
   #held = 0
-  /** The number of the request that opened the session's present run. */
+  /** The number of the request that opened the session's current run. */
   #opened = 0
   /** Why the session could not catch up. It then still has an earlier run. */
-  #behind: Refused | undefined
+  #catchUpError: RefusedError | undefined
   #isReady = false
   #transport: Transport | undefined
   #retry: ReturnType<typeof setTimeout> | undefined
   #attempt = 0
-  #welcomed = false
+  #hasWelcome = false
   #request = 0
 
   constructor(connect: Connect, listener: SessionListener) {
@@ -117,17 +122,17 @@ export class SessionClient {
     this.#open('connecting')
   }
 
-  /** Sends a request and resolves with its answer. Rejects with `Refused`. */
-  ask(request: Request): Promise<FromSession> {
+  /** Sends a request and resolves with its response. Rejects with `RefusedError`. */
+  request(request: Request): Promise<FromSession> {
     return new Promise((resolve, reject) => {
       if (this.#transport === undefined) {
-        reject(new Refused('not-connected', 'not connected'))
+        reject(new RefusedError('not-connected', 'not connected'))
         return
       }
-      // While a run plays, the page keeps asking for a sentence. Only the newest one matters.
+      // During playback the page keeps requesting captions. Only the latest matters.
       if (request.type === 'tell') this.#drop(({ type }) => type === 'tell')
       if (this.#queue.length >= queuedMax) {
-        reject(new Refused('not-connected', 'not connected'))
+        reject(new RefusedError('not-connected', 'not connected'))
         return
       }
       const number = ++this.#request
@@ -146,13 +151,13 @@ export class SessionClient {
     this.#held = number
     if (this.#transport === undefined) return
     // The reader has left the runs that these requests are about.
-    this.#drop(({ type }) => type === 'open' || type === 'trace' || aboutRun.has(type))
+    this.#drop(({ type }) => type === 'open' || type === 'trace' || runRequests.has(type))
     const catchUp: CatchUp = { request: number, traceHash, messages: undefined }
     this.#queue.push({ request: { ...request, request: number }, catchUp })
     this.#flush()
   }
 
-  /** Ends the conversation. After that nothing is reported. */
+  /** Closes the connection. No callbacks follow. */
   close(): void {
     clearTimeout(this.#retry)
     const transport = this.#transport
@@ -175,7 +180,7 @@ export class SessionClient {
   }
 
   #drop(isNeedless: (request: ToSession) => boolean): void {
-    const overtaken = new Refused(
+    const overtaken = new RefusedError(
       'overtaken',
       'A newer request replaced this one.',
       '这个请求已被更新的请求取代。',
@@ -184,7 +189,7 @@ export class SessionClient {
     this.#queue = this.#queue.filter(({ request }) => !isNeedless(request))
   }
 
-  #refuse({ request }: ToSession, reason: Refused): void {
+  #refuse({ request }: ToSession, reason: RefusedError): void {
     this.#waiting.get(request)?.reject(reason)
     this.#waiting.delete(request)
   }
@@ -194,24 +199,24 @@ export class SessionClient {
       const { request, catchUp } = this.#queue.shift() ?? {}
       if (request === undefined) return
       this.#catchUp = catchUp
-      if (this.#behind !== undefined && aboutRun.has(request.type))
-        this.#refuse(request, this.#behind)
+      if (this.#catchUpError !== undefined && runRequests.has(request.type))
+        this.#refuse(request, this.#catchUpError)
       else this.#transport?.send(request)
     }
   }
 
-  /** Takes a message while the session catches up, and ends the wait with the run's verdict or its refusal. */
+  /** Handles a message during catch-up, which ends with the run's verdict or a refusal. */
   #follow(catchUp: CatchUp, message: FromSession): void {
-    const isAnswer = 'request' in message && message.request === catchUp.request
-    if (isAnswer && message.type === 'refused') {
-      this.#behind = new Refused(message.code, message.text, message.zh)
+    const isResponse = 'request' in message && message.request === catchUp.request
+    if (isResponse && message.type === 'refused') {
+      this.#catchUpError = new RefusedError(message.code, message.text, message.zh)
       this.#catchUp = undefined
       return
     }
-    if (isAnswer) catchUp.messages = []
+    if (isResponse) catchUp.messages = []
     const isShown = catchUp.request === this.#held
-    if (isAnswer && isShown && message.type === 'opened') this.#listener.speech(message.speech)
-    if (catchUp.messages === undefined || !ofRun.has(message.type)) return
+    if (isResponse && isShown && message.type === 'opened') this.#listener.speech(message.speech)
+    if (catchUp.messages === undefined || !runMessages.has(message.type)) return
     catchUp.messages.push(message)
     if (message.type !== 'judged') return
     this.#catchUp = undefined
@@ -222,21 +227,21 @@ export class SessionClient {
   #receive(message: FromSession): void {
     if (opensRun(message)) {
       this.#opened = message.request
-      this.#behind = undefined
+      this.#catchUpError = undefined
     }
     if (this.#catchUp !== undefined) this.#follow(this.#catchUp, message)
     if (message.type === 'welcome') {
       this.#isReady = true
-      this.#welcomed = true
+      this.#hasWelcome = true
       this.#attempt = 0
       this.#listener.status('ready')
     }
     const waiting = 'request' in message ? this.#waiting.get(message.request) : undefined
-    const isHidden = ofRun.has(message.type) && this.#opened <= this.#held
+    const isHidden = runMessages.has(message.type) && this.#opened <= this.#held
     if (!isHidden && (waiting === undefined || opensRun(message))) this.#listener.message(message)
     if ('request' in message) this.#waiting.delete(message.request)
     if (message.type === 'refused')
-      waiting?.reject(new Refused(message.code, message.text, message.zh))
+      waiting?.reject(new RefusedError(message.code, message.text, message.zh))
     else waiting?.resolve(message)
     this.#flush()
   }
@@ -246,11 +251,11 @@ export class SessionClient {
     this.#isReady = false
     this.#queue = []
     this.#catchUp = undefined
-    this.#behind = undefined
+    this.#catchUpError = undefined
     for (const { reject } of this.#waiting.values())
-      reject(new Refused('not-connected', 'the connection was lost'))
+      reject(new RefusedError('not-connected', 'the connection was lost'))
     this.#waiting.clear()
-    if (!this.#welcomed) {
+    if (!this.#hasWelcome) {
       this.#listener.status('failed')
       return
     }

@@ -1,6 +1,6 @@
 /**
- * The session in a web worker of the page. Requests and answers are structured clones over the
- * worker's port. It is the same session that the server runs, without live clusters.
+ * The session in a web worker of the page. Requests and responses are structured clones over the worker's
+ * port. It is the same session that the server runs, without live clusters.
  */
 import type { FromSession } from '../../session/protocol.ts'
 import { readRequest } from '../../session/requests.ts'

@@ -34,7 +34,7 @@ function data(value: unknown): string {
   return `export default JSON.parse(${JSON.stringify(JSON.stringify(value))})`
 }
 
-/** The first page needs no other phrases than those of the labs' titles. */
+/** The home page needs only the phrases for the labs' titles. */
 async function overview(language: 'en' | 'zh'): Promise<string> {
   const { phrases = [], ...words } = await library.overview(language)
   return data({

@@ -27,7 +27,7 @@ export const splitLibrary: Library = {
     (search ??= new LessonSearch((await import('virtual:searched').catch(refuse)).default)),
 }
 
-/** A page that stays open while its site is deployed anew asks for files that are gone. */
+/** A page left open across a redeployment requests files that no longer exist. */
 function refuse(): never {
   throw refusal(
     'not-downloaded',

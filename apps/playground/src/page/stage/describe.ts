@@ -2,9 +2,9 @@ import { unreachable } from '@lockstep/process'
 import { finalReaderId, personId } from '@lockstep/sim'
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
-import { sayLabel } from '../speech.ts'
-import { sayName, texts } from '../texts.ts'
-import type { NodeLook } from './look.ts'
+import { translateLabel } from '../translate-run.ts'
+import { translateName, texts } from '../texts.ts'
+import type { NodeAppearance } from './appearance.ts'
 import type { Target } from './pick.ts'
 
 /** The content of a tooltip: a heading and a few lines. */
@@ -18,24 +18,26 @@ export function describe(
   target: Target,
   run: Run,
   moment: Moment,
-  look: (id: string) => NodeLook,
+  appearance: (id: string) => NodeAppearance,
 ): Tip | undefined {
   const { tip } = texts
   switch (target.kind) {
     case 'node':
-      return describeNode(look(target.id), run, moment)
+      return describeNode(appearance(target.id), run, moment)
     case 'client': {
       const operation = run.operations.findLast(
         ({ client, invokedAt }) => client === target.id && invokedAt <= moment.at,
       )
       const { id } = target
-      const heading = describeClient({ id, life: run.lifeAt(id, moment.row) })
+      const heading = describeClient({ id, status: run.statusAt(id, moment.row) })
       const use = id === personId ? [tip.you] : id === finalReaderId ? [tip.final] : []
       return {
         heading,
         lines: [
           ...use,
-          ...(operation === undefined ? [] : [sayLabel(run, operation.text, operation.label)]),
+          ...(operation === undefined
+            ? []
+            : [translateLabel(run, operation.text, operation.label)]),
         ],
       }
     }
@@ -51,7 +53,7 @@ export function describe(
       }
     }
     case 'link': {
-      const { from, to } = target.way
+      const { from, to } = target.route
       const cut = run.states.link(from, to, moment.row).cut
       const cutBack = run.states.link(to, from, moment.row).cut
       return { heading: tip.link(from, to), lines: [tip.linkState(cut, cutBack)] }
@@ -63,34 +65,34 @@ export function describe(
   }
 }
 
-function describeNode(look: NodeLook, run: Run, moment: Moment): Tip {
+function describeNode(appearance: NodeAppearance, run: Run, moment: Moment): Tip {
   const { tip } = texts
-  const { summary } = look
+  const { summary } = appearance
   const lines: string[] = []
-  if (summary?.log !== undefined && look.life !== 'down') {
+  if (summary?.log !== undefined && appearance.status !== 'down') {
     const { end, synced, commit, applied } = summary.log
     lines.push(tip.log(end, synced, commit, applied))
   }
-  if (look.unsynced > 0) lines.push(tip.unsynced(look.unsynced))
+  if (appearance.unsynced > 0) lines.push(tip.unsynced(appearance.unsynced))
   if (summary?.votes !== undefined && summary.shape === 'dotted')
     lines.push(tip.votes(summary.votes.granted.length, summary.votes.needed))
-  if (look.life !== 'down')
-    for (const [name, { dueAt }] of run.states.timers(look.id, moment.row))
-      lines.push(tip.timer(sayName('timer', name), dueAt - moment.at))
-  if (look.clockOffset !== 0) lines.push(tip.clockOff(look.clockOffset))
-  return { heading: describeLook(look), lines }
+  if (appearance.status !== 'down')
+    for (const [name, { dueAt }] of run.states.timers(appearance.id, moment.row))
+      lines.push(tip.timer(translateName('timer', name), dueAt - moment.at))
+  if (appearance.clockOffset !== 0) lines.push(tip.clockOff(appearance.clockOffset))
+  return { heading: nodeLabelOf(appearance), lines }
 }
 
 /** The name, role and note of a node, or its name and that it is down. */
-export function describeLook({ id, life, summary, role, note }: NodeLook): string {
+export function nodeLabelOf({ id, status, summary, role, note }: NodeAppearance): string {
   const { stage } = texts
-  const isStarting = summary === undefined && life === 'up'
-  const state = isStarting ? stage.starting : stage.state[life]
+  const isStarting = summary === undefined && status === 'up'
+  const state = isStarting ? stage.starting : stage.state[status]
   if (summary === undefined) return stage.node(id, stage.starting, '', state)
   return stage.node(id, role, note, state)
 }
 
 /** The name of a client, and whether it runs. */
-export function describeClient({ id, life }: Pick<NodeLook, 'id' | 'life'>): string {
-  return texts.stage.client(id, texts.stage.state[life])
+export function describeClient({ id, status }: Pick<NodeAppearance, 'id' | 'status'>): string {
+  return texts.stage.client(id, texts.stage.state[status])
 }

@@ -1,6 +1,6 @@
-import type { Life } from '../run/states.ts'
+import type { NodeStatus } from '../run/states.ts'
 import type { Point } from './geometry.ts'
-import type { Ink } from './ink.ts'
+import type { CanvasTheme } from './canvas-theme.ts'
 
 /**
  * Draws a client as a small label. It is dashed while the client is down, and has two bars while it
@@ -8,13 +8,13 @@ import type { Ink } from './ink.ts'
  */
 export function drawClient(
   context: CanvasRenderingContext2D,
-  { name, life }: { readonly name: string; readonly life: Life },
+  { name, status }: { readonly name: string; readonly status: NodeStatus },
   { x, y }: Point,
-  ink: Ink,
-  stands: { readonly isCrowded: boolean; readonly isHovered: boolean },
+  theme: CanvasTheme,
+  flags: { readonly isCrowded: boolean; readonly isHovered: boolean },
 ): void {
-  const { isCrowded, isHovered } = stands
-  context.font = `12px ${ink.mono}`
+  const { isCrowded, isHovered } = flags
+  context.font = `12px ${theme.mono}`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineWidth = 1
@@ -22,16 +22,16 @@ export function drawClient(
   const half = isCrowded ? 4 : 11
   context.beginPath()
   context.roundRect(x - width / 2, y - half, width, 2 * half, half / 2)
-  context.fillStyle = ink.panel
+  context.fillStyle = theme.panel
   context.fill()
-  context.strokeStyle = isHovered ? ink.text2 : ink.control
-  if (life === 'down') context.setLineDash([3, 3])
+  context.strokeStyle = isHovered ? theme.text2 : theme.control
+  if (status === 'down') context.setLineDash([3, 3])
   context.stroke()
   context.setLineDash([])
-  context.fillStyle = life === 'down' ? ink.text3 : ink.text2
+  context.fillStyle = status === 'down' ? theme.text3 : theme.text2
   if (!isCrowded) context.fillText(name, x, y)
-  if (life !== 'paused') return
-  context.fillStyle = ink.text
+  if (status !== 'paused') return
+  context.fillStyle = theme.text
   context.fillRect(x - 4, y - half - 10, 3, 8)
   context.fillRect(x + 1, y - half - 10, 3, 8)
 }

@@ -2,7 +2,7 @@ import type { Speaker } from '@lockstep/sim'
 import { Captions, widthOf } from '../parts/captions.ts'
 import type { Layout } from './geometry.ts'
 import { traceGlyph } from './glyphs.ts'
-import { epochColour, type Ink } from './ink.ts'
+import { epochColour, type CanvasTheme } from './canvas-theme.ts'
 import type { Dot } from './scene.ts'
 
 const sizePx = 6.5
@@ -22,7 +22,7 @@ const labelledMax = 12
 export function drawDots(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
-  ink: Ink,
+  theme: CanvasTheme,
   pinned: number | undefined,
   hovered: number | undefined,
 ): void {
@@ -30,8 +30,8 @@ export function drawDots(
   const flying = new Map<string, Dot[]>()
   for (const dot of dots) {
     const { glyph, row } = dot.flight
-    const colour = epochColour(ink, glyph?.epoch)
-    if (row === pinned || row === hovered) drawHalo(context, dot, ink)
+    const colour = epochColour(theme, glyph?.epoch)
+    if (row === pinned || row === hovered) drawHalo(context, dot, theme)
     if (dot.lost) drawCross(context, dot, colour)
     else if (!flying.get(colour)?.push(dot)) flying.set(colour, [dot])
   }
@@ -41,7 +41,7 @@ export function drawDots(
     for (const { x, y, heading, flight } of same)
       traceGlyph(context, flight.glyph?.shape ?? 'disc', x, y, heading, sizePx)
     context.lineWidth = 1
-    context.strokeStyle = ink.ground
+    context.strokeStyle = theme.ground
     if (!isCrowded) context.stroke()
     context.fillStyle = colour
     context.fill()
@@ -52,19 +52,19 @@ export function drawDots(
 export function drawDotLabels(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
-  ink: Ink,
+  theme: CanvasTheme,
   speaker: Speaker,
   layout: Layout,
 ): void {
   const labelled = dots.filter(({ flight: { glyph } }) => glyph?.isQuiet !== true)
   if (labelled.length > labelledMax) return
   const captions = new Captions(0, context.canvas.clientWidth)
-  const said = new Set<string>()
+  const labelledBroadcasts = new Set<string>()
   for (const { x, y, flight } of labelled) {
     const text = speaker.say(flight.glyph?.label ?? flight.name)
     // The messages of a broadcast share one label.
     const broadcast = `${flight.from} ${text}`
-    if (said.has(broadcast)) continue
+    if (labelledBroadcasts.has(broadcast)) continue
     const [width, placed] = [widthOf(text), captions.all.length]
     const places = [-16, 16, -32, 32, 0, -48, 48].flatMap((down) =>
       [x - width / 2, x + 12, x - width - 12].map((left) => [left, y + down] as const),
@@ -73,15 +73,15 @@ export function drawDotLabels(
       { text, look: 'message' },
       places.filter(([left, middle]) => !coversNode(layout, left, middle, width)),
     )
-    if (captions.all.length > placed) said.add(broadcast)
+    if (captions.all.length > placed) labelledBroadcasts.add(broadcast)
   }
-  context.font = `11px ${ink.mono}`
+  context.font = `11px ${theme.mono}`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.lineJoin = 'round'
   context.lineWidth = 4
-  context.strokeStyle = ink.ground
-  context.fillStyle = ink.text
+  context.strokeStyle = theme.ground
+  context.fillStyle = theme.text
   for (const { x, y, text } of captions.all) {
     context.strokeText(text, x + widthOf(text) / 2, y)
     context.fillText(text, x + widthOf(text) / 2, y)
@@ -127,8 +127,8 @@ function drawCross(context: CanvasRenderingContext2D, dot: Dot, colour: string):
   context.globalAlpha = 1
 }
 
-function drawHalo(context: CanvasRenderingContext2D, dot: Dot, ink: Ink): void {
-  context.strokeStyle = ink.text
+function drawHalo(context: CanvasRenderingContext2D, dot: Dot, theme: CanvasTheme): void {
+  context.strokeStyle = theme.text
   context.lineWidth = 1.5
   context.beginPath()
   context.arc(dot.x, dot.y, haloPx, 0, 2 * Math.PI)

@@ -1,10 +1,10 @@
 import type { Shape } from '@lockstep/sim'
 import { texts } from '../texts.ts'
-import type { NodeLook } from './look.ts'
+import type { NodeAppearance } from './appearance.ts'
 import type { Point } from './geometry.ts'
-import type { Ink } from './ink.ts'
+import type { CanvasTheme } from './canvas-theme.ts'
 
-/** Where the lines stand, as shares of the radius, and their sizes in pixels. */
+/** Each line's vertical offset as a fraction of the radius, and its font size in pixels. */
 interface Lines {
   readonly id: readonly [y: number, size: number]
   readonly role: readonly [y: number, size: number]
@@ -22,30 +22,35 @@ const mediumFromPx = 30
 /** Writes the name of a node, its role, and its epoch or another note into its shape. */
 export function drawLabels(
   context: CanvasRenderingContext2D,
-  { name, role, note, summary, life }: NodeLook,
+  { name, role, note, summary, status }: NodeAppearance,
   at: Point,
   r: number,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
-  const isDown = life === 'down'
+  const isDown = status === 'down'
   const lines = r >= largeFromPx ? large : r >= mediumFromPx ? medium : small
-  const write = (text: string, [share, size]: Lines['id'], face: string, weight = 400): void => {
-    const y = share * r
-    context.font = `${weight} ${size}px ${face}`
+  const write = (
+    text: string,
+    [fraction, size]: Lines['id'],
+    fontFamily: string,
+    weight = 400,
+  ): void => {
+    const y = fraction * r
+    context.font = `${weight} ${size}px ${fontFamily}`
     const room = roomAt(summary?.shape, r, Math.abs(y) + size / 3)
     const width = context.measureText(text).width
-    if (width > room) context.font = `${weight} ${(size * room) / width}px ${face}`
+    if (width > room) context.font = `${weight} ${(size * room) / width}px ${fontFamily}`
     context.fillText(text, at.x, at.y + y)
   }
   context.textAlign = 'center'
   context.textBaseline = 'middle'
-  context.fillStyle = isDown ? ink.text2 : ink.text
-  write(name, lines.id, ink.mono, 600)
-  context.fillStyle = ink.text2
+  context.fillStyle = isDown ? theme.text2 : theme.text
+  write(name, lines.id, theme.mono, 600)
+  context.fillStyle = theme.text2
   const state = summary === undefined ? texts.stage.starting : texts.stage.state.down
-  write(isDown ? state : role, lines.role, ink.sans)
+  write(isDown ? state : role, lines.role, theme.sans)
   if (!isDown && summary?.note !== undefined && lines.note !== undefined)
-    write(note, lines.note, ink.mono)
+    write(note, lines.note, theme.mono)
 }
 
 /** The width inside of a shape at a distance from its middle line. */

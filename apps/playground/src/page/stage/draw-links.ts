@@ -1,9 +1,9 @@
 import type { Run } from '../run/run.ts'
-import { type Link, linkKey, wholeLink } from '../run/states.ts'
+import { type Link, linkKey, healthyLink } from '../run/states.ts'
 import { texts } from '../texts.ts'
 import { type Curve, cutCurve, headingOn, pointOn } from './geometry.ts'
-import type { Ink } from './ink.ts'
-import type { Way, Ways } from './scene.ts'
+import type { CanvasTheme } from './canvas-theme.ts'
+import type { Route, Routes } from './scene.ts'
 
 const gapPx = 11
 
@@ -12,29 +12,29 @@ export function drawLinks(
   context: CanvasRenderingContext2D,
   run: Run,
   row: number,
-  ways: Ways,
-  ink: Ink,
-  hovered: Way | undefined,
+  routes: Routes,
+  theme: CanvasTheme,
+  hovered: Route | undefined,
 ): void {
-  const special: (readonly [way: Way, link: Link, isHovered: boolean])[] = []
-  context.strokeStyle = ink.line
+  const special: (readonly [route: Route, link: Link, isHovered: boolean])[] = []
+  context.strokeStyle = theme.line
   context.lineWidth = 1
   context.beginPath()
-  for (const way of ways.betweenNodes()) {
-    const link = run.states.link(way.from, way.to, row)
-    const isHovered = hovered?.from === way.from && hovered.to === way.to
-    if (link !== wholeLink || isHovered) special.push([way, link, isHovered])
-    else if (run.flights.links.has(linkKey(way.from, way.to))) traceCurve(context, way.curve)
+  for (const route of routes.betweenNodes()) {
+    const link = run.states.link(route.from, route.to, row)
+    const isHovered = hovered?.from === route.from && hovered.to === route.to
+    if (link !== healthyLink || isHovered) special.push([route, link, isHovered])
+    else if (run.flights.links.has(linkKey(route.from, route.to))) traceCurve(context, route.curve)
   }
   context.stroke()
-  for (const [way, link, isHovered] of special) {
-    context.strokeStyle = isHovered ? ink.text2 : link.cut ? ink.text3 : ink.line
+  for (const [route, link, isHovered] of special) {
+    context.strokeStyle = isHovered ? theme.text2 : link.cut ? theme.text3 : theme.line
     context.lineWidth = isHovered ? 1.5 : 1
     if (link.cut) {
-      const back = run.states.link(way.to, way.from, row)
-      drawCut(context, way.curve, !back.cut, isHovered ? ink.text : ink.text2)
-    } else strokeCurve(context, way.curve)
-    drawTrouble(context, link, way.curve, ink)
+      const back = run.states.link(route.to, route.from, row)
+      drawCut(context, route.curve, !back.cut, isHovered ? theme.text : theme.text2)
+    } else strokeCurve(context, route.curve)
+    drawLinkFaults(context, link, route.curve, theme)
   }
 }
 
@@ -43,7 +43,7 @@ function traceCurve(context: CanvasRenderingContext2D, { from, control, to }: Cu
   context.quadraticCurveTo(control.x, control.y, to.x, to.y)
 }
 
-/** Draws a way as a line. */
+/** Strokes a curve. */
 export function strokeCurve(context: CanvasRenderingContext2D, curve: Curve): void {
   context.beginPath()
   traceCurve(context, curve)
@@ -83,19 +83,24 @@ function drawCut(
 }
 
 /** Writes beside a link how slow or lossy it is. */
-function drawTrouble(context: CanvasRenderingContext2D, link: Link, curve: Curve, ink: Ink): void {
+function drawLinkFaults(
+  context: CanvasRenderingContext2D,
+  link: Link,
+  curve: Curve,
+  theme: CanvasTheme,
+): void {
   const notes: string[] = []
   if (link.slow > 0) notes.push(texts.stage.slow(link.slow))
   if (link.lose > 0) notes.push(texts.stage.lossy(link.lose))
   if (notes.length === 0) return
   const text = notes.join(' · ')
   const { x, y } = pointOn(curve, 0.32)
-  context.font = `11px ${ink.mono}`
+  context.font = `11px ${theme.mono}`
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   const width = context.measureText(text).width + 8
-  context.fillStyle = ink.ground
+  context.fillStyle = theme.ground
   context.fillRect(x - width / 2, y - 8, width, 16)
-  context.fillStyle = ink.text2
+  context.fillStyle = theme.text2
   context.fillText(text, x, y)
 }

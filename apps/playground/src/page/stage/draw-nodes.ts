@@ -1,43 +1,47 @@
 import type { Shape, Summary } from '@lockstep/sim'
 import { drawLabels } from './draw-labels.ts'
 import type { Layout, Point } from './geometry.ts'
-import { epochColour, type Ink } from './ink.ts'
-import type { NodeLook } from './look.ts'
+import { epochColour, type CanvasTheme } from './canvas-theme.ts'
+import type { NodeAppearance } from './appearance.ts'
 
-/** A clock that is off by less than this gets no sign. */
+/** Smaller clock offsets get no icon. */
 const clockOffShown = 1000
 
 /** Draws one node. The shape shows its role, and the colour its epoch. `bare` leaves out its texts. */
 export function drawNode(
   context: CanvasRenderingContext2D,
-  look: NodeLook,
+  appearance: NodeAppearance,
   layout: Layout,
-  ink: Ink,
-  stands: { readonly pinned: boolean; readonly hovered: boolean; readonly bare?: boolean },
+  theme: CanvasTheme,
+  flags: { readonly pinned: boolean; readonly hovered: boolean; readonly bare?: boolean },
 ): void {
-  const at = layout.nodes.get(look.id)
+  const at = layout.nodes.get(appearance.id)
   if (at === undefined) return
-  const down = look.life === 'down'
-  const r = radiusOf(look, layout)
-  const colour = down ? ink.text3 : epochColour(ink, look.summary?.colour ?? look.summary?.epoch)
-  drawBody(context, look, at, r, colour, ink)
-  if (stands.pinned || stands.hovered) {
-    context.strokeStyle = stands.pinned ? ink.text : ink.text3
-    context.lineWidth = stands.pinned ? 2 : 1
-    outline(context, look.summary?.shape, at, r + 13)
+  const down = appearance.status === 'down'
+  const r = radiusOf(appearance, layout)
+  const colour = down
+    ? theme.text3
+    : epochColour(theme, appearance.summary?.colour ?? appearance.summary?.epoch)
+  drawBody(context, appearance, at, r, colour, theme)
+  if (flags.pinned || flags.hovered) {
+    context.strokeStyle = flags.pinned ? theme.text : theme.text3
+    context.lineWidth = flags.pinned ? 2 : 1
+    outline(context, appearance.summary?.shape, at, r + 13)
     context.stroke()
   }
-  if (!down && look.timerLeft !== undefined) drawTimer(context, at, r + 8, look.timerLeft, ink)
-  if (stands.bare !== true) drawLabels(context, look, at, r, ink)
-  if (look.life === 'paused') drawPause(context, at, r, ink)
-  if (look.summary?.log !== undefined) drawLog(context, look.summary.log, at, r, colour, ink, down)
-  if (!down && look.unsynced > 0) drawDiskQueue(context, look.unsynced, at, r, ink)
-  if (!down && Math.abs(look.clockOffset) >= clockOffShown)
-    drawClock(context, look.clockOffset, at, r, ink)
+  if (!down && appearance.timerLeft !== undefined)
+    drawTimer(context, at, r + 8, appearance.timerLeft, theme)
+  if (flags.bare !== true) drawLabels(context, appearance, at, r, theme)
+  if (appearance.status === 'paused') drawPause(context, at, r, theme)
+  if (appearance.summary?.log !== undefined)
+    drawLog(context, appearance.summary.log, at, r, colour, theme, down)
+  if (!down && appearance.unsynced > 0) drawDiskQueue(context, appearance.unsynced, at, r, theme)
+  if (!down && Math.abs(appearance.clockOffset) >= clockOffShown)
+    drawClock(context, appearance.clockOffset, at, r, theme)
 }
 
-function radiusOf(look: NodeLook, layout: Layout): number {
-  return look.summary?.shape === 'small-circle' ? layout.nodeRadius * 0.78 : layout.nodeRadius
+function radiusOf(appearance: NodeAppearance, layout: Layout): number {
+  return appearance.summary?.shape === 'small-circle' ? layout.nodeRadius * 0.78 : layout.nodeRadius
 }
 
 function disc(context: CanvasRenderingContext2D, { x, y }: Point, r: number): void {
@@ -68,16 +72,16 @@ function outline(
 
 function drawBody(
   context: CanvasRenderingContext2D,
-  look: NodeLook,
+  appearance: NodeAppearance,
   at: Point,
   r: number,
   colour: string,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
-  const down = look.life === 'down'
-  const shape = look.summary?.shape
+  const down = appearance.status === 'down'
+  const shape = appearance.summary?.shape
   outline(context, shape, at, r)
-  context.fillStyle = ink.panel
+  context.fillStyle = theme.panel
   context.fill()
   if (!down) {
     context.globalAlpha = shape === 'double-ring' ? 0.26 : 0.12
@@ -97,7 +101,7 @@ function drawBody(
     context.lineWidth = 2.5
     context.stroke()
   }
-  if (shape === 'dotted') drawVotes(context, look, at, r, colour)
+  if (shape === 'dotted') drawVotes(context, appearance, at, r, colour)
 }
 
 /** The front edge of a drum's lid. */
@@ -112,12 +116,12 @@ function drawLid(context: CanvasRenderingContext2D, at: Point, r: number): void 
 /** One dot for each needed vote. Granted votes are filled. */
 function drawVotes(
   context: CanvasRenderingContext2D,
-  look: NodeLook,
+  appearance: NodeAppearance,
   at: Point,
   r: number,
   colour: string,
 ): void {
-  const votes = look.summary?.votes
+  const votes = appearance.summary?.votes
   if (votes === undefined) return
   const places = Math.max(votes.needed, votes.granted.length)
   // In small nodes the name stands higher.
@@ -139,29 +143,34 @@ function drawTimer(
   at: Point,
   r: number,
   left: number,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
   context.lineWidth = 2
-  context.strokeStyle = ink.faint
+  context.strokeStyle = theme.faint
   disc(context, at, r)
   context.stroke()
-  context.strokeStyle = ink.text3
+  context.strokeStyle = theme.text3
   context.lineWidth = 2.5
   context.beginPath()
   context.arc(at.x, at.y, r, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * left)
   context.stroke()
 }
 
-function drawPause(context: CanvasRenderingContext2D, at: Point, r: number, ink: Ink): void {
+function drawPause(
+  context: CanvasRenderingContext2D,
+  at: Point,
+  r: number,
+  theme: CanvasTheme,
+): void {
   const x = at.x + r * 0.74
   const y = at.y - r * 0.74
   disc(context, { x, y }, 10)
-  context.fillStyle = ink.raised
+  context.fillStyle = theme.raised
   context.fill()
-  context.strokeStyle = ink.text2
+  context.strokeStyle = theme.text2
   context.lineWidth = 1
   context.stroke()
-  context.fillStyle = ink.text
+  context.fillStyle = theme.text
   context.fillRect(x - 4, y - 5, 3, 10)
   context.fillRect(x + 1, y - 5, 3, 10)
 }
@@ -176,7 +185,7 @@ function drawLog(
   at: Point,
   r: number,
   colour: string,
-  ink: Ink,
+  theme: CanvasTheme,
   down: boolean,
 ): void {
   const width = r * 2
@@ -184,7 +193,7 @@ function drawLog(
   const top = at.y + r + 15
   const window = Math.max(8, Math.ceil((log.end + 1) / 8) * 8)
   const x = (position: number): number => left + (width * Math.max(0, position)) / window
-  context.fillStyle = ink.faint
+  context.fillStyle = theme.faint
   context.fillRect(left, top, width, 6)
   context.globalAlpha = down ? 0.4 : 1
   context.fillStyle = colour
@@ -192,12 +201,12 @@ function drawLog(
   context.fillRect(left, top, x(log.end) - left, 6)
   context.globalAlpha = down ? 0.4 : 1
   context.fillRect(left, top, x(log.commit) - left, 6)
-  context.fillStyle = ink.text
+  context.fillStyle = theme.text
   context.fillRect(x(log.applied) - 1, top - 2, 2, 10)
-  context.fillStyle = ink.text2
+  context.fillStyle = theme.text2
   context.fillRect(left, top + 8, x(Math.min(log.synced, log.end)) - left, 2)
   context.globalAlpha = 1
-  context.font = `11px ${ink.mono}`
+  context.font = `11px ${theme.mono}`
   context.textAlign = 'left'
   context.textBaseline = 'middle'
   context.fillText(String(log.end), left + width + 5, top + 3)
@@ -209,15 +218,15 @@ function drawDiskQueue(
   waiting: number,
   at: Point,
   r: number,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
   const sheetsMax = 5
   const x = at.x + r + 12
   const bottom = at.y + r * 0.62
   const sheets = Math.min(waiting, sheetsMax)
   for (let i = 0; i < sheets; i++) {
-    context.fillStyle = ink.panel
-    context.strokeStyle = ink.text2
+    context.fillStyle = theme.panel
+    context.strokeStyle = theme.text2
     context.lineWidth = 1
     context.beginPath()
     context.roundRect(x + 0.5, Math.round(bottom - i * 5) + 0.5, 14, 4, 1)
@@ -225,10 +234,10 @@ function drawDiskQueue(
     context.stroke()
   }
   if (waiting <= sheetsMax) return
-  context.font = `11px ${ink.mono}`
+  context.font = `11px ${theme.mono}`
   context.textAlign = 'left'
   context.textBaseline = 'middle'
-  context.fillStyle = ink.text2
+  context.fillStyle = theme.text2
   context.fillText(String(waiting), x, bottom - sheets * 5 - 4)
 }
 
@@ -238,17 +247,17 @@ function drawClock(
   offset: number,
   at: Point,
   r: number,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
   const centre = { x: at.x - r * 0.78, y: at.y - r * 0.78 }
   disc(context, centre, 9)
-  context.fillStyle = ink.raised
+  context.fillStyle = theme.raised
   context.fill()
-  context.strokeStyle = ink.text2
+  context.strokeStyle = theme.text2
   context.lineWidth = 1
   context.stroke()
   const turn = Math.sign(offset) * Math.min(1, Math.sqrt(Math.abs(offset) / 1e6)) * Math.PI
-  context.strokeStyle = ink.text
+  context.strokeStyle = theme.text
   context.lineWidth = 1.5
   context.beginPath()
   context.moveTo(centre.x, centre.y)

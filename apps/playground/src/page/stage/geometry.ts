@@ -5,7 +5,7 @@ export interface Point {
   readonly y: number
 }
 
-/** The places of all participants on a stage, in CSS pixels. */
+/** The positions of all participants on a stage, in CSS pixels. */
 export interface Layout {
   readonly width: number
   readonly height: number
@@ -14,7 +14,7 @@ export interface Layout {
   readonly clients: ReadonlyMap<NodeId, Point>
 }
 
-/** A slightly curved line between two places, with its control point. */
+/** A quadratic Bézier curve. */
 export interface Curve {
   readonly from: Point
   readonly control: Point
@@ -26,8 +26,8 @@ const narrowPx = 480
 const clientRadius = 14
 /** The room around a node for its timer, its log bar and the rim. */
 const nodeMargin = 40
-/** How much wider than high a ring is, if its nodes have room. */
-const stretch = 1.3
+/** The ring's aspect ratio, if its nodes fit. */
+const aspectRatio = 1.3
 /** The room between neighbours on a ring, for their timers and the messages between them. */
 const gap = 76
 
@@ -50,8 +50,8 @@ export function layOut(
   const roomX = isCornered ? width / 2 - wanted - 28 : rimX - wanted - 56
   const radiusY = Math.max(wanted * 1.6, height / 2 - wanted - nodeMargin)
   const roomy = widthFor(nodes.length * (2 * wanted + gap), radiusY)
-  const radiusX = Math.max(wanted * 1.6, Math.min(Math.max(radiusY * stretch, roomy), roomX))
-  const apart = aroundEllipse(radiusX, radiusY) / Math.max(2, nodes.length)
+  const radiusX = Math.max(wanted * 1.6, Math.min(Math.max(radiusY * aspectRatio, roomy), roomX))
+  const apart = perimeterOf(radiusX, radiusY) / Math.max(2, nodes.length)
   const nodeRadius = isRing ? Math.max(22, Math.min(wanted, apart / 2 - 24)) : wanted
   return {
     width,
@@ -64,8 +64,8 @@ export function layOut(
   }
 }
 
-/** The length of an ellipse, good to a few percent. */
-function aroundEllipse(radiusX: number, radiusY: number): number {
+/** An ellipse's perimeter, accurate to a few percent. */
+function perimeterOf(radiusX: number, radiusY: number): number {
   return 2 * Math.PI * Math.sqrt((radiusX ** 2 + radiusY ** 2) / 2)
 }
 
@@ -76,7 +76,7 @@ function widthFor(length: number, radiusY: number): number {
 
 const ringPieces = 720
 
-/** Places nodes on an ellipse from its top on, with the same way between all neighbours. */
+/** Places nodes on an ellipse at equal arc lengths, starting at the top. */
 function ring(
   ids: readonly NodeId[],
   centre: Point,
@@ -151,7 +151,7 @@ function rim(
 }
 
 /** The curve of messages between two participants. The other direction bends to the other side. */
-export function wayBetween(layout: Layout, from: NodeId, to: NodeId): Curve | undefined {
+export function curveBetween(layout: Layout, from: NodeId, to: NodeId): Curve | undefined {
   const a = layout.nodes.get(from) ?? layout.clients.get(from)
   const b = layout.nodes.get(to) ?? layout.clients.get(to)
   if (a === undefined || b === undefined || from === to) return undefined
@@ -168,23 +168,23 @@ export function wayBetween(layout: Layout, from: NodeId, to: NodeId): Curve | un
   return cutCurve({ from: a, control, to: b }, startGap, 1 - endGap)
 }
 
-/** The point at a share of the way, from 0 to 1. */
-export function pointOn({ from, control, to }: Curve, share: number): Point {
-  const rest = 1 - share
+/** The point at a curve parameter from 0 to 1. */
+export function pointOn({ from, control, to }: Curve, fraction: number): Point {
+  const rest = 1 - fraction
   return {
-    x: rest * rest * from.x + 2 * rest * share * control.x + share * share * to.x,
-    y: rest * rest * from.y + 2 * rest * share * control.y + share * share * to.y,
+    x: rest * rest * from.x + 2 * rest * fraction * control.x + fraction * fraction * to.x,
+    y: rest * rest * from.y + 2 * rest * fraction * control.y + fraction * fraction * to.y,
   }
 }
 
-/** The direction of travel at a share of the way, in radians. */
-export function headingOn({ from, control, to }: Curve, share: number): number {
-  const dx = (1 - share) * (control.x - from.x) + share * (to.x - control.x)
-  const dy = (1 - share) * (control.y - from.y) + share * (to.y - control.y)
+/** The tangent's direction at a curve parameter, in radians. */
+export function headingOn({ from, control, to }: Curve, fraction: number): number {
+  const dx = (1 - fraction) * (control.x - from.x) + fraction * (to.x - control.x)
+  const dy = (1 - fraction) * (control.y - from.y) + fraction * (to.y - control.y)
   return Math.atan2(dy, dx)
 }
 
-/** The part of a curve between two shares of it. */
+/** The segment of a curve between two parameters. */
 export function cutCurve(curve: Curve, begin: number, end: number): Curve {
   const from = pointOn(curve, begin)
   const to = pointOn(curve, end)
@@ -213,6 +213,6 @@ function distanceToSegment(point: Point, a: Point, b: Point): number {
   const dx = b.x - a.x
   const dy = b.y - a.y
   const length = dx * dx + dy * dy || 1
-  const share = Math.max(0, Math.min(1, ((point.x - a.x) * dx + (point.y - a.y) * dy) / length))
-  return Math.hypot(point.x - a.x - share * dx, point.y - a.y - share * dy)
+  const fraction = Math.max(0, Math.min(1, ((point.x - a.x) * dx + (point.y - a.y) * dy) / length))
+  return Math.hypot(point.x - a.x - fraction * dx, point.y - a.y - fraction * dy)
 }

@@ -74,7 +74,7 @@ function polygon(
 ): void {
   const cos = Math.cos(heading) * size
   const sin = Math.sin(heading) * size
-  // The way back to the first corner: `closePath` costs more with every shape that a path holds.
+  // Close the polygon by hand: `closePath` slows down with every shape in the path.
   for (let i = 0; i <= corners.length; i++) {
     const [u, v] = corners[i % corners.length] as Corners[number]
     const px = x + u * cos - v * sin

@@ -4,7 +4,7 @@ import { useApp } from '../app/context.ts'
 import { canChange, joiningNode } from '../app/members.ts'
 import { texts } from '../texts.ts'
 
-/** Adds a node to the live cluster, and says which change is under way. */
+/** Adds a node to the live cluster, and says which change is in progress. */
 export function Members(): JSX.Element {
   const { model } = useApp()
   const next = (): string | undefined => joiningNode(model)
@@ -27,7 +27,7 @@ export function Members(): JSX.Element {
   return (
     <Show when={canChange(model)}>
       <div class="members" role="group" aria-label={texts.members.label}>
-        {/* A disabled button would lose the focus while a change is under way. */}
+        {/* A disabled button would lose the focus while a change is in progress. */}
         <button
           type="button"
           class="button"

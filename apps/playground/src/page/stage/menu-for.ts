@@ -9,13 +9,13 @@ import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
 import type { Target } from './pick.ts'
 
-interface Offer {
+interface MenuContent {
   readonly label: string
   readonly items: readonly MenuItem[]
 }
 
 /** The actions on the thing under the pointer. */
-export function menuFor(model: Model, view: View, target: Target): Offer | undefined {
+export function menuFor(model: Model, view: View, target: Target): MenuContent | undefined {
   const run = model.run()
   if (run === undefined) return undefined
   const { row } = model.player.moment
@@ -39,12 +39,12 @@ export function menuFor(model: Model, view: View, target: Target): Offer | undef
       return { label: id, items: [...actions, ...members, { ...inspect, apart: true }] }
     }
     case 'link': {
-      const { from, to } = target.way
+      const { from, to } = target.route
       const actions = toItems(model, linkActions(run, from, to, row))
       return { label: texts.tip.link(from, to), items: [...actions, ...everywhere] }
     }
     case 'message':
-      return messageOffer(model, view, run, target)
+      return messageMenu(model, view, run, target)
     case 'client':
       return {
         label: target.id,
@@ -73,12 +73,12 @@ function toItems(model: Model, actions: readonly Action[]): readonly MenuItem[] 
   return actions.map(({ title, faults }) => ({ title, run: () => void model.fault(...faults) }))
 }
 
-function messageOffer(
+function messageMenu(
   model: Model,
   view: View,
   run: Run,
   { dot: { flight } }: Extract<Target, { kind: 'message' }>,
-): Offer {
+): MenuContent {
   const { from, to, name, row, endRow } = flight
   const inspect: MenuItem = {
     title: texts.do.inspectMessage,

@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/process'
 import { distanceTo, type Layout, type Point } from './geometry.ts'
-import type { Dot, Way, Ways } from './scene.ts'
+import type { Dot, Route, Routes } from './scene.ts'
 
 /** The thing under the pointer. */
 export type Target =
   | { readonly kind: 'node'; readonly id: NodeId }
   | { readonly kind: 'client'; readonly id: NodeId }
   | { readonly kind: 'message'; readonly dot: Dot }
-  | { readonly kind: 'link'; readonly way: Way }
+  | { readonly kind: 'link'; readonly route: Route }
   | { readonly kind: 'stage' }
 
 const dotReach = 11
@@ -15,7 +15,7 @@ const linkReach = 7
 const clientReach = 18
 
 /** Finds the nearest thing to a point. Messages come first, because they move above everything else. */
-export function pick(point: Point, layout: Layout, dots: readonly Dot[], ways: Ways): Target {
+export function pick(point: Point, layout: Layout, dots: readonly Dot[], routes: Routes): Target {
   const dot = nearest(dots, (each) => Math.hypot(each.x - point.x, each.y - point.y), dotReach)
   if (dot !== undefined) return { kind: 'message', dot }
   for (const [id, at] of layout.nodes)
@@ -23,8 +23,8 @@ export function pick(point: Point, layout: Layout, dots: readonly Dot[], ways: W
       return { kind: 'node', id }
   for (const [id, at] of layout.clients)
     if (Math.hypot(at.x - point.x, at.y - point.y) <= clientReach) return { kind: 'client', id }
-  const way = nearest(ways.betweenNodes(), (each) => distanceTo(each.curve, point), linkReach)
-  if (way !== undefined) return { kind: 'link', way }
+  const route = nearest(routes.betweenNodes(), (each) => distanceTo(each.curve, point), linkReach)
+  if (route !== undefined) return { kind: 'link', route }
   return { kind: 'stage' }
 }
 

@@ -2,8 +2,8 @@ import { For, type JSX } from 'solid-js'
 import type { Tip } from './describe.ts'
 import type { Point } from './geometry.ts'
 
-/** A tip beside a point of a box of some size. */
-export interface TipAt {
+/** A tooltip with its anchor point and its container's size. */
+export interface PositionedTip {
   readonly tip: Tip
   readonly at: Point
   readonly width: number
@@ -12,10 +12,10 @@ export interface TipAt {
 
 const away = 14
 
-/** A few words beside the pointer, inside the box that they belong to. */
-export function Tooltip(props: { said: TipAt }): JSX.Element {
+/** A tooltip beside the pointer, kept within its container. */
+export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
   const style = (): JSX.CSSProperties => {
-    const { at, width, height } = props.said
+    const { at, width, height } = props.tooltip
     return {
       ...(at.x < width * 0.6
         ? { left: `${at.x + away}px` }
@@ -27,14 +27,14 @@ export function Tooltip(props: { said: TipAt }): JSX.Element {
   }
   return (
     <div class="tooltip" style={style()} aria-hidden="true">
-      <strong>{props.said.tip.heading}</strong>
-      <For each={props.said.tip.lines}>{(line) => <span>{line}</span>}</For>
+      <strong>{props.tooltip.tip.heading}</strong>
+      <For each={props.tooltip.tip.lines}>{(line) => <span>{line}</span>}</For>
     </div>
   )
 }
 
-/** The place of an event in the element that listens, and the size of that element. */
-export function placeIn(
+/** An event's position relative to its current target, and that element's size. */
+export function pointerPosition(
   event: MouseEvent,
 ): Point & { readonly width: number; readonly height: number } {
   const { left, top, width, height } = (event.currentTarget as HTMLElement).getBoundingClientRect()

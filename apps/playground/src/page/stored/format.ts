@@ -1,12 +1,12 @@
-/** What the build stores of each lesson, so that the page can show it without a session. */
+/** The format of lessons prerecorded at build time, which the page can show without a session. */
 import type { NodeId } from '@lockstep/process'
 import type { AreaWords } from '@lockstep/sim'
 import type { Catalogue } from '../../session/library.ts'
 import type { FromSession, Language, Rows } from '../../session/protocol.ts'
-import type { Told } from '../../session/speech.ts'
+import type { StepDescription } from '../../session/vocabulary.ts'
 
 /** Where a step of the guide is in the default run. */
-interface StoredPlace {
+interface StoredPosition {
   readonly step: string
   readonly row: number
   readonly names: readonly (readonly [name: string, id: NodeId])[]
@@ -20,9 +20,9 @@ export interface StoredRun {
   /** What a session sends when it opens the lesson, up to its `judged`, without the sentences that do not occur. */
   readonly messages: readonly FromSession[]
   /** Empty for a traced run, whose steps are quick to find. */
-  readonly places: readonly StoredPlace[]
-  /** The sentence under the picture, at each row where the player rests for a step. */
-  readonly told: readonly (readonly [row: number, told: Told])[]
+  readonly places: readonly StoredPosition[]
+  /** The sentence under the picture, at each row where the player pauses for a step. */
+  readonly told: readonly (readonly [row: number, told: StepDescription])[]
 }
 
 /** A stored run with the words that it needs. */
@@ -39,7 +39,7 @@ export function fileOf(lesson: string, part: Language | 'run'): string {
   return `${lesson}.${part}.bin`
 }
 
-/** The run in the form of its file. Numbers that grow are stored as differences, which compress far better. */
+/** Delta-encodes a run's increasing columns, which then compress far better. */
 export function pack(run: StoredRun): StoredRun {
   return recode(run, (values) => values.map((value, i) => value - (values[i - 1] ?? 0)))
 }
@@ -70,7 +70,7 @@ function recodeRows(rows: Rows, code: Coding): Rows {
     ...rows,
     at: code(rows.at),
     step: code(rows.step),
-    // A cause is an earlier row. To take its distance is its own inverse.
+    // Causes are stored as backward distances. The mapping is its own inverse.
     cause: rows.cause.map((cause, i) => (cause < 0 ? cause : rows.from + i - cause)),
     value: codeDeadlines(rows, code),
     glyphs: rows.glyphs.map(([, glyph], i) => [drawn[i] ?? 0, glyph]),

@@ -7,7 +7,7 @@ export type LoadLesson = (id: string, language: Language) => Promise<StoredLesso
 
 const timeoutMs = 5_000
 
-/** Loads lessons from the folder at a URL. The newest one is kept, so it can be requested ahead. */
+/** Loads lessons from the folder at a URL. The latest is cached, so it can be prefetched. */
 export function lessonsIn(folder: URL): LoadLesson {
   let newest: { readonly key: string; readonly lesson: ReturnType<LoadLesson> } | undefined
   const read = async <T>(file: string): Promise<T> => {

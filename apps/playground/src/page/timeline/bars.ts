@@ -1,7 +1,7 @@
 import type { OperationCard } from '../../session/protocol.ts'
 import type { Finding } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
-import type { Rows } from './lanes.ts'
+import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 
 /** An operation as a bar in the lane of its client, from its begin to its end. */
@@ -22,11 +22,11 @@ const apartPx = 2
 /** A quick operation must be visible too, and easy to hit. */
 const widthMin = 3
 
-/** The operations in a window. If operations of a lane overlap, their bars stand above each other. */
+/** The operations in a window. If operations of a lane overlap, their bars are stacked. */
 export function barsIn(
   run: Run,
   scale: Scale,
-  rows: Rows,
+  rows: RowLayout,
   findings: readonly Finding[],
 ): readonly Bar[] {
   const bars: Bar[] = []
@@ -42,10 +42,10 @@ export function barsIn(
       const x2 = Math.max(x1 + widthMin, toX(scale, endOf(operation, run.trace.end)))
       if (x2 < scale.left || x1 > scale.left + scale.width) return
       const y = top + ((levels[i] ?? 0) % count) * (height + apartPx)
-      const its = findings.filter((finding) =>
+      const related = findings.filter((finding) =>
         finding.operations.some(({ id }) => id === operation.id),
       )
-      bars.push({ operation, x1, x2, y, height, findings: its })
+      bars.push({ operation, x1, x2, y, height, findings: related })
     })
   }
   return bars
@@ -59,7 +59,7 @@ export function barAt(bars: readonly Bar[], x: number, y: number): Bar | undefin
   return hit.find(({ findings }) => findings.length > 0) ?? hit.at(-1)
 }
 
-function byLane(run: Run, rows: Rows): ReadonlyMap<number, readonly OperationCard[]> {
+function byLane(run: Run, rows: RowLayout): ReadonlyMap<number, readonly OperationCard[]> {
   const lanes = new Map<number, OperationCard[]>()
   for (const operation of run.operations) {
     const lane = rows.lanes.get(run.clientOf(operation.client))

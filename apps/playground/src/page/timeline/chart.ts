@@ -3,12 +3,12 @@ import type { Finding } from '../run/findings.ts'
 import type { Flight } from '../run/flights.ts'
 import type { Run } from '../run/run.ts'
 import { fitCanvas } from '../stage/canvas.ts'
-import { type Ink, readInk } from '../stage/ink.ts'
+import { type CanvasTheme, readCanvasTheme } from '../stage/canvas-theme.ts'
 import { type Bar, barAt, barsIn } from './bars.ts'
 import { drawBars } from './draw-bars.ts'
 import { drawLines, type Line, lineAt, linesIn } from './draw-messages.ts'
-import { drawStory } from './draw-story.ts'
-import { rowsOf, type Story, storyOf } from './lanes.ts'
+import { drawBackground } from './draw-background.ts'
+import { rowsOf, type TimelineContent, contentOf } from './lanes.ts'
 import { drawCursor } from './draw-cursor.ts'
 import { TimeWindow } from './time-window.ts'
 
@@ -33,23 +33,20 @@ export interface ChartInput {
   readonly operation: number | undefined
 }
 
-/**
- * The canvas of the time line. It draws its window on the run again only if more than the cursor
- * has changed.
- */
+/** The timeline's canvas. Its background is cached while only the cursor moves. */
 export class Chart {
   readonly window: TimeWindow = new TimeWindow()
-  readonly #still: HTMLCanvasElement = document.createElement('canvas')
-  #ink: Ink = readInk()
-  #stillKey = ''
-  #storyKey = ''
-  #story: Story | undefined
+  readonly #cache: HTMLCanvasElement = document.createElement('canvas')
+  #theme: CanvasTheme = readCanvasTheme()
+  #cacheKey = ''
+  #contentKey = ''
+  #content: TimelineContent | undefined
   #lines: readonly Line[] = []
   #bars: readonly Bar[] = []
 
   recolour(): void {
-    this.#ink = readInk()
-    this.#stillKey = ''
+    this.#theme = readCanvasTheme()
+    this.#cacheKey = ''
   }
 
   lineAt(x: number, y: number): Flight | undefined {
@@ -68,41 +65,41 @@ export class Chart {
     if (input.run.opening.world === 'live') this.window.showLast(liveWindow)
     this.window.follow(input.moment.at)
     const scale = this.window.place(gutterPx, width - gutterPx - marginPx)
-    this.#drawStill(input, width, height, canvas)
+    this.#drawCached(input, width, height, canvas)
     context.setTransform(1, 0, 0, 1, 0, 0)
-    context.drawImage(this.#still, 0, 0)
+    context.drawImage(this.#cache, 0, 0)
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0)
-    drawCursor(context, scale, input.moment.at, { width, height }, this.#ink)
+    drawCursor(context, scale, input.moment.at, { width, height }, this.#theme)
   }
 
-  #drawStill(input: ChartInput, width: number, height: number, canvas: HTMLCanvasElement): void {
+  #drawCached(input: ChartInput, width: number, height: number, canvas: HTMLCanvasElement): void {
     const { run, revision, findings, messages, pinned, operation } = input
     const { scale } = this.window
     const { from, to } = scale
     const size = [width, height, devicePixelRatio]
     const key = [revision, from, to, ...size, messages, pinned, operation].join()
-    if (key === this.#stillKey) return
-    this.#stillKey = key
-    if (this.#storyKey !== String(revision)) {
-      this.#storyKey = String(revision)
-      this.#story = storyOf(run, findings)
+    if (key === this.#cacheKey) return
+    this.#cacheKey = key
+    if (this.#contentKey !== String(revision)) {
+      this.#contentKey = String(revision)
+      this.#content = contentOf(run, findings)
     }
-    if (this.#story === undefined) return
-    const rows = rowsOf(height, run.everyNode, messages ? this.#story.clients : [], this.#story)
-    this.#still.width = canvas.width
-    this.#still.height = canvas.height
-    const context = this.#still.getContext('2d')
+    if (this.#content === undefined) return
+    const rows = rowsOf(height, run.everyNode, messages ? this.#content.clients : [], this.#content)
+    this.#cache.width = canvas.width
+    this.#cache.height = canvas.height
+    const context = this.#cache.getContext('2d')
     if (context === null) return
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0)
-    drawStory(context, this.#story, scale, rows, this.#ink)
+    drawBackground(context, this.#content, scale, rows, this.#theme)
     this.#lines = messages ? linesIn(run, scale, rows) : []
     this.#bars = messages ? barsIn(run, scale, rows, findings) : []
     context.save()
     context.beginPath()
     context.rect(scale.left, 0, scale.width, height)
     context.clip()
-    drawLines(context, this.#lines, this.#ink, pinned)
-    drawBars(context, this.#bars, scale, this.#ink, operation)
+    drawLines(context, this.#lines, this.#theme, pinned)
+    drawBars(context, this.#bars, scale, this.#theme, operation)
     context.restore()
   }
 }

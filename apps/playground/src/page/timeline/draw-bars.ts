@@ -1,4 +1,4 @@
-import type { Ink } from '../stage/ink.ts'
+import type { CanvasTheme } from '../stage/canvas-theme.ts'
 import type { Bar } from './bars.ts'
 import type { Scale } from './scale.ts'
 
@@ -11,29 +11,29 @@ export function drawBars(
   context: CanvasRenderingContext2D,
   bars: readonly Bar[],
   scale: Scale,
-  ink: Ink,
+  theme: CanvasTheme,
   selected: number | undefined,
 ): void {
-  context.font = `11px ${ink.mono}`
+  context.font = `11px ${theme.mono}`
   context.textAlign = 'left'
   context.textBaseline = 'middle'
-  const proofs = bars.filter(({ findings }) => findings.length > 0)
-  connect(context, proofs, ink)
-  for (const bar of bars) if (bar.findings.length === 0) drawBar(context, bar, ink, ink.field)
-  for (const bar of proofs) drawBar(context, bar, ink, ink.violation)
-  drawLabels(context, bars, scale, ink)
-  for (const bar of bars) if (bar.operation.id === selected) outline(context, bar, ink)
+  const evidence = bars.filter(({ findings }) => findings.length > 0)
+  connect(context, evidence, theme)
+  for (const bar of bars) if (bar.findings.length === 0) drawBar(context, bar, theme, theme.field)
+  for (const bar of evidence) drawBar(context, bar, theme, theme.violation)
+  drawLabels(context, bars, scale, theme)
+  for (const bar of bars) if (bar.operation.id === selected) outline(context, bar, theme)
 }
 
-/** A bar without an answer has no right edge: nobody knows when the operation took effect. */
+/** An operation without a response has no right edge, because it may take effect at any later time. */
 function drawBar(
   context: CanvasRenderingContext2D,
   { operation, x1, x2, y, height, findings }: Bar,
-  ink: Ink,
+  theme: CanvasTheme,
   edge: string,
 ): void {
   const isOpen = operation.outcome === 'invoke' || operation.outcome === 'info'
-  context.fillStyle = ink.raised
+  context.fillStyle = theme.raised
   context.fillRect(x1, y, x2 - x1, height)
   context.globalAlpha = operation.outcome === 'fail' ? 0.5 : 1
   context.strokeStyle = edge
@@ -67,7 +67,7 @@ function drawLabels(
   context: CanvasRenderingContext2D,
   bars: readonly Bar[],
   scale: Scale,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
   const right = scale.left + scale.width
   const lastEnd = Math.max(...bars.flatMap((bar) => (bar.findings.length > 0 ? [bar.x2] : [])))
@@ -76,15 +76,15 @@ function drawLabels(
     const left = Math.max(x1, scale.left) + padding
     const isInside = height >= textHeight && width <= Math.min(x2, right) - padding - left
     if (isInside) {
-      context.fillStyle = findings.length > 0 ? ink.violation : ink.text2
+      context.fillStyle = findings.length > 0 ? theme.violation : theme.text2
       context.fillText(operation.text, left, y + height / 2 + 0.5)
     } else if (findings.length > 0) {
       const end = x2 === lastEnd ? x2 : right - padding
       const x = Math.max(scale.left, Math.min(x1, end - width))
       const below = y + height + textHeight / 2 + 3
-      context.fillStyle = ink.ground
+      context.fillStyle = theme.ground
       context.fillRect(x - 1, below - textHeight / 2 - 1, width + 2, textHeight + 2)
-      context.fillStyle = ink.violation
+      context.fillStyle = theme.violation
       context.fillText(operation.text, x, below)
     }
   }
@@ -94,16 +94,20 @@ function drawLabels(
  * Connects the operations of each violation, from the end of one to the beginning of the next. Two
  * operations at the same time are connected where they overlap.
  */
-function connect(context: CanvasRenderingContext2D, proofs: readonly Bar[], ink: Ink): void {
-  context.strokeStyle = ink.violation
+function connect(
+  context: CanvasRenderingContext2D,
+  evidence: readonly Bar[],
+  theme: CanvasTheme,
+): void {
+  context.strokeStyle = theme.violation
   context.lineWidth = 1
   context.beginPath()
-  for (const finding of new Set(proofs.flatMap(({ findings }) => findings))) {
-    const its = proofs
+  for (const finding of new Set(evidence.flatMap(({ findings }) => findings))) {
+    const related = evidence
       .filter(({ findings }) => findings.includes(finding))
       .sort((a, b) => a.operation.invokedAt - b.operation.invokedAt)
-    its.forEach((bar, i) => {
-      const before = its[i - 1]
+    related.forEach((bar, i) => {
+      const before = related[i - 1]
       if (before === undefined) return
       const overlap = before.x2 > bar.x1 ? (bar.x1 + Math.min(before.x2, bar.x2)) / 2 : undefined
       context.moveTo(overlap ?? before.x2, before.y + before.height / 2)
@@ -113,8 +117,12 @@ function connect(context: CanvasRenderingContext2D, proofs: readonly Bar[], ink:
   context.stroke()
 }
 
-function outline(context: CanvasRenderingContext2D, { x1, x2, y, height }: Bar, ink: Ink): void {
-  context.strokeStyle = ink.text
+function outline(
+  context: CanvasRenderingContext2D,
+  { x1, x2, y, height }: Bar,
+  theme: CanvasTheme,
+): void {
+  context.strokeStyle = theme.text
   context.lineWidth = 2
   context.strokeRect(x1 - 2, y - 2, x2 - x1 + 4, height + 4)
 }

@@ -1,8 +1,8 @@
 import type { Flight } from '../run/flights.ts'
 import type { Run } from '../run/run.ts'
 import { traceGlyph } from '../stage/glyphs.ts'
-import { epochColour, type Ink } from '../stage/ink.ts'
-import type { Rows } from './lanes.ts'
+import { epochColour, type CanvasTheme } from '../stage/canvas-theme.ts'
+import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 
 /** A message as a line from its sending to its end. */
@@ -19,7 +19,7 @@ const glyphsMax = 400
 const linesMax = 12_000
 
 /** The messages of a window. Messages outside of it cost nothing. */
-export function linesIn(run: Run, scale: Scale, rows: Rows): readonly Line[] {
+export function linesIn(run: Run, scale: Scale, rows: RowLayout): readonly Line[] {
   const lines: Line[] = []
   const since = run.trace.rowAt(scale.from) - 1
   const until = run.trace.rowAt(scale.to) + 1
@@ -44,7 +44,7 @@ export function linesIn(run: Run, scale: Scale, rows: Rows): readonly Line[] {
   return thinned(lines)
 }
 
-/** All lines while people can tell them apart, else an even choice of them. */
+/** Samples the lines evenly if there are too many to tell apart. */
 function thinned(lines: readonly Line[]): readonly Line[] {
   const stride = Math.ceil(lines.length / linesMax)
   return stride <= 1 ? lines : lines.filter((_, i) => i % stride === 0)
@@ -54,13 +54,13 @@ function thinned(lines: readonly Line[]): readonly Line[] {
 export function drawLines(
   context: CanvasRenderingContext2D,
   lines: readonly Line[],
-  ink: Ink,
+  theme: CanvasTheme,
   pinned: number | undefined,
 ): void {
   const paths = new Map<string, { lines: Path2D; glyphs: Path2D }>()
   const crosses = new Path2D()
   for (const { flight, x1, y1, x2, y2 } of lines) {
-    const colour = epochColour(ink, flight.glyph?.epoch)
+    const colour = epochColour(theme, flight.glyph?.epoch)
     const known = paths.get(colour) ?? { lines: new Path2D(), glyphs: new Path2D() }
     paths.set(colour, known)
     known.lines.moveTo(x1, y1)
@@ -77,7 +77,7 @@ export function drawLines(
       const y = y2 - back * Math.sin(heading)
       traceGlyph(known.glyphs, flight.glyph?.shape ?? 'disc', x, y, heading, 4)
     }
-    if (flight.row === pinned) drawPinned(context, x1, y1, x2, y2, ink)
+    if (flight.row === pinned) drawPinned(context, x1, y1, x2, y2, theme)
   }
   for (const [colour, path] of paths) {
     context.globalAlpha = lines.length > crowd ? 0.15 : 0.75
@@ -88,7 +88,7 @@ export function drawLines(
     context.fillStyle = colour
     context.fill(path.glyphs)
   }
-  context.strokeStyle = ink.text2
+  context.strokeStyle = theme.text2
   context.lineWidth = 1.5
   context.stroke(crosses)
 }
@@ -99,9 +99,9 @@ function drawPinned(
   y1: number,
   x2: number,
   y2: number,
-  ink: Ink,
+  theme: CanvasTheme,
 ): void {
-  context.strokeStyle = ink.text
+  context.strokeStyle = theme.text
   context.lineWidth = 3
   context.beginPath()
   context.moveTo(x1, y1)

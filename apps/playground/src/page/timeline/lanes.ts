@@ -5,8 +5,8 @@ import type { Run } from '../run/run.ts'
 import { roleSpans, type Role } from '../run/roles.ts'
 import { type CutSpan, cutSpans, type Span, spans } from '../run/spans.ts'
 
-/** The content of the time line besides messages. It is gathered once per change of the run. */
-export interface Story {
+/** The timeline's content other than messages, computed once per change of the run. */
+export interface TimelineContent {
   readonly lanes: readonly { readonly id: NodeId; readonly roles: readonly Span<Role>[] }[]
   readonly phases: readonly Span<string>[]
   readonly cuts: readonly CutSpan[]
@@ -16,8 +16,8 @@ export interface Story {
   readonly clients: readonly NodeId[]
 }
 
-/** Gathers the story of a run and of the violations in it; times in microseconds. */
-export function storyOf(run: Run, findings: readonly Finding[]): Story {
+/** Collects the timeline's content. Times are in microseconds. */
+export function contentOf(run: Run, findings: readonly Finding[]): TimelineContent {
   const time = (row: number): number => run.trace.at[row] ?? 0
   return {
     lanes: run.everyNode.map((id) => ({ id, roles: roleSpans(run, id) })),
@@ -35,8 +35,8 @@ function clientsOf(run: Run): readonly NodeId[] {
   return clients.filter((id) => run.active.has(id) || busy.has(id))
 }
 
-/** Where the rows of the time line stand, in pixels from its top. */
-export interface Rows {
+/** The vertical positions of the timeline's rows, in pixels. */
+export interface RowLayout {
   readonly axis: number
   readonly phases: number
   readonly cuts: readonly number[]
@@ -62,11 +62,11 @@ export function rowsOf(
   height: number,
   nodes: readonly NodeId[],
   clients: readonly NodeId[],
-  story: Story,
-): Rows {
+  content: TimelineContent,
+): RowLayout {
   const shared = clients.length > clientLanesMax
   const names = [...nodes, ...(shared ? [texts.line.clients] : clients)]
-  const levels = Math.min(cutLevelsMax, 1 + Math.max(-1, ...story.cuts.map(({ level }) => level)))
+  const levels = Math.min(cutLevelsMax, 1 + Math.max(-1, ...content.cuts.map(({ level }) => level)))
   const cuts = axisHeight + phasesHeight
   const top = cuts + levels * cutHeight + 2
   const room = Math.max(0, height - top - marksHeight)

@@ -9,7 +9,7 @@ import StepBack from 'lucide-solid/icons/step-back'
 import StepForward from 'lucide-solid/icons/step-forward'
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { goToMark } from '../app/walks.ts'
+import { goToMark } from '../app/navigation.ts'
 import { IconButton } from '../parts/icon-button.tsx'
 import { texts } from '../texts.ts'
 

@@ -1,6 +1,6 @@
 import { ticksBetween } from '../pictures/ticks.ts'
 
-/** A window on a run, with times in microseconds and places in pixels. */
+/** A window on a run, with times in microseconds and positions in pixels. */
 export interface Scale {
   readonly from: number
   readonly to: number
@@ -31,7 +31,7 @@ export function zoomed(
   return within(begin, span, end)
 }
 
-/** A window of some span, moved into the run. */
+/** Clamps a window of a given length to the run. */
 export function within(
   from: number,
   span: number,

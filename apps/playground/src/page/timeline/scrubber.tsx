@@ -1,20 +1,20 @@
 import { type JSX, onMount } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import type { TipAt } from '../stage/tooltip.tsx'
+import type { PositionedTip } from '../stage/tooltip.tsx'
 import { texts } from '../texts.ts'
-import { Scrubbing, type Surface } from './scrubbing.ts'
+import { ScrubHandler, type Surface } from './scrub-handler.ts'
 
-/** The surface of the time line: drag to scrub, wheel to zoom, arrow keys to step. */
+/** The surface of the timeline: drag to scrub, wheel to zoom, arrow keys to step. */
 export function Scrubber(props: {
   surface: Surface
   end: () => number
-  /** The present time, for screen readers. */
+  /** The current time, for screen readers. */
   valueText: () => string
-  tell: (said: TipAt | undefined) => void
+  showTip: (tooltip: PositionedTip | undefined) => void
 }): JSX.Element {
   const { model } = useApp()
   const { player } = model
-  const scrubbing = new Scrubbing(model, props.surface, (said) => props.tell(said))
+  const scrubbing = new ScrubHandler(model, props.surface, (tooltip) => props.showTip(tooltip))
   let surface!: HTMLDivElement
   onMount(() =>
     surface.addEventListener('wheel', (event) => scrubbing.wheeled(event), { passive: false }),

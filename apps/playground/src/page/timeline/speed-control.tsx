@@ -10,7 +10,7 @@ const ticks = Math.round(Math.log10(fastest / slowest) * ticksPerDecade)
 export function SpeedControl(): JSX.Element {
   const { model } = useApp()
   const { player } = model
-  const tick = (): number => Math.round(Math.log10(player.presentSpeed / slowest) * ticksPerDecade)
+  const tick = (): number => Math.round(Math.log10(player.currentSpeed / slowest) * ticksPerDecade)
   const text = (): string => texts.top.speedValue(player.speed())
   return (
     <div class="speed">

@@ -1,6 +1,6 @@
 import { type Scale, within, zoomed } from './scale.ts'
 
-/** The part of a run that the time line shows, and its place on the screen. */
+/** The part of a run that the timeline shows, and its place on the screen. */
 export class TimeWindow {
   scale: Scale = { from: 0, to: 1, left: 0, width: 1 }
   /** `undefined` shows the whole run. */
@@ -28,7 +28,7 @@ export class TimeWindow {
     this.#shown = within(from - room, Math.min(this.#end, to - from + 2 * room), this.#end)
   }
 
-  /** Shows the last stretch of the run, unless the person chose a part. */
+  /** Shows the tail of the run, unless the user has zoomed. */
   showLast(span: number): void {
     if (this.#shown === undefined && this.#end > span) this.#shown = [this.#end - span, this.#end]
   }

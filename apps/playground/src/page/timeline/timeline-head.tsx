@@ -12,7 +12,7 @@ import type { TimeWindow } from './time-window.ts'
 
 const zoomStep = 1.6
 
-/** The controls above the time line. */
+/** The controls above the timeline. */
 export function TimelineHead(props: { window: TimeWindow }): JSX.Element {
   const { model, view } = useApp()
   const { recording, player, frames } = model

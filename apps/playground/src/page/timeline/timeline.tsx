@@ -3,7 +3,7 @@ import { useApp } from '../app/context.ts'
 import { findingsIn } from '../app/findings.ts'
 import type { Model } from '../app/model.ts'
 import { PaintedCanvas } from '../parts/painted-canvas.tsx'
-import { Tooltip, type TipAt } from '../stage/tooltip.tsx'
+import { Tooltip, type PositionedTip } from '../stage/tooltip.tsx'
 import { texts } from '../texts.ts'
 import { Chart } from './chart.ts'
 import { Scrubber } from './scrubber.tsx'
@@ -14,7 +14,7 @@ export function Timeline(): JSX.Element {
   const { model, view } = useApp()
   const { player, frames } = model
   const chart = new Chart()
-  const [tip, setTip] = createSignal<TipAt>()
+  const [tip, setTip] = createSignal<PositionedTip>()
   let revision = 0
   const findings = createMemo(() => findingsIn(model))
   createEffect(
@@ -55,10 +55,10 @@ export function Timeline(): JSX.Element {
             surface={chart}
             end={() => runEnd(model)}
             valueText={() => texts.line.valueText(player.shown().at, runEnd(model))}
-            tell={setTip}
+            showTip={setTip}
           />
         </Show>
-        <Show when={tip()}>{(said) => <Tooltip said={said()} />}</Show>
+        <Show when={tip()}>{(tooltip) => <Tooltip tooltip={tooltip()} />}</Show>
       </div>
     </section>
   )

@@ -1,15 +1,18 @@
 import type { Experiment, Lab, Question } from '@lockstep/sim'
 import { partsOf } from '../../../src/page/guide/parts.ts'
-import { doneAt, type Place, placesOf } from '../../../src/page/guide/places.ts'
+import { doneAt, type StepPosition, locateSteps } from '../../../src/page/guide/positions.ts'
 import type { Played } from '../played.ts'
 
 /** What a choice stands for in this run: the participant with that name, or the choice itself. */
-function meaning(choice: string, places: readonly Place[]): string {
+function meaning(choice: string, places: readonly StepPosition[]): string {
   return places.at(-1)?.names.get(choice) ?? choice
 }
 
 /** What is wrong with the question of a step. */
-function wrongWith({ choices, right }: Question, places: readonly Place[]): readonly string[] {
+function wrongWith(
+  { choices, right }: Question,
+  places: readonly StepPosition[],
+): readonly string[] {
   const meant = choices.map((choice) => meaning(choice, places))
   return [
     ...(meant.includes(meaning(right, places)) ? [] : ['no choice is right']),
@@ -23,7 +26,7 @@ export function guideProblemsOf(
   { id, steps, knobs }: Experiment,
   { run, verdicts }: Played,
 ): readonly string[] {
-  const places = placesOf(run, steps)
+  const places = locateSteps(run, steps)
   const participants = [...run.opening.nodes, ...run.opening.clients]
   return steps.flatMap((step, i) => {
     const place = places[i]

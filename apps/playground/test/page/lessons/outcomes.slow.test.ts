@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { labs } from '../../../src/areas.ts'
 import { outcomeOf, stepsTo, wordsTo } from '../../../src/page/guide/outcomes.ts'
 import { partsOf } from '../../../src/page/guide/parts.ts'
-import { placesOf } from '../../../src/page/guide/places.ts'
+import { locateSteps } from '../../../src/page/guide/positions.ts'
 import { played } from '../played.ts'
 import { illustrated } from './exceptions.ts'
 import { readingProblemsOf } from './reading.ts'
@@ -23,7 +23,7 @@ function settingsOf({ scenario, knobs = [] }: Experiment): readonly Scenario[] {
   )
 }
 
-/** What the guide claims of a run and is not so: its moments, its verdict, its names and its numbers. */
+/** The guide's false claims about a run's events, verdict, names and numbers. */
 async function falseClaimsOf(
   lab: Lab,
   lesson: Experiment,
@@ -33,12 +33,12 @@ async function falseClaimsOf(
   const steps = outcome === undefined ? lesson.steps : stepsTo(outcome, lesson.steps)
   const playing = await played(scenario)
   const { run, verdicts, page } = playing
-  const places = placesOf(run, steps)
+  const places = locateSteps(run, steps)
   const claims = steps.flatMap(({ id }, i) =>
     places[i]?.isFound === true ? [] : [`${id} does not come`],
   )
   const { row = 0 } = places.at(-1) ?? {}
-  // Long after the lesson's window, the time axis shows a stretch in which nothing happens.
+  // Long after the lesson's window, the time axis shows a period in which nothing happens.
   const [fromMs, toMs] = lesson.windowMs ?? [0, Number.POSITIVE_INFINITY]
   const isPastWindow = run.timeOf(row) / 1000 > toMs + (toMs - fromMs)
   if (outcome !== undefined && run.trace.name[row] === 'heal' && isPastWindow)

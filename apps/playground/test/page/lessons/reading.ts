@@ -2,10 +2,10 @@
 import { type Experiment, type Lab, pictureKinds } from '@lockstep/sim'
 import { onTestFinished } from 'vitest'
 import { partsOf } from '../../../src/page/guide/parts.ts'
-import { placesOf } from '../../../src/page/guide/places.ts'
-import { kindsOf, settingOf, usualPictures } from '../../../src/page/pictures/shot.ts'
-import { sayIn, speakerOf } from '../../../src/page/speech.ts'
-import { setAreaWords, speak } from '../../../src/page/texts.ts'
+import { locateSteps } from '../../../src/page/guide/positions.ts'
+import { kindsOf, setupOf, defaultPictures } from '../../../src/page/pictures/picture-input.ts'
+import { translateFact, speakerOf } from '../../../src/page/translate-run.ts'
+import { setAreaWords, switchLanguage } from '../../../src/page/texts.ts'
 import type { Played } from '../played.ts'
 import { seenIn } from './seen.ts'
 
@@ -43,9 +43,9 @@ export async function readingProblemsOf(
   const { general = {}, terms = [] } = exceptions
   setAreaWords(lab.words[language] ?? {})
   // The files of a worker share the page's language.
-  onTestFinished(() => speak('en'))
-  await speak(language)
-  const places = placesOf(run, steps)
+  onTestFinished(() => switchLanguage('en'))
+  await switchLanguage(language)
+  const places = locateSteps(run, steps)
   const lastAt = run.timeOf(places.at(-1)?.row ?? 0)
   const wireNames = [...new Set(run.flights.all.map(({ name }) => name))].filter(
     (name) => /[a-z][A-Z]/.test(name) && !terms.includes(name),
@@ -62,11 +62,11 @@ export async function readingProblemsOf(
     const place = places[i]
     const row = run.eventEnd(place?.row ?? 0)
     const staging = { ...lesson, ...step }
-    const shot = {
-      ...settingOf(run, staging, lastAt, verdicts),
+    const input = {
+      ...setupOf(run, staging, lastAt, verdicts),
       moment: { row, at: run.timeOf(row) },
     }
-    const seen = seenIn(shot, staging.pictures ?? usualPictures(kindsOf(run)))
+    const seen = seenIn(input, staging.pictures ?? defaultPictures(kindsOf(run)))
     const { text = '', ask = '', answer = '', choices = {} } = words?.steps[step.id] ?? {}
     const partsIn = (said: string) => partsOf(said, run, place, knobs)
     const told = await page.answer(page.ask({ type: 'tell', row }))
@@ -87,7 +87,7 @@ export async function readingProblemsOf(
         .map((part) => (part.is === 'code' ? '' : part.text))
         .join(''),
     )
-    read(step.id, [...seen, ...seenIn(shot, pictureKinds), sentence, ...prose])
+    read(step.id, [...seen, ...seenIn(input, pictureKinds), sentence, ...prose])
     // The knob shows its own value, and names such as 'Client 1' are no values.
     const named = partsIn(text.replaceAll(/\{knob\.\w+\}/g, '')).flatMap((part) =>
       part.is === 'node' ? [] : numbersIn(part.text),
@@ -101,11 +101,11 @@ export async function readingProblemsOf(
   }
   read(
     'the verdict',
-    verdicts.map((verdict) => sayIn(run, verdict)),
+    verdicts.map((verdict) => translateFact(run, verdict)),
   )
   read(
     'the event list',
-    run.trace.sentences.map((sentence) => sayIn(run, sentence)),
+    run.trace.sentences.map((sentence) => translateFact(run, sentence)),
   )
   return problems
 }

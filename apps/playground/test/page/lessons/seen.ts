@@ -4,36 +4,42 @@ import { cardsOf } from '../../../src/page/pictures/boxes/cards.ts'
 import { drawChart } from '../../../src/page/pictures/chart/drawing.ts'
 import { drawLanes } from '../../../src/page/pictures/lanes/drawing.ts'
 import { logTable } from '../../../src/page/pictures/logs/table.ts'
-import type { Shot } from '../../../src/page/pictures/shot.ts'
-import { type Standing, standingOf } from '../../../src/page/pictures/standing.ts'
-import { speakerOf } from '../../../src/page/speech.ts'
+import type { PictureInput } from '../../../src/page/pictures/picture-input.ts'
+import {
+  type ParticipantInfo,
+  participantInfoOf,
+} from '../../../src/page/pictures/participant-info.ts'
+import { speakerOf } from '../../../src/page/translate-run.ts'
 
-/** The room for pictures in a window of 1440 by 900 pixels, and what the boxes take of it beside lanes. */
+/** The picture area in a 1440 by 900 window, and the boxes' share of it beside lanes. */
 const [width, height, besidePx] = [1040, 680, 272]
 
-const named = ({ name, notes }: Standing) => [name, ...notes]
+const named = ({ name, notes }: ParticipantInfo) => [name, ...notes]
 
-/** Every text that a reader sees in some pictures that stand together. */
-export function seenIn(shot: Shot, kinds: readonly PictureKind[]): readonly string[] {
+/** All visible text in a group of pictures. */
+export function seenIn(input: PictureInput, kinds: readonly PictureKind[]): readonly string[] {
   const readers: Record<PictureKind, (isMain: boolean) => readonly (string | undefined)[]> = {
     ring: () => {
-      const { run, moment } = shot
+      const { run, moment } = input
       const labels: string[] = []
       run.flights.inFlight(moment.row, ({ glyph, name }) => {
         if (glyph?.isQuiet !== true) labels.push(speakerOf(run).say(glyph?.label ?? name))
       })
-      return [...run.nodesAt(moment.row).flatMap((id) => named(standingOf(shot, id))), ...labels]
+      return [
+        ...run.nodesAt(moment.row).flatMap((id) => named(participantInfoOf(input, id))),
+        ...labels,
+      ]
     },
     lanes: () => {
-      const { frame, captions } = drawLanes(
-        shot,
+      const { layout, captions } = drawLanes(
+        input,
         width - (kinds[1] === 'boxes' ? besidePx : 0),
         height,
       )
-      return [...frame.lanes.flatMap(named), ...captions.map(({ text }) => text)]
+      return [...layout.lanes.flatMap(named), ...captions.map(({ text }) => text)]
     },
     logs: (isMain) =>
-      logTable(shot, width, isMain).lines.flatMap((line) => [
+      logTable(input, width, isMain).lines.flatMap((line) => [
         ...named(line),
         line.snapshot?.text,
         line.machine,
@@ -44,7 +50,7 @@ export function seenIn(shot: Shot, kinds: readonly PictureKind[]): readonly stri
         ),
       ]),
     boxes: (isMain) =>
-      cardsOf(shot)
+      cardsOf(input)
         .filter(({ isClient }) => isMain || !isClient)
         .flatMap((card) => [
           ...named(card),
@@ -56,13 +62,13 @@ export function seenIn(shot: Shot, kinds: readonly PictureKind[]): readonly stri
           ]),
         ]),
     bits: () =>
-      bitRowsOf(shot).flatMap(({ owner, value, note, fields }) => [
+      bitRowsOf(input).flatMap(({ owner, value, note, fields }) => [
         owner,
         value,
         note,
         ...fields.flatMap((field) => [field.name, field.size, field.value]),
       ]),
-    chart: () => drawChart(shot, width, height / 2).captions.map(({ text }) => text),
+    chart: () => drawChart(input, width, height / 2).captions.map(({ text }) => text),
   }
   return kinds.flatMap((kind, i) => readers[kind](i === 0)).filter((text) => text !== undefined)
 }

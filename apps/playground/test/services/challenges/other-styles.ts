@@ -77,7 +77,7 @@ self.on('Propose', async ({ value }) => {
   }
 })`)
 
-/** Each node tells only its own count, once that is on disk. */
+/** Each node gossips only its own count, once that is on disk. */
 export const counter = (on: Switches<'overwrites' | 'tellsUnsynced' | 'lostUpdate'> = {}) =>
   node(`const mine = self.durable('mine', 0), heard = {}
 self.on('Add', async ({ amount }) => {

@@ -1,6 +1,6 @@
 import type { Bilingual } from '../../card.ts'
 
-/** By the answer's result. */
+/** Explanations of a wrong result, keyed by that result. */
 export const whyClock: Readonly<Record<'later' | 'same' | 'earlier', Bilingual>> = {
   later: {
     en: 'The clock has not passed the last tick, so a sequence that starts again at 0 can repeat an id',

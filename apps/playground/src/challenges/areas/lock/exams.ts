@@ -6,7 +6,10 @@ import { resultTypes } from '../../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../../kinds/rule-challenge.ts'
 import { whyFence, whyLease } from './reasons.ts'
 
-const whereItShows = (flaw: string): Scenario => ({ ...swarmScenario(lockLab, [flaw]), flaws: [] })
+const scenarioExposing = (flaw: string): Scenario => ({
+  ...swarmScenario(lockLab, [flaw]),
+  flaws: [],
+})
 
 /** The tokens as the picture shows them, in milliseconds instead of 16 digits, wherever that keeps their order. */
 function shortened(highest: number, token: number): readonly [number, number] {
@@ -18,10 +21,10 @@ function shortened(highest: number, token: number): readonly [number, number] {
 }
 
 const turns = lessonTrial(lockLab, 'lock-turns', answersDespiteFaults())
-/** Redis makes tokens of microseconds. */
+/** Tokens from Redis are microsecond timestamps. */
 const tokens = [0, 1, 2, 3, 10, 1_767_225_600_310_000, 1_767_225_600_310_001]
 
-/** Clocks count whole milliseconds. The reader need not think of that. */
+/** Clocks count whole milliseconds. Submissions need not allow for that. */
 const roundingMs = 2
 /** The store's clock may run this much faster than the holder's. */
 const rateMax = 1.01
@@ -68,7 +71,7 @@ export const lockChallenges: readonly Challenge[] = [
     },
     why: whyFence,
     trials: [turns, lessonTrial(lockLab, 'lock-pause')],
-    seeded: [whereItShows('fence-ignored'), whereItShows('fence-only-on-writes')],
+    seeded: [scenarioExposing('fence-ignored'), scenarioExposing('fence-only-on-writes')],
     seeds: 40,
   }),
   ruleChallenge<readonly [askedAt: number, answeredAt: number, ttl: number], number>(lockLease, {
@@ -86,7 +89,7 @@ export const lockChallenges: readonly Challenge[] = [
     },
     why: (times, until) => whyLease(times, until, times[0] + times[2] / rateMax),
     trials: [turns, lessonTrial(lockLab, 'lock-late-answer'), fastRedis()],
-    seeded: [whereItShows('time-from-answer')],
+    seeded: [scenarioExposing('time-from-answer')],
     seeds: 40,
   }),
 ]

@@ -1,6 +1,6 @@
 import type { Bilingual } from '../../card.ts'
 
-/** What stored scenarios do. Each sentence is true of the scenario, whatever the mistake of the answer is. */
+/** Explanations of the fixed scenarios. Each holds regardless of the submission's bug. */
 export const situations = {
   powerLoss: {
     en: 'In this run a sync is slow and a crash comes before it ends, so whatever was sent or answered meanwhile is not on disk',

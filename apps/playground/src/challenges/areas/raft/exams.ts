@@ -53,7 +53,7 @@ const minorityDown: Trial = {
 }
 
 /** A short run of the paper's Raft, so that many seeds fit into a few seconds. */
-const stormy: Scenario = {
+const chaotic: Scenario = {
   v: 1,
   lab: 'raft',
   seed: 1,
@@ -72,7 +72,7 @@ const stormy: Scenario = {
   healMs: 1_500,
   quietMs: 300,
 }
-const seeded = { seeded: [stormy, stormy, { ...stormy, nodes: 5 }], seeds: 60 }
+const seeded = { seeded: [chaotic, chaotic, { ...chaotic, nodes: 5 }], seeds: 60 }
 
 /** Appends arrive twice and out of order. */
 const reordered: Trial = {
@@ -164,7 +164,7 @@ const logEnds = [
   })),
 ]
 
-/** The leader asks the rule about the last entry of each voter, from the highest one down. */
+/** The leader evaluates the rule at each voter's match index, highest first. */
 function replicatedBy(rule: (...args: CommitArgs) => boolean): Rules['replicatedUpTo'] {
   return (matchOf, { log, term, commit }) => {
     const matches = (log.groups[0] ?? []).map(matchOf)

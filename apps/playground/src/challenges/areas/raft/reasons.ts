@@ -18,7 +18,7 @@ export function whyVote([candidate, votedFor]: readonly [string, string | undefi
       }
 }
 
-/** By how the candidate's log compares with the voter's. */
+/** Explanations, keyed by how the candidate's log compares with the voter's. */
 export const whyUpToDate = {
   earlierTerm: {
     en: 'The candidate’s last entry has an earlier term, so however long its log is, it may lack an entry that a later leader committed',

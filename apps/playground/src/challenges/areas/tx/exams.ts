@@ -24,7 +24,7 @@ const commits = answersDespiteFaults<{ readonly isCommitted?: boolean }>(
   ({ isCommitted }) => isCommitted === true,
 )
 
-function stormy(mode: string): { seeded: readonly Scenario[]; seeds: number } {
+function chaotic(mode: string): { seeded: readonly Scenario[]; seeds: number } {
   const scenario: Scenario = {
     ...txLab.scenario,
     config: { mode, log: 'disk' },
@@ -83,13 +83,13 @@ function twoWriters(): Trial {
 }
 
 /** Every message arrives twice. */
-function doubled(trial: Trial): Trial {
+function withDuplicates(trial: Trial): Trial {
   return { ...trial, scenario: { ...trial.scenario, net: { ...trial.scenario.net, duplicate: 1 } } }
 }
 
 const stepStates = ['succeeded', 'started', 'not-started'] as const
 const images = [null, '90', '100', '105']
-const maybe = [[], ['t7'], ['t1', 't7', 't9'], ['t1', 't70']]
+const transactionLists = [[], ['t7'], ['t1', 't7', 't9'], ['t1', 't70']]
 
 const missedByTry: Readonly<Record<FenceState, Partial<Record<Handling, keyof typeof whyTry>>>> = {
   none: { repeat: 'honest', refuse: 'commits' },
@@ -133,7 +133,7 @@ export const txChallenges: readonly Challenge[] = [
       lesson('tx-saga-lost-answer'),
       transferIn('saga', 500, [{ do: 'crash', node: 'n1', at: 95, effects: 1, for: 150 }]),
     ],
-    ...stormy('saga'),
+    ...chaotic('saga'),
   }),
   ruleChallenge<readonly [state: FenceState], Handling>(txTcc, {
     rule: 'onTry',
@@ -153,9 +153,9 @@ export const txChallenges: readonly Challenge[] = [
     trials: [
       { ...transferIn('tcc', 10), demands: [commits] },
       lesson('tx-late-try'),
-      doubled(transferIn('tcc', 10)),
+      withDuplicates(transferIn('tcc', 10)),
     ],
-    ...stormy('tcc'),
+    ...chaotic('tcc'),
   }),
   ruleChallenge<RecoveryArgs, boolean>(txRecovery, {
     rule: 'mayRollBack',
@@ -173,7 +173,7 @@ export const txChallenges: readonly Challenge[] = [
           },
         },
       }),
-    inputs: combinations(['n1', 'n2'], ['n1', 'n2'], maybe, maybe).map(
+    inputs: combinations(['n1', 'n2'], ['n1', 'n2'], transactionLists, transactionLists).map(
       ([name, coordinator, committed, running]) => [
         { transaction: 't7', coordinator },
         { name, committed, running },
@@ -190,7 +190,7 @@ export const txChallenges: readonly Challenge[] = [
       return running.includes(transaction) ? whyRecovery.running : whyRecovery.ended
     },
     trials: [slowVote(), lesson('tx-blocked'), lesson('tx-half-told')],
-    ...stormy('xa'),
+    ...chaotic('xa'),
   }),
   ruleChallenge<readonly [before: Image, after: Image, now: Image], 'restore' | 'keep' | 'refuse'>(
     txAt,
@@ -209,7 +209,7 @@ export const txChallenges: readonly Challenge[] = [
       },
       why: (_images, todo) => whyUndo[todo],
       trials: [lesson('tx-dirty-write'), twoWriters()],
-      ...stormy('at'),
+      ...chaotic('at'),
     },
   ),
 ]

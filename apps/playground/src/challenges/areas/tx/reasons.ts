@@ -25,7 +25,7 @@ export function whySaga(name: string, state: string | undefined): Bilingual {
       }
 }
 
-/** By the goal that is missed. */
+/** Explanations, keyed by the goal that is missed. */
 export const whyTry = {
   released: {
     en: 'The Cancel has come and gone, so nobody will release what this Try reserves (suspension)',
@@ -45,7 +45,7 @@ export const whyTry = {
   },
 } as const satisfies Record<string, Bilingual>
 
-/** By what the coordinator knows of the branch's transaction. */
+/** Explanations, keyed by what the coordinator knows of the branch's transaction. */
 export const whyRecovery = {
   foreign: {
     en: 'The branch belongs to another coordinator, whose own log may hold the decision to commit',
@@ -65,7 +65,7 @@ export const whyRecovery = {
   },
 } as const satisfies Record<string, Bilingual>
 
-/** By what the answer does with the row. */
+/** Explanations, keyed by what the answer does with the row. */
 export const whyUndo = {
   restore: {
     en: 'The row equals neither image, so somebody else has written it, and the before image would destroy that write',

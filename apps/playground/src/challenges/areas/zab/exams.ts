@@ -29,10 +29,10 @@ function missed(vote: Vote, than: Vote, isBetter: boolean, rule: Rule): string |
   if (lead > 0) return isBetter ? undefined : 'ends'
   if (vote.server === than.server) return isBetter ? 'ends' : undefined
   // Any order of the names breaks a tie.
-  const isCircle = servers.some(
+  const isCycle = servers.some(
     (server) => isBetter && rule(than, { ...vote, server }) && rule({ ...vote, server }, vote),
   )
-  return isBetter === rule(than, vote) || isCircle ? 'ends' : undefined
+  return isBetter === rule(than, vote) || isCycle ? 'ends' : undefined
 }
 
 function firstDifference(vote: Vote, than: Vote): keyof typeof whyVote {
@@ -94,7 +94,7 @@ const unequalHistories: readonly Trial[] = [
   ),
 ]
 
-const stormy: Scenario = {
+const chaotic: Scenario = {
   ...zabLab.scenario,
   work: { clients: 3, operations: 15, thinkMs: 200, timeoutMs: 4_000 },
   faults: { everyMs: 150, kinds: { crash: 2, isolate: 2, partition: 1 }, settings: false },
@@ -124,7 +124,7 @@ export const zabChallenges: readonly Challenge[] = [
       lessonTrial(zabLab, 'zab-epoch-before-history'),
       ...unequalHistories,
     ],
-    seeded: [stormy],
+    seeded: [chaotic],
     seeds: 60,
   }),
 ]

@@ -1,6 +1,6 @@
 import type { Bilingual } from '../../card.ts'
 
-/** By the first part in which two votes differ. */
+/** Explanations, keyed by the first field in which two votes differ. */
 export const whyVote = {
   epoch: {
     en: 'The server with the higher epoch must win whatever the zxids are, because the newer epoch may have discarded the other one’s last transactions',

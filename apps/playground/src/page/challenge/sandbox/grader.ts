@@ -1,11 +1,11 @@
-/** Grades one answer in the sandbox's worker. It gets a port, and on that port the answer. */
+/** The sandbox's worker. It receives a port, and grades the submission sent on it. */
 import { Program } from '../../../challenges/answer/program.ts'
 import { challenges } from '../../../challenges/catalogue.ts'
 import { grade } from '../../../challenges/grading/grade.ts'
 import type { GraderMessage } from '../../../challenges/grading/report-schema.ts'
-import type { Answer } from './sandbox.ts'
+import type { Submission } from './sandbox.ts'
 
-async function serve(port: MessagePort, { id, code, firstSeed }: Answer): Promise<void> {
+async function serve(port: MessagePort, { id, code, firstSeed }: Submission): Promise<void> {
   const send = (message: GraderMessage): void => port.postMessage(JSON.stringify(message))
   const challenge = challenges.find((one) => one.id === id)
   if (challenge === undefined) throw new RangeError(`There is no challenge called '${id}'.`)
@@ -21,7 +21,7 @@ addEventListener(
   'message',
   ({ ports: [port] }) => {
     if (port === undefined) return
-    port.onmessage = ({ data }) => void serve(port, data as Answer)
+    port.onmessage = ({ data }) => void serve(port, data as Submission)
     port.postMessage('ready')
   },
   { once: true },

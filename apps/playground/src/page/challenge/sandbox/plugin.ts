@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { build, type Plugin, type UserConfig } from 'vite'
 
 /**
- * All that the frame itself runs: it starts the text that its parent posts as a worker. Without a sandbox it
- * would share the site's origin, so then it does nothing.
+ * The iframe's only script, which starts the source posted by its parent as a worker. It does nothing unless
+ * sandboxed, because it would share the site's origin.
  */
 const script = `addEventListener('message', ({ source, data, ports }) => {
   if (origin !== 'null' || source !== parent) return

@@ -1,19 +1,19 @@
 import graderPath from 'virtual:grader'
-import { type Progress, silentReport } from '../../../challenges/grading/report.ts'
+import { type Progress, noResultReport } from '../../../challenges/grading/report.ts'
 import { type GraderMessage, readGraderMessage } from '../../../challenges/grading/report-schema.ts'
 import { Watchdog } from '../../../challenges/grading/watchdog.ts'
 
-/** What the page asks its grader. */
-export interface Answer {
+/** A grading request. */
+export interface Submission {
   readonly id: string
   readonly code: string
   readonly firstSeed: number
 }
 
-export type Graded = Extract<GraderMessage, { readonly report: unknown }>
+export type GradingResult = Extract<GraderMessage, { readonly report: unknown }>
 
 const startMsMax = 60_000
-/** A grader sends one message for each run, and some thousand signs of life. */
+/** A grader sends one message per run, plus a few thousand heartbeats. */
 const messagesMax = 50_000
 
 let graderText: string | undefined
@@ -25,8 +25,8 @@ async function download(signal: AbortSignal): Promise<string> {
 }
 
 /**
- * A frame without an origin, network or storage, whose worker grades one answer. It starts at once, so that it is
- * ready by the time that somebody has written the answer.
+ * An iframe without origin, network or storage, whose worker grades one submission. It starts eagerly, to be
+ * ready when the user submits.
  */
 export class Sandbox {
   readonly #frame = document.createElement('iframe')
@@ -46,16 +46,16 @@ export class Sandbox {
 
   /** Grades, and then ends the sandbox. Resolves with `undefined` if it could not start, or was ended. */
   async grade(
-    answer: Answer,
+    answer: Submission,
     onProgress: (progress: Progress) => void,
-  ): Promise<Graded | undefined> {
+  ): Promise<GradingResult | undefined> {
     const isStarted = await this.#started
     let watchdog: Watchdog | undefined
     try {
       if (!isStarted || this.#ending.signal.aborted) return undefined
       return await new Promise((resolve) => {
-        const giveUp = (why: Parameters<typeof silentReport>[0]): void =>
-          resolve({ report: silentReport(why, answer.firstSeed) })
+        const giveUp = (why: Parameters<typeof noResultReport>[0]): void =>
+          resolve({ report: noResultReport(why, answer.firstSeed) })
         let messages = 0
         watchdog = new Watchdog(giveUp)
         this.#ending.signal.addEventListener('abort', () => resolve(undefined))

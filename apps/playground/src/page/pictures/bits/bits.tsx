@@ -1,7 +1,7 @@
 import { Index, type JSX, Show } from 'solid-js'
-import { epochVariable } from '../../stage/ink.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
 import { texts } from '../../texts.ts'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 import { bitRowsOf, type ShownBits, type ShownField } from './rows.ts'
 
 /** A field with fewer bits has no room for its heading. */
@@ -10,10 +10,10 @@ const headedBitsMin = 5
 const digitsMax = 64
 
 /** Numbers bit by bit, with the name and the value of each field. */
-export function Bits(props: { shot: Shot }): JSX.Element {
+export function Bits(props: { input: PictureInput }): JSX.Element {
   return (
     <div class="bits" data-testid="bits">
-      <Index each={bitRowsOf(props.shot)} fallback={<p class="empty">{texts.pictures.nothing}</p>}>
+      <Index each={bitRowsOf(props.input)} fallback={<p class="empty">{texts.pictures.nothing}</p>}>
         {(row) => <Row row={row()} />}
       </Index>
     </div>

@@ -1,8 +1,8 @@
 import type { BitField } from '@lockstep/sim'
-import { speakerOf } from '../../speech.ts'
+import { speakerOf } from '../../translate-run.ts'
 import { texts } from '../../texts.ts'
 import { repeated } from '../history.ts'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 
 /** A number with its bit fields, in the language of the page. */
 export interface ShownBits {
@@ -22,12 +22,12 @@ export interface ShownField extends Pick<BitField, 'bits' | 'colour'> {
 }
 
 /** The numbers of all participants. */
-export function bitRowsOf({ run, moment, cast }: Shot): readonly ShownBits[] {
+export function bitRowsOf({ run, moment, cast }: PictureInput): readonly ShownBits[] {
   const speaker = speakerOf(run)
   const rows = cast.flatMap((id) =>
     (run.portraits.after(id, moment.row)?.bits ?? []).map((row) => ({ ...row, id })),
   )
-  const twice = repeated(rows.map(({ unique }) => unique))
+  const duplicates = repeated(rows.map(({ unique }) => unique))
   const layouts = rows.map(({ fields }) =>
     JSON.stringify(fields.map(({ name, bits }) => [name, bits.length])),
   )
@@ -42,6 +42,6 @@ export function bitRowsOf({ run, moment, cast }: Shot): readonly ShownBits[] {
       value: speaker.say(field.value),
     })),
     isHeaded: layouts[i] !== layouts[i - 1],
-    isWrong: twice.has(unique),
+    isWrong: duplicates.has(unique),
   }))
 }

@@ -2,13 +2,13 @@ import type { BoardCell, BoardRow } from '@lockstep/sim'
 import { createMemo, For, type JSX } from 'solid-js'
 import { useApp } from '../../app/context.ts'
 import type { Run } from '../../run/run.ts'
-import { epochVariable } from '../../stage/ink.ts'
-import { say, texts } from '../../texts.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
+import { translate, texts } from '../../texts.ts'
 
-/** A participant's rows, and which of them stand elsewhere too. */
+/** A participant's rows, with duplicates flagged. */
 interface Part {
   readonly id: string
-  readonly rows: readonly (BoardRow & { readonly isTwice: boolean })[]
+  readonly rows: readonly (BoardRow & { readonly isDuplicate: boolean })[]
 }
 
 /** What the participants hold or gave, such as ids with their parts. Rows with the same key are marked. */
@@ -27,7 +27,7 @@ export function BoardRows(props: { run: Run }): JSX.Element {
       .filter(({ rows }) => rows.length > 0)
       .map(({ id, rows }) => ({
         id,
-        rows: rows.map((one) => ({ ...one, isTwice: (times.get(one.key ?? '') ?? 0) > 1 })),
+        rows: rows.map((one) => ({ ...one, isDuplicate: (times.get(one.key ?? '') ?? 0) > 1 })),
       }))
   })
   return (
@@ -36,7 +36,7 @@ export function BoardRows(props: { run: Run }): JSX.Element {
         {(part) => (
           <section aria-label={part.id}>
             <h3>{part.id}</h3>
-            <For each={part.rows}>{(one) => <Row row={one} isTwice={one.isTwice} />}</For>
+            <For each={part.rows}>{(one) => <Row row={one} isDuplicate={one.isDuplicate} />}</For>
           </section>
         )}
       </For>
@@ -44,10 +44,10 @@ export function BoardRows(props: { run: Run }): JSX.Element {
   )
 }
 
-function Row(props: { row: BoardRow; isTwice: boolean }): JSX.Element {
+function Row(props: { row: BoardRow; isDuplicate: boolean }): JSX.Element {
   return (
-    <div class="board-row" classList={{ twice: props.isTwice }}>
-      <span class="board-title">{say(props.row.title)}</span>
+    <div class="board-row" classList={{ twice: props.isDuplicate }}>
+      <span class="board-title">{translate(props.row.title)}</span>
       <span class="board-cells">
         <For each={props.row.cells}>{(cell) => <Cell cell={cell} />}</For>
       </span>
@@ -60,7 +60,7 @@ function Cell(props: { cell: BoardCell }): JSX.Element {
     <span
       class="board-cell"
       style={{ '--epoch': epochVariable(props.cell.epoch), 'flex-grow': props.cell.width ?? 1 }}
-      title={say(props.cell.label)}
+      title={translate(props.cell.label)}
     >
       {props.cell.text}
     </span>

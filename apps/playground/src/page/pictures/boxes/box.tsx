@@ -1,5 +1,5 @@
 import { Index, type JSX, Show } from 'solid-js'
-import { epochVariable } from '../../stage/ink.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
 import type { ShownBox, ShownRow } from './shown-box.ts'
 
 /** A table, a tree or a cache, with its contents. */
@@ -11,7 +11,7 @@ export function BoxView(props: { box: ShownBox }): JSX.Element {
         <span>{props.box.note}</span>
       </p>
       <ul>
-        <Index each={props.box.rows} fallback={<li class="empty">{props.box.emptiness}</li>}>
+        <Index each={props.box.rows} fallback={<li class="empty">{props.box.placeholder}</li>}>
           {(row) => <Row row={row()} />}
         </Index>
       </ul>

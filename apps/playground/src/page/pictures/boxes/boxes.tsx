@@ -1,14 +1,14 @@
 import { createMemo, Index, type JSX, Show } from 'solid-js'
-import { epochVariable } from '../../stage/ink.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
 import { Participant } from '../participant.tsx'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 import { BoardRows } from './board-rows.tsx'
 import { BoxView } from './box.tsx'
 import { type Card, cardsOf } from './cards.ts'
 
-/** What the participants hold. Beside a picture that has the clients and the messages, it is `isBrief`. */
-export function Boxes(props: { shot: Shot; isBrief: boolean }): JSX.Element {
-  const cards = createMemo(() => cardsOf(props.shot))
+/** The participants' state. `isBrief` omits clients and messages, for use beside a picture that shows them. */
+export function Boxes(props: { input: PictureInput; isBrief: boolean }): JSX.Element {
+  const cards = createMemo(() => cardsOf(props.input))
   const group = (isClient: boolean): JSX.Element => (
     <div class="cards">
       <Index each={cards().filter((card) => card.isClient === isClient)}>
@@ -20,8 +20,8 @@ export function Boxes(props: { shot: Shot; isBrief: boolean }): JSX.Element {
     <div class="boxes" data-testid="boxes">
       <Show when={!props.isBrief}>{group(true)}</Show>
       {group(false)}
-      <Show when={props.shot.run.boards.all.size > 0}>
-        <BoardRows run={props.shot.run} />
+      <Show when={props.input.run.boards.all.size > 0}>
+        <BoardRows run={props.input.run} />
       </Show>
     </div>
   )
@@ -31,10 +31,10 @@ function CardView(props: { card: Card; isBrief: boolean }): JSX.Element {
   return (
     <div
       class="holder"
-      data-life={props.card.life}
+      data-life={props.card.status}
       style={{ '--epoch': epochVariable(props.card.colour) }}
     >
-      <Participant standing={props.card} />
+      <Participant participant={props.card} />
       <Index each={props.card.operations}>
         {(one) => <code classList={{ wrong: one().isWrong }}>{one().text}</code>}
       </Index>

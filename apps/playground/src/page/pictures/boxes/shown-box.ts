@@ -6,8 +6,8 @@ export interface ShownBox {
   readonly title: string
   readonly note: string
   readonly rows: readonly ShownRow[]
-  /** What stands in place of the rows if there are none. */
-  readonly emptiness: string
+  /** The placeholder for an empty box. */
+  readonly placeholder: string
 }
 
 export interface ShownRow extends Pick<BoxRow, 'depth' | 'share' | 'colour' | 'isWrong'> {
@@ -46,7 +46,7 @@ export function shownBox(
     title: speaker.say(title),
     note: speaker.say(note),
     rows: rows.length > rowsMax ? [...shown, rest] : shown,
-    emptiness: texts.pictures.empty,
+    placeholder: texts.pictures.empty,
   }
 }
 

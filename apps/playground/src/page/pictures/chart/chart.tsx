@@ -1,20 +1,20 @@
 import { createMemo, Index, type JSX } from 'solid-js'
-import { epochVariable } from '../../stage/ink.ts'
-import { chartAlternative } from '../alternative.ts'
-import type { Shot } from '../shot.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
+import { chartAltText } from '../alt-text.ts'
+import type { PictureInput } from '../picture-input.ts'
 import { createSize } from '../size.ts'
 import { CaptionTexts, Ruler } from '../svg-parts.tsx'
 import { drawChart, marginsPx } from './drawing.ts'
 
 /** Values over time, such as a clock against true time. */
-export function Chart(props: { shot: Shot }): JSX.Element {
+export function Chart(props: { input: PictureInput }): JSX.Element {
   const [size, watch] = createSize()
-  const drawing = createMemo(() => drawChart(props.shot, size().width, size().height))
+  const drawing = createMemo(() => drawChart(props.input, size().width, size().height))
   return (
     <div class="chart" ref={watch} data-testid="chart">
       <svg
         role="img"
-        aria-label={chartAlternative(drawing()).join('; ')}
+        aria-label={chartAltText(drawing()).join('; ')}
         width={size().width}
         height={size().height}
       >

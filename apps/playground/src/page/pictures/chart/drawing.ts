@@ -1,7 +1,7 @@
 import { texts } from '../../texts.ts'
 import { type Caption, Captions, widthOf } from '../../parts/captions.ts'
 import { repeated } from '../history.ts'
-import { type Shot, type TimeWindow, windowAt } from '../shot.ts'
+import { type PictureInput, type TimeWindow, windowAt } from '../picture-input.ts'
 import { ticksBetween } from '../ticks.ts'
 import { dotsOf, type Point, type Series, seriesOf, trueTime } from './series.ts'
 
@@ -28,17 +28,17 @@ interface ChartMark {
   readonly isWrong: boolean
 }
 
-/** The room around the plot. */
+/** The plot's margins. */
 export const marginsPx = { left: 64, right: 12, top: 24, bottom: 12 } as const
 /** A clock that differs by less from one reading to the next has only drifted. */
 const jumpMsMin = 2
 
-export function drawChart(shot: Shot, width: number, height: number): ChartDrawing {
-  const window = windowAt(shot)
+export function drawChart(input: PictureInput, width: number, height: number): ChartDrawing {
+  const window = windowAt(input)
   const [from, to] = window
   const { left, right, top, bottom } = marginsPx
-  const truth = shot.cast.flatMap((id) => trueTime(shot, id) ?? []).at(0)
-  const [least, most] = rangeOf(shot, window, truth === undefined ? [] : window.map(truth))
+  const truth = input.cast.flatMap((id) => trueTime(input, id) ?? []).at(0)
+  const [least, most] = rangeOf(input, window, truth === undefined ? [] : window.map(truth))
   const x = (at: number): number => left + ((width - left - right) * (at - from)) / (to - from)
   const y = (value: number): number =>
     top + ((height - top - bottom) * (most - value)) / (most - least)
@@ -52,15 +52,15 @@ export function drawChart(shot: Shot, width: number, height: number): ChartDrawi
       [12, -12, 26, -26].flatMap((by) => lefts.map((one) => [one, y(value) + by] as const)),
     )
   }
-  const series = shot.cast.flatMap((id) => seriesOf(shot, id, from))
+  const series = input.cast.flatMap((id) => seriesOf(input, id, from))
   const lines: ChartLine[] = series.map(({ points, colour }) => ({
     path: pathOf(points),
     look: 'reading',
     colour,
   }))
-  const dots = shot.cast.flatMap((id) => dotsOf(shot, id, from))
-  const twice = repeated(dots.map(({ unique }) => unique))
-  for (const unique of twice) {
+  const dots = input.cast.flatMap((id) => dotsOf(input, id, from))
+  const duplicates = repeated(dots.map(({ unique }) => unique))
+  for (const unique of duplicates) {
     const points = dots
       .filter((dot) => dot.unique === unique)
       .map(({ at, value }): Point => [at, value])
@@ -87,20 +87,20 @@ export function drawChart(shot: Shot, width: number, height: number): ChartDrawi
       x: x(at),
       y: y(value),
       colour,
-      isWrong: twice.has(unique),
+      isWrong: duplicates.has(unique),
     })),
     captions: captions.all,
   }
 }
 
-/** The values of the whole window, so that the scale rests while the run plays. */
+/** The value range over the whole window, so that the scale is stable during playback. */
 function rangeOf(
-  shot: Shot,
+  input: PictureInput,
   [from, to]: TimeWindow,
   more: readonly number[],
 ): readonly [number, number] {
-  const whole = { ...shot, moment: { row: shot.run.rowAt(to), at: to } }
-  const values = shot.cast.flatMap((id) => [
+  const whole = { ...input, moment: { row: input.run.rowAt(to), at: to } }
+  const values = input.cast.flatMap((id) => [
     ...seriesOf(whole, id, from).flatMap(({ points }) => points.map(([, value]) => value)),
     ...dotsOf(whole, id, from).map(({ value }) => value),
   ])

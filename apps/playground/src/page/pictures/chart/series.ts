@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/process'
 import type { ChartDot, Reading } from '@lockstep/sim'
-import { speakerOf } from '../../speech.ts'
+import { speakerOf } from '../../translate-run.ts'
 import { changesSince } from '../history.ts'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 
 /** A time in microseconds, and a value. */
 export type Point = readonly [at: number, value: number]
@@ -19,7 +19,11 @@ export interface TimedDot extends ChartDot {
 }
 
 /** The lines of one participant. A value stays until the next reading, and a clock runs on. */
-export function seriesOf({ run, moment }: Shot, id: NodeId, from: number): readonly Series[] {
+export function seriesOf(
+  { run, moment }: PictureInput,
+  id: NodeId,
+  from: number,
+): readonly Series[] {
   const portraits = changesSince(run, run.portraits.all.get(id), from, moment.row)
   const all = new Map<string, Series & { readonly points: Point[] }>()
   for (const [i, { at, value: portrait }] of portraits.entries()) {
@@ -39,7 +43,7 @@ export function seriesOf({ run, moment }: Shot, id: NodeId, from: number): reado
 }
 
 /** What the first clock of a participant would show if nobody had changed it. */
-export function trueTime({ run }: Shot, id: NodeId): ((at: number) => number) | undefined {
+export function trueTime({ run }: PictureInput, id: NodeId): ((at: number) => number) | undefined {
   const { rows = [], values = [] } = run.portraits.all.get(id) ?? {}
   const first = values.findIndex(({ readings }) => readings?.some(({ isClock }) => isClock))
   const clock = values[first]?.readings?.find(({ isClock }) => isClock)
@@ -47,7 +51,11 @@ export function trueTime({ run }: Shot, id: NodeId): ((at: number) => number) | 
 }
 
 /** The dots of one participant that appeared from a time up to the moment. */
-export function dotsOf({ run, moment }: Shot, id: NodeId, from: number): readonly TimedDot[] {
+export function dotsOf(
+  { run, moment }: PictureInput,
+  id: NodeId,
+  from: number,
+): readonly TimedDot[] {
   const seen = new Map<string, TimedDot>()
   for (const { at, value } of changesSince(run, run.portraits.all.get(id), from, moment.row)) {
     for (const dot of value.dots ?? []) if (!seen.has(dot.key)) seen.set(dot.key, { ...dot, at })

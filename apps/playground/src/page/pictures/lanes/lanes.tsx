@@ -1,31 +1,31 @@
 import { createMemo, createUniqueId, Index, type JSX } from 'solid-js'
-import { epochVariable } from '../../stage/ink.ts'
-import { lanesAlternative } from '../alternative.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
+import { lanesAltText } from '../alt-text.ts'
 import { Participant } from '../participant.tsx'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 import { createSize } from '../size.ts'
 import { CaptionTexts, Ruler } from '../svg-parts.tsx'
 import type { Arrow } from './arrows.ts'
 import type { Bar } from './bars.ts'
 import { drawLanes } from './drawing.ts'
-import { barPx } from './frame.ts'
+import { barPx } from './layout.ts'
 
 const rulerTop = 24
 
 /** A lane over time for each participant. */
-export function Lanes(props: { shot: Shot }): JSX.Element {
+export function Lanes(props: { input: PictureInput }): JSX.Element {
   const [size, watch] = createSize()
   const hatch = createUniqueId()
-  const drawing = createMemo(() => drawLanes(props.shot, size().width, size().height))
-  const frame = () => drawing().frame
-  const line = (x: number) => ({ x1: x, x2: x, y1: rulerTop, y2: frame().height })
+  const drawing = createMemo(() => drawLanes(props.input, size().width, size().height))
+  const layout = () => drawing().layout
+  const line = (x: number) => ({ x1: x, x2: x, y1: rulerTop, y2: layout().height })
   return (
-    <div class="lanes" classList={{ narrow: frame().isNarrow }} ref={watch} data-testid="lanes">
+    <div class="lanes" classList={{ narrow: layout().isNarrow }} ref={watch} data-testid="lanes">
       <svg
         role="img"
-        aria-label={lanesAlternative(drawing()).join('; ')}
+        aria-label={lanesAltText(drawing()).join('; ')}
         width={size().width}
-        height={frame().height}
+        height={layout().height}
       >
         <pattern
           id={hatch}
@@ -36,22 +36,25 @@ export function Lanes(props: { shot: Shot }): JSX.Element {
         >
           <line class="hatch" y2="7" />
         </pattern>
-        <Ruler window={frame().window} x={frame().x} top={rulerTop} bottom={frame().height} />
-        <Index each={frame().lanes}>
+        <Ruler window={layout().window} x={layout().x} top={rulerTop} bottom={layout().height} />
+        <Index each={layout().lanes}>
           {(lane) => (
-            <path class="lane" d={`M${frame().left} ${lane().top + barPx / 2}H${frame().right}`} />
+            <path
+              class="lane"
+              d={`M${layout().left} ${lane().top + barPx / 2}H${layout().right}`}
+            />
           )}
         </Index>
         <Index each={drawing().bars}>{(bar) => <BarShape bar={bar()} hatch={hatch} />}</Index>
         <Index each={drawing().violations}>
           {(x) => <line class="violation" {...line(x())} />}
         </Index>
-        <line class="now" {...line(frame().x(props.shot.moment.at))} />
+        <line class="now" {...line(layout().x(props.input.moment.at))} />
         <Index each={drawing().arrows}>{(arrow) => <ArrowShape arrow={arrow()} />}</Index>
         <CaptionTexts captions={drawing().captions} />
       </svg>
-      <Index each={frame().lanes}>
-        {(lane) => <Participant standing={lane()} style={{ top: `${lane().top}px` }} />}
+      <Index each={layout().lanes}>
+        {(lane) => <Participant participant={lane()} style={{ top: `${lane().top}px` }} />}
       </Index>
     </div>
   )

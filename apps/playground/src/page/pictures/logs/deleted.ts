@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/process'
 import type { LogRow } from '@lockstep/sim'
 import { countUpTo } from '../../run/changes.ts'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 
 /** Deleted entries stay in view for so many changes of their log. */
 const changesMax = 24
 
 /** The entries that a node lost in its latest truncation or crash. A snapshot deletes nothing. */
-export function deletedOf({ run, moment }: Shot, id: NodeId): readonly LogRow[] {
+export function deletedOf({ run, moment }: PictureInput, id: NodeId): readonly LogRow[] {
   const { rows = [], values = [] } = run.logs.all.get(id) ?? {}
   const newest = countUpTo(rows, moment.row) - 1
   for (let i = newest; i > Math.max(0, newest - changesMax); i--) {

@@ -2,24 +2,24 @@ import type { NodeId } from '@lockstep/process'
 import type { FollowerLog } from '@lockstep/sim'
 import { createMemo, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../../app/context.ts'
-import { createViews } from '../../app/looking.ts'
-import { epochVariable } from '../../stage/ink.ts'
-import { sayName, texts } from '../../texts.ts'
+import { createNodeViews } from '../../app/node-views.ts'
+import { epochVariable } from '../../stage/canvas-theme.ts'
+import { translateName, texts } from '../../texts.ts'
 import { Participant } from '../participant.tsx'
-import type { Shot } from '../shot.ts'
+import type { PictureInput } from '../picture-input.ts'
 import { createSize } from '../size.ts'
 import { type LogCell, type LogLine, logTable } from './table.ts'
 
 /** The logs of all nodes below each other, with the index, epoch and value of each entry. */
-export function Logs(props: { shot: Shot; isMain: boolean }): JSX.Element {
+export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Element {
   const { model } = useApp()
   const [size, watch] = createSize()
-  const table = createMemo(() => logTable(props.shot, size().width, props.isMain))
+  const table = createMemo(() => logTable(props.input, size().width, props.isMain))
   const selected = (): NodeId | undefined => {
     const selection = model.selection()
     return selection?.kind === 'node' ? selection.id : undefined
   }
-  const views = createViews(model, () => selected() !== undefined)
+  const views = createNodeViews(model, () => selected() !== undefined)
   /** What the selected node knows of another log, if it leads. */
   const knownOf = (id: NodeId): FollowerLog | undefined =>
     views
@@ -59,7 +59,7 @@ export function Logs(props: { shot: Shot; isMain: boolean }): JSX.Element {
         fallback={
           <p class="meta">
             {texts.pictures.logsHint(
-              sayName('epoch', props.shot.run.opening.epoch),
+              translateName('epoch', props.input.run.opening.epoch),
               table().hasHidden,
             )}
           </p>
@@ -77,9 +77,9 @@ function Line(props: { line: LogLine; known: FollowerLog | undefined }): JSX.Ele
     return props.known?.next === column ? 'next' : undefined
   }
   return (
-    <div class="log" role="row" data-life={props.line.life}>
+    <div class="log" role="row" data-life={props.line.status}>
       <span role="rowheader">
-        <Participant standing={props.line} />
+        <Participant participant={props.line} />
       </span>
       <Show when={props.line.snapshot}>
         {(block) => (

@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/process'
 import type { LogPointer, LogRow } from '@lockstep/sim'
-import { sayLabel, speakerOf } from '../../speech.ts'
+import { translateLabel, speakerOf } from '../../translate-run.ts'
 import { texts } from '../../texts.ts'
-import type { Shot } from '../shot.ts'
-import { type Standing, standingOf } from '../standing.ts'
+import type { PictureInput } from '../picture-input.ts'
+import { type ParticipantInfo, participantInfoOf } from '../participant-info.ts'
 import { type Column, columnsWithout } from './columns.ts'
 import { deletedOf } from './deleted.ts'
 
@@ -22,13 +22,13 @@ export interface LogCell {
 }
 
 /** One node's log. */
-export interface LogLine extends Standing {
+export interface LogLine extends ParticipantInfo {
   /** The block that stands for the first columns. */
   readonly snapshot: { readonly columns: number; readonly text: string } | undefined
   readonly cells: readonly LogCell[]
   /** What the node has deleted lately, with a cell for every column; empty if none of it is in view. */
   readonly deleted: readonly LogCell[]
-  /** The marked indexes, each with the place of its column from 0. */
+  /** The marked indexes, each with its 0-based column. */
   readonly pointers: readonly { readonly place: number; readonly text: string }[]
   readonly machine: string | undefined
   readonly window: string | undefined
@@ -51,31 +51,31 @@ const narrowPx = 560
 const shortLogColumns = 6
 
 /** As the main picture, the logs have cells of two lines, and pointers. */
-export function logTable(shot: Shot, width: number, isMain = false): LogTable {
-  const { run, moment } = shot
+export function logTable(input: PictureInput, width: number, isMain = false): LogTable {
+  const { run, moment } = input
   const pointers = isMain
-    ? pointersOf(shot).filter(({ node }) => shot.logs?.includes(node) !== false)
+    ? pointersOf(input).filter(({ node }) => input.logs?.includes(node) !== false)
     : []
-  const shown = run.nodesAt(moment.row).filter((id) => shot.logs?.includes(id) !== false)
+  const shown = run.nodesAt(moment.row).filter((id) => input.logs?.includes(id) !== false)
   const logs = shown.flatMap((id): Log[] => {
     const log = run.summaries.after(id, moment.row)?.log
     const own = pointers.filter(({ node }) => node === id)
     return log === undefined
       ? []
-      : [{ id, compacted: 0, ...log, deleted: deletedOf(shot, id), pointers: own }]
+      : [{ id, compacted: 0, ...log, deleted: deletedOf(input, id), pointers: own }]
   })
   const hasMachines = logs.some(
     ({ id }) => run.portraits.after(id, moment.row)?.machine !== undefined,
   )
   const committed = logs.flatMap(({ id, commit }) =>
-    entriesOf(shot, id).filter(({ index }) => index <= commit),
+    entriesOf(input, id).filter(({ index }) => index <= commit),
   )
   const epochs = new Map(committed.map(({ index, epoch }) => [index, epoch]))
   const wrong = committed.filter(({ index, epoch }) => epochs.get(index) !== epoch)
   const conflicts = [...new Set(wrong.map(({ index }) => index))]
   const beside =
     width < narrowPx ? widthsPx.narrowName : widthsPx.name + (hasMachines ? widthsPx.machine : 0)
-  const entries = logs.flatMap(({ id, deleted }) => [...entriesOf(shot, id), ...deleted])
+  const entries = logs.flatMap(({ id, deleted }) => [...entriesOf(input, id), ...deleted])
   const last = Math.max(
     0,
     ...logs.map(({ end }) => end),
@@ -83,29 +83,29 @@ export function logTable(shot: Shot, width: number, isMain = false): LogTable {
   )
   const cellPx = isMain && width < narrowPx ? widthsPx.tallCell : widthsPx.cell
   const fitting = Math.max(3, Math.floor((width - beside) / cellPx))
-  const telling = [
+  const landmarks = [
     ...conflicts,
     ...logs.flatMap(({ deleted }) => deleted[0]?.index ?? []),
     ...pointers.map(({ index }) => index),
     ...firstDifference(entries),
   ]
   const hidden =
-    shot.hidesRoutine === true
-      ? routineOf(entries, [...telling, ...logs.map((log) => log.compacted)])
+    input.hidesRoutine === true
+      ? routineOf(entries, [...landmarks, ...logs.map((log) => log.compacted)])
       : []
   const columns = columnsWithout(
     hidden,
     last,
-    [...telling, ...logs.flatMap(({ end, compacted, commit }) => [end, compacted, commit])],
+    [...landmarks, ...logs.flatMap(({ end, compacted, commit }) => [end, compacted, commit])],
     Math.min(fitting, Math.max(shortLogColumns, last - hidden.length)),
   )
-  const lines = logs.map((log) => lineOf(shot, log, columns, conflicts))
+  const lines = logs.map((log) => lineOf(input, log, columns, conflicts))
   return { columns, lines, hasMachines, hasHidden: hidden.length > 0, conflicts }
 }
 
-/** The pointers of the nodes that are up. Into other logs only the latest epoch points, and each pointer counts once. */
-function pointersOf({ run, moment: { row } }: Shot): readonly LogPointer[] {
-  const nodes = run.nodesAt(row).filter((id) => run.lifeAt(id, row) !== 'down')
+/** The deduplicated pointers of running nodes. Only nodes in the latest epoch may point into other logs. */
+function pointersOf({ run, moment: { row } }: PictureInput): readonly LogPointer[] {
+  const nodes = run.nodesAt(row).filter((id) => run.statusAt(id, row) !== 'down')
   const epochOf = (id: NodeId): number => run.summaries.after(id, row)?.epoch ?? 0
   const given = nodes.flatMap((id) =>
     (run.portraits.after(id, row)?.pointers ?? []).map((pointer) => ({ id, pointer })),
@@ -134,7 +134,7 @@ function routineOf(entries: readonly LogRow[], staying: readonly number[]): read
 }
 
 function contentOf(
-  { run }: Shot,
+  { run }: PictureInput,
   { epoch, label, short, text }: LogRow,
 ): Pick<LogCell, 'epoch' | 'stamp' | 'value'> {
   return {
@@ -154,18 +154,19 @@ interface Log {
 }
 
 function lineOf(
-  shot: Shot,
+  input: PictureInput,
   log: Log,
   columns: readonly Column[],
   conflicts: readonly number[],
 ): LogLine {
-  const { run, moment } = shot
+  const { run, moment } = input
   const speaker = speakerOf(run)
-  const standing = standingOf(shot, log.id)
+  const participant = participantInfoOf(input, log.id)
   // A log survives a crash, but what was in memory does not.
-  const inMemory = standing.life === 'down' ? undefined : run.portraits.after(log.id, moment.row)
+  const inMemory =
+    participant.status === 'down' ? undefined : run.portraits.after(log.id, moment.row)
   const { machine, window } = inMemory ?? {}
-  const entries = new Map(entriesOf(shot, log.id).map((entry) => [entry.index, entry]))
+  const entries = new Map(entriesOf(input, log.id).map((entry) => [entry.index, entry]))
   // A gap stands for the indexes after the column before it.
   const indexAt = (i: number): number => {
     const column = columns[i] ?? 0
@@ -180,8 +181,8 @@ function lineOf(
     const cell: LogCell = {
       column,
       is: isCommitted ? 'committed' : 'uncommitted',
-      ...contentOf(shot, entry),
-      title: texts.pictures.entry(index, sayLabel(run, entry.text, entry.fact), isCommitted),
+      ...contentOf(input, entry),
+      title: texts.pictures.entry(index, translateLabel(run, entry.text, entry.fact), isCommitted),
       isWrong: isCommitted && conflicts.includes(index),
       isInWindow: window !== undefined && window.from <= index && index <= window.to,
     }
@@ -191,7 +192,7 @@ function lineOf(
     const entry = log.deleted.find(({ index }) => index === column)
     return entry === undefined
       ? { column, is: 'none' }
-      : { column, is: 'deleted', ...contentOf(shot, entry) }
+      : { column, is: 'deleted', ...contentOf(input, entry) }
   })
   const pointers = log.pointers.map(({ index, label }) => ({
     place: columns.indexOf(index),
@@ -199,7 +200,7 @@ function lineOf(
   }))
   const covered = columns.length - cells.length
   return {
-    ...standing,
+    ...participant,
     snapshot:
       covered === 0
         ? undefined
@@ -212,7 +213,7 @@ function lineOf(
   }
 }
 
-function entriesOf({ run, moment: { row } }: Shot, id: NodeId): readonly LogRow[] {
+function entriesOf({ run, moment: { row } }: PictureInput, id: NodeId): readonly LogRow[] {
   const { compacted = 0, end = 0 } = run.summaries.after(id, row)?.log ?? {}
   return (run.logs.after(id, row) ?? []).filter(({ index }) => index > compacted && index <= end)
 }

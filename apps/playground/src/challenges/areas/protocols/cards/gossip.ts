@@ -1,5 +1,5 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, ofProtocols } from './node-code.ts'
+import { nodeCode, protocolDefaults } from './node-code.ts'
 
 const broadcastStarter = nodeCode(`
   const delivered: string[] = []
@@ -12,7 +12,7 @@ const broadcastStarter = nodeCode(`
   self.on('Read', () => delivered)`)
 
 export const reliableBroadcast: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'reliable-broadcast',
   lessons: ['zab-broadcast'],
   goals: [
@@ -85,7 +85,7 @@ export const reliableBroadcast: ChallengeCard = {
 }
 
 export const growOnlyCounter: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'grow-only-counter',
   lessons: ['zab-cap'],
   goals: [
@@ -170,7 +170,7 @@ export const growOnlyCounter: ChallengeCard = {
 }
 
 export const causalDelivery: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'causal-delivery',
   lessons: ['zk-watch-order'],
   goals: [

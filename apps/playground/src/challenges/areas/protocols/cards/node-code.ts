@@ -1,4 +1,4 @@
-/** The code of an answer to a protocol challenge, around the body of its function. */
+/** Wraps a function body in the module that a protocol challenge expects. */
 export function nodeCode(body: string): string {
   return `
 import type { AsyncNode } from '@lockstep/sim'
@@ -7,5 +7,5 @@ export function node(self: AsyncNode) {${body}
 }`
 }
 
-/** What all protocol challenges have. */
-export const ofProtocols = { area: 'protocols', pictures: ['lanes', 'boxes'] } as const
+/** Card fields shared by all protocol challenges. */
+export const protocolDefaults = { area: 'protocols', pictures: ['lanes', 'boxes'] } as const

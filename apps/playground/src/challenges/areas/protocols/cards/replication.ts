@@ -1,5 +1,5 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, ofProtocols } from './node-code.ts'
+import { nodeCode, protocolDefaults } from './node-code.ts'
 
 const registerGoals = [
   { id: 'linearizable', is: 'safety' },
@@ -16,7 +16,7 @@ const followsViews = `
 `
 
 export const primaryBackup: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'primary-backup',
   lessons: ['lock-failover', 'raft-stale-read'],
   goals: registerGoals,
@@ -101,7 +101,7 @@ export const primaryBackup: ChallengeCard = {
 }
 
 export const abd: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'abd-register',
   lessons: ['raft-read-index', 'zk-stale-read'],
   goals: registerGoals,
@@ -185,7 +185,7 @@ export const abd: ChallengeCard = {
 }
 
 export const paxos: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'paxos',
   lessons: ['raft-figure-8-safe'],
   goals: [

@@ -1,8 +1,8 @@
 import type { ChallengeCard } from '../../../card.ts'
-import { nodeCode, ofProtocols } from './node-code.ts'
+import { nodeCode, protocolDefaults } from './node-code.ts'
 
 export const atMostOnce: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'at-most-once',
   lessons: ['raft-leader-crash', 'tx-confirm-twice'],
   goals: [
@@ -74,7 +74,7 @@ export const atMostOnce: ChallengeCard = {
 }
 
 export const uniqueIds: ChallengeCard = {
-  ...ofProtocols,
+  ...protocolDefaults,
   id: 'unique-ids',
   lessons: ['ids-leaf-segments', 'ids-segment-before-sync'],
   goals: [

@@ -5,15 +5,15 @@ import { resultTypes } from '../../../kinds/result-type.ts'
 import { situations } from '../reasons.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
-  apart,
+  partition,
   available,
   crash,
   cut,
   delay,
   longMs,
   lose,
-  once,
-  patient,
+  withoutRetry,
+  withLateHeal,
   powerLoss,
   read,
   readsAt,
@@ -25,14 +25,14 @@ import {
   twoDown,
 } from '../../scenarios.ts'
 
-const { steady, brisk, stormy } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
+const { steady, fastSync, chaotic } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
 const faults = { crash: 3, partition: 3, 'cut-one-way': 2, slow: 2 }
 const all = ['n1', 'n2', 'n3']
 
 /** Only n1 keeps a write. One operation meets n1 while the disk of n2 stalls, and the next read does not meet n1. */
 const halfWritten = (meeting: { readonly type: string; readonly node: string }) => ({
   why: situations.halfWritten,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', 7)],
       [1, 450, meeting],
@@ -41,9 +41,9 @@ const halfWritten = (meeting: { readonly type: string; readonly node: string }) 
     [
       ...powerLoss(['n2', 'n3'], 0, 300),
       crash('n1', 300),
-      apart(['n1 n2', 'n3'], 400, 1_000),
+      partition(['n1 n2', 'n3'], 400, 1_000),
       ...powerLoss(['n2'], 400, 1_000),
-      apart(['n1', 'n2 n3'], 1_000, 1_999),
+      partition(['n1', 'n2 n3'], 1_000, 1_999),
     ],
   ),
 })
@@ -51,7 +51,7 @@ const halfWritten = (meeting: { readonly type: string; readonly node: string }) 
 /** The first of two writes misses n2 and n3 at first, so they get it last. */
 const crossed = (first: number, second: number, node: string) => ({
   why: situations.sameTimestamp,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', first)],
       [1, 130, write(node, second)],
@@ -64,7 +64,7 @@ const crossed = (first: number, second: number, node: string) => ({
 /** Two writes reach n2 and n3 while those wait for the sync of an earlier one. They are read before n1 is. */
 const duringSync = (first: number, second: number) => ({
   why: situations.duringSync,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', 3)],
       [1, 200, write('n1', first)],
@@ -74,8 +74,8 @@ const duringSync = (first: number, second: number) => ({
     ],
     [
       ...stall(['n2', 'n3'], 150, 350),
-      apart(['n1', 'n2 n3'], 550, 1_000),
-      apart(['n1 n2', 'n3'], 1_000, 1_999),
+      partition(['n1', 'n2 n3'], 550, 1_000),
+      partition(['n1 n2', 'n3'], 1_000, 1_999),
     ],
   ),
 })
@@ -93,8 +93,8 @@ const tied = (first: number, second: number) => ({
     [
       ...['n2', 'n3'].map((node) => delay('n1', node, 3, 155, 300)),
       delay('n3', 'n1', 3, 155, 300),
-      apart(['n1', 'n2 n3'], 550, 1_000),
-      apart(['n1 n2', 'n3'], 1_000, 1_999),
+      partition(['n1', 'n2 n3'], 550, 1_000),
+      partition(['n1 n2', 'n3'], 1_000, 1_999),
     ],
   ),
 })
@@ -102,7 +102,7 @@ const tied = (first: number, second: number) => ({
 /** n1 reads a completed write, and then one with the same timestamp that only n3 keeps. The last read misses n3. */
 const halfWrittenTie = (completed: number, half: number) => ({
   why: situations.halfWritten,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', completed)],
       [1, 100, write('n3', half)],
@@ -113,9 +113,9 @@ const halfWrittenTie = (completed: number, half: number) => ({
     [
       ...lose('n3', ['n1', 'n2'], 155, 300),
       crash('n3', 300),
-      apart(['n1 n2', 'n3'], 300, 750),
-      apart(['n1 n3', 'n2'], 750, 1_150),
-      apart(['n1 n2', 'n3'], 1_150, 1_999),
+      partition(['n1 n2', 'n3'], 300, 750),
+      partition(['n1 n3', 'n2'], 750, 1_150),
+      partition(['n1 n2', 'n3'], 1_150, 1_999),
     ],
   ),
 })
@@ -123,7 +123,7 @@ const halfWrittenTie = (completed: number, half: number) => ({
 /** Two writes complete with n2 and without each other's node. Then the first one reaches n3, which is read with n1. */
 const latePut = (first: number, second: number, at: number, reader: string) => ({
   why: situations.overtaken,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', first)],
       [1, at, write('n3', second)],
@@ -133,19 +133,19 @@ const latePut = (first: number, second: number, at: number, reader: string) => (
     [
       delay('n1', 'n3', 1_000, 0, 900),
       ...lose('n3', ['n1'], 0, 900),
-      apart(['n1 n3', 'n2'], 900, 1_999),
+      partition(['n1 n3', 'n2'], 900, 1_999),
     ],
   ),
 })
 
 /** A read meets one node that has a completed write, and one that has not. */
 const oneStale = (reader: string) => ({
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, write('n1', 7)],
       [1, 700, read(reader)],
     ],
-    [apart(['n1 n2', 'n3'], 0, 600), apart(['n1', 'n2 n3'], 600, 1_999)],
+    [partition(['n1 n2', 'n3'], 0, 600), partition(['n1', 'n2 n3'], 600, 1_999)],
   ),
 })
 
@@ -172,10 +172,10 @@ const minority = (
   ] as const
 ).map(([at, script, lost]) => ({
   why: situations.minority,
-  scenario: patient(
-    brisk(
+  scenario: withLateHeal(
+    fastSync(
       [...script, [2, longMs - 500, read('n3')]],
-      [...lost, apart(['n1 n2', 'n3 n4 n5'], at, longMs)],
+      [...lost, partition(['n1 n2', 'n3 n4 n5'], at, longMs)],
       { nodes: 5 },
     ),
   ),
@@ -186,17 +186,17 @@ const shortcuts = [
   // Two of five nodes keep a write. One read meets both, and the next one neither.
   {
     why: situations.halfWritten,
-    scenario: brisk(
+    scenario: fastSync(
       [
         [0, 100, write('n1', 7)],
         [1, 500, read('n2')],
         [2, 1_100, read('n4')],
       ],
       [
-        apart(['n1 n2', 'n3 n4 n5'], 172, 400),
+        partition(['n1 n2', 'n3 n4 n5'], 172, 400),
         crash('n1', 300),
-        apart(['n1 n2 n3', 'n4 n5'], 400, 1_000),
-        apart(['n1 n2', 'n3 n4 n5'], 1_000, 1_999),
+        partition(['n1 n2 n3', 'n4 n5'], 400, 1_000),
+        partition(['n1 n2', 'n3 n4 n5'], 1_000, 1_999),
       ],
       { nodes: 5 },
     ),
@@ -204,50 +204,54 @@ const shortcuts = [
   // A writer hears only from a minority, which has missed two writes.
   {
     why: situations.minority,
-    scenario: brisk(
+    scenario: fastSync(
       [
         [0, 100, write('n3', 8)],
         [0, 300, write('n3', 9)],
         [1, 700, write('n1', 2)],
       ],
-      [apart(['n1 n2', 'n3 n4 n5'], 0, 1_200)],
+      [partition(['n1 n2', 'n3 n4 n5'], 0, 1_200)],
       { nodes: 5 },
     ),
   },
   // Only n1 keeps a write. It is read twice at once, and no write-back arrives.
   {
     why: situations.halfWritten,
-    scenario: brisk(
+    scenario: fastSync(
       [
         [0, 100, write('n1', 7)],
         [1, 450, read('n1')],
         [2, 452, read('n1')],
         [3, 800, read('n2')],
       ],
-      [...lose('n1', ['n2', 'n3'], 155, 300), crash('n1', 300), apart(['n1', 'n2 n3'], 520, 1_500)],
+      [
+        ...lose('n1', ['n2', 'n3'], 155, 300),
+        crash('n1', 300),
+        partition(['n1', 'n2 n3'], 520, 1_500),
+      ],
     ),
   },
   // A writer meets the ninth timestamp and the tenth.
   {
-    scenario: brisk(
+    scenario: fastSync(
       [
         ...Array.from({ length: 9 }, (_, at) => [0, 0, write('n1', 12 - at)] as const),
         [0, 1_350, write('n1', 3)],
         [0, 1_650, write('n3', 2)],
       ],
-      [apart(['n1 n2', 'n3'], 1_300, 1_600), apart(['n1', 'n2 n3'], 1_600, 1_999)],
+      [partition(['n1 n2', 'n3'], 1_300, 1_600), partition(['n1', 'n2 n3'], 1_600, 1_999)],
     ),
   },
-  // The disks stall for longer than an impatient answer waits.
+  // The disks stall for longer than a submission's own timeout.
   {
     why: situations.powerLoss,
-    scenario: patient(brisk([[0, 100, write('n1', 7)]], powerLoss(all, 0, longMs - 500))),
+    scenario: withLateHeal(fastSync([[0, 100, write('n1', 7)]], powerLoss(all, 0, longMs - 500))),
   },
 ]
 
 export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd, {
   operation: readOrWrite,
-  nodeOf: once,
+  nodeOf: withoutRetry,
   dropsDuplicates: true,
   finalReads: readsAt(3),
   replies: { Read: resultTypes.number },
@@ -265,8 +269,8 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         [
           ...cut('n1', ['n2', 'n3'], 155, 400),
           crash('n1', 300),
-          apart(['n1 n2', 'n3'], 450, 900),
-          apart(['n1', 'n2 n3'], 950, 1_400),
+          partition(['n1 n2', 'n3'], 450, 900),
+          partition(['n1', 'n2 n3'], 950, 1_400),
         ],
       ),
     },
@@ -279,7 +283,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
           [1, 700, write('n3', 2)],
           [2, 1_100, read('n2')],
         ],
-        [apart(['n1 n2', 'n3'], 0, 650)],
+        [partition(['n1 n2', 'n3'], 0, 650)],
       ),
     },
     // Writes at the same time, on two nodes and on one.
@@ -294,17 +298,17 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     oneStale('n3'),
     // A node is read before and after a write that it misses.
     {
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 100, read('n1')],
           [0, 400, write('n2', 7)],
           [0, 900, read('n1')],
         ],
-        [apart(['n1', 'n2 n3'], 350, 800)],
+        [partition(['n1', 'n2 n3'], 350, 800)],
       ),
     },
     // Timestamps get a second digit.
-    { scenario: brisk(Array.from({ length: 12 }, (_, at) => [0, 0, write('n1', 12 - at)])) },
+    { scenario: fastSync(Array.from({ length: 12 }, (_, at) => [0, 0, write('n1', 12 - at)])) },
     latePut(5, 4, 400, 'n1'),
     latePut(4, 5, 110, 'n1'),
     latePut(5, 4, 110, 'n3'),
@@ -321,19 +325,19 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     // A write reaches only n1, while n1 is in the second phase of a read.
     {
       why: situations.halfWritten,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [1, 100, read('n1')],
           [0, 130, write('n1', 7)],
           [2, 600, read('n2')],
         ],
-        [...lose('n1', ['n2', 'n3'], 175, 300), apart(['n1', 'n2 n3'], 300, 1_999)],
+        [...lose('n1', ['n2', 'n3'], 175, 300), partition(['n1', 'n2 n3'], 300, 1_999)],
       ),
     },
     // A write begins and ends while n1 is in the first phase of a read, and then a second read comes to n1.
     {
       why: situations.sameNode,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [1, 100, read('n1')],
           [0, 130, write('n2', 7)],
@@ -342,10 +346,10 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
         ['n2', 'n3'].map((node) => delay(node, 'n1', 150, 130, 300)),
       ),
     },
-    // A write begins and ends while the write-back of a read is on its way.
+    // A write begins and ends while the write-back of a read is in flight.
     {
       why: situations.overtaken,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 0, write('n2', 9)],
           [1, 200, read('n1')],
@@ -357,33 +361,33 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     // Only the writer's own disk works, and the others get the write several times.
     {
       why: situations.retryBeforeSync,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 100, write('n1', 7)],
           [1, 1_100, read('n2')],
         ],
-        [...powerLoss(['n2', 'n3'], 0, 1_000), apart(['n1', 'n2 n3'], 1_000, 1_999)],
+        [...powerLoss(['n2', 'n3'], 0, 1_000), partition(['n1', 'n2 n3'], 1_000, 1_999)],
       ),
     },
     // Only the writer's own disk fails, and only n2 gets the write.
     {
       why: situations.powerLoss,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 100, write('n1', 7)],
           [1, 1_100, read('n3')],
         ],
         [
           ...powerLoss(['n1'], 150, 1_000),
-          apart(['n1 n2', 'n3'], 0, 1_000),
-          apart(['n1 n3', 'n2'], 1_000, 1_999),
+          partition(['n1 n2', 'n3'], 0, 1_000),
+          partition(['n1 n3', 'n2'], 1_000, 1_999),
         ],
       ),
     },
     // A read finds the same copy everywhere, but on no disk.
     {
       why: situations.powerLoss,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 100, write('n1', 7)],
           [1, 300, read('n2')],
@@ -394,26 +398,26 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     // Only n2 keeps a write. Its writer forgets it, and writes again without n2.
     {
       why: situations.forgottenAttempt,
-      scenario: brisk(
+      scenario: fastSync(
         [
           [0, 100, write('n1', 7)],
           [1, 400, write('n1', 8)],
           [2, 1_000, read('n2')],
         ],
-        [...powerLoss(['n1', 'n3'], 150, 300), apart(['n1 n3', 'n2'], 300, 900)],
+        [...powerLoss(['n1', 'n3'], 150, 300), partition(['n1 n3', 'n2'], 300, 900)],
       ),
     },
     ...tornAt('n1').flatMap((torn) =>
       [[], lose('n1', ['n2', 'n3'], 155, 300)].map((lost) => ({
         why: situations.torn,
-        scenario: brisk(
+        scenario: fastSync(
           [[0, 100, write('n1', 7)]],
           [...powerLoss(['n1'], 150, 300), ...lost],
           torn,
         ),
       })),
     ),
-    // All nodes lose power right after an answer that did not wait for the disks.
+    // All nodes lose power right after a response that did not wait for the disks.
     {
       why: situations.powerLoss,
       scenario: steady(
@@ -439,7 +443,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
           [0, 100, write('n1', 1)],
           [1, 700, read('n3')],
         ],
-        [apart(['n1 n2', 'n3 n4'], 0, 1_999)],
+        [partition(['n1 n2', 'n3 n4'], 0, 1_999)],
         { nodes: 4 },
       ),
     },
@@ -456,6 +460,6 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     bounds: { crashes: 0, cuts: 2 },
   },
   searchRounds,
-  seeded: [stormy(faults), stormy(faults), stormy(faults, { nodes: 5 })],
+  seeded: [chaotic(faults), chaotic(faults), chaotic(faults, { nodes: 5 })],
   seeds: 80,
 })

@@ -16,13 +16,13 @@ import { resultTypes } from '../../../kinds/result-type.ts'
 import { situations } from '../reasons.ts'
 import { neverShrinks } from './never-shrinks.ts'
 import {
-  apart,
+  partition,
   available,
   crash,
   cut,
   delay,
   longMs,
-  once,
+  withoutRetry,
   powerLoss,
   read,
   readsAt,
@@ -35,11 +35,11 @@ import {
 /** Nodes have three seconds to converge, of which the clients' last retries take some. */
 const times = { nodes: 3, timeoutMs: 4_000, quietMs: 3_000 }
 const broadcast = (node: string, value: string) => ({ type: 'Broadcast', node, value })
-/** The names of the values say nothing of their order. */
+/** The values' names do not reveal their order. */
 const valueAt = (index: number): string => `m${(index * 37 + 11) % 101}`
-const allApart = apart(['n1', 'n2', 'n3'], 0, 900)
+const allIsolated = partition(['n1', 'n2', 'n3'], 0, 900)
 const short = { healMs: 900 }
-const longApart = [apart(['n1', 'n2', 'n3'], 0, longMs)]
+const longIsolation = [partition(['n1', 'n2', 'n3'], 0, longMs)]
 const long = { healMs: longMs }
 /** One node has many values that the others lack. */
 const backlog = Array.from(
@@ -48,7 +48,7 @@ const backlog = Array.from(
 )
 
 function reliableBroadcastChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(reliableBroadcast, times)
+  const { steady, chaotic } = scenariosOf(reliableBroadcast, times)
   const one = [[0, 100, broadcast('n1', 'a')]] as const
   const many = Array.from(
     { length: 20 },
@@ -61,28 +61,28 @@ function reliableBroadcastChallenge(): Challenge {
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, eventualDelivery],
     trials: [
-      { scenario: steady(one, [apart(['n1 n2', 'n3'], 50, 700)], short) },
-      { scenario: steady(one, [allApart], short), demands: available },
-      { why: situations.restart, scenario: steady(one, [allApart, crash('n1', 500)], short) },
+      { scenario: steady(one, [partition(['n1 n2', 'n3'], 50, 700)], short) },
+      { scenario: steady(one, [allIsolated], short), demands: available },
+      { why: situations.restart, scenario: steady(one, [allIsolated, crash('n1', 500)], short) },
       {
         why: situations.powerLoss,
-        scenario: steady(one, [allApart, ...powerLoss(['n1'], 0, 200)], short),
+        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 200)], short),
       },
       {
         why: situations.retryBeforeSync,
-        scenario: steady(one, [allApart, ...powerLoss(['n1'], 0, 800)], short),
+        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 800)], short),
       },
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n2'], 0, 1_500)) },
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
       { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
-      { why: situations.longPartition, scenario: steady(one, longApart, long) },
-      { scenario: steady(backlog, [allApart], short) },
+      { why: situations.longPartition, scenario: steady(one, longIsolation, long) },
+      { scenario: steady(backlog, [allIsolated], short) },
       // A value arrives while a round of gossip waits for its replies.
       ...[200, 300, 500].map((at) => ({
         scenario: steady([...one, [1, at, broadcast('n1', 'b')]], [], short),
       })),
-      // Each node hears of one value only from its source.
-      { scenario: steady(many.slice(0, 3), [allApart], short) },
+      // Each node learns one value only from its source.
+      { scenario: steady(many.slice(0, 3), [allIsolated], short) },
       { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
       { scenario: steady(many, [], short), demands: [messageBudget(30)] },
     ],
@@ -95,7 +95,7 @@ function reliableBroadcastChallenge(): Challenge {
       bounds: { crashes: 1, timeouts: 2 },
     },
     searchRounds,
-    seeded: [stormy({ crash: 3, partition: 2, 'cut-one-way': 1 })],
+    seeded: [chaotic({ crash: 3, partition: 2, 'cut-one-way': 1 })],
     seeds: 80,
   })
 }
@@ -115,11 +115,11 @@ function forgottenAdditions(steady: Scenarios['steady']): readonly Trial[] {
           ),
           [0, 1_000, add('n1', 1)],
         ],
-        [crash('n1', at), apart(['n1', 'n2 n3'], at + 40, 1_999)],
+        [crash('n1', at), partition(['n1', 'n2 n3'], at + 40, 1_999)],
         slowDisk,
       ),
     })),
-    // The others may hear of an addition that n1 forgets. Its next one must count all the same.
+    // The others may learn of an addition that n1 then loses. Its next addition must still count.
     ...[
       [5, 3],
       [3, 5],
@@ -130,7 +130,7 @@ function forgottenAdditions(steady: Scenarios['steady']): readonly Trial[] {
           [0, 100, add('n1', lost)],
           [1, 1_300, add('n1', next)],
         ],
-        [...powerLoss(['n1'], 0, 1_200), apart(['n1', 'n2 n3'], 1_200, 1_999)],
+        [...powerLoss(['n1'], 0, 1_200), partition(['n1', 'n2 n3'], 1_200, 1_999)],
       ),
     })),
   ]
@@ -145,15 +145,15 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
   const watched = Array.from({ length: 30 }, (_, at) => [2, 1_300 + 60 * at, read('n2')] as const)
   return [
     { scenario: steady(two, [], short) },
-    { scenario: steady(two, [allApart], short), demands: available },
+    { scenario: steady(two, [allIsolated], short), demands: available },
     // Different additions give the same total.
-    { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allApart], short) },
+    { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allIsolated], short) },
     {
       why: situations.powerLoss,
-      scenario: steady(two, [allApart, ...powerLoss(['n1'], 0, 600)], short),
+      scenario: steady(two, [allIsolated, ...powerLoss(['n1'], 0, 600)], short),
     },
-    { why: situations.longPartition, scenario: steady(two, longApart, long) },
-    { why: situations.restart, scenario: steady(two, [allApart, crash('n1', 500)], short) },
+    { why: situations.longPartition, scenario: steady(two, longIsolation, long) },
+    { why: situations.restart, scenario: steady(two, [allIsolated, crash('n1', 500)], short) },
     { why: situations.powerLoss, scenario: steady(two, powerLoss(['n3'], 0, 1_500)) },
     // A node that has run for long restarts, and the others must still listen to it.
     {
@@ -182,7 +182,7 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
       why: situations.sameNode,
       scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], short),
     },
-    // What n1 says after its first addition reaches n2 after what it says after its second one.
+    // The gossip about n1's first addition reaches n2 after the gossip about its second.
     {
       why: situations.overtaken,
       scenario: steady(
@@ -196,11 +196,11 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
 }
 
 function growOnlyCounterChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 1_500 })
+  const { steady, chaotic } = scenariosOf(growOnlyCounter, { ...times, timeoutMs: 1_500 })
   return protocolChallenge<NodeOperation & CounterOperation>(growOnlyCounter, {
     operation: ({ node, draw }) =>
       draw('kind') < 0.6 ? add(node, 1 + Math.floor(5 * draw('amount'))) : read(node),
-    nodeOf: once,
+    nodeOf: withoutRetry,
     dropsDuplicates: true,
     finalReads: readsAt(3),
     replies: { Read: resultTypes.number },
@@ -217,8 +217,8 @@ function growOnlyCounterChallenge(): Challenge {
     },
     searchRounds,
     seeded: [
-      stormy({ crash: 2, partition: 2, 'cut-one-way': 1 }),
-      stormy({ partition: 1, slow: 3 }),
+      chaotic({ crash: 2, partition: 2, 'cut-one-way': 1 }),
+      chaotic({ partition: 1, slow: 3 }),
     ],
     seeds: 80,
   })
@@ -240,7 +240,7 @@ const inTurn = [
 /** More values than a window, or a few passes over a buffer, can handle. */
 function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
   return [
-    { scenario: steady(backlog, [allApart], short) },
+    { scenario: steady(backlog, [allIsolated], short) },
     // Five values of one node arrive in the opposite order.
     {
       why: situations.overtaken,
@@ -277,7 +277,7 @@ function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
         cut('n1', ['n3'], 750, 1_900),
       ),
     },
-    // Another value comes between a request and its repetition.
+    // Another value arrives between a request and its retry.
     {
       scenario: steady(
         [inTurn[0], [1, 150, broadcast('n1', 'too')]],
@@ -289,7 +289,7 @@ function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
 }
 
 function causalDeliveryChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(causalDelivery, times)
+  const { steady, chaotic } = scenariosOf(causalDelivery, times)
   return protocolChallenge<NodeOperation & BroadcastOperation>(causalDelivery, {
     operation: ({ index, node, draw }) =>
       draw('kind') < 0.5 ? broadcast(node, valueAt(index)) : read(node),
@@ -299,8 +299,8 @@ function causalDeliveryChallenge(): Challenge {
     trials: [
       { scenario: steady(answered, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
       { scenario: steady(inTurn, cut('n1', ['n2', 'n3'], 50, 180), short) },
-      { scenario: steady(inTurn, [allApart], short), demands: available },
-      { why: situations.longPartition, scenario: steady(inTurn, longApart, long) },
+      { scenario: steady(inTurn, [allIsolated], short), demands: available },
+      { why: situations.longPartition, scenario: steady(inTurn, longIsolation, long) },
       {
         why: situations.sameNode,
         scenario: steady([inTurn[0], [1, 100, broadcast('n1', 'too')]], [], short),
@@ -339,7 +339,7 @@ function causalDeliveryChallenge(): Challenge {
       bounds: { crashes: 0, timeouts: 2 },
     },
     searchRounds,
-    seeded: [stormy({ partition: 2, 'cut-one-way': 2, slow: 2, pause: 1 })],
+    seeded: [chaotic({ partition: 2, 'cut-one-way': 2, slow: 2, pause: 1 })],
     seeds: 80,
   })
 }

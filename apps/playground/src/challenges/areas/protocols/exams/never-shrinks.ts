@@ -2,7 +2,7 @@ import { type CounterOperation, type Demand, Speaker } from '@lockstep/sim'
 
 const english = new Speaker()
 
-/** A node that does not crash never returns less than it returned before. A crash may lose what it had only heard. */
+/** Monotonic reads: a node's count never decreases unless it crashes, which may lose gossiped state. */
 export const neverShrinks: Demand<CounterOperation, number> = {
   judge(history, { faults = [] }) {
     const crashed = faults.flatMap((fault) => (fault.do === 'crash' ? [fault.node] : []))

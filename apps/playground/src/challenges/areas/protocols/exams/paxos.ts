@@ -6,14 +6,14 @@ import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import { situations } from '../reasons.ts'
 import {
-  apart,
+  partition,
   available,
   crash,
   cut,
   delay,
   longMs,
   lose,
-  patient,
+  withLateHeal,
   powerLoss,
   scenariosOf,
   searchRounds,
@@ -22,7 +22,11 @@ import {
   twoDown,
 } from '../../scenarios.ts'
 
-const { steady, brisk, stormy } = scenariosOf(paxos, { nodes: 3, timeoutMs: 20_000, quietMs: 500 })
+const { steady, fastSync, chaotic } = scenariosOf(paxos, {
+  nodes: 3,
+  timeoutMs: 20_000,
+  quietMs: 500,
+})
 const propose = (node: string, value: string) => ({ type: 'Propose', node, value })
 const rivals = [
   [0, 100, propose('n1', 'A')],
@@ -33,44 +37,44 @@ const halfAccepted = [...cut('n1', ['n2', 'n3'], 165, 1_000), ...cut('n2', ['n1'
 const third = (node: string, first: string) =>
   steady(
     [[0, 100, propose('n1', first)], rivals[1], [2, 1_100, propose(node, 'C')]],
-    [...halfAccepted, crash('n1', 350), apart(['n1 n3', 'n2'], 1_000, 1_999)],
+    [...halfAccepted, crash('n1', 350), partition(['n1 n3', 'n2'], 1_000, 1_999)],
   )
 const chosenBy = (more: readonly TimedFault[]) =>
-  brisk(
+  fastSync(
     [rivals[0], [1, 1_000, propose('n3', 'B')]],
-    [apart(['n1 n2', 'n3'], 0, 900), apart(['n1', 'n2 n3'], 900, 1_999), ...more],
+    [partition(['n1 n2', 'n3'], 0, 900), partition(['n1', 'n2 n3'], 900, 1_999), ...more],
   )
 
 /** n2 promises `first`, serves all of `second`, and only then gets the Accept of `first`. */
 const heldAccept = (first: string, second: string) => ({
   why: situations.overtaken,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, propose(first, 'A')],
       [1, 400, propose(second, 'B')],
     ],
-    [apart([first, second], 0, 1_999), ...lose(first, ['n2'], 155, 1_300)],
+    [partition([first, second], 0, 1_999), ...lose(first, ['n2'], 155, 1_300)],
   ),
 })
 
 /** How n2 can lose a promise, and when the Accept that follows this promise leaves. */
-const forgettings = [
+const promiseLosses = [
   { why: situations.restart, loss: [crash('n2', 550)], acceptAt: 455 },
   { why: situations.powerLoss, loss: powerLoss(['n2'], 300, 550), acceptAt: 455 },
   { why: situations.retryBeforeSync, loss: powerLoss(['n2'], 300, 750), acceptAt: 655 },
 ]
-type Forgetting = (typeof forgettings)[number]
+type PromiseLoss = (typeof promiseLosses)[number]
 
 /** n2 promises `high` and forgets it. Then the Accept of `low` reaches n2, and last that of `high`. */
-const forgottenPromise = (low: string, high: string, { why, loss, acceptAt }: Forgetting) => ({
+const forgottenPromise = (low: string, high: string, { why, loss, acceptAt }: PromiseLoss) => ({
   why,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, propose(low, 'A')],
       [1, 400, propose(high, 'B')],
     ],
     [
-      apart([low, high], 0, 1_999),
+      partition([low, high], 0, 1_999),
       ...lose(low, ['n2'], 155, 850),
       ...loss,
       ...lose(high, ['n2'], acceptAt, 1_300),
@@ -81,7 +85,7 @@ const forgottenPromise = (low: string, high: string, { why, loss, acceptAt }: Fo
 /** n3 misses the Prepare of `high`, accepts its B, and then gets the Accept of `low`. */
 const lateAccept = (low: string, high: string) => ({
   why: situations.lateAccept,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, propose(low, 'A')],
       [1, 160, propose(high, 'B')],
@@ -91,7 +95,7 @@ const lateAccept = (low: string, high: string) => ({
       delay('n3', low, 130, 130, 155),
       ...lose(high, ['n3'], 170, 200),
       ...lose(high, [low], 210, 285),
-      apart([`${low} n3`, high], 285, 1_999),
+      partition([`${low} n3`, high], 285, 1_999),
     ],
   ),
 })
@@ -99,24 +103,24 @@ const lateAccept = (low: string, high: string) => ({
 /** Only n2 accepts the A of n1, which forgets all and has B chosen without n2. Then n2 meets n3. */
 const reusedBallot = (last: string) => ({
   why: situations.forgottenAttempt,
-  scenario: brisk(
+  scenario: fastSync(
     [rivals[0], [1, 400, propose('n1', 'B')], [2, 1_100, propose(last, 'C')]],
     [
       ...powerLoss(['n1'], 0, 300),
       ...lose('n1', ['n3'], 155, 300),
-      apart(['n1 n3', 'n2'], 300, 1_000),
-      apart(['n1', 'n2 n3'], 1_000, 1_999),
+      partition(['n1 n3', 'n2'], 300, 1_000),
+      partition(['n1', 'n2 n3'], 1_000, 1_999),
     ],
   ),
 })
 /** `proposer` gets the promise of `helper`, is the only one to accept, and crashes. */
-const lonely = (
+const acceptsAlone = (
   proposer: string,
   helper: string,
   other: string,
   at: number,
 ): readonly TimedFault[] => [
-  apart([`${proposer} ${helper}`, other], at, at + 250),
+  partition([`${proposer} ${helper}`, other], at, at + 250),
   ...lose(proposer, [helper], at + 55, at + 250),
   crash(proposer, at + 150),
 ]
@@ -124,7 +128,7 @@ const lonely = (
 /** `low` is left with A and n2 with B. `high` learns A, and has it chosen at once or in a second attempt. */
 const threeAttempts = (low: string, high: string, isAtOnce: boolean) => ({
   why: situations.threeAttempts,
-  scenario: brisk(
+  scenario: fastSync(
     [
       [0, 100, propose(low, 'A')],
       [1, 400, propose('n2', 'B')],
@@ -133,11 +137,11 @@ const threeAttempts = (low: string, high: string, isAtOnce: boolean) => ({
       [4, 2_600, propose('n2', 'E')],
     ],
     [
-      ...lonely(low, 'n2', high, 100),
-      ...lonely('n2', high, low, 400),
-      ...(isAtOnce ? [] : lonely(high, low, 'n2', 700)),
-      apart([`${low} ${high}`, 'n2'], 1_000, 2_500),
-      apart([`${low} n2`, high], 2_550, 4_999),
+      ...acceptsAlone(low, 'n2', high, 100),
+      ...acceptsAlone('n2', high, low, 400),
+      ...(isAtOnce ? [] : acceptsAlone(high, low, 'n2', 700)),
+      partition([`${low} ${high}`, 'n2'], 1_000, 2_500),
+      partition([`${low} n2`, high], 2_550, 4_999),
     ],
     { healMs: 5_000 },
   ),
@@ -146,14 +150,18 @@ const threeAttempts = (low: string, high: string, isAtOnce: boolean) => ({
 /** Requests that reach n2 while it waits for the sync of an earlier write. */
 const duringSync = [
   // The Accept of n1, and then a higher Prepare of n3.
-  brisk(
+  fastSync(
     [rivals[0], [1, 150, propose('n2', 'C')], [2, 200, propose('n3', 'B')]],
-    [...stall(['n2'], 165, 330), apart(['n1', 'n3'], 155, 1_999)],
+    [...stall(['n2'], 165, 330), partition(['n1', 'n3'], 155, 1_999)],
   ),
   // The second Prepare of n1, and then a lower one of n3, whose Accept comes first.
-  brisk(
+  fastSync(
     [rivals[0], [1, 110, propose('n1', 'C')], [2, 150, propose('n3', 'B')]],
-    [...stall(['n2'], 0, 280), apart(['n1', 'n3'], 0, 1_999), delay('n1', 'n2', 10, 200, 1_999)],
+    [
+      ...stall(['n2'], 0, 280),
+      partition(['n1', 'n3'], 0, 1_999),
+      delay('n1', 'n2', 10, 200, 1_999),
+    ],
   ),
 ]
 
@@ -166,7 +174,7 @@ function failedAttempts(count: number) {
       { length: count },
       (_, one) => [one + 3, 300 * one, propose('n1', 'F')] as const,
     ),
-    faults: [apart(['n1', 'n2 n3'], 0, at), crash('n1', at - 100)],
+    faults: [partition(['n1', 'n2 n3'], 0, at), crash('n1', at - 100)],
   }
 }
 
@@ -175,7 +183,7 @@ function lateLeftOver(count: number) {
   const { at, script, faults } = failedAttempts(count)
   return {
     why: situations.longBallots,
-    scenario: brisk(
+    scenario: fastSync(
       [
         ...script,
         [0, at + 100, propose('n1', 'A')],
@@ -184,9 +192,9 @@ function lateLeftOver(count: number) {
       ],
       [
         ...faults,
-        ...lonely('n1', 'n2', 'n3', at + 100),
-        apart(['n1', 'n2 n3'], at + 350, at + 950),
-        apart(['n1 n3', 'n2'], at + 950, at + 1_999),
+        ...acceptsAlone('n1', 'n2', 'n3', at + 100),
+        partition(['n1', 'n2 n3'], at + 350, at + 950),
+        partition(['n1 n3', 'n2'], at + 950, at + 1_999),
       ],
       { healMs: at + 2_000 },
     ),
@@ -198,41 +206,49 @@ function lateHeldAccept(count: number) {
   const { at, script, faults } = failedAttempts(count)
   return {
     why: situations.longBallots,
-    scenario: brisk(
+    scenario: fastSync(
       [...script, [0, at + 100, propose('n1', 'A')], [1, at + 400, propose('n3', 'B')]],
-      [...faults, apart(['n1', 'n3'], at, at + 1_999), ...lose('n1', ['n2'], at + 155, at + 1_300)],
+      [
+        ...faults,
+        partition(['n1', 'n3'], at, at + 1_999),
+        ...lose('n1', ['n2'], at + 155, at + 1_300),
+      ],
       { healMs: at + 2_000 },
     ),
   }
 }
 
 /** Each Prepare of n1 takes so long to reach n2 that a higher ballot of n3 is there first. */
-const outbid = brisk(
+const outbid = fastSync(
   [
     [0, 100, propose('n1', 'A')],
     ...Array.from({ length: 10 }, (_, at) => [1, 200 + 600 * at, propose('n3', 'B')] as const),
   ],
-  [apart(['n1', 'n3'], 0, 5_999), delay('n1', 'n2', 600, 0, 5_999)],
+  [partition(['n1', 'n3'], 0, 5_999), delay('n1', 'n2', 600, 0, 5_999)],
   { healMs: 6_000 },
 )
 
 /** Two of five nodes are cut off for long, before their attempt or between its two phases. */
 const minority = (at: number) => ({
   why: situations.minority,
-  scenario: patient(
-    brisk([rivals[0], [1, 500, propose('n3', 'B')]], [apart(['n1 n2', 'n3 n4 n5'], at, longMs)], {
-      nodes: 5,
-    }),
+  scenario: withLateHeal(
+    fastSync(
+      [rivals[0], [1, 500, propose('n3', 'B')]],
+      [partition(['n1 n2', 'n3 n4 n5'], at, longMs)],
+      {
+        nodes: 5,
+      },
+    ),
   ),
 })
 
 /** Two acceptors keep A, and the other three choose B. Then a proposer hears A twice and B once. */
-const outnumbered = brisk(
+const outnumbered = fastSync(
   [rivals[0], [1, 400, propose('n5', 'B')], [2, 1_000, propose('n2', 'C')]],
   [
-    apart(['n1 n2', 'n3 n4 n5'], 172, 900),
+    partition(['n1 n2', 'n3 n4 n5'], 172, 900),
     crash('n1', 300),
-    apart(['n1 n2 n3', 'n4 n5'], 950, 1_999),
+    partition(['n1 n2 n3', 'n4 n5'], 950, 1_999),
   ],
   { nodes: 5 },
 )
@@ -249,7 +265,7 @@ export const paxosChallenge: Challenge = protocolChallenge<
   replies: { Propose: resultTypes.string },
   judges: [agreement],
   trials: [
-    { scenario: brisk([rivals[0], [1, 100, propose('n3', 'B')]]) },
+    { scenario: fastSync([rivals[0], [1, 100, propose('n3', 'B')]]) },
     // The value that is left over sorts before the chosen one, or after it.
     ...['A', 'Z'].flatMap((first) =>
       ['n1', 'n3'].map((node) => ({ why: situations.leftOver, scenario: third(node, first) })),
@@ -260,7 +276,7 @@ export const paxosChallenge: Challenge = protocolChallenge<
     { why: situations.powerLoss, scenario: chosenBy(powerLoss(['n2'], 170, 800)) },
     ...tornAt('n2').map((torn) => ({
       why: situations.torn,
-      scenario: brisk(rivals, powerLoss(['n2'], 170, 300), torn),
+      scenario: fastSync(rivals, powerLoss(['n2'], 170, 300), torn),
     })),
     { why: situations.leftOver, scenario: outnumbered },
     ...[true, false].flatMap((isAtOnce) => [
@@ -270,15 +286,15 @@ export const paxosChallenge: Challenge = protocolChallenge<
     // The minority begins when the value is chosen, and sends its Accept after the heal.
     {
       why: situations.minority,
-      scenario: brisk(
+      scenario: fastSync(
         [rivals[0], [1, 500, propose('n5', 'B')]],
-        [apart(['n1 n2 n3', 'n4 n5'], 0, 1_500)],
+        [partition(['n1 n2 n3', 'n4 n5'], 0, 1_500)],
         { nodes: 5 },
       ),
     },
     heldAccept('n1', 'n3'),
     heldAccept('n3', 'n1'),
-    ...forgettings.flatMap((how) => [
+    ...promiseLosses.flatMap((how) => [
       forgottenPromise('n1', 'n3', how),
       forgottenPromise('n3', 'n1', how),
     ]),
@@ -287,26 +303,26 @@ export const paxosChallenge: Challenge = protocolChallenge<
     ...duringSync.map((scenario) => ({ why: situations.duringSync, scenario })),
     reusedBallot('n2'),
     reusedBallot('n3'),
-    { why: situations.sameNode, scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')]]) },
+    { why: situations.sameNode, scenario: fastSync([rivals[0], [1, 100, propose('n1', 'B')]]) },
     // The second ballot of one node may equal the first one of another.
     ...['n2', 'n3'].map((rival) => ({
-      scenario: brisk([rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]]),
+      scenario: fastSync([rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]]),
     })),
     { scenario: steady([rivals[0], [1, 100, propose('n2', 'B')], [2, 100, propose('n2', 'C')]]) },
     { scenario: steady([rivals[0]], twoDown, { nodes: 5 }), demands: available },
-    { scenario: steady(rivals, [apart(['n1 n3', 'n2 n4'], 0, 1_999)], { nodes: 4 }) },
+    { scenario: steady(rivals, [partition(['n1 n3', 'n2 n4'], 0, 1_999)], { nodes: 4 }) },
     // The same with five nodes, for ballots that leave room for only three or four.
     ...['n4', 'n5'].map((rival) => ({
-      scenario: brisk(
+      scenario: fastSync(
         [rivals[0], [1, 100, propose('n1', 'B')], [2, 100, propose(rival, 'C')]],
         [],
         { nodes: 5 },
       ),
     })),
-    // The disks stall for longer than an impatient answer waits.
+    // The disks stall for longer than a submission's own timeout.
     {
       why: situations.powerLoss,
-      scenario: patient(brisk([rivals[0]], powerLoss(['n1', 'n2', 'n3'], 0, longMs - 500))),
+      scenario: withLateHeal(fastSync([rivals[0]], powerLoss(['n1', 'n2', 'n3'], 0, longMs - 500))),
     },
     // A ballot may be the round, or the round times the number of nodes, plus the node's index.
     ...[2, 8].flatMap((count) => [lateLeftOver(count), lateHeldAccept(count)]),
@@ -323,6 +339,10 @@ export const paxosChallenge: Challenge = protocolChallenge<
     bounds: { crashes: 0, cuts: 1, timeouts: 1 },
   },
   searchRounds,
-  seeded: [stormy(faults, { work }), stormy(faults, { work }), stormy(faults, { work, nodes: 5 })],
+  seeded: [
+    chaotic(faults, { work }),
+    chaotic(faults, { work }),
+    chaotic(faults, { work, nodes: 5 }),
+  ],
   seeds: 150,
 })

@@ -7,18 +7,18 @@ import { resultTypes } from '../../../kinds/result-type.ts'
 import { situations } from '../reasons.ts'
 import { linearizable, type RegisterOperation, readOrWrite, write } from './register.ts'
 import {
-  apart,
+  partition,
   available,
   longMs,
   lose,
-  once,
-  patient,
+  withoutRetry,
+  withLateHeal,
   read,
   readsAt,
   scenariosOf,
 } from '../../scenarios.ts'
 
-const { steady, stormy } = scenariosOf(primaryBackup, {
+const { steady, chaotic } = scenariosOf(primaryBackup, {
   nodes: 2,
   timeoutMs: 2_500,
   quietMs: 500,
@@ -40,7 +40,9 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
   {
     operation: readOrWrite,
     nodeOf: (op, attempt, nodes) =>
-      op.type === 'Read' ? nodes[(nodes.indexOf(op.node) + attempt) % 2] : once(op, attempt),
+      op.type === 'Read'
+        ? nodes[(nodes.indexOf(op.node) + attempt) % 2]
+        : withoutRetry(op, attempt),
     isRefusal: (reply) => reply === 'not-primary',
     dropsDuplicates: true,
     services: { views: viewService },
@@ -52,7 +54,7 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
       {
         scenario: steady(
           [...failover, [0, 1_100, read('n1')]],
-          [apart(['n1', 'n2 views'], 300, 1_999)],
+          [partition(['n1', 'n2 views'], 300, 1_999)],
         ),
         demands: available,
       },
@@ -66,13 +68,13 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
             [2, 1_400, write('n1', 4)],
             [1, 1_600, read('n2')],
           ],
-          [apart(['n1', 'views'], 300, 1_999)],
+          [partition(['n1', 'views'], 300, 1_999)],
         ),
       },
       {
         scenario: steady(
           [failover[0], [1, 900, read('n2')]],
-          [apart(['n1', 'n2 views'], 50, 1_999)],
+          [partition(['n1', 'n2 views'], 50, 1_999)],
         ),
       },
       {
@@ -84,13 +86,13 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
         scenario: steady([failover[0], [0, 310, waiting]], [isolated('n2')]),
         demands: available,
       })),
-      // The primary may tire of waiting for its backup, which has taken over.
+      // The primary may time out on its backup, which has taken over.
       {
         why: situations.longPartition,
-        scenario: patient(
+        scenario: withLateHeal(
           steady(
             [failover[0], [1, longMs - 500, read('n2')]],
-            [apart(['n1', 'n2 views'], 50, longMs)],
+            [partition(['n1', 'n2 views'], 50, longMs)],
           ),
         ),
       },
@@ -102,18 +104,18 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
             [0, 130, write('n1', 1)],
             [2, 900, read('n2')],
           ],
-          [apart(['n1', 'n2 views'], 165, 1_999)],
+          [partition(['n1', 'n2 views'], 165, 1_999)],
         ),
       },
       // The copy of a write is lost, and a read comes before it is sent again.
       {
         scenario: steady(
           [failover[0], [1, 130, read('n1')], [2, 900, read('n2')]],
-          [...lose('n1', ['n2'], 110, 130), apart(['n1', 'n2 views'], 200, 1_999)],
+          [...lose('n1', ['n2'], 110, 130), partition(['n1', 'n2 views'], 200, 1_999)],
         ),
       },
       ...[0, 50].map((offset) => ({
-        scenario: steady(aroundFailover(offset), [apart(['n1', 'views'], 300, 1_999)]),
+        scenario: steady(aroundFailover(offset), [partition(['n1', 'views'], 300, 1_999)]),
       })),
       // A copy of the first write arrives after the second write.
       {
@@ -130,7 +132,7 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
       {
         scenario: steady(
           [failover[0], [1, 130, write('n1', 2)], [2, 900, read('n2')]],
-          [...lose('n1', ['n2'], 110, 130), apart(['n1', 'n2 views'], 200, 1_999)],
+          [...lose('n1', ['n2'], 110, 130), partition(['n1', 'n2 views'], 200, 1_999)],
         ),
       },
       // Versions get a second digit.
@@ -143,15 +145,15 @@ export const primaryBackupChallenge: Challenge = protocolChallenge<RegisterOpera
           [{ ...isolated('n1'), at: 1_200 }],
         ),
       },
-      // The backup is replaced, and does not hear of it.
+      // The backup is removed from the view without learning of it.
       {
         scenario: steady(
           [failover[0], [0, 900, write('n1', 2)], [1, 1_100, read('n2')]],
-          [apart(['n1 views', 'n2'], 300, 1_999)],
+          [partition(['n1 views', 'n2'], 300, 1_999)],
         ),
       },
     ],
-    seeded: [stormy({ partition: 3, cut: 2, pause: 1, slow: 1 })],
+    seeded: [chaotic({ partition: 3, cut: 2, pause: 1, slow: 1 })],
     seeds: 100,
   },
 )

@@ -5,13 +5,13 @@ import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
 import { resultTypes } from '../../../kinds/result-type.ts'
 import { situations } from '../reasons.ts'
 import {
-  apart,
+  partition,
   available,
   crash,
   cut,
   delay,
   longMs,
-  patient,
+  withLateHeal,
   powerLoss,
   type Scenarios,
   scenariosOf,
@@ -19,7 +19,7 @@ import {
   tornAt,
 } from '../../scenarios.ts'
 
-/** A sync outlasts the time after which a client asks again. */
+/** A sync outlasts the client's retry interval. */
 const slowerDisk = { disk: { syncMinMs: 500, syncSpreadMs: 0, loseAll: 1 } }
 const increment = (client: string, seq: number) => ({
   type: 'Increment',
@@ -39,7 +39,7 @@ const later = Array.from(
 )
 
 function atMostOnceChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(atMostOnce, { nodes: 1, timeoutMs: 4_000, quietMs: 500 })
+  const { steady, chaotic } = scenariosOf(atMostOnce, { nodes: 1, timeoutMs: 4_000, quietMs: 500 })
   const lostReply = cut('n1', ['c1'], 110, 300)
   return protocolChallenge<NodeOperation>(atMostOnce, {
     operation: ({ index, client }) => increment(`c${client + 1}`, index + 1),
@@ -63,8 +63,8 @@ function atMostOnceChallenge(): Challenge {
         scenario: steady([first, other], [crash('n1', 500)], slowerDisk),
       },
       { scenario: steady([first, other], [], slowerDisk) },
-      // The server must remember an answer for long, and while many other clients come and go.
-      { scenario: patient(steady([first, ...crowd], cut('n1', ['c1'], 110, longMs))) },
+      // The server must remember a response for a long time, and while many other clients come and go.
+      { scenario: withLateHeal(steady([first, ...crowd], cut('n1', ['c1'], 110, longMs))) },
       // One write is on disk, and a second one is not.
       {
         why: situations.powerLoss,
@@ -83,7 +83,7 @@ function atMostOnceChallenge(): Challenge {
       // The first request arrives again after many more, whose numbers get a second digit and have a gap.
       {
         why: situations.overtaken,
-        scenario: patient(
+        scenario: withLateHeal(
           steady(
             [first, [10, 100, increment('c11', 1)], ...later],
             [delay('c1', 'n1', 5_000, 50, 150)],
@@ -103,7 +103,7 @@ function atMostOnceChallenge(): Challenge {
       bounds: { crashes: 2, stalls: 2, timeouts: 2 },
     },
     searchRounds,
-    seeded: [stormy({ crash: 3, pause: 1, stall: 1 })],
+    seeded: [chaotic({ crash: 3, pause: 1, stall: 1 })],
     seeds: 100,
   })
 }
@@ -125,7 +125,7 @@ function restarts(steady: Scenarios['steady'], seed: number): Trial {
 }
 
 function uniqueIdsChallenge(): Challenge {
-  const { steady, stormy } = scenariosOf(uniqueIds, { nodes: 3, timeoutMs: 4_000, quietMs: 200 })
+  const { steady, chaotic } = scenariosOf(uniqueIds, { nodes: 3, timeoutMs: 4_000, quietMs: 200 })
   const twice = [
     [0, 100, next('n1')],
     [1, 500, next('n1')],
@@ -140,7 +140,7 @@ function uniqueIdsChallenge(): Challenge {
     judges: [uniqueAnswers],
     trials: [
       {
-        scenario: steady(everywhere, [apart(['n1', 'n2', 'n3'], 0, 1_999)]),
+        scenario: steady(everywhere, [partition(['n1', 'n2', 'n3'], 0, 1_999)]),
         demands: available,
       },
       {
@@ -179,7 +179,7 @@ function uniqueIdsChallenge(): Challenge {
       bounds: { crashes: 2, stalls: 2, timeouts: 1 },
     },
     searchRounds,
-    seeded: [stormy({ crash: 4, partition: 1, stall: 1 }), stormy({ crash: 1 }, { nodes: 5 })],
+    seeded: [chaotic({ crash: 4, partition: 1, stall: 1 }), chaotic({ crash: 1 }, { nodes: 5 })],
     seeds: 100,
   })
 }

@@ -1,0 +1,47 @@
+import { type Accessor, createEffect, createSignal, onCleanup } from 'solid-js'
+import type { StepDescription } from '../../session/vocabulary.ts'
+import { speakerOf } from '../translate-run.ts'
+import { translate } from '../texts.ts'
+import type { Model } from './model.ts'
+
+const pausedMs = 30
+const playingMs = 250
+
+/** Fetches a one-sentence description of the current step. Empty before the first step. */
+export function createStepCaption(model: Model): Accessor<string> {
+  const [told, setTold] = createSignal<StepDescription>()
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let newest = 0
+  const refresh = async (): Promise<void> => {
+    timer = undefined
+    const generation = ++newest
+    const { row } = model.player.moment
+    if (model.run() === undefined || row < 0) {
+      setTold(undefined)
+      return
+    }
+    // The run may have been replaced meanwhile. The next change retries.
+    const response = await model.request({ type: 'tell', row }).catch(() => undefined)
+    if (generation === newest && response?.type === 'told') setTold(response)
+  }
+  createEffect(() => {
+    const { row } = model.player.shown()
+    model.run()
+    if (model.isSwitching()) setTold(undefined)
+    const [, stored] = model.recording.stored?.told.find(([at]) => at === row) ?? []
+    if (stored !== undefined && !model.isSwitching()) {
+      newest++
+      clearTimeout(timer)
+      timer = undefined
+      setTold(stored)
+      return
+    }
+    timer ??= setTimeout(() => void refresh(), model.player.playing() ? playingMs : pausedMs)
+  })
+  onCleanup(() => clearTimeout(timer))
+  return () => {
+    const { text = '', facts } = told() ?? {}
+    const run = model.run()
+    return run === undefined || facts === undefined ? translate(text) : speakerOf(run).tell(facts)
+  }
+}

@@ -1,0 +1,37 @@
+import { type Accessor, createMemo } from 'solid-js'
+import { createSetting } from './settings.ts'
+
+/** Ids that survive a reload, in the order in which they were added. */
+export interface StoredIds {
+  readonly ids: Accessor<ReadonlySet<string>>
+  readonly add: (...ids: readonly string[]) => void
+  readonly remove: (...ids: readonly string[]) => void
+}
+
+/** The lessons that a reader has finished, and the challenges that were passed. */
+export type FinishedIds = StoredIds
+
+/** The questions of the review, by whether their last answer was right. */
+export interface QuizAnswers {
+  readonly right: StoredIds
+  readonly wrong: StoredIds
+}
+
+/** The format is stable across releases: one space-separated string per key. Unknown ids are preserved. */
+export function createStoredIds(
+  key: 'finished' | 'answered.right' | 'answered.wrong',
+  onUnsaved: () => void,
+): StoredIds {
+  // Unsynchronized tabs would overwrite each other's progress.
+  const [kept, keep] = createSetting(key, '', { onUnsaved, followsTabs: true })
+  const ids = createMemo<ReadonlySet<string>>(() => new Set(kept().split(' ').filter(Boolean)))
+  const change = (next: Iterable<string>): void => {
+    const text = [...new Set(next)].join(' ')
+    if (text !== kept()) keep(text)
+  }
+  return {
+    ids,
+    add: (...added) => change([...ids(), ...added]),
+    remove: (...removed) => change([...ids()].filter((id) => !removed.includes(id))),
+  }
+}

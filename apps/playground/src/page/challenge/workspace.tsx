@@ -1,0 +1,167 @@
+import Play from 'lucide-solid/icons/play'
+import { createMemo, ErrorBoundary, type JSX, onCleanup, Show } from 'solid-js'
+import { type ChallengeCard, starterOf } from '../../challenges/card.ts'
+import { sayNote } from '../../challenges/sentences.ts'
+import { useApp } from '../app/context.ts'
+import { saveFile } from '../app/save-file.ts'
+import { language, texts } from '../texts.ts'
+import { type Attempts, createAttempts } from './attempts.ts'
+import type { LineNote } from './editor-theme.ts'
+import { Editor } from './editor.tsx'
+import { Outcome, Strip } from './outcome.tsx'
+import { Replay } from './replay.tsx'
+import { createSource, type Source } from './source.ts'
+import { Task } from './task.tsx'
+import { passKey } from '../app/challenge-words.ts'
+
+/** One challenge: the task, the editor, and what grading found. */
+export function Workspace(props: { card: ChallengeCard }): JSX.Element {
+  const { view, finished } = useApp()
+  const { card } = props
+  const source = createSource(card)
+  const attempts = createAttempts(card.id)
+  view.setChallengeArea(card.area === 'protocols' ? undefined : card.area)
+  view.setPicture(undefined)
+  onCleanup(() => view.setChallengeArea(undefined))
+  const current = createMemo(() =>
+    attempts.last()?.code === source.code() ? attempts.last() : undefined,
+  )
+  const note = createMemo((): LineNote | undefined => {
+    const { fact, line } = current()?.report.note ?? {}
+    return fact === undefined || line === undefined
+      ? undefined
+      : { line, text: sayNote(fact, language()) }
+  })
+  const run = async (): Promise<void> => {
+    const isOwn = source.kind() === 'draft'
+    const attempt = await attempts.run(source.code())
+    if (isOwn && attempt?.report.result === 'passed') finished.add(passKey(card))
+  }
+  return (
+    <>
+      <Task card={card} source={source} report={current()?.report} />
+      <main class="desk" data-shows-run={current()?.report.recording !== undefined}>
+        <div class="sheet">
+          <EditorToolbar card={card} source={source} />
+          <Show when={source.kind()} keyed>
+            {(kind) => (
+              <Editor
+                code={source.code()}
+                note={note()}
+                onChange={kind === 'draft' ? source.draft.set : undefined}
+                onRun={() => void run()}
+              />
+            )}
+          </Show>
+        </div>
+        <Controls attempts={attempts} onRun={() => void run()} />
+        <div aria-live="polite">
+          <Show when={attempts.last()}>
+            {(attempt) => (
+              <Outcome card={card} attempt={attempt()} isStale={current() === undefined} />
+            )}
+          </Show>
+        </div>
+        <Show when={attempts.last()?.report} keyed>
+          {(report) =>
+            report.recording && (
+              <ErrorBoundary fallback={<p class="hint">{texts.challenge.noPicture}</p>}>
+                <Replay
+                  report={report}
+                  recording={report.recording}
+                  pictures={card.pictures ?? ['lanes']}
+                />
+              </ErrorBoundary>
+            )
+          }
+        </Show>
+      </main>
+    </>
+  )
+}
+
+/** The editor's toolbar: the code's origin and its actions. */
+function EditorToolbar(props: { card: ChallengeCard; source: Source }): JSX.Element {
+  const { card, source } = props
+  const file = card.id === 'blank' ? 'my-protocol.ts' : `${card.id}.ts`
+  const keep = (): void => {
+    source.draft.set(source.code())
+    source.showDraft()
+  }
+  return (
+    <div class="sheet-head" data-source={source.kind()}>
+      <Show
+        when={source.kind() === 'draft'}
+        fallback={
+          <span>
+            {source.kind() === 'link' ? texts.challenge.fromLink : texts.challenge.isSolution}
+          </span>
+        }
+      >
+        <code>{file}</code>
+      </Show>
+      <Show when={source.draft.isUnsaved()}>
+        <span role="alert">{texts.challenge.unsaved}</span>
+      </Show>
+      <span class="spring" />
+      <Show
+        when={source.kind() === 'draft'}
+        fallback={
+          <>
+            <button type="button" class="link" data-testid="keep-code" onClick={keep}>
+              {texts.challenge.keep}
+            </button>
+            <button type="button" class="link" data-testid="to-draft" onClick={source.showDraft}>
+              {texts.challenge.toDraft}
+            </button>
+          </>
+        }
+      >
+        <button
+          type="button"
+          class="link"
+          title={texts.challenge.resetHint}
+          onClick={() => source.draft.set(starterOf(card, language()))}
+        >
+          {texts.challenge.reset}
+        </button>
+        <button
+          type="button"
+          class="link"
+          data-testid="save-code"
+          onClick={() => saveFile(file, source.code(), 'text/plain')}
+        >
+          {card.id === 'blank' ? texts.challenge.saveLab : texts.challenge.save}
+        </button>
+      </Show>
+    </div>
+  )
+}
+
+function Controls(props: { attempts: Attempts; onRun: () => void }): JSX.Element {
+  const { attempts } = props
+  const stage = () => attempts.progress().at(-1)?.stage ?? 'scenarios'
+  return (
+    <div class="grading">
+      <button
+        type="button"
+        class="button large primary"
+        data-testid="try"
+        title={texts.challenge.tryHint}
+        onClick={() => (attempts.isRunning() ? attempts.stop() : props.onRun())}
+      >
+        <Show when={!attempts.isRunning()} fallback={texts.challenge.cancel}>
+          <Play size={16} />
+          {texts.challenge.try}
+        </Show>
+      </button>
+      <Strip progress={attempts.progress()} report={attempts.last()?.report} />
+      <Show when={attempts.isRunning()}>
+        <span class="hint">{texts.challenge.stages[stage()]}</span>
+      </Show>
+      <Show when={attempts.isUnavailable()}>
+        <span role="alert">{texts.challenge.unavailable}</span>
+      </Show>
+    </div>
+  )
+}

@@ -1,0 +1,139 @@
+import { createEffect, createMemo, For, type JSX, on, Show } from 'solid-js'
+import { termOf } from '../../search/term.ts'
+import type { ExperimentCard } from '../../session/protocol.ts'
+import { useApp } from '../app/context.ts'
+import type { Model } from '../app/model.ts'
+import { openExperiment, titleOf } from '../app/scenarios.ts'
+import { createSetting } from '../app/settings.ts'
+import { type Group, groupOf, groupsOf } from '../app/catalogue.ts'
+import { StepQuestion } from '../guide-text/step-question.tsx'
+import { Collapsible } from '../parts/collapsible.tsx'
+import { Splitter } from '../parts/splitter.tsx'
+import { texts } from '../texts.ts'
+import { Branches } from './branches.tsx'
+import { OutsideClients } from './outside-clients.tsx'
+import { Rules } from './rules.tsx'
+import { RunFacts } from './run-facts.tsx'
+import { Watches } from './watches.tsx'
+
+/** The workbench's left sidebar: experiments, their summaries, flaws and run statistics. */
+export function Sidebar(): JSX.Element {
+  const { model, guide } = useApp()
+  const [about, setAbout] = createSetting('size.about', 300)
+  let lower!: HTMLDivElement
+  // Scroll to the top when the experiment changes.
+  createEffect(on(model.experiment, () => lower.scrollTo(0, 0), { defer: true }))
+  return (
+    <nav
+      class="rail panel"
+      aria-label={texts.rail.experiments}
+      style={{ '--about': `${about()}px` }}
+    >
+      <OutsideClients />
+      <div class="rail-list">
+        <Groups />
+      </div>
+      <Splitter
+        label={texts.rail.about}
+        edge="top"
+        size={about()}
+        min={90}
+        max={620}
+        resize={setAbout}
+      />
+      <div
+        class="rail-about"
+        ref={(element) => {
+          lower = element
+        }}
+      >
+        <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
+          <StepQuestion />
+        </Show>
+        <LessonSummary />
+        <Watches />
+        <Rules />
+        <Branches />
+        <RunFacts />
+      </div>
+    </nav>
+  )
+}
+
+function LessonSummary(): JSX.Element {
+  const { model } = useApp()
+  return (
+    <Show when={model.experiment()}>
+      {(card) => (
+        <Collapsible name="story" title={texts.rail.story}>
+          <p class="story">{model.words().experiments[card().id]?.summary}</p>
+        </Collapsible>
+      )}
+    </Show>
+  )
+}
+
+/** The experiments, by lab or by a traced area's groups. */
+function Groups(): JSX.Element {
+  const { model } = useApp()
+  const groups = createMemo(() => groupsOf(model))
+  return (
+    <Show
+      when={groups().length > 0 || model.welcome() === undefined}
+      fallback={<p class="empty">{texts.rail.noExperiments}</p>}
+    >
+      <For each={groups()}>{(group) => <Experiments group={group} />}</For>
+    </Show>
+  )
+}
+
+/** In its group the name of a pattern is enough. The top bar says what it shows. */
+function shortTitle(model: Model, card: ExperimentCard): string {
+  const title = titleOf(model, card)
+  return card.kind === 'traced' ? termOf(title) : title
+}
+
+/** One group is open at a time. At first it is the group of the current experiment. */
+function Experiments(props: { group: Group }): JSX.Element {
+  const { model } = useApp()
+  const isOpen = (): boolean => {
+    const card = model.experiment()
+    return card !== undefined && groupOf(card) === props.group.name
+  }
+  let list!: HTMLUListElement
+  createEffect(
+    on(isOpen, (opens) => {
+      const current = list.querySelector('[aria-current=true]')
+      if (opens) requestAnimationFrame(() => current?.scrollIntoView({ block: 'nearest' }))
+    }),
+  )
+  return (
+    <details class="fold" name="experiments" open={isOpen()}>
+      <summary>
+        <h2>{props.group.title}</h2>
+      </summary>
+      <ul
+        class="experiments fold-body"
+        ref={(element) => {
+          list = element
+        }}
+      >
+        <For each={props.group.cards}>
+          {(card) => (
+            <li>
+              <button
+                type="button"
+                data-experiment={card.id}
+                title={titleOf(model, card)}
+                aria-current={model.experiment()?.id === card.id ? 'true' : undefined}
+                onClick={() => void openExperiment(model, card)}
+              >
+                {shortTitle(model, card)}
+              </button>
+            </li>
+          )}
+        </For>
+      </ul>
+    </details>
+  )
+}

@@ -1,0 +1,105 @@
+import type { NodeId, Verdict } from '@lockstep/process'
+import { finalReaderId, personId, type PictureKind, type Staging } from '@lockstep/sim'
+import type { Moment } from '../app/player.ts'
+import { type Finding, findingsOf } from '../run/findings.ts'
+import type { Flight } from '../run/flights.ts'
+import type { Run } from '../run/run.ts'
+
+/** A time range of a run, in microseconds. */
+export type TimeWindow = readonly [from: number, to: number]
+
+/** The inputs of the pictures that do not depend on the cursor. */
+export interface PictureSetup {
+  readonly run: Run
+  /** The participants to draw, in order. */
+  readonly cast: readonly NodeId[]
+  /** The time that lanes and charts show, while the moment is within it. */
+  readonly window: TimeWindow
+  readonly hidesRoutine?: boolean
+  /** The nodes whose logs are drawn. Defaults to all. */
+  readonly logs?: readonly NodeId[] | undefined
+  /** The violations of the run, in order. */
+  readonly findings: readonly Finding[]
+}
+
+/** Every picture is a function of this, so playing and scrubbing show the same. */
+export interface PictureInput extends PictureSetup {
+  readonly moment: Moment
+}
+
+/** The default and minimum window lengths, in typical message delays. */
+const delaysShown = { usual: 60, least: 12 } as const
+/** The fraction of a sliding window that lies before the cursor. */
+const pastShare = 0.82
+
+/** Chooses the participants and time window to draw. `lastAt` is the time of the guide's last step, or 0. */
+export function setupOf(
+  run: Run,
+  staging: Staging,
+  lastAt: number,
+  verdicts: readonly Verdict[],
+): PictureSetup {
+  const cast = castOf(run, staging)
+  const [fromMs, toMs] = staging.windowMs ?? [0, 0]
+  const window: TimeWindow =
+    toMs > fromMs ? [fromMs * 1000, toMs * 1000] : guidedWindow(run, cast, lastAt)
+  return {
+    run,
+    cast,
+    window,
+    hidesRoutine: staging.hidesRoutine === true,
+    logs: staging.logs,
+    findings: findingsOf(run, verdicts),
+  }
+}
+
+/** The window, or a fraction of it on a narrow screen. It slides to keep the cursor visible. */
+export function windowAt({ run, window: [from, to], moment }: PictureInput, share = 1): TimeWindow {
+  const length = (to - from) * share
+  const hasBegun = run.timeOf(moment.row) > 0
+  const earliest = hasBegun ? Math.min(from, Math.max(0, moment.at - length / 10)) : from
+  const begin = Math.max(moment.at < from ? earliest : from, moment.at - length * pastShare)
+  return [begin, begin + length]
+}
+
+/** The kinds of picture for which a run has data. Every run has lanes and the ring. */
+export function kindsOf(run: Run): ReadonlySet<PictureKind> {
+  const kinds = new Set<PictureKind>(['lanes', 'ring', ...run.portrayed])
+  const summaries = [...run.summaries.all.values()]
+  if (summaries.some(({ values: [first] }) => first?.log !== undefined)) kinds.add('logs')
+  if (run.boards.all.size > 0) kinds.add('boxes')
+  return kinds
+}
+
+/** The ring, above the logs or what else the participants hold. */
+export function defaultPictures(kinds: ReadonlySet<PictureKind>): readonly PictureKind[] {
+  const below = (['logs', 'bits', 'boxes'] as const).find((kind) => kinds.has(kind))
+  return below === undefined ? ['ring'] : ['ring', below]
+}
+
+/** Whether lanes and boxes draw a message. */
+export function isDrawn({ from, to, glyph }: Flight, cast: readonly NodeId[]): boolean {
+  return glyph?.isQuiet !== true && from !== to && cast.includes(from) && cast.includes(to)
+}
+
+function castOf(run: Run, { cast }: Staging): readonly NodeId[] {
+  const { clients } = run.opening
+  const acting = clients.filter((id) => run.active.has(id) && id !== finalReaderId)
+  const all = [...acting, ...run.everyNode]
+  if (cast === undefined) return all
+  // The reader may have changed the scenario, and may be a client too.
+  return [...acting.filter((id) => id === personId), ...cast.filter((id) => all.includes(id))]
+}
+
+/** From the first message to the last step of the guide. */
+function guidedWindow(run: Run, cast: readonly NodeId[], last: number): TimeWindow {
+  if (last === 0) return [0, roundLength(run.delay * delaysShown.usual)]
+  const first = Math.min(last, run.flights.all.find((one) => isDrawn(one, cast))?.sentAt ?? 0)
+  const length = Math.max(last - first, run.delay * delaysShown.least)
+  return [Math.max(0, first - length * 0.05), first + length * 1.24]
+}
+
+/** Rounds up to a power of two, so that a live run's scale is stable while its mean delay varies. */
+function roundLength(length: number): number {
+  return 2 ** Math.ceil(Math.log2(Math.max(100_000, length)))
+}

@@ -1,0 +1,96 @@
+import type { Model } from '../app/model.ts'
+import { describe, type Tip } from './describe.ts'
+import { appearanceAt } from './appearance.ts'
+import type { Target } from './pick.ts'
+import type { StageRenderer } from './renderer.ts'
+import { pointerPosition, type PositionedTip } from './tooltip.tsx'
+
+const longPressMs = 500
+
+/**
+ * The pointer on the stage: hovering describes, a click selects, a right click or a long press
+ * opens the actions.
+ */
+export class PointerHandler {
+  readonly #model: Model
+  readonly #picture: StageRenderer
+  readonly #showTip: (tooltip: PositionedTip | undefined) => void
+  readonly #act: (target: Target, x: number, y: number) => void
+  #over: ReturnType<typeof pointerPosition> | undefined
+  #pressing: ReturnType<typeof setTimeout> | undefined
+
+  constructor(
+    model: Model,
+    renderer: StageRenderer,
+    showTip: (tooltip: PositionedTip | undefined) => void,
+    act: (target: Target, x: number, y: number) => void,
+  ) {
+    this.#model = model
+    this.#picture = renderer
+    this.#showTip = showTip
+    this.#act = act
+  }
+
+  moved(event: MouseEvent): void {
+    this.#over = pointerPosition(event)
+    this.refresh()
+  }
+
+  /** Finds the thing under the pointer again, because time may have moved or changed it. */
+  refresh(): void {
+    if (this.#over === undefined) return
+    const { width, height, ...at } = this.#over
+    const target = this.#picture.pick(at)
+    this.#hover(target)
+    const tip = this.#describe(target)
+    this.#showTip(tip === undefined ? undefined : { tip, at, width, height })
+  }
+
+  left(): void {
+    this.endPress()
+    this.#over = undefined
+    this.#hover({ kind: 'stage' })
+    this.#showTip(undefined)
+  }
+
+  /** A long press does for fingers what a right click does for a mouse. */
+  beginPress(event: PointerEvent): void {
+    if (event.pointerType !== 'touch') return
+    const { clientX, clientY } = event
+    const target = this.#picture.pick(pointerPosition(event))
+    this.#pressing = setTimeout(() => this.#act(target, clientX, clientY), longPressMs)
+  }
+
+  endPress(): void {
+    clearTimeout(this.#pressing)
+  }
+
+  /** Only clicks of the mouse count here. A click by the keyboard belongs to the focused button. */
+  clicked(event: MouseEvent): void {
+    if (event.detail > 0) this.#pin(this.#picture.pick(pointerPosition(event)))
+  }
+
+  openMenu(event: MouseEvent): void {
+    event.preventDefault()
+    if (event.button === 2)
+      this.#act(this.#picture.pick(pointerPosition(event)), event.clientX, event.clientY)
+  }
+
+  #hover(target: Target): void {
+    this.#picture.hovered = target
+    this.#model.frames.request()
+  }
+
+  #describe(target: Target): Tip | undefined {
+    const run = this.#model.run()
+    const { moment } = this.#model.player
+    return run && describe(target, run, moment, (id) => appearanceAt(run, id, moment))
+  }
+
+  #pin(target: Target): void {
+    const { select } = this.#model
+    if (target.kind === 'node' || target.kind === 'client') select(target)
+    else if (target.kind === 'message') select({ kind: 'message', row: target.dot.flight.row })
+    else if (target.kind === 'stage') select(undefined)
+  }
+}

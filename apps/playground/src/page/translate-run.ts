@@ -1,0 +1,74 @@
+import type { Fact } from '@lockstep/process'
+import { type Label, Speaker, type Summary } from '@lockstep/sim'
+import type { RunHeader, Run } from './run/run.ts'
+import { language, translate, translateName, translations } from './texts.ts'
+
+const speakers = new WeakMap<RunHeader, Readonly<Record<'en' | 'zh', Speaker>>>()
+
+/** The formatter for a run's facts and participant names. Reactive to the current language. */
+export function speakerOf({ opening }: Run): Speaker {
+  const known = speakers.get(opening) ?? {
+    en: createSpeaker(opening, 'en'),
+    zh: createSpeaker(opening, 'zh'),
+  }
+  speakers.set(opening, known)
+  return known[language()]
+}
+
+/** A verdict or an event in the language of the page: from its fact, or else by a translation of its text. */
+export function translateFact(
+  run: Run | undefined,
+  { text, fact }: { readonly text: string; readonly fact?: Fact | undefined },
+): string {
+  if (fact === undefined) return translate(text)
+  const sentences = run?.opening.speech?.sentences[language()] ?? translations()
+  // A lab may have replaced the text of a checker's verdict, or translate it with its phrasebook.
+  const isUsable =
+    fact.say.includes('.') && 'text' in fact
+      ? fact['text'] === text && fact.say in sentences
+      : run !== undefined
+  if (!isUsable) return translate(text)
+  return (
+    run === undefined ? new Speaker({ language: language(), sentences }) : speakerOf(run)
+  ).say(fact)
+}
+
+/** Localizes a string from a lab's views, using its label if it has one. */
+export function translateLabel(
+  run: Run | undefined,
+  text: string,
+  label: Label | undefined,
+): string {
+  return run === undefined || label === undefined || language() === 'en'
+    ? translate(text)
+    : speakerOf(run).say(label)
+}
+
+/** An epoch with the lab's word for it: 'term 3'. */
+export function translateEpoch(word: string, epoch: number): string {
+  return `epoch.${word}` in translations()
+    ? `${translateName('epoch', word)} ${epoch}`
+    : translate(`${word} ${epoch}`)
+}
+
+/** The role and the note of a node in the language of the page. */
+export function translateSummary(
+  run: Run,
+  summary: Summary | undefined,
+): { role: string; note: string } {
+  const { role = '', roleFact, note = '', noteFact, epoch = 0 } = summary ?? {}
+  const word = run.opening.epoch
+  return {
+    role:
+      roleFact === undefined ? translateName('role', role) : translateLabel(run, role, roleFact),
+    note:
+      note === `${word} ${epoch}`
+        ? translateEpoch(word, epoch)
+        : translateLabel(run, note, noteFact),
+  }
+}
+
+function createSpeaker({ speech }: RunHeader, spoken: 'en' | 'zh'): Speaker {
+  const names = new Map(speech?.names)
+  return new Speaker({ language: spoken, sentences: speech?.sentences[spoken] ?? {}, names })
+}

@@ -1,0 +1,58 @@
+import { type Fact, factOf, type Fault, Refusal } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import {
+  type AreaWords,
+  commonSentencesZh,
+  commonTranslationsZh,
+  ScenarioError,
+  Speaker,
+} from '@lockstep/sim'
+import { phrasebookWith } from './phrasebook.ts'
+import { sessionZh } from './zh.ts'
+import type { FromSession, LocalizedMessage } from './protocol.ts'
+
+/** Adds the Chinese of a fact to its English text. `words` are the lab's Chinese words. */
+export function localizedMessage(
+  text: string,
+  fact: Fact | undefined,
+  words?: AreaWords,
+): LocalizedMessage {
+  const sentences = {
+    ...commonSentencesZh,
+    ...commonTranslationsZh,
+    ...words?.sentences,
+    ...words?.translations,
+    ...sessionZh,
+  }
+  if (fact === undefined || !Object.hasOwn(sentences, fact.say)) return { text }
+  return { text, zh: new Speaker({ language: 'zh', sentences }).say(fact) }
+}
+
+/** The response to a request that threw. */
+export function errorResponse(error: unknown, request: number, words?: AreaWords): FromSession {
+  const code = error instanceof Refusal || error instanceof ScenarioError ? error.code : 'failed'
+  const text = messageOf(error)
+  // The page translates the errors of a lab with a phrasebook.
+  const fact = code === 'bad-operation' && words?.phrases !== undefined ? undefined : factOf(error)
+  return { type: 'refused', request, code, ...localizedMessage(text, fact, words) }
+}
+
+/** Translates a text that a user's lab gave without a fact. */
+export function translatedBy(words: AreaWords | undefined, text: string): string | undefined {
+  return phrasebookWith(words?.phrases).translate(text)
+}
+
+/** The fact for `faultText`. */
+export function faultFact(fault: Fault): Fact {
+  const say = `fault.${fault.do}`
+  if (fault.do === 'partition') return { say, groups: fault.groups.map((ids) => ids.join('、')) }
+  if (fault.do === 'restart' && fault.wipe === true)
+    return { say: `${say}-wiped`, node: fault.node }
+  return {
+    say: (fault.do === 'cut' || fault.do === 'mend') && fault.both === true ? `${say}-both` : say,
+    ...('node' in fault && { node: fault.node }),
+    ...('to' in fault && { from: fault.from, to: fault.to }),
+    ...('by' in fault && { by: fault.by }),
+    ...('share' in fault && { percent: Math.round(100 * fault.share) }),
+  }
+}

@@ -1,0 +1,24 @@
+/** Shutdown definitions shared by the server and its session workers. */
+import { messageOf } from '@lockstep/process/async'
+import { refusal } from '@lockstep/process/internal'
+import type { FromSession } from './protocol.ts'
+import { errorResponse } from './localized-message.ts'
+
+/**
+ * The timeout for stopping a session's live cluster, which kills nodes after ten seconds. If the worker
+ * exited first, nothing would reap them.
+ */
+export const shutdownTimeoutMs = 20_000
+
+/** The last message of a crashing session. */
+export function failureOf(error: unknown): FromSession {
+  const why = messageOf(error)
+  return errorResponse(
+    refusal(
+      'session-failed',
+      'The session failed ({why}). The terminal of the server has the details.',
+      { why },
+    ),
+    0,
+  )
+}

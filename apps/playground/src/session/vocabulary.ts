@@ -1,0 +1,39 @@
+import type { NodeId, TraceEvent } from '@lockstep/process'
+import {
+  commonName,
+  commonSentencesZh,
+  commonTranslationsZh,
+  type Lab,
+  type ResolvedScenario,
+} from '@lockstep/sim'
+import type { FromSession, RunVocabulary } from './protocol.ts'
+
+/** A step's description, as English text and as facts. */
+export type StepDescription = Pick<
+  Extract<FromSession, { readonly type: 'told' }>,
+  'text' | 'facts'
+>
+
+/** The display names and templates with which the page formats a run's facts. Missing Chinese falls back to English. */
+export function vocabularyOf(
+  { views, words }: Lab,
+  scenario: ResolvedScenario,
+  participants: readonly NodeId[],
+): RunVocabulary {
+  const en = words.en.sentences ?? {}
+  // A lab with a phrasebook may translate the checkers' English in its own way.
+  const common = words.zh?.phrases === undefined && commonTranslationsZh
+  return {
+    names: participants.flatMap((id) => {
+      const name = views.name?.(id, scenario) ?? commonName(id)
+      return name === undefined ? [] : [[id, name] as const]
+    }),
+    sentences: { en, zh: { ...commonSentencesZh, ...common, ...en, ...words.zh?.sentences } },
+  }
+}
+
+/** What a step did: in English, and as facts if the lab reports them. `events` are its rows, with their data. */
+export function describeStep({ views }: Lab, events: readonly TraceEvent[]): StepDescription {
+  const facts = views.reportStep?.(events)
+  return { text: views.tell(events), ...(facts && { facts }) }
+}
