@@ -16,9 +16,9 @@ export interface Runs {
   readonly trials: readonly Trial[]
   /** Scenarios that run in rotation with fresh seeds. */
   readonly seeded: readonly Scenario[]
-  /** How many fresh seeds are tried. */
+  /** The number of fresh seeds to try. */
   readonly seeds: number
-  /** How many rounds a systematic search of the lab tries. Without it there is no search. */
+  /** The round limit of the systematic search. Omit it to skip the search. */
   readonly searchRounds?: number
 }
 

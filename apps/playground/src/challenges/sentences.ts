@@ -85,7 +85,7 @@ const zh: Readonly<Record<keyof typeof en, string>> = {
   unreadable: '评测器发来的内容不是评测报告，已被终止',
 }
 
-/** The sentences for the notes of a report. */
+/** Message templates for a report's notes. */
 export const noteSentences: Readonly<Record<'en' | 'zh', Sentences>> = { en, zh }
 
 /** Formats a report's note, without a full stop. */

@@ -48,7 +48,7 @@ export async function preloadScreen(screen: ScreenName): Promise<void> {
 /** Prefetches the modules that the first render did not need. */
 function loadRest(): void {
   for (const part of [home, workbench, tracedParts]) void part.load()
-  // Without the phrases, texts that have no fact stay English.
+  // Without the phrasebook, unstructured messages stay in English.
   if (language() === 'zh') loadPhrases().catch(() => {})
 }
 

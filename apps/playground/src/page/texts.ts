@@ -54,10 +54,7 @@ export function setAreaWords(words: Pick<AreaWords, 'phrases' | 'translations'>)
   setPhrasebook(phrasebookWith?.(phrases))
 }
 
-/**
- * Changes the language of the page, as soon as its texts have arrived. Rejects if they cannot be
- * loaded. Then the page keeps its language.
- */
+/** Switches the language once its strings have loaded. On failure, rejects and keeps the current one. */
 export async function switchLanguage(next: Language): Promise<void> {
   wanted = next
   const loaded = next === 'en' ? en : (await import('../texts/zh.ts')).zh

@@ -15,7 +15,7 @@ const policy = [
   "frame-ancestors 'none'",
 ].join('; ')
 
-/** The frame that runs a reader's code has no origin. The rest of its policy is in its file, for static hosts. */
+/** The frame that runs submitted code has no origin. The rest of its policy is in its file, for static hosts. */
 const sandboxPolicy = "frame-ancestors 'self'; sandbox allow-scripts"
 
 /** Sets the headers of every response. The page may run its own scripts, workers and frames, and nothing else. */

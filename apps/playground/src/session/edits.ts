@@ -25,7 +25,7 @@ export function withOperation(scenario: Scenario, at: number, op: unknown): Scen
   return { ...scenario, hand, quietMs: Math.ceil(quietMs) }
 }
 
-/** Faults must come before the heal. The heal moves if there is no room left before it. */
+/** Postpones the heal if necessary, because faults must precede it. */
 function withTail(scenario: Scenario, atMs: Milliseconds): Scenario {
   return { ...scenario, healMs: Math.ceil(Math.max(scenario.healMs, atMs + tailMs)) }
 }

@@ -20,7 +20,7 @@ export interface Catalogue {
 /** A session's source of areas. In a browser each is a separate download, so they load on demand. */
 export interface Library {
   readonly catalogue: Catalogue
-  /** The words that list the lessons of all areas: titles, summaries, chapters and the topics of the map. */
+  /** The text for listing the lessons of all areas: titles, summaries, chapters and the topics of the map. */
   overview(language: Language): Promise<AreaWords>
   /** Loads at least the named area, or all areas if the name is unknown. */
   load(name: unknown): Promise<Areas>
@@ -39,7 +39,7 @@ export function libraryOf(areas: Areas, ways: QuickStarts): Library {
   }
 }
 
-/** The overview of all areas, and all words of one. */
+/** The overview of all areas, and the full text of one. */
 export async function wordsOf(
   library: Library,
   language: Language,

@@ -1,6 +1,6 @@
 import type { NodeId, TraceEvent, TraceKind } from '@lockstep/process'
 
-/** An event on its way into the merged trace. Times are microseconds since 1970. */
+/** An event waiting to be merged. Times are microseconds since 1970. */
 export interface LiveEvent {
   readonly at: number
   readonly kind: TraceKind

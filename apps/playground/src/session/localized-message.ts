@@ -11,7 +11,7 @@ import { phrasebookWith } from './phrasebook.ts'
 import { sessionZh } from './zh.ts'
 import type { FromSession, LocalizedMessage } from './protocol.ts'
 
-/** Adds the Chinese of a fact to its English text. `words` are the lab's Chinese words. */
+/** Pairs an English message with the Chinese rendering of its fact. `words` are the lab's Chinese strings. */
 export function localizedMessage(
   text: string,
   fact: Fact | undefined,
@@ -37,7 +37,7 @@ export function errorResponse(error: unknown, request: number, words?: AreaWords
   return { type: 'refused', request, code, ...localizedMessage(text, fact, words) }
 }
 
-/** Translates a text that a user's lab gave without a fact. */
+/** Translates an unstructured message from a user's lab. */
 export function translatedBy(words: AreaWords | undefined, text: string): string | undefined {
   return phrasebookWith(words?.phrases).translate(text)
 }

@@ -113,7 +113,7 @@ export type FromSession =
       /** Whether this session can start live clusters. */
       readonly live: boolean
     }
-  /** The words, with chapters by `lab.chapter`. Where an experiment has none in the language, they are English. */
+  /** Localized text, with chapters keyed by `lab.chapter`. Missing translations fall back to English. */
   | { readonly type: 'words'; readonly request: number; readonly words: AreaWords }
   /** The best lessons for a term, the best one first. */
   | { readonly type: 'hits'; readonly request: number; readonly hits: readonly Hit[] }
@@ -130,7 +130,7 @@ export type FromSession =
       readonly clients: readonly NodeId[]
       /** The name of the next node that can join; absent where none can. */
       readonly next?: NodeId
-      /** What epochs are called here, such as 'term'. */
+      /** The lab's name for an epoch, such as 'term'. */
       readonly epoch: string
       readonly speech: RunVocabulary
       /** Why this scenario cannot run live, although its lab can. */
@@ -147,7 +147,7 @@ export type FromSession =
       readonly pictures: readonly ClassPicture[]
       /** The steps of the diagram, as text. */
       readonly lines: readonly string[]
-      /** What the components hold after each step. */
+      /** The components' state after each step. */
       readonly boxes: readonly (readonly TracedBox[])[]
       readonly graphs: readonly StateGraph[]
     }
@@ -213,7 +213,7 @@ export type FromSession =
     }
   /** Startup progress: the live nodes that are running so far. */
   | { readonly type: 'starting'; readonly ready: readonly NodeId[] }
-  /** How the clients of another system reach a live cluster, and what they do. Replaces the one before. */
+  /** A live cluster's gateway endpoints and external clients. Replaces the previous such message. */
   | {
       readonly type: 'gateway'
       readonly protocol: string
@@ -368,7 +368,7 @@ export interface Rows {
   readonly value: readonly number[]
   readonly ids: readonly NodeId[]
   readonly names: readonly string[]
-  /** How the messages of `send` and `duplicate` rows are drawn. */
+  /** The glyphs of `send` and `duplicate` rows. */
   readonly glyphs: readonly (readonly [row: number, glyph: Glyph])[]
   /** Sentences for the event list, each with its fact if the lab reports facts. */
   readonly sentences: readonly (readonly [row: number, sentence: string, fact?: Fact])[]
@@ -378,11 +378,11 @@ export interface SummaryChange {
   readonly row: number
   readonly node: NodeId
   readonly summary: ShownSummary
-  /** How its log changed: the rows before `from` stay, and `rows` follow them. */
+  /** The log delta: the rows before `from` stay, and `rows` follow them. */
   readonly log?: { readonly from: number; readonly rows: readonly LogRow[] }
   /** Its rows of cells, if they changed. */
   readonly board?: readonly BoardRow[]
-  /** What the pictures show of it, if that changed. */
+  /** Its drawable state, if it changed. */
   readonly portrait?: Portrait
 }
 
@@ -420,7 +420,7 @@ export interface NodeView {
   /** Appends that are not durable yet. */
   readonly unsynced: number
   readonly log: readonly LogRow[]
-  /** What a leader knows of the logs of its followers. Empty for all others. */
+  /** A leader's replication progress per follower. Empty on other nodes. */
   readonly followers: readonly FollowerLog[]
   readonly view: unknown
 }

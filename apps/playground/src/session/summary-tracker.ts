@@ -65,8 +65,8 @@ export class SummaryTracker {
 }
 
 /**
- * What changed from one log to the next. Two logs with the same entry at an index are equal before
- * it, so the search begins at the end.
+ * The delta between two logs. Two logs with the same entry at an index are equal before it, so the search
+ * begins at the end.
  */
 function logChange(before: readonly LogRow[], after: readonly LogRow[]): SummaryChange['log'] {
   const epochs = new Map(before.map(({ index, epoch }) => [index, epoch]))

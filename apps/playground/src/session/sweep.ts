@@ -3,7 +3,7 @@ import { refusal } from '@lockstep/process/internal'
 import { execute, type Lab, type Scenario, type Turn } from '@lockstep/sim'
 
 const stepsPerTurn = 2_000
-/** A knob must not keep the session busy with runs that a reader has made long. They count as unknown. */
+/** Bounds each run, so that a sweep cannot tie up the session. Longer runs count as unknown. */
 const stepsMax = 100_000
 
 /** Runs variants of a scenario for their verdicts alone: one for each cell of a knob's strip. */

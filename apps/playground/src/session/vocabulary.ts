@@ -32,7 +32,7 @@ export function vocabularyOf(
   }
 }
 
-/** What a step did: in English, and as facts if the lab reports them. `events` are its rows, with their data. */
+/** Describes a step in English, and as facts if the lab reports them. `events` are its rows, with their data. */
 export function describeStep({ views }: Lab, events: readonly TraceEvent[]): StepDescription {
   const facts = views.reportStep?.(events)
   return { text: views.tell(events), ...(facts && { facts }) }

@@ -14,7 +14,7 @@ import { type GoLive, Session } from './session.ts'
 export interface SessionSettings {
   /** Whether the page may start live clusters. */
   readonly live: boolean
-  /** The file of a lab that the page shows before the areas. Each session reads the file anew. */
+  /** The file of a lab that the page shows before the areas. Each session reloads the file. */
   readonly labFile?: string | undefined
 }
 

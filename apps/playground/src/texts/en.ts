@@ -1,4 +1,4 @@
-// Over 450 lines: all texts of the page in one place, so that a second language is a second file.
+// Over 450 lines: all UI strings in one place, so that a second language is a second file.
 import type { Relation } from '@lockstep/patterns/lab'
 import { challenge } from './challenge.ts'
 import { kinds } from './kinds.ts'
@@ -490,5 +490,5 @@ export const en = {
   },
 }
 
-/** The texts that every language must have. */
+/** The strings that every language must have. */
 export type Texts = typeof en

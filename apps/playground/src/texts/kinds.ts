@@ -1,6 +1,6 @@
 import type { TraceKind } from '@lockstep/process'
 
-/** What each kind of event is, in English. A name or a participant follows some of them. */
+/** Labels for the event kinds, in English. A name or a participant follows some of them. */
 export const kinds: Readonly<Record<TraceKind, string>> = {
   start: 'started',
   send: 'sent',

@@ -1,6 +1,6 @@
 import type { course } from './course.ts'
 
-/** The Chinese texts of the course and its review. */
+/** The Chinese UI strings of the course and its review. */
 export const courseZh: typeof course = {
   parts: '首页栏目',
   tabs: { course: '课程', map: '全部主题', challenges: '动手挑战' },

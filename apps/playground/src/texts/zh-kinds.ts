@@ -1,6 +1,6 @@
 import type { TraceKind } from '@lockstep/process'
 
-/** What each kind of event is, in Simplified Chinese. A name or a participant follows some of them. */
+/** Labels for the event kinds, in Simplified Chinese. A name or a participant follows some of them. */
 export const kindsZh: Readonly<Record<TraceKind, string>> = {
   start: '启动',
   send: '发送',

@@ -1,4 +1,4 @@
-// Over 450 lines, as in English: all texts of the page in one place.
+// Over 450 lines, as in English: all UI strings in one place.
 import type { Texts } from './en.ts'
 import { numbersIn } from './numbers.ts'
 import { challengeZh } from './zh-challenge.ts'

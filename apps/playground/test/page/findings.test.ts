@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { findingsOf } from '../../src/page/run/findings.ts'
 import { Run } from '../../src/page/run/run.ts'
 import { barAt, barsIn } from '../../src/page/timeline/bars.ts'
-import { rowsOf, storyOf } from '../../src/page/timeline/lanes.ts'
+import { rowsOf, contentOf } from '../../src/page/timeline/lanes.ts'
 import type { OperationCard } from '../../src/session/protocol.ts'
 import { columns } from './rows.ts'
 
@@ -74,7 +74,7 @@ test('each operation has a bar that a pointer finds, also if operations overlap'
           operation(id, `c${client + 1}.${id}`, from * 100, (from + length) * 100),
         )
       const run = runOf(operations)
-      const story = storyOf(run, [])
+      const story = contentOf(run, [])
       const rows = rowsOf(400, run.everyNode, story.clients, story)
       const bars = barsIn(run, { from: 0, to: 10_000, left: 50, width: 1000 }, rows, [])
       expect(bars).toHaveLength(operations.length)

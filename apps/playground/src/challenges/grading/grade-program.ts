@@ -10,7 +10,7 @@ import { Relay } from '../stepped/relay.ts'
 export interface ProgramRequest extends Omit<GradingRequest, 'code'> {
   /** The program and its arguments. */
   readonly command: Command
-  /** How long one step may take. The first includes the start of the program. Default: 20 seconds. */
+  /** The timeout per step. The first step includes the program's startup. Default: 20 seconds. */
   readonly stepTimeoutMs?: Milliseconds
 }
 

@@ -8,7 +8,7 @@ import type { StepDescription } from '../../session/vocabulary.ts'
 export interface Recording {
   readonly lab: string
   readonly seed: number
-  /** What epochs are called here, such as 'term'. */
+  /** The lab's name for an epoch, such as 'term'. */
   readonly epoch: string
   readonly nodes: readonly NodeId[]
   readonly clients: readonly NodeId[]
@@ -18,7 +18,7 @@ export interface Recording {
   readonly operations: readonly OperationCard[]
   readonly verdicts: readonly Verdict[]
   readonly steps: number
-  /** What each step did, with its first row. */
+  /** Each step's description, with its first row. */
   readonly told: readonly (readonly [row: number, told: StepDescription])[]
   /** The participants and time window to draw, if the trial specifies them. */
   readonly cast?: readonly NodeId[]

@@ -29,11 +29,11 @@ export interface Progress {
 /** The outcome of grading, as plain data. */
 export interface Report {
   readonly result: (typeof results)[number]
-  /** What was tried, a failure included. The seeds are consecutive. */
+  /** Counts of the cases tried, including the failing one. The seeds are consecutive. */
   readonly tried: {
     readonly scenarios: number
     readonly inputs: number
-    /** The states of the systematic search, if there was one. 0 if the answer could not be searched. */
+    /** The states of the systematic search, if there was one. 0 if the submission could not be searched. */
     readonly states?: number
     readonly seeds: number
     readonly firstSeed: number
@@ -52,7 +52,7 @@ export interface Report {
   readonly isFoundBySearch?: boolean
   /** The failing run, or after a pass the first one. */
   readonly recording?: Recording
-  /** What the code logged in that run. */
+  /** The submission's log output in that run. */
   readonly output: readonly string[]
 }
 

@@ -27,7 +27,7 @@ import { withErrorReporting } from './error-reporting.ts'
 import type { ResultType } from './result-type.ts'
 import { type ProtocolSearch, searchOf } from './protocol-search.ts'
 
-/** How a whole protocol is graded. The `lab` of its scenarios is the id of the challenge. */
+/** The test suite of a protocol challenge. Its scenarios use the challenge's id as their `lab`. */
 export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOptions<Op> {
   /** Generates one operation of the workload. */
   operation(drawn: OperationDraw): Op
@@ -37,7 +37,7 @@ export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOpt
   readonly judges: readonly Judge<Op, never>[]
   /** Requirements for every run, in addition to the checkers. */
   readonly demands?: readonly Demand<Op, never>[]
-  /** What the systematic search tries, in `searchRounds` rounds. */
+  /** The search space, explored for `searchRounds` rounds. */
   readonly search?: ProtocolSearch<Op>
   /** Whether duplicate client requests are dropped before they reach the submission. */
   readonly dropsDuplicates?: boolean
@@ -47,7 +47,7 @@ export interface ProtocolExam<Op extends NodeOperation> extends Runs, CallingOpt
   readonly given?: NodeProgram
 }
 
-/** A challenge in which the reader writes the nodes of a protocol, as an exported function `node(self)`. */
+/** A challenge in which the user writes the nodes of a protocol, as an exported function `node(self)`. */
 export function protocolChallenge<Op extends NodeOperation>(
   card: ChallengeCard,
   exam: ProtocolExam<Op>,

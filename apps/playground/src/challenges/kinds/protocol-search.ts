@@ -1,7 +1,7 @@
 import type { HistoryEvent, Message, NodeId, Process } from '@lockstep/process'
 import type { Exploring, Judge, NodeOperation } from '@lockstep/sim'
 
-/** What the systematic search of a protocol tries: these operations in every order, with these faults. */
+/** A protocol's search space: every interleaving of these operations, within these fault bounds. */
 export interface ProtocolSearch<Op> {
   /** Each has a client of its own, which sends it up to `attempts` times. */
   readonly operations: readonly (readonly [op: Op, attempts: number])[]

@@ -6,9 +6,9 @@ import type { Bilingual, ChallengeCard } from '../card.ts'
 import type { Challenge, Runs } from '../challenge.ts'
 import type { ResultType } from './result-type.ts'
 
-/** How one rule of a real protocol is graded. */
+/** The test suite of a rule challenge. */
 export interface RuleExam<Args extends readonly unknown[], Result> extends Runs {
-  /** The name of the function that an answer exports. Its arguments are plain data. */
+  /** The name of the function that a submission exports. Its arguments are plain data. */
   readonly rule: string
   readonly returns: ResultType<Result>
   /** Builds the lab with the given rule plugged in. */
@@ -24,7 +24,7 @@ export interface RuleExam<Args extends readonly unknown[], Result> extends Runs 
   why?(args: Args, result: Result, rule: (...args: Args) => Result): Bilingual
 }
 
-/** A challenge in which the reader writes one rule, and the rest of the protocol is given. */
+/** A challenge in which the user writes one rule, and the rest of the protocol is given. */
 export function ruleChallenge<Args extends readonly unknown[], Result>(
   card: ChallengeCard,
   exam: RuleExam<Args, Result>,

@@ -13,7 +13,7 @@ const stepLengthMax = 8_000_000
 const logsMax = 200
 const ticksMax = 10
 
-/** What the program printed in one step. */
+/** The program's output for one step. */
 export interface StepOutput {
   readonly lines: readonly string[]
   /** The stderr lines since the previous step. */

@@ -18,7 +18,7 @@ import { doneAt, type StepPosition, locateSteps, locateTracedSteps } from '../gu
 export interface Guide {
   readonly steps: Accessor<readonly Step[]>
   readonly words: Accessor<ExperimentWords | undefined>
-  /** Where the steps are in the run. Empty until the run is complete. */
+  /** The steps' positions. Empty until the run is complete. */
   readonly places: Accessor<readonly StepPosition[]>
   /** When the last step takes place, in microseconds. */
   readonly lastAt: Accessor<number>

@@ -34,7 +34,7 @@ const edits: ReadonlySet<Request['type']> = new Set(['open', 'fault', 'operate',
 
 /** The page's shared state: the session, the run, the cursor and the selection. */
 export class Model {
-  /** How the page reaches its session. */
+  /** Opens a transport to the session. */
   connect: Connect
   readonly watches: Watches = new Watches()
   readonly recording: Recording = new Recording((run, after, upTo) => {

@@ -32,7 +32,7 @@ export function goToMark(model: Model, by: 1 | -1): void {
   else if (traced !== undefined) go(model, adjacentRow(traced.scenes, traced, row, by))
 }
 
-/** Goes to the next or previous sentence of the event list, as it is filtered. */
+/** Goes to the next or previous entry of the filtered event list. */
 export function goToSentence({ model, view }: App, by: 1 | -1): void {
   const run = model.run()
   if (model.traced() !== undefined) model.player.step(by)
@@ -56,7 +56,7 @@ export function goToStop(model: Model, by: 1 | -1): void {
   else go(model, stop.row)
 }
 
-/** Goes to the place of the first violation. */
+/** Goes to the first violation. */
 export function goToViolation(model: Model): void {
   const row = findingsIn(model)[0]?.row ?? model.run()?.violations[0]
   if (row === undefined) model.notices.show(texts.verdict.noViolation)

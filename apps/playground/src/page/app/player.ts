@@ -15,10 +15,7 @@ export const fastest = 1
 export const automatic = 0
 
 const shownEveryMs = 100
-/**
- * How far the page stays behind a live cluster. By then most messages have arrived, so they can be
- * drawn whole.
- */
+/** The display lag behind a live cluster. By then most messages have arrived, so their full paths are known. */
 const liveLagMs = 250
 const reducedStepMs = 500
 /** How long after an event the player pauses, in typical message delays. */

@@ -1,4 +1,4 @@
-/** A reader's progress as a file. Later releases must read this form too. */
+/** The format of exported progress. Later releases must keep reading it. */
 export interface SavedProgress {
   readonly finished: readonly string[]
   readonly right: readonly string[]

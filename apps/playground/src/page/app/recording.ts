@@ -138,7 +138,7 @@ export class Recording {
     })
   }
 
-  /** Replaces the sentences of the run. */
+  /** Replaces the run's display names and message templates. */
   setSpeech(speech: RunVocabulary): void {
     if (this.#run !== undefined) this.#run.opening = { ...this.#run.opening, speech }
   }

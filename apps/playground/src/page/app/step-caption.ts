@@ -9,7 +9,7 @@ const playingMs = 250
 
 /** Fetches a one-sentence description of the current step. Empty before the first step. */
 export function createStepCaption(model: Model): Accessor<string> {
-  const [told, setTold] = createSignal<StepDescription>()
+  const [description, setDescription] = createSignal<StepDescription>()
   let timer: ReturnType<typeof setTimeout> | undefined
   let newest = 0
   const refresh = async (): Promise<void> => {
@@ -17,30 +17,30 @@ export function createStepCaption(model: Model): Accessor<string> {
     const generation = ++newest
     const { row } = model.player.moment
     if (model.run() === undefined || row < 0) {
-      setTold(undefined)
+      setDescription(undefined)
       return
     }
     // The run may have been replaced meanwhile. The next change retries.
     const response = await model.request({ type: 'tell', row }).catch(() => undefined)
-    if (generation === newest && response?.type === 'told') setTold(response)
+    if (generation === newest && response?.type === 'told') setDescription(response)
   }
   createEffect(() => {
     const { row } = model.player.shown()
     model.run()
-    if (model.isSwitching()) setTold(undefined)
+    if (model.isSwitching()) setDescription(undefined)
     const [, stored] = model.recording.stored?.told.find(([at]) => at === row) ?? []
     if (stored !== undefined && !model.isSwitching()) {
       newest++
       clearTimeout(timer)
       timer = undefined
-      setTold(stored)
+      setDescription(stored)
       return
     }
     timer ??= setTimeout(() => void refresh(), model.player.playing() ? playingMs : pausedMs)
   })
   onCleanup(() => clearTimeout(timer))
   return () => {
-    const { text = '', facts } = told() ?? {}
+    const { text = '', facts } = description() ?? {}
     const run = model.run()
     return run === undefined || facts === undefined ? translate(text) : speakerOf(run).tell(facts)
   }

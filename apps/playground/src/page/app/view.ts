@@ -14,16 +14,16 @@ type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 export interface View {
   readonly screen: Accessor<ScreenName>
   readonly setScreen: (screen: ScreenName) => void
-  /** What the home page shows. */
+  /** The home page's selected area, tab and chapter. */
   readonly home: Accessor<HomePart>
   readonly setHome: (part: HomePart) => void
   /** The challenge that is open, and the code that came with its link. */
   readonly challenge: Accessor<OpenChallenge>
   readonly setChallenge: (challenge: OpenChallenge) => void
-  /** The area whose words the open challenge needs. */
+  /** The area whose text the open challenge needs. */
   readonly challengeArea: Accessor<string | undefined>
   readonly setChallengeArea: (area: string | undefined) => void
-  /** The tab of the pictures that the reader chose. `undefined` is the main picture. */
+  /** The selected picture tab. `undefined` means the main picture. */
   readonly picture: Accessor<PictureKind | 'code' | undefined>
   readonly setPicture: (kind: PictureKind | 'code' | undefined) => void
   readonly theme: Accessor<Theme>

@@ -2,7 +2,7 @@ import { type Accessor, createSignal, onCleanup } from 'solid-js'
 
 /** The user's code for one challenge. It is saved on every change, so a run cannot lose it. */
 export interface Draft {
-  /** `undefined` until the reader has changed the starter. */
+  /** `undefined` until the user has changed the starter. */
   readonly code: Accessor<string | undefined>
   /** Whether the browser refused to store it. */
   readonly isUnsaved: Accessor<boolean>

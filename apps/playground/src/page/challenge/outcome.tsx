@@ -37,7 +37,7 @@ export function Strip(props: {
   )
 }
 
-/** What grading found, in sentences. */
+/** Displays a grading report. */
 export function Outcome(props: {
   card: ChallengeCard
   attempt: Attempt

@@ -108,7 +108,7 @@ function Goals(props: Omit<Props, 'source'>): JSX.Element {
   )
 }
 
-/** What a node can do, the lessons, and where the code runs. */
+/** The node API reference, related lessons, and a note on where the code runs. */
 function Reference(props: { card: ChallengeCard }): JSX.Element {
   const { model } = useApp()
   const { area, id, lessons = [] } = props.card

@@ -1,7 +1,7 @@
 import type { Moment } from '../app/player.ts'
 import type { Run } from '../run/run.ts'
 
-/** What a run has cost up to a moment. */
+/** A run's message count and latency up to the cursor. */
 export interface Cost {
   readonly messages: number
   /** The number of successful client operations. */

@@ -58,7 +58,7 @@ function KeyList(props: { commands: readonly Command[] }): JSX.Element {
   )
 }
 
-/** The shapes of the stage: roles, states and messages. */
+/** The legend of the cluster view: roles, states and messages. */
 function Legend(): JSX.Element {
   const { model } = useApp()
   const legend = () => labOf(model)?.legend

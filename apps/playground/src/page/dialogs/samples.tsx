@@ -49,7 +49,7 @@ export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.El
   )
 }
 
-/** A message, drawn as on the stage. */
+/** A legend icon for a message. */
 export function GlyphSample(props: { shape: GlyphShape }): JSX.Element {
   return (
     <Sample

@@ -21,10 +21,10 @@ export function StepQuestion(): JSX.Element {
           <GuideText text={words()?.ask ?? ''} />
         </h2>
         <Show when={question()}>
-          {(asked) => (
+          {(current) => (
             <div class="row wrap">
-              <For each={asked().choices}>
-                {(choice) => <Choice choice={choice} question={asked()} />}
+              <For each={current().choices}>
+                {(choice) => <Choice choice={choice} question={current()} />}
               </For>
             </div>
           )}
@@ -39,9 +39,9 @@ export function StepQuestion(): JSX.Element {
   )
 
   function verdict(): string {
-    const asked = question()
-    if (asked === undefined) return texts.lesson.done
-    return isRight(asked, guide.answer() ?? '', guide.resolveAlias)
+    const current = question()
+    if (current === undefined) return texts.lesson.done
+    return isRight(current, guide.answer() ?? '', guide.resolveAlias)
       ? texts.lesson.right
       : texts.lesson.wrong
   }

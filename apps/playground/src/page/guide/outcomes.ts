@@ -37,7 +37,7 @@ export function stepsTo(outcome: Outcome, steps: readonly Step[]): readonly Step
   ]
 }
 
-/** The words of the guide to an outcome. */
+/** The guide's text for an outcome. */
 export function wordsTo(
   { id }: Outcome,
   steps: readonly Step[],

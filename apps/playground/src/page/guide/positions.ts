@@ -18,7 +18,7 @@ const stepsMax = 10_000_000
 /** The approximate budget cost of building one participant's state. */
 const sceneSteps = 10
 
-/** Where a step of a guide is in a run. */
+/** A guide step's position in a run. */
 export interface StepPosition {
   /** The step's trace row. Row 0 is the event in which all participants start. */
   readonly row: number
@@ -30,16 +30,16 @@ export interface StepPosition {
 
 /** Finds every step of a guide in a run, in order. */
 export function locateSteps(run: Run, steps: readonly Step[]): readonly StepPosition[] {
-  const places: StepPosition[] = []
+  const positions: StepPosition[] = []
   const budget = new Budget(stepsMax)
   let last: StepPosition = { row: 0, names: new Map(), isFound: true }
   for (const { when } of steps) {
     last = when === undefined ? { ...last, isFound: true } : positionAfter(run, when, last, budget)
-    places.push(last)
+    positions.push(last)
   }
   // A question may refer to an alias that only a later step binds.
   const { names } = last
-  return places.map((place) => ({ ...place, names: new Map([...names, ...place.names]) }))
+  return positions.map((position) => ({ ...position, names: new Map([...names, ...position.names]) }))
 }
 
 /** Locates the steps of a traced experiment, each by a prefix of a line in its call trace. */
@@ -129,12 +129,12 @@ function eventAfter(
 
 /** Whether a participant matches a selector: an id or an alias, negated by a leading `!`. */
 function matchesSelector(
-  asked: NodeId | undefined,
+  selector: NodeId | undefined,
   id: NodeId | undefined,
   names: Aliases,
 ): boolean {
-  if (asked === undefined) return true
-  const isOther = asked.startsWith('!')
-  const name = isOther ? asked.slice(1) : asked
+  if (selector === undefined) return true
+  const isOther = selector.startsWith('!')
+  const name = isOther ? selector.slice(1) : selector
   return (id === (names.get(name) ?? name)) !== isOther
 }

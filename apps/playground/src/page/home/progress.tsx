@@ -22,7 +22,7 @@ export function Progress(): JSX.Element {
     }
     saveFile('lockstep-progress.json', progressText(progress), 'application/json')
   }
-  /** Adds to what this browser knows. Where both have an answer, this browser's stays. */
+  /** Merges imported progress. Local answers win conflicts. */
   const load = async (file: File): Promise<void> => {
     const text = file.size > progressBytesMax ? '' : await file.text().catch(() => '')
     const progress = readProgress(text)

@@ -110,7 +110,7 @@ function Caveat(): JSX.Element {
   )
 }
 
-/** How long the lesson takes, and which ones come before it. */
+/** The lesson's duration and prerequisites. */
 function aboutOf(model: Model): string {
   const card = model.experiment()
   if (card === undefined) return ''

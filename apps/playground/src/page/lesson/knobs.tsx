@@ -5,7 +5,7 @@ import { createStrips, type Strip } from '../app/strips.ts'
 import { texts } from '../texts.ts'
 import { GuideText } from '../guide-text/guide-text.tsx'
 
-/** The settings of the experiment that the reader can change, each with the verdicts of all its values. */
+/** The experiment's adjustable parameters, with the verdict for each value. */
 export function Knobs(): JSX.Element {
   const { model, guide } = useApp()
   const scenario = createMemo((): Scenario | undefined => model.run()?.opening.scenario)

@@ -71,7 +71,7 @@ const numberPx = 16
 /** The numbers of the steps, where they are in the run. */
 function StepMarkers(props: { placeOf: (row: number) => number }): JSX.Element {
   const { guide } = useApp()
-  /** How many steps before this one share its moment. Their numbers stand side by side. */
+  /** The number of earlier steps at the same row. Their markers are drawn side by side. */
   const before = (i: number): number => {
     const { row } = guide.places()[i] ?? {}
     return guide.places().filter((place, j) => j < i && place.isFound && place.row === row).length

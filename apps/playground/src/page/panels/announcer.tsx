@@ -4,7 +4,7 @@ import { translateFact } from '../translate-run.ts'
 
 const pauseMs = 1200
 
-/** Gives the newest sentence to screen readers, with a pause between two. */
+/** Announces the latest event to screen readers, throttled. */
 export function Announcer(): JSX.Element {
   const { model } = useApp()
   const [announcement, setAnnouncement] = createSignal('')

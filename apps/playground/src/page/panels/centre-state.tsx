@@ -6,7 +6,7 @@ import { texts } from '../texts.ts'
 
 const loadingAfterMs = 150
 
-/** Explains on the stage why there is no run or no connection. */
+/** The loading, empty and connection-error states of the main view. */
 export function CentreState(): JSX.Element {
   const { model } = useApp()
   const [slow, setSlow] = createSignal(false)

@@ -5,7 +5,7 @@ import { useApp } from '../app/context.ts'
 import { IconButton } from '../parts/icon-button.tsx'
 import { texts } from '../texts.ts'
 
-/** How the clients of another system reach the live cluster, and what they do there. */
+/** The live cluster's gateway endpoints, and the activity of external clients. */
 export function OutsideClients(): JSX.Element {
   const { model } = useApp()
   return (

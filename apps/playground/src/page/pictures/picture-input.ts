@@ -87,7 +87,7 @@ function castOf(run: Run, { cast }: Staging): readonly NodeId[] {
   const acting = clients.filter((id) => run.active.has(id) && id !== finalReaderId)
   const all = [...acting, ...run.everyNode]
   if (cast === undefined) return all
-  // The reader may have changed the scenario, and may be a client too.
+  // The user may have edited the scenario, and may act as a client.
   return [...acting.filter((id) => id === personId), ...cast.filter((id) => all.includes(id))]
 }
 

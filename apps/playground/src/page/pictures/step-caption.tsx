@@ -4,18 +4,18 @@ import { createStepCaption } from '../app/step-caption.ts'
 import { stepText } from '../run/step-text.ts'
 import { texts } from '../texts.ts'
 
-/** What just happened, in one sentence under the picture. */
+/** The current step's caption, below the picture. */
 export function StepCaption(): JSX.Element {
   const { model } = useApp()
-  const told = createStepCaption(model)
+  const caption = createStepCaption(model)
   const { shown } = model.player
   const isStarting = (): boolean => model.recording.starting() !== undefined
   const text = (): string => {
     const traced = model.traced()
-    // While the processes of a live cluster start, the stage says so.
+    // A starting live cluster has its own progress display.
     if (traced === undefined && (model.run() === undefined || isStarting())) return ''
     if (shown().row < 0) return texts.lesson.nothingYet
-    return traced === undefined ? told() : stepText(traced, shown().row)
+    return traced === undefined ? caption() : stepText(traced, shown().row)
   }
   return (
     <p class="telling" data-testid="telling">

@@ -34,7 +34,7 @@ export async function recordRun(library: Library, card: ExperimentCard): Promise
   return withUsedSentences({ catalogue, messages, places, told })
 }
 
-/** Leaves out the sentences of facts that do not occur. */
+/** Drops the message templates that the run does not use. */
 function withUsedSentences(run: StoredRun): StoredRun {
   const codes = new Set(
     Array.from(JSON.stringify(run).matchAll(/"say":"([^"]*)"/g), ([, code]) => code),
@@ -52,7 +52,7 @@ function withUsedSentences(run: StoredRun): StoredRun {
   return { ...run, messages }
 }
 
-/** The words of a lesson, the titles of those that it leads to, and the terms and translations that occur in them or its run. */
+/** Collects a lesson's text, its linked lessons' titles, and the glossary terms and translations that it uses. */
 export async function recordWords(
   library: Library,
   card: ExperimentCard,

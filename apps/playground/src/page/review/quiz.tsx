@@ -12,7 +12,7 @@ export function Quiz(props: {
   chapter?: string
 }): JSX.Element {
   const { right, wrong } = useApp().answered
-  // Each turn is an object of its own, so that a question that follows itself is asked anew.
+  // Each turn is a new object, so that an immediately repeated question is remounted.
   const turnsOf = (all: readonly ReviewQuestion[]) => all.map((question) => ({ question }))
   const [queue, setQueue] = createSignal(
     turnsOf(openQuestions(props.questions, right.ids(), wrong.ids())),

@@ -2,7 +2,7 @@ import type { Fact, Verdict } from '@lockstep/process'
 import type { OperationCard } from '../../session/protocol.ts'
 import type { Run } from './run.ts'
 
-/** A violation, with its place in the run. */
+/** A violation, with its position in the run. */
 export interface Finding {
   /** The checker's message. */
   readonly text: string

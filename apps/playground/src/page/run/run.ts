@@ -14,7 +14,7 @@ import { type NodeStatus, States } from './states.ts'
 import type { Track } from './track.ts'
 import { Trace } from './trace.ts'
 
-/** The most entries of a log that the page shows. */
+/** The maximum number of entries shown per log. */
 const logRowsMax = 60
 
 /** The session's description of a new run. */

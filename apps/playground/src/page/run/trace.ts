@@ -3,7 +3,7 @@ import type { Glyph } from '@lockstep/sim'
 import type { Rows } from '../../session/protocol.ts'
 import { countUpTo } from './changes.ts'
 
-/** A row that reads as a sentence in the event list. */
+/** An entry of the event list. */
 export interface Sentence {
   readonly row: number
   readonly text: string

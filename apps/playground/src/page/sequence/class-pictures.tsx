@@ -7,7 +7,7 @@ import { arrangePicture, type Box, type Link, shownMethods } from './picture-lay
 const betweenPx = 16
 const pictureMinPx = 170
 
-/** The types of each design and their relations. Two designs stand side by side if there is room. */
+/** A class diagram for each design, side by side if they fit. */
 export function ClassPictures(props: { run: TracedRun }): JSX.Element {
   let box!: HTMLDivElement
   const [room, setRoom] = createSignal(0)
@@ -119,7 +119,7 @@ function TypeBox(props: { type: Box }): JSX.Element {
  * 'uses'.
  */
 function Line(props: { kind: Relation['kind']; points: Link['points'] }): JSX.Element {
-  const way = (): string => `M${props.points.map((point) => point.join(' ')).join('L')}`
+  const pathData = (): string => `M${props.points.map((point) => point.join(' ')).join('L')}`
   /** Places a head at one end of the line. It points in the direction of the nearest part. */
   const at = (end: number, before: number): string => {
     const [x, y] = props.points.at(end) ?? [0, 0]
@@ -130,7 +130,7 @@ function Line(props: { kind: Relation['kind']; points: Link['points'] }): JSX.El
   const inherits = (): boolean => props.kind === 'extends' || props.kind === 'implements'
   return (
     <g class="relation" data-kind={props.kind}>
-      <path class="way" d={way()} />
+      <path class="way" d={pathData()} />
       <Show when={props.kind === 'has'}>
         <path class="solid" d="M0 0l-6 -3.5l-6 3.5l6 3.5Z" transform={at(0, 1)} />
       </Show>

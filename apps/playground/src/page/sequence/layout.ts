@@ -9,7 +9,7 @@ export interface SequenceLayout {
   readonly columns: ReadonlyMap<string, number>
   /** The lines of each participant's heading. A long class name breaks before a capital. */
   readonly headings: ReadonlyMap<string, readonly string[]>
-  /** The height of the headings, which stand above the diagram. */
+  /** The height of the headings above the diagram. */
   readonly headPx: number
   /** The distance between two calls. */
   readonly rowPx: number
@@ -87,7 +87,7 @@ function spreadLanes({ participants, steps }: SequenceDiagram, width: number): L
   const loops = steps.some(
     (one) => one.type === 'call' && one.caller === last && one.callee === last,
   )
-  // The label of a call to itself stands to the right of its lifeline.
+  // A self-call's label goes to the right of its lifeline.
   const free = Math.max(0, width - 2 * marginPx - gaps * gapMinPx)
   const spare = loops ? Math.min(gapMaxPx, free) : 0
   const gap = Math.min(gapMaxPx, (width - spare - 2 * marginPx) / gaps)

@@ -26,8 +26,8 @@ const passPx = 4
 const order: readonly Relation['kind'][] = ['extends', 'implements', 'creates', 'has', 'uses']
 
 /**
- * Puts types into layers, so that no relation stays within one layer. A line that crosses a layer
- * has its own gap there. A layer that is wider than the room is split.
+ * Puts types into layers, so that no relation stays within one layer. A line that crosses a layer has its own
+ * gap there. A layer that is too wide is split.
  */
 export function layersOf(
   picture: ClassPicture,
@@ -73,7 +73,7 @@ function ranksOf({ types, relations }: ClassPicture): Map<string, number> {
     return rank
   }
   for (const { name } of types) rankOf(name)
-  // A type with nothing above it stands close to the types below it, so that its lines are short.
+  // Move root types down next to their children, to keep lines short.
   for (const [name, uppers] of above) {
     const below = types.filter((type) => above.get(type.name)?.includes(name))
     if (uppers.length === 0 && below.length > 0)

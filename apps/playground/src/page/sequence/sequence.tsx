@@ -67,7 +67,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
 /** Scrolls to the current step. Of a step that is wider than the box, the beginning stays in sight. */
 function keepInSight(box: HTMLElement, run: TracedRun, layout: SequenceLayout, row: number): void {
   const y = layout.rows[row] ?? 0
-  // Nothing is drawn below the current step, so it stands at the lower edge.
+  // Nothing is drawn below the current step, so scroll it to the bottom edge.
   const lowest = y + belowPx + 3 - (box.clientHeight - layout.headPx)
   if (y < box.scrollTop + layout.rowPx || box.scrollTop < lowest) box.scrollTop = lowest
   const [left, right] = extentOf(arrowOf(run.diagram, layout, row))

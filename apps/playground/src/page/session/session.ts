@@ -72,7 +72,7 @@ const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>(
 interface CatchUp {
   readonly request: number
   readonly traceHash: string | undefined
-  /** What the session has sent of the run. `undefined` until it has opened it. */
+  /** The run's messages so far. `undefined` until the session has opened it. */
   messages: FromSession[] | undefined
 }
 
@@ -83,7 +83,7 @@ const retryDelaysMs = [300, 600, 1200, 2400, 4800]
 export interface SessionListener {
   status(status: Status): void
   message(message: FromSession): void
-  /** All sentences for the run that the session catches up with. The stored run has only those that occur in it. */
+  /** Called during catch-up with all message templates. The stored run has only those it uses. */
   speech(speech: RunVocabulary): void
 }
 
@@ -150,7 +150,7 @@ export class SessionClient {
     const number = ++this.#request
     this.#held = number
     if (this.#transport === undefined) return
-    // The reader has left the runs that these requests are about.
+    // These requests refer to runs that the user has left.
     this.#drop(({ type }) => type === 'open' || type === 'trace' || runRequests.has(type))
     const catchUp: CatchUp = { request: number, traceHash, messages: undefined }
     this.#queue.push({ request: { ...request, request: number }, catchUp })

@@ -1,6 +1,6 @@
 /**
- * Prints, as JSON, the modules by which the worker loads one area at a time. `areas.ts` stays the only place that
- * registers an area: this finds out which of its imports provides each one.
+ * Prints, as JSON, the virtual modules through which the worker loads one area at a time. They are derived
+ * from the imports of `areas.ts`.
  */
 import { readFileSync } from 'node:fs'
 import { labs, tracedAreas, ways } from '../../areas.ts'

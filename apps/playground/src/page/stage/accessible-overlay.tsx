@@ -6,7 +6,7 @@ import { describeClient, nodeLabelOf } from './describe.ts'
 import { appearanceAt, type NodeAppearance } from './appearance.ts'
 import type { Layout } from './geometry.ts'
 
-/** A participant on the stage. */
+/** A node or client in the cluster view. */
 export interface Actor {
   readonly kind: 'node' | 'client'
   readonly id: NodeId

@@ -7,7 +7,7 @@ import type { NodeAppearance } from './appearance.ts'
 /** Smaller clock offsets get no icon. */
 const clockOffShown = 1000
 
-/** Draws one node. The shape shows its role, and the colour its epoch. `bare` leaves out its texts. */
+/** Draws one node. The shape shows its role, and the colour its epoch. `bare` leaves out its labels. */
 export function drawNode(
   context: CanvasRenderingContext2D,
   appearance: NodeAppearance,
@@ -124,7 +124,7 @@ function drawVotes(
   const votes = appearance.summary?.votes
   if (votes === undefined) return
   const places = Math.max(votes.needed, votes.granted.length)
-  // In small nodes the name stands higher.
+  // In small nodes the name is drawn higher.
   const up = r < 40 ? 0.74 : 0.62
   for (let i = 0; i < places; i++) {
     const x = at.x + (i - (places - 1) / 2) * Math.min(10, r * 0.4)

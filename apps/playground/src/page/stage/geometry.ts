@@ -5,7 +5,7 @@ export interface Point {
   readonly y: number
 }
 
-/** The positions of all participants on a stage, in CSS pixels. */
+/** The positions of all participants in the cluster view, in CSS pixels. */
 export interface Layout {
   readonly width: number
   readonly height: number
@@ -24,17 +24,14 @@ export interface Curve {
 const ringMax = 9
 const narrowPx = 480
 const clientRadius = 14
-/** The room around a node for its timer, its log bar and the rim. */
+/** The margin around a node for its timer, its log bar and the rim. */
 const nodeMargin = 40
 /** The ring's aspect ratio, if its nodes fit. */
 const aspectRatio = 1.3
-/** The room between neighbours on a ring, for their timers and the messages between them. */
+/** The spacing between neighbours on a ring, for their timers and the messages between them. */
 const gap = 76
 
-/**
- * Places nodes on a ring, or on a grid if there are more than nine. Clients stand to the left and
- * right.
- */
+/** Places nodes on a ring, or on a grid if there are more than nine. Clients go on the left and right. */
 export function layOut(
   width: number,
   height: number,
@@ -45,7 +42,7 @@ export function layOut(
   const isRing = nodes.length <= ringMax
   const wanted = isRing ? Math.max(32, Math.min(50, height / 11, width / 12)) : 30
   const rimX = width / 2 - 52
-  // A narrow stage has no room beside the ring, so a few clients stand in its corners.
+  // A narrow canvas has no space beside the ring, so a few clients go in its corners.
   const isCornered = width < narrowPx && isRing && clients.length <= 4
   const roomX = isCornered ? width / 2 - wanted - 28 : rimX - wanted - 56
   const radiusY = Math.max(wanted * 1.6, height / 2 - wanted - nodeMargin)
@@ -69,7 +66,7 @@ function perimeterOf(radiusX: number, radiusY: number): number {
   return 2 * Math.PI * Math.sqrt((radiusX ** 2 + radiusY ** 2) / 2)
 }
 
-/** The horizontal radius of an ellipse of a given length. A low stage gets a wide ring. */
+/** The horizontal radius for a given perimeter. A short canvas gets a wide ring. */
 function widthFor(length: number, radiusY: number): number {
   return Math.sqrt(Math.max(0, 2 * (length / (2 * Math.PI)) ** 2 - radiusY ** 2))
 }
@@ -127,7 +124,7 @@ function corners(ids: readonly NodeId[], width: number, height: number): Map<Nod
   )
 }
 
-/** Places clients in two arcs. The first half stands on the right. */
+/** Places clients in two arcs. The first half goes on the right. */
 function rim(
   ids: readonly NodeId[],
   centre: Point,

@@ -8,8 +8,8 @@ import { pointerPosition, type PositionedTip } from './tooltip.tsx'
 const longPressMs = 500
 
 /**
- * The pointer on the stage: hovering describes, a click selects, a right click or a long press
- * opens the actions.
+ * Handles pointer input in the cluster view: hovering describes, a click selects, a right click or a long
+ * press opens the actions.
  */
 export class PointerHandler {
   readonly #model: Model

@@ -91,7 +91,7 @@ export class StageRenderer {
     return pick(point, this.layout, this.#dots, this.#routes)
   }
 
-  /** Draws clients with their names, or as points if they stand too close. */
+  /** Draws clients with their names, or as dots if crowded. */
   #drawClients(
     context: CanvasRenderingContext2D,
     run: Run,

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../session/library.ts'
 import type { FromSession, Language, Rows } from '../../session/protocol.ts'
 import type { StepDescription } from '../../session/vocabulary.ts'
 
-/** Where a step of the guide is in the default run. */
+/** A guide step's position in the default run. */
 interface StoredPosition {
   readonly step: string
   readonly row: number
@@ -17,15 +17,15 @@ interface StoredPosition {
 export interface StoredRun {
   /** The lesson's card, those of the lessons that it leads to, and its lab with only the flaws that it shows. */
   readonly catalogue: Omit<Catalogue, 'ways'>
-  /** What a session sends when it opens the lesson, up to its `judged`, without the sentences that do not occur. */
+  /** The session's messages up to `judged`, without unused message templates. */
   readonly messages: readonly FromSession[]
   /** Empty for a traced run, whose steps are quick to find. */
   readonly places: readonly StoredPosition[]
-  /** The sentence under the picture, at each row where the player pauses for a step. */
+  /** The caption at each row where the player pauses for a step. */
   readonly told: readonly (readonly [row: number, told: StepDescription])[]
 }
 
-/** A stored run with the words that it needs. */
+/** A stored run with its localized text. */
 export interface StoredLesson extends StoredRun {
   readonly language: Language
   readonly words: AreaWords

@@ -59,9 +59,8 @@ function drawBar(
 }
 
 /**
- * Writes the text of an operation into its bar. If the bar of a contradicting operation is too
- * short, the text stands below it. The last of these texts ends with its bar, because the cursor is
- * there and dims what follows.
+ * Labels each operation inside its bar, or below it if a violating operation's bar is too short. The last
+ * such label is right-aligned, because the cursor dims what follows.
  */
 function drawLabels(
   context: CanvasRenderingContext2D,

@@ -17,9 +17,9 @@ const wheelPerFold = 400
 /** The parts of the timeline that scrubbing needs. */
 export interface Surface {
   readonly window: TimeWindow
-  /** The message whose line is at a place, if the chart shows messages. */
+  /** The message whose line is at a point, if the chart shows messages. */
   lineAt?(x: number, y: number): Flight | undefined
-  /** The operation whose bar is at a place, if the chart shows operations. */
+  /** The operation whose bar is at a point, if the chart shows operations. */
   barAt?(x: number, y: number): Bar | undefined
 }
 

@@ -22,7 +22,7 @@ export class TimeWindow {
     this.#shown = undefined
   }
 
-  /** Shows a part of the run, with some room on both sides. */
+  /** Shows a time range, with padding. */
   show(from: number, to: number): void {
     const room = (to - from) * 0.15
     this.#shown = within(from - room, Math.min(this.#end, to - from + 2 * room), this.#end)

@@ -65,7 +65,7 @@ export const whyRecovery = {
   },
 } as const satisfies Record<string, Bilingual>
 
-/** Explanations, keyed by what the answer does with the row. */
+/** Explanations, keyed by what the submission does with the row. */
 export const whyUndo = {
   restore: {
     en: 'The row equals neither image, so somebody else has written it, and the before image would destroy that write',

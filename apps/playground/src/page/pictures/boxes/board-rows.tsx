@@ -11,7 +11,7 @@ interface Part {
   readonly rows: readonly (BoardRow & { readonly isDuplicate: boolean })[]
 }
 
-/** What the participants hold or gave, such as ids with their parts. Rows with the same key are marked. */
+/** The participants' values as rows of cells, such as ids split into fields. Duplicate keys are highlighted. */
 export function BoardRows(props: { run: Run }): JSX.Element {
   const { model } = useApp()
   const parts = createMemo<readonly Part[]>(() => {

@@ -42,7 +42,7 @@ export function seriesOf(
   return [...all.values()]
 }
 
-/** What the first clock of a participant would show if nobody had changed it. */
+/** The participant's first clock as it would read without faults. */
 export function trueTime({ run }: PictureInput, id: NodeId): ((at: number) => number) | undefined {
   const { rows = [], values = [] } = run.portraits.all.get(id) ?? {}
   const first = values.findIndex(({ readings }) => readings?.some(({ isClock }) => isClock))

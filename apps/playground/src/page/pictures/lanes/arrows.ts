@@ -22,7 +22,7 @@ const lostAt = 0.55
 /** The minimum fraction drawn, so that the direction is visible. */
 const leftAt = 0.3
 
-/** The messages in the window. The newest ones get the best places for their labels. */
+/** The messages in the window. The newest ones get the best positions for their labels. */
 export function arrowsOf(layout: LanesLayout, captions: Captions): readonly Arrow[] {
   const { run, moment, cast } = layout.input
   const flights: Flight[] = []

@@ -21,7 +21,7 @@ export interface LanesDrawing {
   readonly bars: readonly Bar[]
   readonly arrows: readonly Arrow[]
   readonly captions: readonly Caption[]
-  /** Where violations became visible. */
+  /** The x positions of the violations. */
   readonly violations: readonly number[]
 }
 

@@ -3,7 +3,7 @@ import { type PictureInput, type TimeWindow, windowAt } from '../picture-input.t
 import { type ParticipantInfo, participantInfoOf } from '../participant-info.ts'
 import { type Interval, intervalsOf } from './intervals.ts'
 
-/** The height of a bar, and of a track with the room between two bars. */
+/** A bar's height, without and with its spacing. */
 export const barPx = 22
 export const trackPx = 25
 
@@ -22,7 +22,7 @@ export interface LanesLayout {
   readonly left: number
   readonly right: number
   readonly height: number
-  /** The room between two lanes. */
+  /** The spacing between lanes. */
   readonly gap: number
   /** Whether names are drawn above their lanes instead of beside them. */
   readonly isNarrow: boolean

@@ -20,7 +20,7 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
     return selection?.kind === 'node' ? selection.id : undefined
   }
   const views = createNodeViews(model, () => selected() !== undefined)
-  /** What the selected node knows of another log, if it leads. */
+  /** The selected leader's replication progress for a follower. */
   const knownOf = (id: NodeId): FollowerLog | undefined =>
     views
       .nodes()

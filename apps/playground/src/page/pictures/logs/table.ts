@@ -7,7 +7,7 @@ import { type ParticipantInfo, participantInfoOf } from '../participant-info.ts'
 import { type Column, columnsWithout } from './columns.ts'
 import { deletedOf } from './deleted.ts'
 
-/** What a log has in one column. `older` is an entry or a gap whose contents the page does not hold. */
+/** One cell of a log. `older` is an entry or a gap whose contents the page does not hold. */
 export interface LogCell {
   readonly column: Column
   readonly is: 'none' | 'older' | 'committed' | 'uncommitted' | 'deleted'
@@ -26,7 +26,7 @@ export interface LogLine extends ParticipantInfo {
   /** The block that stands for the first columns. */
   readonly snapshot: { readonly columns: number; readonly text: string } | undefined
   readonly cells: readonly LogCell[]
-  /** What the node has deleted lately, with a cell for every column; empty if none of it is in view. */
+  /** Recently deleted entries, one cell per column. Empty if none is in view. */
   readonly deleted: readonly LogCell[]
   /** The marked indexes, each with its 0-based column. */
   readonly pointers: readonly { readonly place: number; readonly text: string }[]
