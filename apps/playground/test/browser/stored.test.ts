@@ -5,7 +5,7 @@ import { decodeLink } from '@lockstep/sim'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labs, tracedAreas } from '../../src/areas.ts'
-import { placesOf } from '../../src/page/guide/positions.ts'
+import { locateSteps } from '../../src/page/guide/positions.ts'
 import { fileOf, type StoredRun, unpack } from '../../src/page/stored/format.ts'
 import { builtPage } from '../../src/server/server.ts'
 import { experimentCards } from '../../src/session/cards.ts'
@@ -62,7 +62,7 @@ test.each(simulated)('the stored run of $id equals that of a session', async (ca
   expect(stored.catalogue.experiments).toContainEqual(card)
   const { page, run } = await played(card.scenario)
   expect(stored.messages).toEqual(runIn(page.messages, text))
-  const places = placesOf(run, card.steps)
+  const places = locateSteps(run, card.steps)
   expect(
     stored.places.map(({ step: _step, names, ...rest }) => ({ ...rest, names: new Map(names) })),
   ).toEqual(places)

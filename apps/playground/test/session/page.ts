@@ -68,7 +68,9 @@ export class Page {
   }
 
   /** Sends a request, and waits until the run is complete again or the request is refused. */
-  async run(request: Without<ToSession>): Promise<SessionMessage<'judged'> | SessionMessage<'refused'>> {
+  async run(
+    request: Without<ToSession>,
+  ): Promise<SessionMessage<'judged'> | SessionMessage<'refused'>> {
     const judged = this.next('judged')
     const refused = this.next('refused')
     this.ask(request)

@@ -39,7 +39,10 @@ export function locateSteps(run: Run, steps: readonly Step[]): readonly StepPosi
   }
   // A question may refer to an alias that only a later step binds.
   const { names } = last
-  return positions.map((position) => ({ ...position, names: new Map([...names, ...position.names]) }))
+  return positions.map((position) => ({
+    ...position,
+    names: new Map([...names, ...position.names]),
+  }))
 }
 
 /** Locates the steps of a traced experiment, each by a prefix of a line in its call trace. */
