@@ -1,6 +1,6 @@
 /**
- * Something that happened or holds, as a code with fields: `{ say: 'sold-twice', seat: 1 }`. Each language has a
- * whole sentence for the code, so no program needs to read English.
+ * A translatable message, as a code with fields: `{ say: 'sold-twice', seat: 1 }`. Each language has a whole
+ * sentence for the code, so nothing needs to parse English.
  */
 export interface Fact {
   /** The code of the sentence. */
@@ -8,7 +8,7 @@ export interface Fact {
   readonly [field: string]: FactValue | readonly FactValue[]
 }
 
-/** What a field of a fact holds. Text and numbers are shown as they are. */
+/** The value of a fact's field. Strings and numbers are shown verbatim. */
 export type FactValue = string | number | Fact
 
 /** A fact that carries its English, for code that has no table of sentences. */

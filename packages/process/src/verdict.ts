@@ -1,14 +1,14 @@
 import type { Fact } from './fact.ts'
 
 /**
- * The result of a judge. `text` is one sentence for people that says what the judge examined, such
- * as 'Linearizable: 412 operations on 8 keys'. `fact` says the same as a code with fields, for other languages.
+ * A checker's result. `text` is a one-sentence summary, such as 'Linearizable: 412 operations on 8 keys', and
+ * `fact` is its translatable form.
  */
 export type Verdict =
   | { readonly is: 'holds'; readonly text: string; readonly fact?: Fact }
   | {
       readonly is: 'violated'
-      /** The judge or the invariant that was violated. */
+      /** The checker or invariant that failed. */
       readonly by: string
       readonly text: string
       readonly fact?: Fact

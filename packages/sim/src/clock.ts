@@ -1,16 +1,16 @@
 import type { Milliseconds } from '@lockstep/process'
 
-/** What the wall clocks of a simulated world show when a run begins: 2026-01-01, in microseconds. */
+/** The wall-clock time at the start of every run: 2026-01-01, in microseconds. */
 const EPOCH_US = 1_767_225_600_000_000
 
-/** Milliseconds of a scenario as the whole microseconds of the world. */
+/** Converts a scenario's milliseconds to the simulator's integer microseconds. */
 export function microseconds(ms: Milliseconds): number {
   return Math.round(ms * 1000)
 }
 
 /**
- * The clock of one simulated node: an oscillator that runs at a rate of its own, and a wall clock
- * that counts it from an offset of its own. True time is the world's, in microseconds.
+ * A simulated node's clock: an oscillator with its own rate, and a wall clock that adds an offset to it.
+ * 'True time' is the simulator's virtual time, in microseconds.
  */
 export class SimClock {
   #rate: number
@@ -55,13 +55,13 @@ export class SimClock {
     this.#rate = rate
   }
 
-  /** Stops the oscillator, or lets it go on from where it stopped. */
+  /** Freezes or resumes the oscillator. */
   hold(trueTime: number, isHeld: boolean): void {
     this.setRate(trueTime, this.#rate)
     this.#isHeld = isHeld
   }
 
-  /** Lets the oscillator count so many microseconds at once. */
+  /** Advances the oscillator by `span` microseconds. */
   pass(span: number): void {
     this.#baseLocal += span
   }

@@ -4,7 +4,7 @@ type Write =
   | { readonly kind: 'append'; readonly entry: unknown }
   | { readonly kind: 'save'; readonly snapshot: unknown; readonly keepFrom: number }
 
-/** A snapshot that is written beside the log. */
+/** A snapshot that is written in the background. */
 interface Compaction {
   readonly snapshot: unknown
   readonly keepFrom: number
@@ -13,9 +13,9 @@ interface Compaction {
 }
 
 /**
- * The disk of one simulated node. All writes have one order. A sync makes everything durable that
- * was written before it began, and a crash keeps some prefix of what was not durable yet. A snapshot
- * that only compacts the log becomes durable some syncs later, and with a crash before that is gone.
+ * A simulated node's disk. Writes are totally ordered. A sync makes all writes before its start durable, and
+ * a crash keeps a prefix of the unsynced ones. A compaction snapshot becomes durable a few syncs later, and
+ * is lost in an earlier crash.
  */
 export class SimDisk {
   #snapshot: unknown
@@ -26,7 +26,7 @@ export class SimDisk {
   #durableWrites = 0
   #next = 0
   #compaction: Compaction | undefined
-  /** The one that the sync under way is counted for. */
+  /** The compaction that the in-flight sync counts towards. */
   #covering: Compaction | undefined
 
   /** Counts all writes ever made. */
@@ -43,7 +43,7 @@ export class SimDisk {
     return this.#pending.length
   }
 
-  /** Whether a sync is under way. */
+  /** Whether a sync is in flight. */
   get syncing(): boolean {
     return this.#covered > 0
   }
@@ -63,7 +63,7 @@ export class SimDisk {
     this.#pending.push({ kind: 'save', snapshot, keepFrom })
   }
 
-  /** Saves a snapshot beside the log, durable with the end of the sync that is the `syncs`-th to begin from now on. */
+  /** Saves a snapshot in the background. It is durable once `syncs` new syncs have completed. */
   compact(snapshot: unknown, keepFrom: number, syncs: number): void {
     this.#compaction = { snapshot, keepFrom, syncs }
   }
@@ -83,7 +83,7 @@ export class SimDisk {
     this.#replace(covering.snapshot, covering.keepFrom)
   }
 
-  /** The process is gone; of the writes that were not durable the first `kept` reached the disk. */
+  /** Discards the unsynced writes except the first `kept`. */
   crash(kept: number): void {
     this.#keep(kept)
     this.#pending = []
@@ -92,7 +92,7 @@ export class SimDisk {
     this.#next = this.#first + this.#entries.length
   }
 
-  /** From now on this is another disk, with that on it. */
+  /** Replaces the disk's contents. */
   hold({ snapshot, first, entries }: RecoveredState<unknown, unknown>): void {
     this.#snapshot = snapshot
     this.#first = first

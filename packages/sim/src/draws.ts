@@ -1,7 +1,7 @@
 /**
- * Randomness by name: the k-th draw of a stream is a pure function of the seed, the stream's name
- * and k. Nobody's draw shifts when somebody else draws more, when a node is added, or when an
- * accident is switched off, and every single draw can be forced by its name on replay.
+ * Named random streams: the k-th draw is a pure function of the seed, the stream's name and k. A stream is
+ * unaffected by extra draws elsewhere, an added node or a removed fault, and a replay can force any draw by
+ * name.
  */
 export class Draws {
   readonly #seed: number
@@ -60,7 +60,7 @@ export class Stream {
     return this.#forced?.get(k) ?? finish(this.#base + Math.imul(k, 0x9e3779b9)) / 0x1_0000_0000
   }
 
-  /** True with that probability. A draw forced to 0 is always a hit, even where the chance is none. */
+  /** Returns true with that probability. A draw forced to 0 always does, even at probability 0. */
   chance(probability: number): boolean {
     if (this.#forced === undefined && probability === 0) {
       this.#count++

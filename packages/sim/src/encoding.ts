@@ -1,10 +1,10 @@
 import { messageLevelsMax, unreachable } from '@lockstep/process'
 import { LockstepError } from '@lockstep/process/async'
 
-/** The most bytes of one value, as a live host takes them. */
+/** The live host's size limit for one encoded value. */
 export const encodedBytesMax: number = 8 << 20
 
-/** A value that no live host could send or write, and why. */
+/** Thrown for a value that the live host could not send or store. */
 export class EncodingError extends LockstepError {
   constructor(reason: string) {
     super('cannot-encode', `a live host cannot encode this: ${reason}`, { kind: 'invalid' })
@@ -13,18 +13,18 @@ export class EncodingError extends LockstepError {
 }
 
 /**
- * What is left of plain data once a live host has encoded it and another one has decoded it.
+ * Copies data as a round trip through the live host's codec would.
  *
- * Most data come out equal. These do not: text with half of a surrogate pair, negative zero, holes of
- * arrays, maps, sets, functions, and instances of classes. So a run in which they matter goes another way.
+ * Lone surrogates, negative zero, array holes, maps, sets, functions and class instances do not survive, so a
+ * run that depends on them diverges.
  *
- * @throws `EncodingError` for data that are too large or too deep, and for symbols.
+ * @throws `EncodingError` for data that is too large or too deep, and for symbols.
  */
 export function decodedCopy<Value>(value: Value): Value {
   return new Copy().of(value, 0) as Value
 }
 
-/** One copy. It counts about as many bytes as the encoded value has. */
+/** Copies one value and estimates its encoded size. */
 class Copy {
   #bytes = 0
 
@@ -80,7 +80,7 @@ class Copy {
   }
 
   #key(key: string): string {
-    // The codec renames this key, so that nobody can give an object another prototype.
+    // The codec renames this key to prevent prototype pollution.
     return this.#text(key === '__proto__' ? '__proto_' : key)
   }
 

@@ -17,10 +17,10 @@ import { type ClientRecorder, HistoryLog } from './history.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
 import { finalReaderId, type PlannedOperation } from './lab/participant.ts'
-import type { LooseDisk, SimNode } from './node.ts'
+import type { DetachedDisk, SimNode } from './node.ts'
 import type { GeneratedWork, ResolvedScenario, Scenario, ScriptedWork } from './scenario.ts'
 import { Schedule } from './schedule.ts'
-import type { Script } from './script.ts'
+import type { SimClient } from './sim-client.ts'
 import { rows, type Keeping, type Trace } from './trace.ts'
 import { platformTurn, type Turn } from './turn.ts'
 import { judge, worstOf } from './verdicts.ts'
@@ -28,7 +28,7 @@ import { SimWorld } from './world.ts'
 import { checkRunnable } from './runnable.ts'
 import { writeOut } from './write-out.ts'
 
-/** What a run keeps and checks; all of it is on by default. */
+/** Options for what a run records and checks. */
 export interface ExecutionOptions {
   /** What the trace keeps. By default columns, and a hash of rows. */
   readonly keeping?: Partial<Keeping>
@@ -36,7 +36,7 @@ export interface ExecutionOptions {
   readonly invariants?: boolean
   /** Freezes all that is sent and stored. Off by default, on in tests. */
   readonly freeze?: boolean
-  /** The most steps that the run may take, and the most rows that its trace may have. */
+  /** Limits on the run's steps and trace rows. */
   readonly stepsMax?: number
   readonly rowsMax?: number
   /** How to wait for one macrotask. By default the platform's way. */
@@ -45,10 +45,10 @@ export interface ExecutionOptions {
   readonly onStep?: (id: NodeId, process: Process, row: number) => void
 }
 
-/** Usual runs have some thousands of steps and rows. A row takes 45 bytes without its data. */
+/** A typical run has a few thousand steps and rows. A row takes 45 bytes without its data. */
 const budget = { stepsMax: 3_000_000, rowsMax: 6_000_000 }
 
-/** How a server stands between two steps, for people. */
+/** A server's status between two steps, for display. */
 export interface NodeState {
   readonly id: NodeId
   readonly state: 'up' | 'down' | 'paused'
@@ -64,12 +64,12 @@ export interface NodeState {
   readonly unsynced: number
 }
 
-/** What a complete run gave. */
+/** The result of a finished run. */
 export interface Run<Config = object, Op = unknown, Value = unknown> {
   readonly scenario: ResolvedScenario<Config, Op>
   /** The worst of `verdicts`: a violation before an unknown before a hold. */
   readonly verdict: Verdict
-  /** What the invariants said, what liveness said, and what each judge of the lab said. */
+  /** The verdicts on invariants and liveness, and those of the lab's checkers. */
   readonly verdicts: readonly Verdict[]
   readonly history: History<Op, Value>
   readonly trace: Trace
@@ -77,7 +77,7 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   readonly traceHash: string
   readonly steps: number
   readonly marks: ReadonlyMap<string, number>
-  /** The faults that were planned and not injected, by kind; `liveness` if progress was not judged. */
+  /** The faults that were planned and not injected, by kind; `liveness` if progress was not checked. */
   readonly skipped?: ReadonlyMap<string, number>
   /** Messages that were sent, and operations that were invoked. */
   readonly messages: number
@@ -85,12 +85,12 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   /** The virtual time at which it ended, in microseconds. */
   readonly end: number
   readonly clients: readonly NodeId[]
-  /** Messages that the network lost or doubled, by the name of the draw that decided it. */
+  /** Messages that the network lost or duplicated, by the name of the draw that decided it. */
   readonly accidents: readonly string[]
 }
 
 interface RunningClient<Op> {
-  readonly script: Script
+  readonly simClient: SimClient
   readonly recorder: ClientRecorder
   /** Times count from the start of the run. */
   readonly operations: readonly PlannedOperation<Op>[]
@@ -98,10 +98,10 @@ interface RunningClient<Op> {
 }
 
 /**
- * A run that can be stopped at any step and looked at.
+ * A run that can be paused and inspected at any step.
  *
- * A run only goes forward. To look at an earlier step, execute the scenario again up to that step. A usual
- * run takes milliseconds, so there are no checkpoints, and a process needs no way to copy itself.
+ * It only moves forward: to inspect an earlier step, execute the scenario again. A typical run takes
+ * milliseconds, so there are no checkpoints, and processes need not be cloneable.
  */
 export class Execution<Config, Op, Value> {
   readonly scenario: ResolvedScenario<Config, Op>
@@ -115,15 +115,15 @@ export class Execution<Config, Op, Value> {
   readonly #clients: RunningClient<Op>[] = []
   #nodes: readonly NodeId[] = []
   /** The disks of another cluster. */
-  readonly #foreign = new Map<NodeId, LooseDisk>()
+  readonly #foreign = new Map<NodeId, DetachedDisk>()
   readonly #turn: Turn
   readonly #finalAt: number
   readonly #until: number
   readonly #budget: typeof budget
-  /** The limit at which the run was ended before its time. */
+  /** The limit that cut the run short. */
   #limit: WordedFact | undefined
   #escaped: NodeId | undefined
-  /** How many clients have not done all that they have to. */
+  /** The number of unfinished clients. */
   #busy = 0
   #started = false
   #ended = false
@@ -142,7 +142,7 @@ export class Execution<Config, Op, Value> {
     this.#budget = { stepsMax, rowsMax }
     this.#invariants = lab.invariants(full)
     this.#schedule = full.schedule && new Schedule(full.schedule, lab.exploring)
-    const invariants = this.#schedule?.beside(this.#invariants) ?? this.#invariants
+    const invariants = this.#schedule?.combinedWith(this.#invariants) ?? this.#invariants
     this.#hasInvariants = options.invariants !== false && invariants !== noInvariants
     this.#world = new SimWorld({
       seed: full.seed,
@@ -163,7 +163,8 @@ export class Execution<Config, Op, Value> {
     this.#history = new HistoryLog(this.#world)
     this.#faults = this.#build()
     this.#schedule?.plan(this.#world, this.#nodes)
-    const reads = this.#clients.find(({ script }) => script.id === finalReaderId)?.operations ?? []
+    const reads =
+      this.#clients.find(({ simClient }) => simClient.id === finalReaderId)?.operations ?? []
     this.#finalAt = microseconds(full.healMs + full.quietMs)
     this.#until = this.#finalAt + microseconds(full.work.timeoutMs * (reads.length + 2))
   }
@@ -191,12 +192,12 @@ export class Execution<Config, Op, Value> {
   }
 
   get clients(): readonly NodeId[] {
-    return this.#clients.map(({ script }) => script.id)
+    return this.#clients.map(({ simClient }) => simClient.id)
   }
 
   /**
    * Runs until the end, or until `steps` steps were taken, or until `untilMs` of virtual time, or until
-   * `stop` says so; it is asked once in a thousand steps. Resolves with whether the run has ended.
+   * `stop` returns true, which is polled every 1,000 steps. Resolves with whether the run has ended.
    */
   async advance(
     limit: {
@@ -210,12 +211,12 @@ export class Execution<Config, Op, Value> {
     const until = microseconds(limit.untilMs ?? Number.POSITIVE_INFINITY)
     if (!this.#started) {
       this.#started = true
-      if (this.scenario.faults.some(isForeignDisk)) await this.#foundAnotherCluster()
+      if (this.scenario.faults.some(isForeignDisk)) await this.#runForeignCluster()
       for (const node of world.nodes.values()) world.start(node)
       for (const client of this.#clients) if (!client.done) this.#begin(client)
       await this.#settle()
     }
-    let asked = world.steps
+    let polledAt = world.steps
     while (!this.#ended && world.steps < steps) {
       const next = world.nextAt
       const over = world.now >= this.#finalAt && this.#busy === 0
@@ -228,8 +229,8 @@ export class Execution<Config, Op, Value> {
       if (next > until) break
       world.step()
       if (world.settled) await this.#settle()
-      if (limit.stop !== undefined && world.steps - asked >= 1000) {
-        asked = world.steps
+      if (limit.stop !== undefined && world.steps - polledAt >= 1000) {
+        polledAt = world.steps
         if (limit.stop()) break
       }
     }
@@ -244,12 +245,12 @@ export class Execution<Config, Op, Value> {
     running?.timers.set(timer, world.alarm(at, running, timer, -1))
   }
 
-  /** How nodes and services stand now. */
+  /** The current status of all nodes and services. */
   states(): NodeState[] {
     return [...this.#world.nodes.values()].map((node) => this.#stateOf(node))
   }
 
-  /** Judges the run. Throws before its end. */
+  /** Checks the run and returns its result. Throws if it has not ended. */
   finish(): Run<Config, Op, Value> {
     if (!this.#ended) throw new Error('the run has not ended yet')
     const world = this.#world
@@ -268,7 +269,7 @@ export class Execution<Config, Op, Value> {
       escaped: this.#escaped,
       limit: this.#limit,
       impossible: this.#schedule?.impossible,
-      unfinished: this.#clients.filter(({ done }) => !done).map(({ script }) => script.id),
+      unfinished: this.#clients.filter(({ done }) => !done).map(({ simClient }) => simClient.id),
     })
     return {
       scenario: this.scenario,
@@ -318,14 +319,14 @@ export class Execution<Config, Op, Value> {
     const participants = lab.processes(scenario)
     this.#nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
     for (const one of participants) {
-      if (one.is === 'client') this.#enter(one.id, one.operations)
+      if (one.is === 'client') this.#addClient(one.id, one.operations)
       else world.add(one.id, one.build, one.replacement)
     }
     return planned
   }
 
   /** Runs another cluster of this lab for as long as this one has faults, and takes its disks. */
-  async #foundAnotherCluster(): Promise<void> {
+  async #runForeignCluster(): Promise<void> {
     const { nodes, config, net, disk, clocks, seed, healMs } = this.scenario
     const quiet = { nodes, config, net: { ...net, loss: 0 }, disk, clocks, healMs, faults: [] }
     const work = commonWork(this.#lab.scenario.work)
@@ -338,22 +339,22 @@ export class Execution<Config, Op, Value> {
     }
   }
 
-  #enter(id: NodeId, operations: readonly PlannedOperation<Op>[]): void {
-    const script = this.#world.client(id)
-    const recorder = this.#history.recorder(script, operations)
-    const client = { script, recorder, operations, done: operations.length === 0 }
+  #addClient(id: NodeId, operations: readonly PlannedOperation<Op>[]): void {
+    const simClient = this.#world.client(id)
+    const recorder = this.#history.recorder(simClient, operations)
+    const client = { simClient, recorder, operations, done: operations.length === 0 }
     this.#clients.push(client)
     if (client.done) return
     this.#busy++
-    script.crashed = () => recorder.crashed()
-    script.begin = () => {
+    simClient.crashed = () => recorder.crashed()
+    simClient.begin = () => {
       if (!client.done) this.#begin(client)
     }
   }
 
-  /** Runs what a client has not begun yet: all at first, and what is left after a crash. */
+  /** Runs the operations that a client has not started yet, initially or after a crash. */
   #begin(client: RunningClient<Op>): void {
-    const { script: port, recorder } = client
+    const { simClient: port, recorder } = client
     const elapsedMs = this.#world.now / 1000
     const operations = client.operations
       .slice(recorder.begun)
@@ -376,14 +377,14 @@ export class Execution<Config, Op, Value> {
     this.#busy--
   }
 
-  /** Lets all promises run their course, and looks whether a client waits for something outside. */
+  /** Drains the microtask queue, and detects a client that awaits something outside the simulation. */
   async #settle(): Promise<void> {
     await this.#turn()
     this.#world.afterTurn()
     const idle = this.#clients.find(
-      ({ done, script }) => !done && script.state !== 'down' && script.waiting === 0,
+      ({ done, simClient }) => !done && simClient.state !== 'down' && simClient.waiting === 0,
     )
-    this.#escaped = idle?.script.id
+    this.#escaped = idle?.simClient.id
   }
 
   #reachedLimit(): WordedFact | undefined {
@@ -437,14 +438,14 @@ export function execute<Config, Op, Value>(
   return new Execution(lab, scenario, options)
 }
 
-/** Work without what only this lab knows, such as changes of the members. */
+/** The workload without lab-specific settings, such as membership changes. */
 function commonWork<Op>(work: GeneratedWork | ScriptedWork<Op>): GeneratedWork | ScriptedWork<Op> {
   if (!('clients' in work)) return work
   const { clients, operations, thinkMs, timeoutMs } = work
   return { clients, operations, thinkMs, timeoutMs }
 }
 
-/** Whether a fault takes a disk without asking the lab. */
+/** Whether a fault destroys a disk even if the lab cannot tolerate that. */
 function isForcedLoss(fault: TimedFault): boolean {
   return fault.do === 'lose-disk' ? fault.ifSpare !== true : fault.do === 'restart' && !!fault.wipe
 }
@@ -453,7 +454,7 @@ function isForeignDisk(fault: TimedFault): boolean {
   return fault.do === 'swap-disk' && fault.from === undefined
 }
 
-/** What each process that is up says of itself. */
+/** The views of all running processes. */
 function viewsOf({ processes }: SimWorld): ReadonlyMap<NodeId, unknown> {
   return new Map(Array.from(processes, ([id, process]) => [id, process.view()]))
 }

@@ -1,21 +1,21 @@
 import type { Run } from './execution.ts'
 import { kindOf } from './fault-effects.ts'
 
-/** What became of the planned faults of one kind. */
+/** Counts of the planned faults of one kind. */
 export interface FaultCount {
   readonly injected: number
   /** The lab declined them, or they changed nothing, like a crash of a node that is down. */
   readonly skipped: number
-  /** Runs whose profile names this kind, and that have nothing for it to aim at. */
+  /** Runs whose profile includes this kind, but that have no target for it. */
   readonly runsWithoutTarget: number
 }
 
-/** What became of the planned faults of some runs. */
+/** Fault counts, summed over several runs. */
 export interface FaultCounts {
   /** The runs that were counted. */
   readonly runs: number
   readonly kinds: Readonly<Record<string, FaultCount>>
-  /** Runs in which only safety was judged, because lost disks had left no quorum. */
+  /** Runs in which only safety was checked, because lost disks had left no quorum. */
   readonly runsWithoutLiveness: number
 }
 

@@ -2,11 +2,11 @@
 import { type Fault, unreachable } from '@lockstep/process'
 import { microseconds } from './clock.ts'
 import type { SimNode } from './node.ts'
-import { Script } from './script.ts'
+import { SimClient } from './sim-client.ts'
 import type { Link } from './topology.ts'
 
 /** A fault of one participant itself, and not of its links. */
-export type OwnFault = Extract<
+export type ParticipantFault = Extract<
   Fault,
   {
     do:
@@ -37,9 +37,9 @@ export function kindOf(fault: Fault): string {
   return fault.do === 'cut' && fault.both !== true ? 'cut-one-way' : fault.do
 }
 
-/** Whether a fault changes a participant. A client has no disk, and no work that counts. */
-export function changesParticipant(fault: OwnFault, target: SimNode | Script): boolean {
-  const node = target instanceof Script ? undefined : target
+/** Whether a fault affects a participant. Clients have no disk and cannot be throttled. */
+export function changesParticipant(fault: ParticipantFault, target: SimNode | SimClient): boolean {
+  const node = target instanceof SimClient ? undefined : target
   switch (fault.do) {
     case 'crash':
       return target.state !== 'down'

@@ -1,4 +1,4 @@
-// Over 450 lines: each fault stands beside the code that undoes it.
+// Over 450 lines: each fault is next to the code that undoes it.
 import {
   type Fault,
   linkSilenceMs,
@@ -14,49 +14,49 @@ import {
   isLinkFault,
   kindOf,
   type LinkFault,
-  type OwnFault,
+  type ParticipantFault,
 } from './fault-effects.ts'
-import { emptyDisk, type LooseDisk, type SimNode } from './node.ts'
-import type { Script } from './script.ts'
+import { emptyDisk, type DetachedDisk, type SimNode } from './node.ts'
+import type { SimClient } from './sim-client.ts'
 import type { Link } from './topology.ts'
 import { rows } from './trace.ts'
 import type { SimWorld } from './world.ts'
 
-/** What faults need to know beside the world. */
-export interface Surroundings {
+/** The lab-specific inputs of fault injection. */
+export interface FaultHooks {
   /** Finds the participant that has a role now; `undefined` when none has. */
   readonly roleOf: (role: string) => NodeId | undefined
-  /** The message of a stranger; `undefined` if there is no such stranger. */
+  /** The forged message of the named outsider, if the lab defines one. */
   readonly forged?: (stranger: string, from: NodeId, to: NodeId) => Message | undefined
   /** The disks of another cluster, by node. */
-  readonly foreign?: ReadonlyMap<NodeId, LooseDisk>
-  /** Whether the cluster can do without all of these disks. */
+  readonly foreign?: ReadonlyMap<NodeId, DetachedDisk>
+  /** Whether the cluster tolerates the loss of all these disks. */
   readonly areSpare?: (disks: ReadonlySet<NodeId>, fault: Fault) => boolean
 }
 
 type Undo = () => void
 
 /**
- * Does faults to a simulated world, and undoes them: after their span, one by one, or all at once.
+ * Injects faults into a simulation, and undoes them: after their duration, one by one, or all at once.
  *
- * All faults are planned before the nodes start. So a fault that is added later leaves everything before
- * it as it was. Several cuts of one link are counted: the link works again when the last one ends.
+ * All faults are planned before the nodes start. So a fault that is added later leaves everything before it
+ * as it was. Several cuts of one link are counted: the link works again when the last one ends.
  */
 export class Faults {
   /** How often each kind of fault was planned, and then declined or without effect. */
   readonly skipped: Map<string, number> = new Map()
   readonly #world: SimWorld
-  readonly #around: Surroundings
-  /** The nodes whose disks were taken. */
-  readonly #taken = new Set<NodeId>()
+  readonly #hooks: FaultHooks
+  /** The nodes whose disks were lost or swapped. */
+  readonly #lostDisks = new Set<NodeId>()
   /** The disks that were swapped out, by node. */
-  readonly #own = new Map<NodeId, LooseDisk>()
-  /** Grows at every heal, so that spans from before it end without effect. */
+  readonly #originalDisks = new Map<NodeId, DetachedDisk>()
+  /** Incremented at every heal, which cancels the pending undos of earlier faults. */
   #heals = 0
 
-  constructor(world: SimWorld, around: Surroundings) {
+  constructor(world: SimWorld, hooks: FaultHooks) {
     this.#world = world
-    this.#around = around
+    this.#hooks = hooks
   }
 
   /** Plans faults at their times. If other events have the same time, the faults come first. */
@@ -81,7 +81,7 @@ export class Faults {
     this.skipped.set(kind, (this.skipped.get(kind) ?? 0) + 1)
   }
 
-  /** Does a fault now. Returns what undoes the fault; nothing where there is nothing to undo. */
+  /** Injects a fault now. Returns its undo function, if it has one. */
   apply(fault: Fault): Undo | undefined {
     switch (fault.do) {
       case 'crash':
@@ -126,8 +126,8 @@ export class Faults {
     this.#heals++
     for (const link of world.topology.links()) {
       this.#mend(link)
-      if (link.extraDelay !== 0) this.#note('slow', link, 0)
-      if (link.extraLoss !== 0) this.#note('lose', link, 0)
+      if (link.extraDelay !== 0) this.#record('slow', link, 0)
+      if (link.extraLoss !== 0) this.#record('lose', link, 0)
       link.extraDelay = 0
       link.extraLoss = 0
     }
@@ -135,10 +135,10 @@ export class Faults {
       if (node.stall !== 0) this.#stall(node, 0)
       if (node.throttle !== 0) this.#throttle(node, 0)
       if (node.clock.rate !== 1) this.#clock(node, undefined, 1)
-      this.#defuse(node)
-      this.#giveBack(node)
+      this.#cancelCrash(node)
+      this.#restoreDisk(node)
       world.resume(node)
-      this.#bringBack(node)
+      this.#restart(node)
     }
     for (const client of world.clients.values()) {
       if (client.clock.rate !== 1) this.#clock(client, undefined, 1)
@@ -147,17 +147,17 @@ export class Faults {
     }
   }
 
-  #onNode(node: SimNode, fault: OwnFault): Undo | undefined {
+  #onNode(node: SimNode, fault: ParticipantFault): Undo | undefined {
     const world = this.#world
     switch (fault.do) {
       case 'crash':
         return this.#crash(node, fault.effects)
       case 'stop':
         world.stop(node)
-        return () => this.#bringBack(node)
+        return () => this.#restart(node)
       case 'restart':
         if (fault.wipe === true && node.state === 'down') {
-          this.#own.delete(node.id)
+          this.#originalDisks.delete(node.id)
           world.mount(node, 'empty', emptyDisk)
         }
         world.start(node)
@@ -173,14 +173,14 @@ export class Faults {
       case 'throttle':
         return this.#throttle(node, microseconds(fault.by))
       case 'lose-disk':
-        this.#taken.add(node.id)
-        this.#own.delete(node.id)
+        this.#lostDisks.add(node.id)
+        this.#originalDisks.delete(node.id)
         world.giveDisk(node, 'empty', emptyDisk)
-        return () => this.#bringBack(node)
+        return () => this.#restart(node)
       case 'swap-disk':
-        this.#taken.add(node.id)
+        this.#lostDisks.add(node.id)
         this.#swapDisk(node, fault.from)
-        return () => this.#bringBack(node)
+        return () => this.#restart(node)
       case 'clock':
         return this.#clock(node, fault.jump, fault.rate)
       default:
@@ -188,8 +188,8 @@ export class Faults {
     }
   }
 
-  /** A client has no disk, no work that counts, and nothing to hand over before it stops. */
-  #onClient(client: Script, fault: OwnFault): Undo | undefined {
+  /** Clients have no disk, no throttling and no graceful shutdown. */
+  #onClient(client: SimClient, fault: ParticipantFault): Undo | undefined {
     switch (fault.do) {
       case 'crash':
       case 'stop':
@@ -265,11 +265,11 @@ export class Faults {
     const target = this.#participant(fault.node)
     if (target === undefined || !changesParticipant(fault, target)) return false
     if (fault.do !== 'swap-disk') return true
-    if (fault.from === undefined) return this.#around.foreign?.has(target.id) === true
+    if (fault.from === undefined) return this.#hooks.foreign?.has(target.id) === true
     return (this.#world.nodes.get(this.#id(fault.from) ?? '') ?? target) !== target
   }
 
-  #participant(name: string): SimNode | Script | undefined {
+  #participant(name: string): SimNode | SimClient | undefined {
     const id = this.#id(name) ?? ''
     return this.#world.nodes.get(id) ?? this.#world.clients.get(id)
   }
@@ -285,38 +285,38 @@ export class Faults {
     return undo
   }
 
-  /** Whether the cluster can do without the disk that a fault takes, and without those taken before. */
+  /** Whether the cluster tolerates losing this fault's disk in addition to those already lost. */
   #isSpare(fault: Fault): boolean {
     const id = 'node' in fault ? this.#id(fault.node) : undefined
     if (id === undefined) return false
-    const before = [...this.#taken].filter((one) => one !== id)
-    return this.#around.areSpare?.(new Set([...before, id]), fault) ?? true
+    const before = [...this.#lostDisks].filter((one) => one !== id)
+    return this.#hooks.areSpare?.(new Set([...before, id]), fault) ?? true
   }
 
   #id(name: string): NodeId | undefined {
-    return isRole(name) ? this.#around.roleOf(name.slice(1)) : name
+    return isRole(name) ? this.#hooks.roleOf(name.slice(1)) : name
   }
 
   #crash(node: SimNode, effects: number | undefined): Undo {
     if (effects !== undefined && effects > 0 && node.running !== undefined) {
-      this.#defuse(node)
-      node.running.fuse = effects
+      this.#cancelCrash(node)
+      node.running.effectsLeft = effects
     } else this.#world.crash(node)
     return () => {
-      this.#defuse(node)
+      this.#cancelCrash(node)
       this.#world.start(node)
     }
   }
 
-  /** Calls off a crash that still waits for the effects of its node. */
-  #defuse({ running }: SimNode): void {
-    if (running === undefined || running.fuse === Number.POSITIVE_INFINITY) return
-    running.fuse = Number.POSITIVE_INFINITY
+  /** Cancels a crash that is still counting down the node's effects. */
+  #cancelCrash({ running }: SimNode): void {
+    if (running === undefined || running.effectsLeft === Number.POSITIVE_INFINITY) return
+    running.effectsLeft = Number.POSITIVE_INFINITY
     this.skip('crash')
   }
 
-  /** Starts a node that is down; one that still has not finished has no more time for that. */
-  #bringBack(node: SimNode): void {
+  /** Restarts a node. One that is still shutting down is killed first. */
+  #restart(node: SimNode): void {
     if (node.running?.isStopping === true) this.#world.crash(node)
     this.#world.start(node)
   }
@@ -343,7 +343,7 @@ export class Faults {
   #swapDisk(node: SimNode, from: NodeId | undefined): void {
     const world = this.#world
     if (from === undefined) {
-      const disk = this.#around.foreign?.get(node.id)
+      const disk = this.#hooks.foreign?.get(node.id)
       if (disk !== undefined) this.#swap(node, 'foreign', disk)
       return
     }
@@ -353,33 +353,33 @@ export class Faults {
     this.#swap(node, 'copied', disk, other.index)
   }
 
-  #swap(node: SimNode, name: 'foreign' | 'copied', disk: LooseDisk, whose?: number): void {
-    const own = this.#world.giveDisk(node, name, disk, whose)
-    if (!this.#own.has(node.id)) this.#own.set(node.id, own)
+  #swap(node: SimNode, name: 'foreign' | 'copied', disk: DetachedDisk, owner?: number): void {
+    const own = this.#world.giveDisk(node, name, disk, owner)
+    if (!this.#originalDisks.has(node.id)) this.#originalDisks.set(node.id, own)
   }
 
-  /** Somebody finds the disk that was swapped out, and puts it back. */
-  #giveBack(node: SimNode): void {
-    const own = this.#own.get(node.id)
+  /** Restores the disk that was swapped out. */
+  #restoreDisk(node: SimNode): void {
+    const own = this.#originalDisks.get(node.id)
     if (own !== undefined) this.#world.giveDisk(node, 'own', own)
-    this.#own.delete(node.id)
+    this.#originalDisks.delete(node.id)
   }
 
   #intrude({ stranger, from, to }: Fault & { do: 'intrude' }): void {
     const name = this.#id(from) ?? ''
     const receiver = this.#id(to) ?? ''
     const sender = this.#participant(name)
-    const message = this.#around.forged?.(stranger, name, receiver)
+    const message = this.#hooks.forged?.(stranger, name, receiver)
     if (sender === undefined || message === undefined) return
     this.#world.network.intrude(stranger, sender, receiver, message)
   }
 
-  #clock(whose: SimNode | Script, jump: number | undefined, rate: number | undefined): Undo {
+  #clock(owner: SimNode | SimClient, jump: number | undefined, rate: number | undefined): Undo {
     const world = this.#world
-    const { clock, index } = whose
+    const { clock, index } = owner
     const before = clock.rate
     if (jump !== undefined) clock.jump(microseconds(jump))
-    if (rate !== undefined) world.setRate(whose, rate)
+    if (rate !== undefined) world.setRate(owner, rate)
     const offset = Math.round(clock.offset(world.now))
     const row = world.trace.add(
       world.now,
@@ -391,8 +391,8 @@ export class Faults {
       '',
       offset,
     )
-    if ('disk' in whose) world.show(whose, row)
-    return () => this.#clock(whose, jump === undefined ? undefined : -jump, before)
+    if ('disk' in owner) world.show(owner, row)
+    return () => this.#clock(owner, jump === undefined ? undefined : -jump, before)
   }
 
   #links(which: (link: Link) => boolean): Link[] {
@@ -412,7 +412,7 @@ export class Faults {
   #cutAll(links: readonly Link[]): Undo {
     const cut = links.map((link) => {
       link.cuts++
-      if (link.cuts === 1) this.#note('cut', link, 0)
+      if (link.cuts === 1) this.#record('cut', link, 0)
       return { link, generation: link.generation }
     })
     return () => {
@@ -431,27 +431,27 @@ export class Faults {
     if (wasCut) this.#mended(link)
   }
 
-  /** What comes from now on comes over another connection than before the cut. */
+  /** A restored link is a new connection, so the old one closes. */
   #mended(link: Link): void {
-    this.#world.hangUp(link, this.#note('mend', link, 0))
+    this.#world.hangUp(link, this.#record('mend', link, 0))
   }
 
   #setLinks(kind: 'slow' | 'lose', links: readonly Link[], value: number): Undo {
     const field = kind === 'slow' ? 'extraDelay' : 'extraLoss'
     for (const link of links) {
       link[field] = value
-      this.#note(kind, link, value)
+      this.#record(kind, link, value)
     }
     return () => {
       for (const link of links) {
         if (link[field] !== value) continue
         link[field] = 0
-        this.#note(kind, link, 0)
+        this.#record(kind, link, 0)
       }
     }
   }
 
-  #note(kind: 'cut' | 'mend' | 'slow' | 'lose', link: Link, value: number): number {
+  #record(kind: 'cut' | 'mend' | 'slow' | 'lose', link: Link, value: number): number {
     const world = this.#world
     const { from, to } = link
     return world.trace.add(

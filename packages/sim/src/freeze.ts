@@ -1,4 +1,4 @@
-/** Freezes plain data all through, and stops at what is frozen already. */
+/** Freezes plain data recursively, skipping frozen objects. */
 export function deepFreeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return
   Object.freeze(value)

@@ -1,19 +1,19 @@
 /**
- * Seeds where they teach. Most runs of a swarm show nothing new. A run that reached something rare probably
- * had settings that lead there. So a later run takes each of its settings from one of the most surprising
- * runs. Settings that these runs share become usual, and the others stay varied.
+ * Coverage-guided choice of settings. Most runs of a swarm show nothing new. A run that reached something
+ * rare probably had settings that lead there. So a later run takes each of its settings from one of the most
+ * surprising runs. Settings that these runs share become common, and the others stay varied.
  *
- * This is an estimation of distributions (Mühlenbein and Paaß, 'From recombination of genes to the
- * estimation of distributions', 1996). A run inherits draws, not their results. So the
- * lab's own `settings` still makes all settings, and no run gets a mix that the lab does not allow.
+ * This is an estimation of distributions (Mühlenbein and Paaß, 'From recombination of genes to the estimation
+ * of distributions', 1996). A run inherits draws, not their results. So the lab's own `settings` still makes
+ * all settings, and no run gets a mix that the lab does not allow.
  */
 import type { Draw, Lab } from './lab/lab.ts'
 import type { Scenario } from './scenario.ts'
 import { drawer, writeOut } from './write-out.ts'
 
-/** The number of plain runs at the start. */
+/** The number of unguided runs at the start. */
 const plainRuns = 12
-/** The other runs stay plain, for the failures that no mark leads to. */
+/** The other runs stay unguided, for the failures that no mark leads to. */
 const variedShare = 0.85
 const inheritedShare = 0.9
 /** At most one run in this many is a parent. */
@@ -36,7 +36,7 @@ interface Parent {
 /** One run to make. */
 interface Variant<Config, Op> {
   readonly scenario: Scenario<Config, Op>
-  /** Tells the guidance how often the run reached each mark. */
+  /** Reports how often the run reached each mark. */
   reached(marks: ReadonlyMap<string, number>): void
 }
 
@@ -91,7 +91,7 @@ export class Guidance<Config, Op, Value> {
       .map(({ parent }) => parent)
   }
 
-  /** A feature counts the more, the fewer runs have reached it. So parents fade as their children succeed. */
+  /** Rarer features weigh more, so parents fade as their children succeed. */
   #surpriseOf({ features }: Parent): number {
     return features.reduce((sum, { runs }) => sum + Math.sqrt(this.#runs / runs) - 1, 0)
   }

@@ -29,7 +29,7 @@ const ask = v.union([
   v.strictObject({ task: v.union([moment, v.strictObject({ violated: name })]) }),
 ])
 
-/** A guide of unknown origin. */
+/** Validates an untrusted guide. */
 export const guideSchema: v.GenericSchema = v.strictObject({
   title: text,
   summary: v.exactOptional(text),

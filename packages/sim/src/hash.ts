@@ -3,7 +3,7 @@ export class Hash {
   #a = 0x243f6a88
   #b = 0x85a308d3
 
-  /** Takes an integer; of larger ones than 2^53 nothing is promised. */
+  /** Adds an integer. The result is unspecified above 2^53. */
   add(value: number): void {
     const low = value | 0
     const mixed = value === low ? low : low ^ Math.imul((value / 0x1_0000_0000) | 0, 0x27d4eb2f)
@@ -12,7 +12,7 @@ export class Hash {
     this.#b = Math.imul((this.#b << 5) ^ (this.#b >>> 27) ^ mixed, 0xc2b2ae35)
   }
 
-  /** Takes the four integers of a trace's row. */
+  /** Adds the four integers of a trace row. */
   row(first: number, second: number, third: number, fourth: number): void {
     this.add(first)
     this.add(second)
@@ -25,7 +25,7 @@ export class Hash {
     for (let i = 0; i < value.length; i++) this.add(value.charCodeAt(i))
   }
 
-  /** Takes plain data, whatever the order of its keys. */
+  /** Adds plain data, ignoring key order. */
   data(value: unknown): void {
     if (typeof value === 'string') this.text(value)
     else if (typeof value === 'number') {

@@ -1,17 +1,17 @@
-/** What a heap orders: by time, and in order of arrival where times are equal. */
-export interface Due {
+/** An event's sort key: time, then insertion order. */
+export interface EventKey {
   /** Microseconds. */
   at: number
   order: number
 }
 
 /**
- * A binary heap of events; the earliest comes out first.
+ * A binary min-heap of events.
  *
- * The keys stand in arrays of their own: events are of many shapes, and looking into each of them
- * at every comparison is what a simulator would spend its time on.
+ * The keys are kept in separate arrays. Events have many shapes, so reading their fields in each comparison
+ * would dominate the simulator's run time.
  */
-export class Heap<Event extends Due> {
+export class Heap<Event extends EventKey> {
   #size = 0
   #at = new Float64Array(1024)
   #order = new Float64Array(1024)

@@ -1,18 +1,18 @@
 import type { HistoryEvent, NodeId, Recorder } from '@lockstep/process'
 import type { PlannedOperation } from './lab/participant.ts'
-import type { Script } from './script.ts'
+import type { SimClient } from './sim-client.ts'
 import { rows } from './trace.ts'
 import type { SimWorld } from './world.ts'
 
-/** The recorder of one client, and what the world must know of it. */
+/** A client's recorder, with hooks for the simulator. */
 export interface ClientRecorder extends Recorder {
-  /** How many of the planned operations were begun or passed over. */
+  /** The number of planned operations that were started or skipped. */
   readonly begun: number
-  /** The client crashed: nobody knows how its open operations end. */
+  /** Records the outcome of all in-flight operations as unknown. */
   crashed(): void
 }
 
-/** Notes what the clients of a run see, in its history and in its trace. */
+/** Records the clients' operations in the history and the trace. */
 export class HistoryLog {
   readonly events: HistoryEvent[] = []
   readonly #world: SimWorld
@@ -32,12 +32,12 @@ export class HistoryLog {
    * whose outcome is unknown, or after a crash, goes under a name of its own: `c1`, `c1.2`, … So a
    * guarantee for one session is not demanded of a client that has forgotten its session.
    */
-  recorder(script: Script, planned: readonly PlannedOperation<unknown>[]): ClientRecorder {
+  recorder(simClient: SimClient, planned: readonly PlannedOperation<unknown>[]): ClientRecorder {
     let names = 1
     let begun = 0
-    const free: NodeId[] = [script.id]
+    const free: NodeId[] = [simClient.id]
     const clients = new Map<number, NodeId>()
-    const end = (type: 'ok' | 'fail' | 'info', id: number, said: unknown): void => {
+    const end = (type: 'ok' | 'fail' | 'info', id: number, result: unknown): void => {
       const client = clients.get(id)
       if (client === undefined) throw new Error(`operation ${id} is not open`)
       clients.delete(id)
@@ -45,10 +45,10 @@ export class HistoryLog {
       const at = this.#world.now
       this.events.push(
         type === 'ok'
-          ? { type, at, client, id, value: said }
-          : { type, at, client, id, why: String(said) },
+          ? { type, at, client, id, value: result }
+          : { type, at, client, id, why: String(result) },
       )
-      this.#note(type, script, id, said)
+      this.#record(type, simClient, id, result)
     }
     return {
       get begun() {
@@ -64,10 +64,10 @@ export class HistoryLog {
         while (at < planned.length && planned[at]?.[1] !== op) at++
         if (at < planned.length) begun = at + 1
         const id = this.#operations++
-        const client = free.pop() ?? `${script.id}.${++names}`
+        const client = free.pop() ?? `${simClient.id}.${++names}`
         clients.set(id, client)
         this.events.push({ type: 'invoke', at: this.#world.now, client, id, op })
-        this.#note('invoke', script, id, op)
+        this.#record('invoke', simClient, id, op)
         return id
       },
       ok: (id, value) => end('ok', id, value),
@@ -76,8 +76,23 @@ export class HistoryLog {
     }
   }
 
-  #note(kind: 'invoke' | 'ok' | 'fail' | 'info', script: Script, id: number, data: unknown): void {
+  #record(
+    kind: 'invoke' | 'ok' | 'fail' | 'info',
+    simClient: SimClient,
+    id: number,
+    data: unknown,
+  ): void {
     const world = this.#world
-    world.trace.add(world.now, world.steps, rows[kind], script.index, -1, world.cause, '', id, data)
+    world.trace.add(
+      world.now,
+      world.steps,
+      rows[kind],
+      simClient.index,
+      -1,
+      world.cause,
+      '',
+      id,
+      data,
+    )
   }
 }

@@ -45,7 +45,7 @@ export { withServers } from './kit/with-servers.ts'
 export { commonName } from './kit/names.ts'
 export { commonReport, commonSentence, withResult } from './kit/sentences.ts'
 export { listed } from './kit/listed.ts'
-export { causeOf, commonStep, commonTelling } from './kit/telling.ts'
+export { causeOf, commonStep, commonTelling } from './kit/step-reports.ts'
 export { spread } from './kit/spread.ts'
 export type { Experiment, Staging } from './lab/experiment.ts'
 export type {

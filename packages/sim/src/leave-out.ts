@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 
-/** Where the search for things to leave out goes on: how many at a time, from which place. */
-interface Place {
+/** Where shrinking resumes: the chunk size and offset. */
+interface Cursor {
   readonly size: number
   readonly at: number
 }
 
-/** Offers ever shorter lists to `stillFails`. The search goes on from each list that still fails. */
+/** Offers ever shorter lists to `stillFails`. The search continues from each list that still fails. */
 export async function leaveOut<Item>(
   all: readonly Item[],
   stillFails: (kept: readonly Item[]) => Promise<boolean>,
@@ -16,9 +16,9 @@ export async function leaveOut<Item>(
 }
 
 /**
- * A list that shrinks by leaving out ever smaller pieces: all of it, then halves, quarters, … and at
- * last single items (Zeller and Hildebrandt, 'Simplifying and Isolating Failure-Inducing Input',
- * 2002). After a success the search goes on at the same place and size.
+ * A list that shrinks by leaving out ever smaller pieces: all of it, then halves, quarters, … and at last
+ * single items (Zeller and Hildebrandt, 'Simplifying and Isolating Failure-Inducing Input', 2002). After a
+ * success the search resumes at the same offset and size.
  */
 export class LeaveOut<Item> extends fc.Arbitrary<readonly Item[]> {
   readonly #all: readonly Item[]
@@ -37,20 +37,20 @@ export class LeaveOut<Item> extends fc.Arbitrary<readonly Item[]> {
   }
 
   override shrink(value: readonly Item[], context: unknown): fc.Stream<fc.Value<readonly Item[]>> {
-    const from = context as Place | undefined
+    const from = context as Cursor | undefined
     return fc.stream(smaller(value, from ?? { size: value.length, at: 0 }))
   }
 }
 
 function* smaller<Item>(
   value: readonly Item[],
-  from: Place,
+  from: Cursor,
 ): IterableIterator<fc.Value<readonly Item[]>> {
   for (let size = from.size; size >= 1; size = Math.floor(size / 2)) {
     for (let at = size === from.size ? from.at : 0; at < value.length; at += size) {
       const left = [...value.slice(0, at), ...value.slice(at + size)]
-      const place: Place = { size, at }
-      yield new fc.Value(left, place)
+      const cursor: Cursor = { size, at }
+      yield new fc.Value(left, cursor)
     }
   }
 }

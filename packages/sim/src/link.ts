@@ -33,7 +33,7 @@ export function decodeLink(fragment: string): unknown {
   try {
     if (packed !== undefined) return JSON.parse(unpacked(packed)) as unknown
   } catch {
-    // Whatever is wrong with it, the link is not as it was shared.
+    // Every decoding error means that the link is damaged.
   }
   throw new ScenarioError(
     'link',

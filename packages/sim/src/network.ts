@@ -7,8 +7,8 @@ import type { NetworkSettings } from './scenario.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
 import { rows, type Trace } from './trace.ts'
 
-/** What the network needs of its world. */
-export interface Wires {
+/** The part of the simulator that the network uses. */
+export interface NetworkRuntime {
   readonly now: number
   readonly steps: number
   /** The row of the event that is being handled. */
@@ -20,40 +20,45 @@ export interface Wires {
 /** Carries messages along links, with delay, loss, duplication and reordering. */
 export class Network {
   readonly #net: NetworkSettings
-  readonly #wires: Wires
+  readonly #runtime: NetworkRuntime
   /** Whether messages are encoded and decoded on their way. */
   readonly #encodes: boolean
   readonly #delayOf: Lab['delayOf']
-  /** Whether the network has stopped losing and doubling messages by chance. */
+  /** Whether random loss and duplication are switched off. */
   calm = false
-  /** Gets each message before the network does, and says whether it takes the message over. */
+  /** Called first for each message. Returns `true` to take over its delivery. */
   intercept: ((link: Link, message: Message, row: number) => boolean) | undefined
   /** How many messages were sent, duplicates by the network not counted. */
   sent = 0
-  /** Lost and doubled messages by the name of the draw: what a shrinker can force or leave out. */
+  /** The names of the draws that lost or duplicated a message. The shrinker can force or remove them. */
   readonly accidents: string[] = []
 
-  constructor(net: NetworkSettings, wires: Wires, encodes: boolean, delayOf: Lab['delayOf']) {
+  constructor(
+    net: NetworkSettings,
+    runtime: NetworkRuntime,
+    encodes: boolean,
+    delayOf: Lab['delayOf'],
+  ) {
     this.#net = net
-    this.#wires = wires
+    this.#runtime = runtime
     this.#encodes = encodes
     this.#delayOf = delayOf
   }
 
   send(from: Endpoint, to: NodeId, message: Message): void {
-    const wires = this.#wires
+    const runtime = this.#runtime
     const link = from.links.get(to)
     if (link === undefined) {
-      this.#drop(from.index, -1, wires.cause, message, 'unknown-peer')
+      this.#drop(from.index, -1, runtime.cause, message, 'unknown-peer')
       return
     }
-    const { now, steps, trace, cause } = wires
+    const { now, steps, trace, cause } = runtime
     const type = message.type
     const row = trace.add(now, steps, rows.send, from.index, link.to.index, cause, type, 0, message)
     this.sent++
     if (this.intercept?.(link, message, row) === true) return
     if (link.from === link.to) {
-      wires.arrive(now, link, message, row)
+      runtime.arrive(now, link, message, row)
       return
     }
     if (link.cuts > 0) {
@@ -71,7 +76,7 @@ export class Network {
       this.#drop(from.index, link.to.index, row, message, 'refused')
       return
     }
-    wires.arrive(this.arrival(link), link, carried, row)
+    runtime.arrive(this.arrival(link), link, carried, row)
     if (link.duplicate.chance(this.calm ? 0 : net.duplicate)) {
       this.accidents.push(`${link.duplicate.name}#${link.duplicate.count - 1}`)
       const again = trace.add(
@@ -85,24 +90,24 @@ export class Network {
         0,
         message,
       )
-      wires.arrive(this.arrival(link), link, carried, again)
+      runtime.arrive(this.arrival(link), link, carried, again)
     }
   }
 
-  /** A stranger sends a message over a connection of its own, in the name of an endpoint. */
+  /** Sends a forged message in an endpoint's name, over a separate connection. */
   intrude(stranger: string, from: Endpoint, to: NodeId, message: Message): void {
     const link = from.links.get(to)
     if (link === undefined) return
-    const { now, steps, trace, cause } = this.#wires
+    const { now, steps, trace, cause } = this.#runtime
     const sender = from.index
     const receiver = link.to.index
     const row = trace.add(now, steps, rows.intrude, receiver, sender, cause, stranger, 0)
     const sent = trace.add(now, steps, rows.send, sender, receiver, row, message.type, 0, message)
     // Without a draw, all other messages keep their delays.
-    this.#wires.arrive(now + microseconds(this.#net.delayMinMs), link, message, sent)
+    this.#runtime.arrive(now + microseconds(this.#net.delayMinMs), link, message, sent)
   }
 
-  /** Hands a message over, unless its way was cut or its receiver is down by now. */
+  /** Delivers a message, unless its link is now cut or its receiver is down. */
   deliver(arrival: Arrival): void {
     const { link, message, row } = arrival
     if (link.cuts > 0 && !arrival.received)
@@ -116,25 +121,25 @@ export class Network {
     this.#drop(link.from.index, link.to.index, row, message, 'loss')
   }
 
-  /** When what leaves over a link now arrives. */
+  /** The arrival time of a message that is sent now. */
   arrival(link: Link): number {
     const net = this.#net
     const share = link.delay.next()
     let delay =
-      this.#delayOf?.(link.from.id, link.to.id, share, this.#wires.now / 1000) ??
+      this.#delayOf?.(link.from.id, link.to.id, share, this.#runtime.now / 1000) ??
       net.delayMinMs + net.delaySpreadMs * share
     if (net.tailShare > 0) {
       const drawn = link.tail.next()
       if (drawn < net.tailShare) delay += net.tailMs * (drawn / net.tailShare)
     }
-    let at = this.#wires.now + Math.round(delay * 1000) + link.extraDelay
+    let at = this.#runtime.now + Math.round(delay * 1000) + link.extraDelay
     if (net.fifo && at < link.lastArrival) at = link.lastArrival
     link.lastArrival = at
     return at
   }
 
   #drop(from: number, to: number, cause: number, message: Message, reason: DropReason): void {
-    const { now, steps, trace } = this.#wires
+    const { now, steps, trace } = this.#runtime
     trace.add(now, steps, rows.drop, from, to, cause, message.type, dropReasons.indexOf(reason))
   }
 }

@@ -10,7 +10,7 @@ import type {
 import type { SimClock } from './clock.ts'
 import type { SimDisk } from './disk.ts'
 import type { Draws, Stream } from './draws.ts'
-import type { Due } from './heap.ts'
+import type { EventKey } from './heap.ts'
 import type { Network } from './network.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
 import { rows, type Trace } from './trace.ts'
@@ -19,60 +19,60 @@ import { rows, type Trace } from './trace.ts'
  * A timer that was set. `at <= due`: a timer that is set to a later time stays where it is in the heap,
  * and goes back into the heap when it comes out too early. It is stale once another of its name replaced it.
  */
-export interface Alarm extends Due {
+export interface TimerEvent extends EventKey {
   readonly kind: 'alarm'
   readonly node: SimNode
   readonly running: Incarnation
   readonly name: string
   /** When it fires, in microseconds. */
   due: number
-  /** When it was set last, and the row of that. */
+  /** The time and trace row at which it was last set. */
   armedAt: number
   row: number
 }
 
 /** The end of a sync of a disk. */
-export interface SyncEnd extends Due {
+export interface SyncEnd extends EventKey {
   readonly kind: 'sync'
   readonly running: Incarnation
   readonly row: number
   finished: boolean
 }
 
-/** The end of a connection, on its way to the process that heard over it. */
-export interface HangUp extends Due {
+/** A closed-connection notification, in flight to the receiving process. */
+export interface HangUp extends EventKey {
   readonly kind: 'hang-up'
   readonly link: Link
-  /** The incarnation that heard over the connection. */
+  /** The incarnation at the receiving end. */
   readonly running: Incarnation
   readonly row: number
 }
 
-/** What can come due at a node. */
-export type NodeEvent = Arrival | Alarm | SyncEnd | HangUp
+/** An event addressed to a node. */
+export type NodeEvent = Arrival | TimerEvent | SyncEnd | HangUp
 
-/** The end of the work that a throttled process has with an event. The process reacts then. */
-export interface WorkEnd extends Due {
+/** The end of a throttled process's delay, at which it handles the event. */
+export interface WorkEnd extends EventKey {
   readonly kind: 'work'
   readonly running: Incarnation
   readonly event: NodeEvent
 }
 
 /** A disk that was taken out of its node. */
-export interface LooseDisk {
+export interface DetachedDisk {
   readonly kept: RecoveredState<unknown, unknown>
   /** How many times a node has started from it. */
   readonly incarnation: number
 }
 
 /** A new disk, from which no node has started yet. */
-export const emptyDisk: LooseDisk = {
+export const emptyDisk: DetachedDisk = {
   kept: { snapshot: undefined, first: 0, entries: [] },
   incarnation: 0,
 }
 
-/** What a node needs of its world. */
-export interface Machinery {
+/** The part of the simulator that a node uses. */
+export interface NodeRuntime {
   readonly now: number
   readonly steps: number
   readonly cause: number
@@ -80,44 +80,44 @@ export interface Machinery {
   readonly draws: Draws
   readonly network: Network
   readonly isScheduled: boolean
-  alarm(at: number, running: Incarnation, name: string, row: number): Alarm
+  alarm(at: number, running: Incarnation, name: string, row: number): TimerEvent
   accept(node: SimNode, arrival: Arrival): void
   marked(node: SimNode, name: string, data: unknown): void
   freeze(value: unknown): void
-  /** What a disk keeps of a value that is written to it. */
+  /** Returns a value as the disk stores it. */
   written<Value>(value: Value): Value
 }
 
-/** A server of a simulated world: what outlives its incarnations. */
+/** A simulated server: the state that outlives its incarnations. */
 export class SimNode implements Endpoint {
   readonly id: NodeId
   readonly index: number
   readonly links: Map<NodeId, Link> = new Map()
   build: Build
-  /** What runs on this node after it has lost its disk. */
+  /** Builds the process after the node has lost its disk. */
   replacement: Build
   readonly disk: SimDisk
   readonly clock: SimClock
   /** How long each sync takes. */
   readonly syncs: Stream
-  readonly #world: Machinery
+  readonly #world: NodeRuntime
   state: 'up' | 'down' | 'paused' = 'down'
   /** How many times it has started from this disk. */
   incarnation = 0
-  /** How many times it has got another disk. */
+  /** The number of disk replacements. */
   disks = 0
   running: Incarnation | undefined
-  /** What came due while the process stood still, in due order. */
+  /** The events that came due during a pause, in order. */
   backlog: NodeEvent[] = []
-  /** Microseconds that every sync takes longer. */
+  /** Extra latency of each sync, in microseconds. */
   stall = 0
   /** Microseconds that the process works for each unit of work. */
   throttle = 0
-  /** When the process has done all that reached it so far. */
+  /** When the process will have handled all events received so far. */
   freeAt = 0
 
   constructor(
-    world: Machinery,
+    world: NodeRuntime,
     id: NodeId,
     index: number,
     build: Build,
@@ -151,14 +151,14 @@ export class SimNode implements Endpoint {
  * Names the draws of an incarnation that starts under a schedule. They do not depend on how much earlier
  * incarnations drew, and they differ after a lost disk. A search draws by the same names.
  */
-export function scheduledDrawer(id: NodeId, disks: number, incarnation: number): string {
+export function scheduledStreamPrefix(id: NodeId, disks: number, incarnation: number): string {
   return `${id}.${disks}.${incarnation}`
 }
 
-/** A snapshot beside the log is durable after as many syncs at the most. */
+/** A compaction snapshot is durable after at most this many syncs. */
 const compactSyncsMax = 3
 
-interface Held {
+interface HeldMessage {
   readonly afterWrites: number
   readonly to: NodeId
   readonly message: Message
@@ -172,28 +172,28 @@ export class Incarnation implements Context {
   readonly number: number
   readonly process: Process
   readonly node: SimNode
-  readonly timers: Map<string, Alarm> = new Map()
+  readonly timers: Map<string, TimerEvent> = new Map()
   /** How many effects are left before the node crashes; negative once it has. */
-  fuse: number = Number.POSITIVE_INFINITY
-  /** Whether the process was asked to finish. */
+  effectsLeft: number = Number.POSITIVE_INFINITY
+  /** Whether a graceful shutdown was requested. */
   isStopping = false
   /** How many writes must be durable before a process that has finished is ended; `undefined` until it has. */
   finishedWrites: number | undefined
-  readonly #world: Machinery
+  readonly #world: NodeRuntime
   readonly #startedAt: number
-  /** What the names of its draws begin with. */
-  readonly #drawer: string
-  readonly #held: Held[] = []
+  /** The prefix of its random streams' names. */
+  readonly #streamPrefix: string
+  readonly #held: HeldMessage[] = []
 
-  constructor(world: Machinery, node: SimNode, number: number) {
+  constructor(world: NodeRuntime, node: SimNode, number: number) {
     this.#world = world
     this.node = node
     this.id = node.id
     this.incarnation = node.incarnation
     this.number = number
     this.#startedAt = node.clock.local(world.now)
-    this.#drawer = world.isScheduled
-      ? scheduledDrawer(node.id, node.disks, node.incarnation)
+    this.#streamPrefix = world.isScheduled
+      ? scheduledStreamPrefix(node.id, node.disks, node.incarnation)
       : node.id
     this.process = node.build(this)
   }
@@ -207,11 +207,11 @@ export class Incarnation implements Context {
   }
 
   random(label: string): number {
-    return this.#world.draws.next(`${this.#drawer}/${label}`)
+    return this.#world.draws.next(`${this.#streamPrefix}/${label}`)
   }
 
   send(to: NodeId, message: Message): void {
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     this.#world.freeze(message)
     this.#world.network.send(this.node, to, message)
   }
@@ -222,12 +222,12 @@ export class Incarnation implements Context {
       this.send(to, message)
       return
     }
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     this.#world.freeze(message)
     this.#held.push({ afterWrites: writes, to, message })
   }
 
-  /** Sends what was held until now and waits for nothing more. */
+  /** Sends the held messages whose writes are now durable. */
   release(): void {
     const durable = this.node.disk.durableWrites
     let count = 0
@@ -240,7 +240,7 @@ export class Incarnation implements Context {
   }
 
   setTimer(name: string, after: Milliseconds): void {
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     const world = this.#world
     const span = this.node.clock.trueSpan(Math.max(0, after) * 1000)
     const at = Math.ceil(world.now + span)
@@ -265,7 +265,7 @@ export class Incarnation implements Context {
   }
 
   clearTimer(name: string): void {
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     const world = this.#world
     if (!this.timers.delete(name)) return
     world.trace.add(world.now, world.steps, rows.disarm, this.node.index, -1, world.cause, name, 0)
@@ -273,7 +273,7 @@ export class Incarnation implements Context {
 
   append(entry: unknown): number {
     const { disk, index } = this.node
-    if (--this.fuse < 0) return disk.durablePosition + disk.unsynced + 1
+    if (--this.effectsLeft < 0) return disk.durablePosition + disk.unsynced + 1
     const world = this.#world
     const position = disk.append(world.written(entry))
     world.trace.add(
@@ -291,13 +291,13 @@ export class Incarnation implements Context {
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     this.node.disk.save(this.#world.written(snapshot), keepFrom)
     this.#saved(snapshot, keepFrom)
   }
 
   compact(snapshot: unknown, keepFrom: number): void {
-    if (--this.fuse < 0) return
+    if (--this.effectsLeft < 0) return
     const drawn = this.#world.isScheduled ? 0 : this.#world.draws.next(`compact ${this.id}`)
     const syncs = 1 + Math.floor(compactSyncsMax * drawn)
     this.node.disk.compact(this.#world.written(snapshot), keepFrom, syncs)
@@ -325,7 +325,7 @@ export class Incarnation implements Context {
   }
 
   mark(name: string, data?: unknown): void {
-    if (this.fuse < 0) return
+    if (this.effectsLeft < 0) return
     this.#world.marked(this.node, name, data)
   }
 }

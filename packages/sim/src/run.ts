@@ -3,10 +3,10 @@ import type { Lab } from './lab/lab.ts'
 import type { Scenario } from './scenario.ts'
 
 /**
- * Runs a scenario to its end and judges it.
+ * Runs a scenario to its end and checks it.
  *
- * The phases: set-up, faults, heal, quiet, final reads, judgement. Invariants are checked after
- * every step. Throws a `ScenarioError` for a scenario that the lab cannot run.
+ * The phases: set-up, faults, heal, quiet, final reads, judgement. Invariants are checked after every step.
+ * Throws a `ScenarioError` for a scenario that the lab cannot run.
  */
 export async function run<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,

@@ -4,7 +4,7 @@ import type { Lab } from './lab/lab.ts'
 import type { ResolvedScenario } from './scenario.ts'
 import { scheduleEndMs } from './schedule.ts'
 
-/** Throws a `ScenarioError` where a full scenario names what its lab does not have. */
+/** Throws a `ScenarioError` if a resolved scenario is invalid for its lab. */
 export function checkRunnable<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: ResolvedScenario<Config, Op>,

@@ -10,7 +10,7 @@ import { isProfile } from './write-out.ts'
 const hourMs = 3_600_000
 /** Clocks may be wrong by a century. */
 const centuryMs = 3_155_760_000_000
-/** How many parts of each kind a scenario may have. */
+/** The maximum length of a scenario's lists. */
 const partsMax = 10_000
 const operationsMax = 100_000
 /** A script may give each operation a client of its own. */
@@ -147,8 +147,8 @@ function schema(lab: Lab): v.GenericSchema {
 }
 
 /**
- * Reads a scenario from data of unknown origin. Throws a `ScenarioError` that names the field's
- * path, what was expected there and what was found.
+ * Validates untrusted data as a scenario. Throws a `ScenarioError` that names the field's path, what was
+ * expected there and what was found.
  */
 export function parseScenario(input: unknown, labs: readonly Lab[]): Scenario {
   if (isDeeperThan(input, levelsMax)) {
@@ -182,7 +182,7 @@ function checkFaults(scenario: Scenario): Scenario {
   return scenario
 }
 
-/** Whether data have more levels than that. It looks at one level after the other, without recursion. */
+/** Whether data is nested more than `levels` deep. It goes breadth first, without recursion. */
 function isDeeperThan(input: unknown, levels: number): boolean {
   let level: readonly unknown[] = [input]
   for (let depth = 0; depth <= levels && level.length > 0; depth++) {

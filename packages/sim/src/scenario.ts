@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId, TimedFault } from '@lockstep/process'
 import type { OwnGuide } from './lab/words.ts'
 
-/** How the simulated network behaves where no fault says otherwise. */
+/** The simulated network's behaviour in the absence of faults. */
 export interface NetworkSettings {
   /** Every message takes at least this long. */
   readonly delayMinMs: Milliseconds
@@ -17,14 +17,13 @@ export interface NetworkSettings {
   /** Keeps the order of messages on each link; otherwise a later one may overtake. */
   readonly fifo: boolean
   /**
-   * Whether connections end when a process does, as on a machine that goes on, and when a cut that
-   * broke them is over: whoever is at the other end hears of it. Otherwise nobody does, as where a
-   * machine loses its power.
+   * Whether peers are notified of a closed connection when a process exits or a cut ends. If false,
+   * connections die silently, as in a power failure.
    */
   readonly hangUps: boolean
 }
 
-/** How a simulated disk behaves: one sync is under way at a time and covers all that was appended before it began. */
+/** How a simulated disk behaves: one sync is in flight at a time and covers all that was appended before it began. */
 export interface DiskSettings {
   readonly syncMinMs: Milliseconds
   readonly syncSpreadMs: Milliseconds
@@ -40,21 +39,21 @@ export interface ClockSettings {
   readonly drift: number
 }
 
-/** Operations drawn from the seed. A lab may read knobs of its own beside the common ones. */
+/** A workload generated from the seed. A lab may add its own parameters. */
 export interface GeneratedWork {
   readonly clients: number
   readonly operations: number
   /** Mean pause of a client between two operations. */
   readonly thinkMs: Milliseconds
-  /** How long a client goes on trying one operation before it gives up. */
+  /** How long a client retries one operation. */
   readonly timeoutMs: Milliseconds
   readonly [knob: string]: number
 }
 
-/** One operation of a script: which client, not before when (milliseconds of the run), what. */
+/** A scripted operation, with its client and its earliest start time in the run. */
 export type ScriptedOperation<Op> = readonly [client: number, notBefore: Milliseconds, op: Op]
 
-/** Operations written out one by one. */
+/** A workload that lists every operation. */
 export interface ScriptedWork<Op> {
   readonly script: readonly ScriptedOperation<Op>[]
   readonly timeoutMs: Milliseconds
@@ -95,8 +94,8 @@ export interface FaultProfile {
   /** Share of the faults that aim at a client, 0 to 1; 0 if it is not given. Only crashes, stops, pauses and clocks do. */
   readonly clientShare?: number
   /**
-   * Share of the runs in which messages and writes are encoded and decoded on their way, 0 to 1; 0
-   * if it is not given. The run is the same, unless something is lost on the way.
+   * The share of runs that encode and decode messages and writes, from 0 (the default) to 1. This changes a
+   * run only if the encoding loses data.
    */
   readonly encodedShare?: number
   /** Draws settings of network, disk, clocks and lab too, where the scenario does not set them. */
@@ -122,14 +121,14 @@ export type ScheduledEvent =
     }
   /** The request of that name arrives. The lab's `exploring.requests` has its message. */
   | { readonly do: 'request'; readonly node: NodeId; readonly name: string }
-  /** The node hears that its connection from `from` has closed. */
+  /** The node is notified that its connection from `from` has closed. */
   | { readonly do: 'hang-up'; readonly node: NodeId; readonly from: NodeId }
   /** All that the node has written becomes durable. */
   | { readonly do: 'sync'; readonly node: NodeId }
   /** The node crashes, and starts again with what was durable, or with an empty disk. */
   | { readonly do: 'restart' | 'lose-disk'; readonly node: NodeId }
 
-/** What to run, as plain data: equal scenarios give equal runs. */
+/** The description of a run, as plain data: equal scenarios give equal runs. */
 export interface Scenario<Config = object, Op = unknown> {
   readonly v: 1
   readonly lab: string
@@ -149,26 +148,26 @@ export interface Scenario<Config = object, Op = unknown> {
    * is not given: they are passed by reference.
    */
   readonly encodes?: boolean
-  /** Operations of the person at the page: not before when, what. Their client is called `you`. */
+  /** The playground user's operations, with their earliest start times. Their client is `you`. */
   readonly hand?: readonly (readonly [notBefore: Milliseconds, op: Op])[]
   readonly faults: readonly TimedFault[] | FaultProfile
   /**
-   * The first events of the run, in order and 10 ms apart. Until the last one, the servers' clocks stand
-   * still, no other timer fires, no other sync ends, and all other messages between servers are lost. Then
-   * the run goes on as usual. `explore` writes its counterexamples so.
+   * The first events of the run, in order and 10 ms apart. Until the last one, the servers' clocks are
+   * frozen, no other timer fires, no other sync ends, and all other messages between servers are lost. Then
+   * the run continues normally. `explore` writes its counterexamples so.
    */
   readonly schedule?: readonly ScheduledEvent[]
   /** Draws whose outcome is set, by name, such as `loss n3>n1#8`. */
   readonly forced?: Readonly<Record<string, number>>
-  /** When all faults are undone and the network stops losing and doubling messages, from the start of the run. */
+  /** When all faults are undone and the network stops losing and duplicating messages, from the start of the run. */
   readonly healMs: Milliseconds
-  /** How long the run goes on after that before the final reads. */
+  /** The quiet period between the heal and the final reads. */
   readonly quietMs: Milliseconds
-  /** A guide of one's own. It changes nothing in the run. */
+  /** A custom guide. It does not affect the run. */
   readonly guide?: OwnGuide
 }
 
-/** A scenario with every default filled in and everything drawn written out. */
+/** A scenario with all defaults filled in, and its workload and faults expanded. */
 export interface ResolvedScenario<Config = object, Op = unknown> extends Scenario<Config, Op> {
   readonly flaws: readonly string[]
   readonly config: Config

@@ -17,20 +17,20 @@ import type { Arrival, Link } from './topology.ts'
 import { rows } from './trace.ts'
 import type { SimWorld } from './world.ts'
 
-/** What a schedule needs of its lab. */
+/** The lab's hooks that a schedule uses. */
 type Hook = Pick<Exploring, 'look' | 'judge' | 'requests'>
 
 /** The time between two events of a schedule. */
 const gapMs: Milliseconds = 10
 
-/** When the run goes on by itself. */
+/** The time at which normal simulation resumes. */
 export function scheduleEndMs(events: readonly ScheduledEvent[]): Milliseconds {
   return events.length === 0 ? 0 : (events.length + 1) * gapMs
 }
 
 /**
- * Plays the schedule of a scenario. Meanwhile the lab's judge of searches checks every step, beside its
- * invariants. At an event that cannot happen, the run goes on by itself.
+ * Replays a scenario's schedule, checking each step with the lab's invariants and its search checker. If an
+ * event is impossible, normal simulation resumes.
  */
 export class Schedule {
   /** The number of the event that could not happen, counted from 1. */
@@ -41,12 +41,12 @@ export class Schedule {
   readonly #wanted = new Map<string, Arrival | undefined>()
   readonly #sent = new Map<Link, number>()
   readonly #past = new Map<string, unknown>()
-  /** The last look at each incarnation. */
+  /** The last result of `look` for each incarnation. */
   readonly #looks = new Map<number, unknown>()
   #nodes: readonly NodeId[] = []
   #request: Message | undefined
   readonly #replies = new Map<NodeId, Message[]>()
-  #isJudging = true
+  #isChecking = true
 
   constructor(events: readonly ScheduledEvent[], exploring: Hook | undefined) {
     this.#events = events
@@ -57,13 +57,13 @@ export class Schedule {
     }
   }
 
-  /** The invariants of a lab, and its judge of searches where they see nothing. */
-  beside(own: Invariants): Invariants {
+  /** Combines the lab's invariants with its search checker, which runs if they pass. */
+  combinedWith(own: Invariants): Invariants {
     return {
       stepped: (process, id, incarnation) => {
         const broken =
-          own.stepped(process, id, incarnation) ?? this.#judge(process, id, incarnation)
-        if (broken !== undefined) this.#isJudging = false
+          own.stepped(process, id, incarnation) ?? this.#check(process, id, incarnation)
+        if (broken !== undefined) this.#isChecking = false
         return broken
       },
       starting: (state, id) => own.starting?.(state, id),
@@ -71,7 +71,7 @@ export class Schedule {
     }
   }
 
-  /** Takes a world over before its servers start. */
+  /** Takes control of a simulation before its servers start. */
   plan(world: SimWorld, nodes: readonly NodeId[]): void {
     this.#nodes = nodes
     world.isScheduled = true
@@ -86,7 +86,7 @@ export class Schedule {
     for (const [index, event] of this.#events.entries()) {
       at((index + 1) * gapMs, () => {
         const node = world.nodes.get(event.node)
-        if (node !== undefined && this.#happens(world, node, event)) return
+        if (node !== undefined && this.#tryApply(world, node, event)) return
         this.impossible = index + 1
         this.#release(world)
       })
@@ -121,13 +121,13 @@ export class Schedule {
     return true
   }
 
-  /** Lets an event happen, and says whether it could. */
-  #happens(world: SimWorld, node: SimNode, event: ScheduledEvent): boolean {
+  /** Applies an event, and returns whether it was possible. */
+  #tryApply(world: SimWorld, node: SimNode, event: ScheduledEvent): boolean {
     if (event.do !== 'restart' && event.do !== 'lose-disk') {
       return (
         node.state === 'up' &&
         node.running !== undefined &&
-        this.#reaches(world, node.running, event)
+        this.#tryDeliver(world, node.running, event)
       )
     }
     world.steps++
@@ -137,7 +137,7 @@ export class Schedule {
     return true
   }
 
-  #reaches(world: SimWorld, running: Incarnation, event: ScheduledEvent): boolean {
+  #tryDeliver(world: SimWorld, running: Incarnation, event: ScheduledEvent): boolean {
     const { node } = running
     const due = { at: world.now, order: 0 }
     switch (event.do) {
@@ -179,9 +179,9 @@ export class Schedule {
     }
   }
 
-  /** Clocks, timers, disks and the network go on by themselves. */
+  /** Hands clocks, timers, disks and the network back to the simulator. */
   #release(world: SimWorld): void {
-    this.#isJudging = false
+    this.#isChecking = false
     world.isScheduled = false
     world.network.intercept = undefined
     for (const arrival of this.#wanted.values()) {
@@ -201,8 +201,8 @@ export class Schedule {
     }
   }
 
-  #judge(process: Process, node: NodeId, incarnation: number): InvariantViolation | undefined {
-    if (this.#exploring === undefined || !this.#isJudging) return undefined
+  #check(process: Process, node: NodeId, incarnation: number): InvariantViolation | undefined {
+    if (this.#exploring === undefined || !this.#isChecking) return undefined
     const look = decodedCopy(this.#exploring.look(process))
     const before = this.#looks.get(incarnation)
     const isSame = this.#looks.has(incarnation) && JSON.stringify(look) === JSON.stringify(before)

@@ -6,7 +6,7 @@ import type { ResolvedScenario, Scenario } from './scenario.ts'
 import { scheduleEndMs } from './schedule.ts'
 import { writeOut } from './write-out.ts'
 
-/** A violating scenario, made as small as the search could make it. */
+/** A minimized failing scenario. */
 export interface Shrunk<Config, Op> {
   readonly scenario: Scenario<Config, Op>
   readonly verdict: Verdict
@@ -16,7 +16,7 @@ export interface Shrunk<Config, Op> {
   readonly after: Size
 }
 
-/** What counts when scenarios are compared. */
+/** The size of a scenario, which shrinking minimizes. */
 export interface Size {
   readonly faults: number
   readonly operations: number
@@ -28,7 +28,7 @@ export interface Size {
 export interface ShrinkOptions extends ExecutionOptions {
   /** The most runs that the search may take. 5,000 by default. */
   readonly runsMax?: number
-  /** Whether a violation of the same judge is still the same failure. By default each is. */
+  /** Whether a violation of the same checker is still the same failure. By default each is. */
   readonly isSame?: (verdict: Verdict) => boolean
   /** Whether a smaller scenario may be tried at all. By default each may. */
   readonly isAllowed?: (scenario: Pick<Scenario, 'nodes' | 'healMs' | 'quietMs'>) => boolean
@@ -36,37 +36,35 @@ export interface ShrinkOptions extends ExecutionOptions {
 }
 
 /**
- * How many other seeds a candidate is tried under for each part that it leaves out: less work moves
- * the delays of what is left, and a large step is worth a longer search. Few suffice while there is
- * much to leave out; what is left then is short to run, and worth more of them.
+ * The number of other seeds to try per removed element, in each pass. A removal shifts the remaining delays,
+ * and a large one deserves a longer search. Few seeds suffice while much can be removed; the remainder runs
+ * fast, and gets more.
  */
-const SEEDS_A_PART = [8, 32]
+const SEEDS_PER_REMOVAL = [8, 32]
 const SEEDS_MAX = 48
 
 /**
- * Shrinks a scenario that violates: fewer faults, fewer operations, fewer accidents of the network,
- * fewer nodes, default settings, rounder times, a shorter run, for as long as the same judge is
- * violated.
+ * Minimizes a failing scenario while the same checker still fails: fewer faults, operations, lost or
+ * duplicated messages and nodes, default settings, rounder times and a shorter run.
  *
- * All that the seed decided is written out first, with the network's accidents as forced draws, so
- * that leaving one thing out leaves the others where they were. Returns `undefined` when the
- * scenario does not violate anything.
+ * The scenario is resolved first, with losses and duplicates as forced draws, so that removing one element
+ * does not shift the others. Returns `undefined` if the scenario does not fail.
  */
 export async function shrink<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
   options: ShrinkOptions = {},
 ): Promise<Shrunk<Config, Op> | undefined> {
-  const search = new Search(lab, options)
+  const search = new Shrinker(lab, options)
   const written = writeOut(lab, scenario)
   const first = await run(lab, written, options)
   if (first.verdict.is !== 'violated') return undefined
   search.by = first.verdict.by
   let best: ResolvedScenario<Config, Op> = await search.forceAccidents(written, first.accidents)
   best = await search.fewerParts(best)
-  for (const seeds of SEEDS_A_PART) {
-    search.seedsAPart = seeds
-    best = await search.untilNothingGoes(best)
+  for (const seeds of SEEDS_PER_REMOVAL) {
+    search.seedsPerRemoval = seeds
+    best = await search.toFixedPoint(best)
   }
   const last = await run(lab, best, options)
   return {
@@ -78,7 +76,7 @@ export async function shrink<Config, Op, Value>(
   }
 }
 
-/** How large a full scenario is. */
+/** Measures a resolved scenario. */
 export function sizeOf<Config, Op>(scenario: ResolvedScenario<Config, Op>): Size {
   return {
     faults: scenario.faults.length + Object.keys(scenario.forced).length,
@@ -88,25 +86,25 @@ export function sizeOf<Config, Op>(scenario: ResolvedScenario<Config, Op>): Size
   }
 }
 
-class Search<Config, Op, Value> {
+class Shrinker<Config, Op, Value> {
   readonly #lab: Lab<Config, Op, Value>
   readonly #options: ShrinkOptions
   by = ''
   runs = 0
-  seedsAPart = 0
+  seedsPerRemoval = 0
 
   constructor(lab: Lab<Config, Op, Value>, options: ShrinkOptions) {
     this.#lab = lab
     this.#options = options
   }
 
-  /** The candidate, under its seed or another, if the same judge is violated; else `undefined`. */
+  /** The candidate, under its seed or another, if the same checker fails; else `undefined`. */
   async violating(
     candidate: ResolvedScenario<Config, Op>,
     partsLeftOut = 1,
   ): Promise<ResolvedScenario<Config, Op> | undefined> {
     if (this.#options.isAllowed?.(candidate) === false) return undefined
-    const others = Math.min(SEEDS_MAX, this.seedsAPart * partsLeftOut)
+    const others = Math.min(SEEDS_MAX, this.seedsPerRemoval * partsLeftOut)
     for (let other = 0; other <= others; other++) {
       if (this.runs >= (this.#options.runsMax ?? 5000)) return undefined
       this.runs++
@@ -116,14 +114,14 @@ class Search<Config, Op, Value> {
         ...this.#options,
         keeping: { rows: 'none', hash: 'none' },
       })
-      const isOfJudge = verdict.is === 'violated' && verdict.by === this.by
-      if (isOfJudge && this.#options.isSame?.(verdict) !== false) return scenario
+      const isSameChecker = verdict.is === 'violated' && verdict.by === this.by
+      if (isSameChecker && this.#options.isSame?.(verdict) !== false) return scenario
     }
     return undefined
   }
 
-  /** Leaves out and makes plainer, over and over, until another round leaves out nothing more. */
-  async untilNothingGoes(
+  /** Repeats all reductions until the size stops changing. */
+  async toFixedPoint(
     scenario: ResolvedScenario<Config, Op>,
   ): Promise<ResolvedScenario<Config, Op>> {
     let best = scenario
@@ -133,7 +131,7 @@ class Search<Config, Op, Value> {
       best = await this.fewerParts(best)
       best = await this.fewerNodes(best)
       best = await this.shorter(best)
-      best = await this.plainer(best)
+      best = await this.simpler(best)
     }
     return best
   }
@@ -145,7 +143,7 @@ class Search<Config, Op, Value> {
     return (await this.violating(candidate)) ?? otherwise
   }
 
-  /** Turns lost and doubled messages from chance into forced draws, where the violation allows it. */
+  /** Replaces random loss and duplication with forced draws, if the violation remains. */
   async forceAccidents(
     scenario: ResolvedScenario<Config, Op>,
     accidents: readonly string[],
@@ -156,10 +154,7 @@ class Search<Config, Op, Value> {
     return this.keepIf({ ...calm, forced: withAccidents(scenario.forced, accidents) }, scenario)
   }
 
-  /**
-   * Leaves out faults, operations and accidents. What is left out first is left out most, so both
-   * orders are tried.
-   */
+  /** Removes faults, operations and forced draws. The kind that goes first shrinks most, so both orders are tried. */
   async fewerParts(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
     const oneWay = await this.#fewerOperations(await this.#fewerFaults(scenario))
     const otherWay = await this.#fewerFaults(await this.#fewerOperations(scenario))
@@ -177,7 +172,7 @@ class Search<Config, Op, Value> {
     }))
   }
 
-  /** Accidents, and all other draws that are forced: each leaves the seed one thing more to decide. */
+  /** Removes forced draws, which the seed then decides. */
   #fewerForced(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
     return this.#fewer(scenario, Object.entries(scenario.forced), (one, kept) => ({
       ...one,
@@ -185,7 +180,7 @@ class Search<Config, Op, Value> {
     }))
   }
 
-  /** Leaves out as many of some parts as it can; fast-check walks the tree of candidates. */
+  /** Removes as many elements as possible; fast-check walks the tree of candidates. */
   async #fewer<Part>(
     scenario: ResolvedScenario<Config, Op>,
     parts: readonly Part[],
@@ -209,7 +204,7 @@ class Search<Config, Op, Value> {
   }
 
   /** Goes back to the lab's own settings and to round times, one by one. */
-  async plainer(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
+  async simpler(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
     const { config, net, disk, clocks } = this.#lab
     const { encodes: _, ...passed } = scenario
     const start = scenario.encodes === true ? await this.keepIf(passed, scenario) : scenario
@@ -279,7 +274,7 @@ function compact<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   full: ResolvedScenario<Config, Op>,
 ): Scenario<Config, Op> {
-  // The moments of a guide do not survive what was left out.
+  // A guide's moments may no longer occur after shrinking.
   const { hand, flaws, forced, config, net, disk, clocks, guide: _, ...rest } = full
   const parts = {
     ...(flaws.length > 0 ? { flaws } : {}),

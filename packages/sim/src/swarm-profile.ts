@@ -2,9 +2,9 @@ import { type Fault, type NodeId, type TimedFault, unreachable } from '@lockstep
 import type { Draw } from './lab/lab.ts'
 import { type FaultKind, faultKinds, type FaultProfile } from './scenario.ts'
 
-/** What faults can aim at. */
+/** The possible targets of faults. */
 export interface FaultTargets {
-  /** Nodes, and services beside them. */
+  /** Nodes and auxiliary services. */
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   /** The servers that may lose their disks. By default a minority, which each run draws. */
@@ -14,10 +14,10 @@ export interface FaultTargets {
 }
 
 /**
- * Writes a profile out into timed faults from 0 to `untilMs`. Pure: the draws decide.
+ * Expands a profile into timed faults from 0 to `untilMs`. Pure: the draws decide.
  *
- * A mix of all kinds hides what one kind alone would show. So each kind is left out of half of the
- * runs (Groce et al., 'Swarm testing', 2012). If there are roles, half of the faults aim at one.
+ * A mix of all kinds hides what one kind alone would show. So each kind is left out of half of the runs
+ * (Groce et al., 'Swarm testing', 2012). If there are roles, half of the faults aim at one.
  */
 export function drawFaults(
   profile: FaultProfile,

@@ -8,7 +8,7 @@ import type { FaultKind, Scenario } from './scenario.ts'
 import { namedKinds } from './swarm-profile.ts'
 import { isProfile, targetsIn } from './write-out.ts'
 
-/** Which runs a swarm makes: one scenario under many seeds. */
+/** The options of a swarm, which runs one scenario under many seeds. */
 export interface SwarmOptions<Config = object, Op = unknown> extends ExecutionOptions {
   readonly firstSeed: number
   readonly runs: number
@@ -17,13 +17,13 @@ export interface SwarmOptions<Config = object, Op = unknown> extends ExecutionOp
    * on, and only its scenario replays it.
    */
   readonly guided?: boolean
-  /** Hears of each run that violates, and of its judge. With it, the swarm goes on after a violation. */
+  /** Called with each failing run and its checker's name. If set, the swarm continues after a violation. */
   readonly onViolation?: (run: Run<Config, Op>, by: string) => void
   /** Called after every run; returning `false` ends the swarm early. */
   readonly onRun?: (sofar: SwarmReport) => boolean | undefined
 }
 
-/** What the runs of a swarm saw together. */
+/** The aggregated results of a swarm. */
 export interface SwarmReport {
   readonly runs: number
   readonly steps: number
@@ -53,8 +53,8 @@ export const emptySwarm: SwarmReport = {
 }
 
 /**
- * What a swarm of a lab runs, with these rules broken: the lab's own scenario, where the flaws show.
- * `more` names kinds of faults that the scenario leaves out. Each becomes a fifth of all.
+ * The lab's default scenario with these flaws, adjusted to expose them. `more` names kinds of faults that the
+ * scenario leaves out. Each becomes a fifth of all.
  */
 export function swarmScenario<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -107,7 +107,7 @@ export async function swarm<Config, Op, Value>(
   return report
 }
 
-/** Puts two reports together, whatever their order. */
+/** Merges two reports, given in any order. */
 export function mergeSwarms(a: SwarmReport, b: SwarmReport): SwarmReport {
   const marks = { ...a.marks }
   for (const [name, count] of Object.entries(b.marks)) marks[name] = (marks[name] ?? 0) + count

@@ -1,13 +1,13 @@
 import type { Message, NodeId } from '@lockstep/process'
 import type { Draws, Stream } from './draws.ts'
-import type { Due } from './heap.ts'
+import type { EventKey } from './heap.ts'
 
-/** A message on its way. */
-export interface Arrival extends Due {
+/** A message in flight. */
+export interface Arrival extends EventKey {
   readonly kind: 'arrival'
   readonly link: Link
   readonly message: Message
-  /** The row of its sending. */
+  /** The trace row of the send. */
   readonly row: number
   /** Whether a paused receiver has the message already, so that a cut comes too late. */
   received: boolean
@@ -24,19 +24,19 @@ export interface Endpoint {
   accept(arrival: Arrival): void
 }
 
-/** The way from one endpoint to another, with what faults did to it. */
+/** A one-way link between two endpoints, with its active faults. */
 export class Link {
   readonly from: Endpoint
   readonly to: Endpoint
   /** How many faults cut it at this time. */
   cuts = 0
-  /** Moves on when the link is mended by hand, so that older cuts are not undone twice. */
+  /** Incremented when the link is explicitly restored, so that older cuts are not undone twice. */
   generation = 0
   /** Microseconds on top of every delay. */
   extraDelay = 0
   /** Share of the messages lost on top of the network's own. */
   extraLoss = 0
-  /** When the last message arrives that was sent so far. */
+  /** The arrival time of the last message sent. */
   lastArrival = 0
   readonly loss: Stream
   readonly delay: Stream

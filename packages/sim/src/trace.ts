@@ -1,12 +1,12 @@
 import { type NodeId, type TraceEvent, type TraceKind, traceKinds } from '@lockstep/process'
 import { Hash } from './hash.ts'
 
-/** The numbers that the columns have for kinds. */
+/** The numeric code of each event kind. */
 export const rows: Readonly<Record<TraceKind, number>> = Object.fromEntries(
   traceKinds.map((kind, index) => [kind, index]),
 ) as Record<TraceKind, number>
 
-/** What a trace keeps. The hash is the same whatever is kept. */
+/** The level of detail of a trace. The hash does not depend on which rows are kept. */
 export interface Keeping {
   /** `none`: rows are only counted; `columns`: all but the data; `all`: the data too. */
   readonly rows: 'none' | 'columns' | 'all'
@@ -65,8 +65,8 @@ export class Trace {
   }
 
   /**
-   * Adds a row and returns its place. `kind` is a number from `rows`, `node` and `peer` are numbers
-   * from `join`, or -1.
+   * Adds a row and returns its index. `kind` is a number from `rows`, `node` and `peer` are numbers from
+   * `join`, or -1.
    */
   add(
     at: number,
@@ -88,17 +88,17 @@ export class Trace {
       if (this.#keeping.hash === 'data' && data !== undefined) this.#hash.data(data)
     }
     if (!this.#keeps) return row
-    const place = row % CHUNK
-    const columns = place === 0 ? this.#nextChunk() : (this.#filling as Columns)
-    columns.at[place] = at
-    columns.step[place] = step
-    columns.kind[place] = kind
-    columns.node[place] = node
-    columns.peer[place] = peer
-    columns.cause[place] = cause
-    columns.name[place] = nameIndex
-    columns.value[place] = value
-    if (this.#keeping.rows === 'all') columns.data[place] = data
+    const offset = row % CHUNK
+    const columns = offset === 0 ? this.#nextChunk() : (this.#filling as Columns)
+    columns.at[offset] = at
+    columns.step[offset] = step
+    columns.kind[offset] = kind
+    columns.node[offset] = node
+    columns.peer[offset] = peer
+    columns.cause[offset] = cause
+    columns.name[offset] = nameIndex
+    columns.value[offset] = value
+    if (this.#keeping.rows === 'all') columns.data[offset] = data
     return row
   }
 
@@ -108,18 +108,18 @@ export class Trace {
     if (row < 0 || row >= this.#length || columns === undefined) {
       throw new RangeError(`the trace keeps no row ${row}`)
     }
-    const place = row % CHUNK
-    const data = columns.data[place]
+    const offset = row % CHUNK
+    const data = columns.data[offset]
     return {
       row,
-      at: columns.at[place] as number,
-      step: columns.step[place] as number,
-      kind: traceKinds[columns.kind[place] as number] as TraceKind,
-      node: this.#ids[columns.node[place] as number],
-      peer: this.#ids[columns.peer[place] as number],
-      cause: columns.cause[place] as number,
-      name: this.#names[columns.name[place] as number] as string,
-      value: columns.value[place] as number,
+      at: columns.at[offset] as number,
+      step: columns.step[offset] as number,
+      kind: traceKinds[columns.kind[offset] as number] as TraceKind,
+      node: this.#ids[columns.node[offset] as number],
+      peer: this.#ids[columns.peer[offset] as number],
+      cause: columns.cause[offset] as number,
+      name: this.#names[columns.name[offset] as number] as string,
+      value: columns.value[offset] as number,
       ...(data === undefined ? {} : { data }),
     }
   }

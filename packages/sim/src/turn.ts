@@ -1,4 +1,4 @@
-/** Waits for one macrotask, so that every promise that was settled before has run its course. */
+/** Waits for one macrotask, so that all pending microtasks have run. */
 export type Turn = () => Promise<void>
 
 interface Channel {
@@ -14,7 +14,7 @@ interface Platform {
   readonly MessageChannel?: new () => Channel
 }
 
-/** How many turns are asked for at a time, which is cheaper than one by one. */
+/** The number of turns scheduled at once, which is cheaper than one by one. */
 const BATCH = 64
 
 /**
@@ -30,10 +30,10 @@ export function platformTurn(platform: Platform = globalThis as Platform): Turn 
   return turnsInBatches(byListeners(new Channel()))
 }
 
-/** Returns what starts one batch. A batch calls `take` many times, and then `end`. */
+/** Returns a function that starts one batch. A batch calls `take` many times, and then `end`. */
 type Batching = (take: () => void, end: () => void) => () => void
 
-/** Turns that share the rounds of the event loop. */
+/** Serves many turns in one iteration of the event loop. */
 function turnsInBatches(batching: Batching): Turn {
   let waiting: (() => void)[] = []
   let isScheduled = false
@@ -56,7 +56,7 @@ function turnsInBatches(batching: Batching): Turn {
     })
 }
 
-/** Node empties its microtask queue after every single immediate, while it asks the kernel for news only once. */
+/** Node drains its microtask queue after each immediate, but polls for I/O only once per iteration. */
 function byImmediates(immediate: NonNullable<Platform['setImmediate']>): Batching {
   return (take, end) => () => {
     for (let i = 1; i < BATCH; i++) immediate(take)

@@ -3,21 +3,21 @@ import type { Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
 import { Speaker } from './lab/speaker.ts'
 import type { ResolvedScenario } from './scenario.ts'
-import type { Seen } from './world.ts'
+import type { RecordedViolation } from './world.ts'
 
 const english = new Speaker()
 
-/** What a run shows beside its history. */
+/** The results of a run other than its history. */
 export interface Evidence {
   readonly scenario: Pick<ResolvedScenario, 'healMs' | 'work'>
   readonly messages: number
-  readonly violations: readonly Seen[]
+  readonly violations: readonly RecordedViolation[]
   readonly steps: number
   /** Whether the lab has invariants, and the run checked them. */
   readonly hasInvariants: boolean
-  /** A client that waits for something outside of the world. */
+  /** A client that awaits something outside the simulation. */
   readonly escaped: NodeId | undefined
-  /** The limit at which the run was ended before its time. */
+  /** The limit that cut the run short. */
   readonly limit: WordedFact | undefined
   /** The number of the schedule's event that could not happen, counted from 1. */
   readonly impossible?: number | undefined
@@ -28,8 +28,8 @@ export interface Evidence {
 }
 
 /**
- * All verdicts on a run: those of the lab's judges and demands, then liveness and invariants. Judges that had
- * nothing to examine are left out.
+ * All verdicts on a run: those of the lab's checkers and demands, then liveness and invariants. Checkers that
+ * had nothing to examine are left out.
  */
 export function judge<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -42,7 +42,7 @@ export function judge<Config, Op, Value>(
     ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
     ...[ofLiveness(history, evidence) ?? []].flat(),
   ]
-  // The first verdict stands for a run that holds, so it must not hide that safety was not judged.
+  // The first verdict summarizes a passing run, so it must not hide that safety was not checked.
   return judged.length === 0 && !evidence.hasInvariants
     ? [ofInvariants(evidence, 'nothing-judged'), ...others]
     : [
@@ -52,7 +52,7 @@ export function judge<Config, Op, Value>(
       ]
 }
 
-/** The verdicts of the lab's judges that had something to examine. */
+/** The verdicts of the lab's checkers that had something to examine. */
 export function judgeHistory<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   history: History<Op, Value>,
@@ -61,9 +61,8 @@ export function judgeHistory<Config, Op, Value>(
 }
 
 /**
- * The verdict that counts among several. A violation counts first, and then an unknown. Otherwise it
- * is the first verdict. A violation that names its step comes before the others, because clients see
- * the damage later.
+ * Returns the worst verdict: a violation, else an unknown, else the first. A violation that names its step
+ * comes before the others, because clients see the damage later.
  */
 export function worstOf(verdicts: readonly Verdict[]): Verdict {
   return (
@@ -88,8 +87,8 @@ function ofInvariants({ violations, steps }: Evidence, say: string): Verdict {
 }
 
 /**
- * After the heal every client must get an answer, the final one to each of its questions. `undefined` if
- * the cluster has lost its quorum, because no progress is promised then.
+ * After the heal every client must finish, and every final read must succeed. `undefined` if the cluster has
+ * lost its quorum, because no progress is promised then.
  */
 function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
   const { escaped, limit, impossible, unfinished, steps } = evidence
@@ -113,17 +112,17 @@ function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
   }
   if (evidence.hasLostQuorum === true) return undefined
   const ends = new Map(history.map(({ id, type }) => [id, type]))
-  const asked = history.filter(({ type }) => type === 'invoke')
+  const invoked = history.filter(({ type }) => type === 'invoke')
   if (unfinished.length > 0) {
     const said = english.stated({ say: 'unanswered', clients: unfinished })
-    const waiting = asked.filter(
+    const waiting = invoked.filter(
       ({ id, client }) => ends.get(id) === 'invoke' && unfinished.some((one) => isOf(client, one)),
     )
     // A client can also hang between two operations.
     if (waiting.length === 0) return { is: 'violated', by, ...said, step: steps - 1 }
     return { is: 'violated', by, ...said, operations: waiting.map(({ id }) => id) }
   }
-  const reads = asked.filter(({ client }) => isOf(client, finalReaderId))
+  const reads = invoked.filter(({ client }) => isOf(client, finalReaderId))
   const failed = reads.filter(({ id }) => ends.get(id) !== 'ok')
   if (failed.length > 0) {
     const said = english.stated({ say: 'reads-failed', reads: failed.length, all: reads.length })

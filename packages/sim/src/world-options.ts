@@ -4,7 +4,7 @@ import type { SimNode } from './node.ts'
 import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
 import type { Keeping } from './trace.ts'
 
-/** What a simulated world is made of. */
+/** The simulator's options. */
 export interface WorldOptions {
   readonly seed: number
   readonly forced?: Readonly<Record<string, number>>
@@ -17,7 +17,7 @@ export interface WorldOptions {
   readonly invariants?: Invariants
   /** Whether messages and writes are encoded and decoded on their way, as a live host does it. */
   readonly encodes?: boolean
-  /** How much work a message is for a process, or a timer if there is no message. 1 by default. */
+  /** The relative processing cost of a message, or of a timer if there is none. 1 by default. */
   readonly effort?: ((process: Process, message: Message | undefined) => number) | undefined
   readonly delayOf?: Lab['delayOf']
   /** Called after every step of a process, with the row that began the step. */

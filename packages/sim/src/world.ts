@@ -1,4 +1,4 @@
-// Over 450 lines: the life of a node, from its start to its crash, is one sequence of events.
+// Over 450 lines: a node's lifecycle, from its start to its crash, is one sequence of events.
 import {
   type Build,
   type Message,
@@ -14,53 +14,53 @@ import { SimDisk } from './disk.ts'
 import { Draws } from './draws.ts'
 import { decodedCopy } from './encoding.ts'
 import { deepFreeze } from './freeze.ts'
-import { type Due, Heap } from './heap.ts'
+import { type EventKey, Heap } from './heap.ts'
 import type { InvariantViolation } from './lab/invariant-violation.ts'
 import type { GivenDisk } from './lab/lab.ts'
-import { Network, type Wires } from './network.ts'
+import { Network, type NetworkRuntime } from './network.ts'
 import {
-  type Alarm,
+  type TimerEvent,
   type HangUp,
   Incarnation,
-  type LooseDisk,
-  type Machinery,
+  type DetachedDisk,
+  type NodeRuntime,
   type NodeEvent,
   SimNode,
   type SyncEnd,
   type WorkEnd,
 } from './node.ts'
-import { Script, type Wake } from './script.ts'
+import { SimClient, type Wake } from './sim-client.ts'
 import { type Arrival, type Link, Topology } from './topology.ts'
 import { rows, Trace } from './trace.ts'
 import type { WorldOptions } from './world-options.ts'
 
-/** Something that the world itself does at a time. The event of a schedule is no step of its own. */
-interface Planned extends Due {
+/** A timed action of the simulator itself. A `scheduled` one does not count as a step. */
+interface TimedAction extends EventKey {
   readonly kind: 'planned' | 'scheduled'
   readonly apply: () => void
 }
 
-/** What waits in the heap. */
-type Pending = NodeEvent | WorkEnd | Wake | Planned
+/** An event in the queue. */
+type QueuedEvent = NodeEvent | WorkEnd | Wake | TimedAction
 
-/** How long a process that was asked to stop may take, in microseconds. */
-const stopPatience = 5_000_000
+/** The graceful shutdown timeout. */
+const stopTimeoutMicroseconds = 5_000_000
 
-/** A violation that was seen while the run went on. */
-export interface Seen extends InvariantViolation {
+/** An invariant violation, with its step and node. */
+export interface RecordedViolation extends InvariantViolation {
   readonly step: number
   readonly node: NodeId
 }
 
 /**
- * The deterministic world: virtual time in whole microseconds, one thread, one seed.
+ * The deterministic simulator: virtual time in whole microseconds, one thread, one seed.
  *
- * A step takes the earliest event from the heap and lets one process react to it. What the process
- * sends, sets and writes takes effect at once and becomes further events. Steps are synchronous;
- * the only promises are those of clients and of processes that say so, and `settled` tells when some
- * may be kept.
+ * A step takes the earliest event from the heap and lets one process react to it. What the process sends,
+ * sets and writes takes effect at once and becomes further events. Steps are synchronous; the only promises
+ * are those of clients and of processes with `leavesPromises`, and `settled` signals that some may have
+ * resolved.
  */
-export class SimWorld implements Machinery, Wires {
+export class SimWorld implements NodeRuntime, NetworkRuntime {
   now = 0
   steps = 0
   cause = -1
@@ -72,19 +72,19 @@ export class SimWorld implements Machinery, Wires {
   readonly draws: Draws
   readonly topology: Topology
   readonly network: Network
-  /** The servers: nodes, and services beside them. */
+  /** The servers: nodes and auxiliary services. */
   readonly nodes: Map<NodeId, SimNode> = new Map()
-  readonly clients: Map<NodeId, Script> = new Map()
+  readonly clients: Map<NodeId, SimClient> = new Map()
   readonly marks: Map<string, number> = new Map()
-  readonly violations: Seen[] = []
+  readonly violations: RecordedViolation[] = []
   readonly #options: WorldOptions
-  readonly #heap = new Heap<Pending>()
+  readonly #heap = new Heap<QueuedEvent>()
   readonly #processes = new Map<NodeId, Process>()
   /** The incarnations whose last step left promises behind. */
   #unfinished: { readonly node: SimNode; readonly running: Incarnation }[] = []
   #order = 0
   #incarnations = 0
-  /** What a throttled process has worked on, and reacts to now. */
+  /** The event whose throttling delay has just ended. */
   #worked: NodeEvent | undefined
 
   constructor(options: WorldOptions) {
@@ -113,11 +113,11 @@ export class SimWorld implements Machinery, Wires {
   }
 
   /** Adds a client, which talks to servers only. */
-  client(id: NodeId): Script {
-    const script = new Script(this, id, this.trace.join(id))
-    this.clients.set(id, script)
-    this.topology.join(script, (other) => this.nodes.has(other.id))
-    return script
+  client(id: NodeId): SimClient {
+    const simClient = new SimClient(this, id, this.trace.join(id))
+    this.clients.set(id, simClient)
+    this.topology.join(simClient, (other) => this.nodes.has(other.id))
+    return simClient
   }
 
   start(node: SimNode): void {
@@ -136,24 +136,27 @@ export class SimWorld implements Machinery, Wires {
       '',
       incarnation,
     )
-    const broken = this.#options.invariants?.starting?.(saved, node.id)
-    if (broken !== undefined) this.violated(node, broken)
+    const violation = this.#options.invariants?.starting?.(saved, node.id)
+    if (violation !== undefined) this.violated(node, violation)
     const running = new Incarnation(this, node, ++this.#incarnations)
     node.running = running
     this.#processes.set(node.id, running.process)
-    this.#guarded(node, running, () => running.process.start(saved))
+    this.#runStep(node, running, () => running.process.start(saved))
   }
 
-  /** Asks a process to finish. Its node ends once it has and all that it wrote is durable, or crashes when that takes too long. */
+  /**
+   * Shuts a process down gracefully. The node stops once the process is done and its writes are durable, or
+   * crashes after a timeout.
+   */
   stop(node: SimNode): void {
     const { running } = node
     if (node.state !== 'up' || running === undefined || running.isStopping) return
     running.isStopping = true
     this.cause = this.trace.add(this.now, this.steps, rows.stop, node.index, -1, this.cause, '', 0)
-    this.at(this.now + stopPatience, () => {
+    this.at(this.now + stopTimeoutMicroseconds, () => {
       if (node.running === running) this.crash(node)
     })
-    this.#guarded(node, running, () => {
+    this.#runStep(node, running, () => {
       if (running.process.stop === undefined) running.finished()
       else running.process.stop(() => running.finished())
     })
@@ -171,7 +174,7 @@ export class SimWorld implements Machinery, Wires {
 
   #down(node: SimNode, name: string, lost: number): void {
     node.disk.crash(node.disk.unsynced - lost)
-    if (node.running !== undefined) node.running.fuse = -1
+    if (node.running !== undefined) node.running.effectsLeft = -1
     node.running = undefined
     node.state = 'down'
     node.backlog = []
@@ -182,18 +185,18 @@ export class SimWorld implements Machinery, Wires {
     for (const link of node.links.values()) if (link.cuts === 0) this.hangUp(link, row)
   }
 
-  /** The node crashes, and has another disk from now on. `whose` is its owner. Returns the old disk. */
-  giveDisk(node: SimNode, name: GivenDisk, disk: LooseDisk, whose = -1): LooseDisk {
+  /** Crashes the node and replaces its disk. `owner` is the node that it was copied from. Returns the old disk. */
+  giveDisk(node: SimNode, name: GivenDisk, disk: DetachedDisk, owner = -1): DetachedDisk {
     const { now, steps, cause } = this
-    this.cause = this.trace.add(now, steps, rows.disk, node.index, whose, cause, name, 0)
+    this.cause = this.trace.add(now, steps, rows.disk, node.index, owner, cause, name, 0)
     this.crash(node)
     const old = { kept: node.disk.saved(), incarnation: node.incarnation }
     this.mount(node, name, disk)
     return old
   }
 
-  /** A node that is down has another disk from now on. */
-  mount(node: SimNode, name: GivenDisk, disk: LooseDisk): void {
+  /** Replaces the disk of a node that is down. */
+  mount(node: SimNode, name: GivenDisk, disk: DetachedDisk): void {
     node.disk.hold(disk.kept)
     node.incarnation = disk.incarnation
     node.disks++
@@ -201,7 +204,7 @@ export class SimWorld implements Machinery, Wires {
     this.#options.invariants?.given?.(node.id, name)
   }
 
-  /** A connection ends, because of that row. Whoever hears over it is told, where the network does that. */
+  /** Closes a connection, with `row` as the cause. The receiver is notified if `net.hangUps` is set. */
   hangUp(link: Link, row: number): void {
     const running = this.nodes.get(link.to.id)?.running
     if (!this.#options.net.hangUps || running?.process.hungUp === undefined) return
@@ -214,7 +217,7 @@ export class SimWorld implements Machinery, Wires {
     this.trace.add(this.now, this.steps, rows.pause, node.index, -1, this.cause, '', 0)
   }
 
-  /** The node goes on and gets all that came due meanwhile, in due order. */
+  /** Resumes the node and delivers its backlog in order. */
   resume(node: SimNode): void {
     if (node.state !== 'paused') return
     node.state = 'up'
@@ -228,26 +231,26 @@ export class SimWorld implements Machinery, Wires {
   }
 
   /**
-   * Lets both clocks of a participant run at another rate. Timers of a process keep their local due time;
-   * what a client waits for already comes at the old time.
+   * Changes a participant's clock rate. A process's timers keep their local due time, and a client's pending
+   * waits keep their true time.
    */
-  setRate(node: SimNode | Script, rate: number): void {
+  setRate(node: SimNode | SimClient, rate: number): void {
     const old = node.clock.rate
     node.clock.setRate(this.now, rate)
-    if (node instanceof Script) return
+    if (node instanceof SimClient) return
     for (const [name, { due, running, row }] of node.running?.timers ?? []) {
       const left = (Math.max(0, due - this.now) * old) / rate
       running.timers.set(name, this.alarm(Math.ceil(this.now + left), running, name, row))
     }
   }
 
-  /** Plans something that the world itself does. */
+  /** Schedules an action of the simulator itself. */
   at(time: number, apply: () => void): void {
     this.push({ kind: 'planned', at: time, order: 0, apply })
   }
 
-  alarm(at: number, running: Incarnation, name: string, row: number): Alarm {
-    const alarm: Alarm = {
+  alarm(at: number, running: Incarnation, name: string, row: number): TimerEvent {
+    const alarm: TimerEvent = {
       kind: 'alarm',
       at,
       order: 0,
@@ -280,14 +283,14 @@ export class SimWorld implements Machinery, Wires {
     return this.#options.encodes === true ? decodedCopy(value) : value
   }
 
-  violated(node: SimNode, broken: InvariantViolation): void {
-    this.violations.push({ ...broken, step: this.steps, node: node.id })
-    const { invariant, text } = broken
+  violated(node: SimNode, violation: InvariantViolation): void {
+    this.violations.push({ ...violation, step: this.steps, node: node.id })
+    const { invariant, text } = violation
     const { now, steps, cause } = this
     this.trace.add(now, steps, rows.violation, node.index, -1, cause, invariant, 0, text)
   }
 
-  /** Lets the observer look at a node whose view may have changed in this row. */
+  /** Notifies the observer that a node's view may have changed in this row. */
   show(node: SimNode, row: number): void {
     this.#options.onStep?.(node, row)
   }
@@ -297,7 +300,7 @@ export class SimWorld implements Machinery, Wires {
     return this.#heap.nextAt
   }
 
-  /** Takes one event. Without effect on `steps` where nobody reacts to it. */
+  /** Processes one event. It counts in `steps` only if it is handled. */
   step(): void {
     const event = this.#heap.pop()
     if (event === undefined) return
@@ -324,14 +327,14 @@ export class SimWorld implements Machinery, Wires {
         event.apply()
         return
       case 'wake':
-        event.script.awake(event)
+        event.simClient.awake(event)
         return
       default:
         unreachable(event)
     }
   }
 
-  /** Something reaches its node. */
+  /** Dispatches an event to its node. */
   reach(event: NodeEvent): void {
     switch (event.kind) {
       case 'arrival':
@@ -351,8 +354,8 @@ export class SimWorld implements Machinery, Wires {
     }
   }
 
-  /** Whether a process cannot react yet: it stands still, or has to work first. */
-  #waits(node: SimNode, event: NodeEvent): boolean {
+  /** Defers an event if the process is paused or throttled. Returns whether it did. */
+  #defer(node: SimNode, event: NodeEvent): boolean {
     const { running, throttle } = node
     const isFree = throttle === 0 && node.freeAt <= this.now
     if (node.state !== 'paused' && (isFree || this.#worked === event)) return false
@@ -369,17 +372,17 @@ export class SimWorld implements Machinery, Wires {
   }
 
   accept(node: SimNode, arrival: Arrival): void {
-    if (this.#waits(node, arrival)) return
+    if (this.#defer(node, arrival)) return
     const { link, message, row } = arrival
     this.steps++
     const { from } = link
     const { now, steps, trace } = this
     this.cause = trace.add(now, steps, rows.deliver, node.index, from.index, row, message.type, 0)
     const running = node.running as Incarnation
-    this.#guarded(node, running, () => running.process.receive(from.id, message))
+    this.#runStep(node, running, () => running.process.receive(from.id, message))
   }
 
-  #fire(alarm: Alarm): void {
+  #fire(alarm: TimerEvent): void {
     const { node, running, name } = alarm
     if (node.running !== running || running.timers.get(name) !== alarm) return
     if (alarm.due > this.now) {
@@ -387,11 +390,11 @@ export class SimWorld implements Machinery, Wires {
       this.push(alarm)
       return
     }
-    if (this.#waits(node, alarm)) return
+    if (this.#defer(node, alarm)) return
     running.timers.delete(name)
     this.steps++
     this.cause = this.trace.add(this.now, this.steps, rows.fire, node.index, -1, alarm.row, name, 0)
-    this.#guarded(node, running, () => running.process.timeout(name))
+    this.#runStep(node, running, () => running.process.timeout(name))
   }
 
   #synced(event: SyncEnd): void {
@@ -401,11 +404,11 @@ export class SimWorld implements Machinery, Wires {
     const { disk } = node
     if (!event.finished) disk.finishSync()
     event.finished = true
-    if (this.#waits(node, event)) return
+    if (this.#defer(node, event)) return
     this.steps++
     const position = disk.durablePosition
     this.cause = this.trace.add(this.now, this.steps, rows.sync, node.index, -1, row, '', position)
-    this.#guarded(node, running, () => {
+    this.#runStep(node, running, () => {
       running.release()
       running.process.synced?.(position)
     })
@@ -415,15 +418,15 @@ export class SimWorld implements Machinery, Wires {
     const { running, link, row } = event
     const { node } = running
     if (node.running !== running || link.cuts > 0) return
-    if (this.#waits(node, event)) return
+    if (this.#defer(node, event)) return
     this.steps++
     const { now, steps, trace } = this
     const { from } = link
     this.cause = trace.add(now, steps, rows['hang-up'], node.index, from.index, row, '', 0)
-    this.#guarded(node, running, () => running.process.hungUp?.(from.id))
+    this.#runStep(node, running, () => running.process.hungUp?.(from.id))
   }
 
-  /** The promises that steps had left behind have run their course: looks at what they did. */
+  /** Completes the steps of async processes, after their microtasks have run. */
   afterTurn(): void {
     this.settled = false
     const unfinished = this.#unfinished
@@ -433,8 +436,8 @@ export class SimWorld implements Machinery, Wires {
     }
   }
 
-  /** Runs one step of a process, and then looks at what it left behind. */
-  #guarded(node: SimNode, running: Incarnation, body: () => void): void {
+  /** Runs one step of a process, and checks the result. */
+  #runStep(node: SimNode, running: Incarnation, body: () => void): void {
     this.#finish(node, running, body)
     if (running.process.leavesPromises !== true || node.running !== running) return
     this.#unfinished.push({ node, running })
@@ -444,7 +447,7 @@ export class SimWorld implements Machinery, Wires {
   #finish(node: SimNode, running: Incarnation, body: () => void): void {
     try {
       body()
-      if (running.fuse >= 0) running.process.flush?.()
+      if (running.effectsLeft >= 0) running.process.flush?.()
     } catch (error) {
       const fact = worded('sim.threw', '{node} threw: {error}', {
         node: node.id,
@@ -455,12 +458,12 @@ export class SimWorld implements Machinery, Wires {
       this.crash(node)
       return
     }
-    if (running.fuse < 0) {
+    if (running.effectsLeft < 0) {
       this.crash(node)
       return
     }
-    const broken = this.#options.invariants?.stepped(running.process, node.id, running.number)
-    if (broken !== undefined) this.violated(node, broken)
+    const violation = this.#options.invariants?.stepped(running.process, node.id, running.number)
+    if (violation !== undefined) this.violated(node, violation)
     this.show(node, this.cause)
     const { disk } = node
     if (running.finishedWrites !== undefined && disk.durableWrites >= running.finishedWrites)
@@ -485,7 +488,7 @@ export class SimWorld implements Machinery, Wires {
     })
   }
 
-  push(event: Pending): void {
+  push(event: QueuedEvent): void {
     event.order = this.#order++
     this.#heap.push(event)
   }

@@ -11,9 +11,8 @@ import type {
 import { drawFaults, type FaultTargets } from './swarm-profile.ts'
 
 /**
- * Fills in a scenario's defaults and writes out all that its seed decides beforehand: settings,
- * work and faults. Pure; the resolved scenario runs exactly as the short one does. `draw` may decide these things
- * in place of the seed.
+ * Fills in a scenario's defaults and generates its settings, workload and faults. Pure; the resolved scenario
+ * runs exactly as the short one does. `draw` may decide these things in place of the seed.
  */
 export function writeOut<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -35,7 +34,7 @@ export function writeOut<Config, Op, Value>(
   return { ...resolved, faults: drawFaults(faults, ofFaults, targetsIn(lab, resolved), healMs) }
 }
 
-/** What drawn faults can aim at. The final reader only reads after the heal. */
+/** The targets of generated faults. The final reader only reads after the heal. */
 export function targetsIn<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   resolved: ResolvedScenario<Config, Op>,
@@ -92,7 +91,7 @@ export function isProfile(faults: Scenario['faults']): faults is FaultProfile {
   return !Array.isArray(faults)
 }
 
-/** Whether work is written out. */
+/** Whether a workload is an explicit script. */
 export function isScripted<Op>(work: GeneratedWork | ScriptedWork<Op>): work is ScriptedWork<Op> {
   return 'script' in work
 }

@@ -1,13 +1,13 @@
 import { test } from '@fast-check/vitest'
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { type Due, Heap } from '../src/heap.ts'
+import { type EventKey, Heap } from '../src/heap.ts'
 
 test.prop([fc.array(fc.oneof(fc.integer({ min: 0, max: 20 }), fc.constant(undefined)))])(
   'events come out by time, and in order of arrival where times are equal',
   (actions) => {
-    const heap = new Heap<Due>()
-    let model: Due[] = []
+    const heap = new Heap<EventKey>()
+    let model: EventKey[] = []
     for (const [order, at] of actions.entries()) {
       if (at === undefined) {
         const [first, ...rest] = model.toSorted((a, b) => a.at - b.at || a.order - b.order)

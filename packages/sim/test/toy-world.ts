@@ -1,5 +1,5 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import type { Surroundings } from '../src/faults.ts'
+import type { FaultHooks } from '../src/faults.ts'
 import type { NetworkSettings } from '../src/scenario.ts'
 import { SimWorld, type WorldOptions } from '../src/world.ts'
 
@@ -44,7 +44,7 @@ export class Probe implements Process {
 }
 
 /** Faults around which no participant has a role. */
-export const nobody: Surroundings = { roleOf: () => undefined }
+export const nobody: FaultHooks = { roleOf: () => undefined }
 
 /** Messages take exactly one millisecond. */
 export const toyNet: NetworkSettings = {

@@ -1,13 +1,13 @@
 /** Reads the variables that a closure has captured, through the inspector of this very process. It opens no port. */
 
-/** A session of `node:inspector`. Within one thread, it answers before `post` returns. */
+/** A session of `node:inspector`. Within one thread, it responds before `post` returns. */
 export interface InspectorSession {
   connect(): void
   disconnect(): void
   post(method: string, parameters: object, done: (error: unknown, result: unknown) => void): void
 }
 
-/** What a function consists of. */
+/** A function's location and captured values. */
 export interface Captured {
   /** Where its code is written; `bound` for the result of `bind`. */
   readonly place: string
@@ -19,8 +19,8 @@ interface Remote {
   readonly value?: unknown
 }
 
-/** The parts of the inspector's answers that are read here. */
-interface Answer {
+/** The fields that are used of an inspector response. */
+interface InspectorResponse {
   readonly result?: Remote
   readonly internalProperties?: readonly { readonly name: string; readonly value: Remote }[]
 }
@@ -33,7 +33,7 @@ interface Scope {
 /** Variables of these scopes belong to no incarnation. */
 const outerScopes = new Set(['Module', 'Script', 'Global'])
 const objectGroup = 'closure'
-/** The inspector keeps what it has shown alive until it is told otherwise. */
+/** The inspector retains inspected objects until they are released. */
 const readsPerRelease = 32
 
 export class ClosureReader {
@@ -110,11 +110,11 @@ export class ClosureReader {
   }
 
   /** `undefined` after an error. */
-  #post(method: string, parameters: object): Answer | undefined {
+  #post(method: string, parameters: object): InspectorResponse | undefined {
     let answer: unknown
     this.#session.post(method, parameters, (_, result) => {
       answer = result
     })
-    return answer as Answer | undefined
+    return answer as InspectorResponse | undefined
   }
 }

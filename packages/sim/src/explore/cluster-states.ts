@@ -1,6 +1,6 @@
 /**
- * The states of the cluster that a search has reached, in the order in which it did. A state is a row of
- * numbers, with how much of each bound it has used. Rows are compared in full, never by a hash alone.
+ * The visited cluster states, in order of discovery. A state is a row of numbers plus its usage of each
+ * bound. Rows are compared in full, never by hash alone.
  */
 export class ClusterStates {
   size = 0
@@ -13,16 +13,16 @@ export class ClusterStates {
   #slots: Int32Array
 
   constructor(width: number, bounds: number) {
-    const room = 1024
+    const capacity = 1024
     this.#width = width
     this.#bounds = bounds
-    this.#rows = new Int32Array(room * width)
-    this.#used = new Uint8Array(room * bounds)
-    this.#parents = new Int32Array(room)
-    this.#slots = new Int32Array(2 * room)
+    this.#rows = new Int32Array(capacity * width)
+    this.#used = new Uint8Array(capacity * bounds)
+    this.#parents = new Int32Array(capacity)
+    this.#slots = new Int32Array(2 * capacity)
   }
 
-  /** How many more bytes the table takes at once, if it must grow within so many states. */
+  /** The bytes that a resize would allocate if `states` more were added; 0 if they fit. */
   growthBytes(states: number): number {
     if (this.size + states < this.#parents.length) return 0
     const parts = [this.#rows, this.#used, this.#parents, this.#slots]
@@ -42,7 +42,7 @@ export class ClusterStates {
     return this.#parents[state] as number
   }
 
-  /** Adds a state, unless the same row was reached with no more of any bound. That one can do all the same. */
+  /** Adds a state, unless it is subsumed by the same row with no higher usage of any bound. */
   add(row: Int32Array, used: Uint8Array, parent: number): void {
     const slots = this.#slots
     const mask = slots.length - 1

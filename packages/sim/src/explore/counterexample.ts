@@ -16,7 +16,7 @@ type Path = readonly (readonly Move[])[]
  *
  * @throws {ExploreError} when the simulator does not find the violation that the search found.
  */
-export async function confirmed<Config, Op, Value>(
+export async function confirmByReplay<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   base: Scenario<Config, Op>,
   path: Path,
@@ -44,14 +44,14 @@ export async function confirmed<Config, Op, Value>(
 function scheduleOf(path: Path): readonly ScheduledEvent[] {
   const counts = new Map<string, number>()
   return path.flatMap((moves) => {
-    const flying: { readonly input: Input; readonly number: number }[] = []
+    const inFlight: { readonly input: Input; readonly number: number }[] = []
     return moves.flatMap(({ input, to }): readonly ScheduledEvent[] => {
       const { event, message } = input
       const { node } = event
       const events: ScheduledEvent[] = []
       if (event.do === 'deliver') {
-        const [sent] = flying.splice(
-          flying.findIndex((one) => one.input === input),
+        const [sent] = inFlight.splice(
+          inFlight.findIndex((one) => one.input === input),
           1,
         )
         events.push({ ...event, number: sent?.number ?? 0, type: message?.type ?? '' })
@@ -60,7 +60,7 @@ function scheduleOf(path: Path): readonly ScheduledEvent[] {
         const link = `${node}>${sent.event.node}`
         const number = (counts.get(link) ?? 0) + 1
         counts.set(link, number)
-        flying.push({ input: sent, number })
+        inFlight.push({ input: sent, number })
       }
       return [...events, ...Array.from({ length: to.syncs }, () => ({ do: 'sync', node }) as const)]
     })
@@ -73,8 +73,8 @@ function lineOf(moves: readonly Move[]): string {
   for (const { input } of moves.slice(1)) {
     got.set(input.event.node, [...(got.get(input.event.node) ?? []), input.message?.type ?? ''])
   }
-  const talk = [...got].map(([node, types]) => `${node} gets ${[...new Set(types)].join(', ')}`)
-  return [...moves.slice(0, 1).map(({ input }) => stimulusText(input)), ...talk].join('; ')
+  const messages = [...got].map(([node, types]) => `${node} gets ${[...new Set(types)].join(', ')}`)
+  return [...moves.slice(0, 1).map(({ input }) => stimulusText(input)), ...messages].join('; ')
 }
 
 function stimulusText({ event }: Input): string {

@@ -2,17 +2,17 @@ import type { Verdict } from '@lockstep/process'
 import type { Bounds } from '../lab/exploring.ts'
 import type { Scenario } from '../scenario.ts'
 
-/** How far a search has come. */
+/** The progress of a search. */
 export interface ExploreProgress {
-  /** Every state within so many rounds has been judged. */
+  /** Every state within this many rounds has been checked. */
   readonly depth: number
-  /** The different states of the cluster. */
+  /** The number of distinct cluster states. */
   readonly states: number
   /** The steps of real process code, replays included. */
   readonly steps: number
 }
 
-/** A run that violates, with as few rounds as there can be within the bounds. */
+/** A violating run with the fewest rounds possible within the bounds. */
 export interface Counterexample<Config = object, Op = unknown> {
   /** Its `schedule` has the events. The simulator has replayed it. */
   readonly scenario: Scenario<Config, Op>
@@ -33,9 +33,9 @@ export interface Exploration<Config = object, Op = unknown> extends ExploreProgr
   readonly bounds: Bounds
   /** The settings that differ from the lab's defaults. */
   readonly config: Partial<Config>
-  /** What no search of this lab tries. */
+  /** The behaviours that a search of this lab never covers. */
   readonly leavesOut: readonly string[]
-  /** What fingerprints could not see. States that hold it are told apart by their inputs. */
+  /** Values that cannot be fingerprinted. States that contain them are distinguished by their inputs. */
   readonly hidden: readonly string[]
   /** The marks that were reached. */
   readonly marks: readonly string[]

@@ -3,20 +3,20 @@ import { checkOptions, option, type OptionRules } from '@lockstep/process/async'
 import type { Exploring, SearchSpace } from '../lab/exploring.ts'
 import type { Lab } from '../lab/lab.ts'
 import { platformTurn } from '../turn.ts'
-import { confirmed } from './counterexample.ts'
+import { confirmByReplay } from './counterexample.ts'
 import type { Exploration, ExploreProgress } from './exploration.ts'
 import { Fingerprints } from './fingerprints.ts'
 import { introspection, isHeapFull, residentBytes } from './platform.ts'
 import { Search } from './search.ts'
 import { type Space, spaceOf } from './space.ts'
 
-/** What `explore` searches, and when it gives up. Bounds and settings replace those of the lab. */
+/** The search space and limits of `explore`. Bounds and settings replace those of the lab. */
 export interface ExploreOptions<Config = object> extends SearchSpace<Config> {
   /** Names of rules that are broken on purpose. */
   readonly flaws?: readonly string[]
   /** The most rounds of a run. No limit by default. */
   readonly depthMax?: number
-  /** The most rounds that the search tries in all. Unlike a time, this ends it alike on every machine. */
+  /** The limit on the total number of rounds tried. Unlike a timeout, it is deterministic. */
   readonly roundsMax?: number
   /** 60,000 by default. */
   readonly timeoutMs?: Milliseconds
@@ -48,7 +48,7 @@ const leavesOut = [
 
 const progressEveryMs: Milliseconds = 100
 const roundsPerClock = 16
-/** More states than a search adds between two looks at its memory. */
+/** An upper bound on the states added between two memory checks. */
 const statesAhead = 200_000
 
 /**
@@ -64,19 +64,19 @@ export async function explore<Config, Op, Value>(
 ): Promise<Exploration<Config, Op>> {
   checkOptions(options as ExploreOptions, rules)
   const space = spaceOf(lab, options.flaws ?? [], options)
-  const insight = introspection()
+  const inspector = introspection()
   const search = new Search({
     exploring: space.exploring as Exploring,
     servers: space.servers,
     bounds: space.bounds,
     seed: space.scenario.seed,
     turn: platformTurn(),
-    fingerprints: (data) => insight && new Fingerprints(insight, data),
+    fingerprints: (data) => inspector && new Fingerprints(inspector, data),
   })
   try {
-    return await resultOf(lab, space, search, await limitOf(search, options))
+    return await resultOf(lab, space, search, await runSearch(search, options))
   } finally {
-    insight?.close()
+    inspector?.close()
   }
 }
 
@@ -99,7 +99,12 @@ async function resultOf<Config, Op, Value>(
     marks: [...marks].sort(),
   }
   if (finding !== undefined) {
-    const found = await confirmed(lab, scenario, await search.pathTo(finding), finding.violation)
+    const found = await confirmByReplay(
+      lab,
+      scenario,
+      await search.pathTo(finding),
+      finding.violation,
+    )
     return { end: 'counterexample', ...found, ...report }
   }
   const unreached = [
@@ -118,8 +123,8 @@ async function resultOf<Config, Op, Value>(
   }
 }
 
-/** Takes a search to its end, and returns the limit that ended it. */
-async function limitOf(
+/** Runs a search, and returns the limit that ended it, if any. */
+async function runSearch(
   search: Search,
   options: Omit<ExploreOptions, 'config'>,
 ): Promise<Exploration['limit']> {
@@ -128,9 +133,9 @@ async function limitOf(
   const { promises } = search.common
   const turn = platformTurn()
   const began = systemClock.elapsed()
-  let lookAt = began
+  let nextCheckAt = began
   let rounds = 0
-  let hasLooked = false
+  let hasChecked = false
   let limit: Exploration['limit']
   const mustEnd = (): boolean => {
     if (++rounds > roundsMax) {
@@ -138,9 +143,9 @@ async function limitOf(
       return true
     }
     const now = rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
-    if (now < lookAt) return false
-    lookAt = Math.min(now + progressEveryMs, began + timeoutMs)
-    hasLooked = true
+    if (now < nextCheckAt) return false
+    nextCheckAt = Math.min(now + progressEveryMs, began + timeoutMs)
+    hasChecked = true
     const bytes = residentBytes() + search.states.growthBytes(statesAhead)
     if (now - began >= timeoutMs) limit = 'time'
     else if (bytes > memoryBytesMax || isHeapFull()) limit = 'memory'
@@ -152,9 +157,9 @@ async function limitOf(
     if (search.depth >= depthMax) return 'depth'
     if (!promises.attempt(advance)) await promises.complete(advance)
     if (limit !== undefined) return limit
-    // Others need the event loop too.
-    if (hasLooked) await turn()
-    hasLooked = false
+    // Yield to the event loop.
+    if (hasChecked) await turn()
+    hasChecked = false
   }
   return undefined
 }

@@ -1,10 +1,10 @@
 /**
  * Fingerprints of the objects of a node: 128 bits over every field, private ones too, over the variables of
- * closures, and over which objects are the same one. Data that was sent or stored counts by its value.
+ * closures, and over object identity. Data that was sent or stored counts by its value.
  *
  * Two different states with one fingerprint would make a search skip states, and that looks like a pass. So
- * whatever cannot be seen, such as a weak map or a suspended `async` function, gives no
- * fingerprint at all. The search then tells that state from all others by the inputs that led to it.
+ * whatever cannot be seen, such as a weak map or a suspended `async` function, gives no fingerprint at all.
+ * The search then identifies that state by the inputs that led to it.
  *
  * The inspector shows the values of a closure's variables, but not which closures share a variable. Two
  * states that differ in nothing else get one fingerprint.
@@ -14,8 +14,8 @@ import { isDense, type PlainData } from './plain-data.ts'
 import type { Introspection } from './platform.ts'
 import { capturesThis, classSourcesOf, sourceOf, usesOnlyThis } from './source-texts.ts'
 
-/** What is known of the objects of one prototype. */
-interface Kind {
+/** Cached metadata of one prototype. */
+interface PrototypeInfo {
   readonly privateKeys: readonly symbol[]
   /** `undefined` if such objects cannot be seen. */
   readonly sources: readonly string[] | undefined
@@ -49,7 +49,7 @@ const tags = {
 /** Each closure takes a tenth of a millisecond to read. */
 const closuresMax = 200
 
-const plain: Kind = { privateKeys: [], sources: [], declared: new Map() }
+const plain: PrototypeInfo = { privateKeys: [], sources: [], declared: new Map() }
 
 export class Fingerprints {
   /** What could not be seen in the last state; `undefined` if it has a fingerprint. */
@@ -57,13 +57,13 @@ export class Fingerprints {
   readonly #introspection: Introspection
   readonly #data: PlainData
   readonly #atoms = new Map<unknown, number>()
-  readonly #kinds = new WeakMap<object, Kind>()
-  /** What incarnations share, such as settings and rules. No volatile state can be in it. */
+  readonly #kinds = new WeakMap<object, PrototypeInfo>()
+  /** Objects that incarnations share, such as settings and rules. No volatile state can be in them. */
   readonly #constants = new Map<object, number>()
   readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
-  /** The kinds of all objects so far. */
-  #met: Kind[] = []
+  /** The prototypes of all objects visited so far. */
+  #visitedKinds: PrototypeInfo[] = []
   /**
    * Nothing shows the `this` of an arrow function. So the state must have exactly one object of the class in
    * which each of these arrows is written.
@@ -77,7 +77,7 @@ export class Fingerprints {
     this.#data = data
   }
 
-  /** Notes what two incarnations have in common, and says whether some of that is new. */
+  /** Records the objects that two incarnations share as constants. Returns whether any were new. */
   learnConstants(one: Subject, other: Subject): boolean {
     const known = this.#constants.size
     this.of(one)
@@ -96,11 +96,12 @@ export class Fingerprints {
     this.hidden = undefined
     this.#closures = 0
     this.#seen = new Map([[node, 0]])
-    this.#met = []
+    this.#visitedKinds = []
     this.#arrows = []
     this.#value(node.state)
     for (const source of this.#arrows) {
-      if (this.#met.filter((kind) => declares(kind, source)).length !== 1) this.#hide(source)
+      if (this.#visitedKinds.filter((kind) => declares(kind, source)).length !== 1)
+        this.#hide(source)
     }
     if (this.hidden !== undefined) return undefined
     return String.fromCharCode(...new Uint16Array(lanes.buffer))
@@ -217,11 +218,11 @@ export class Fingerprints {
       this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
       if (kind.sources === undefined) return
     }
-    this.#met.push(kind)
+    this.#visitedKinds.push(kind)
     this.#fields(object, kind)
   }
 
-  #fields(object: object, { privateKeys }: Kind): void {
+  #fields(object: object, { privateKeys }: PrototypeInfo): void {
     const keys = Reflect.ownKeys(object)
     this.#add(tags.fields, keys.length)
     for (const key of keys) {
@@ -263,7 +264,7 @@ export class Fingerprints {
   }
 }
 
-function declares({ sources = [], declared }: Kind, source: string): boolean {
+function declares({ sources = [], declared }: PrototypeInfo, source: string): boolean {
   let isDeclared = declared.get(source)
   if (isDeclared === undefined) {
     isDeclared = sources.some((one) => one.includes(source))

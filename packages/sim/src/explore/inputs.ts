@@ -2,8 +2,8 @@ import type { Message, NodeId } from '@lockstep/process'
 import type { ScheduledEvent } from '../scenario.ts'
 import type { PlainData } from './plain-data.ts'
 
-/** What happens to a node: an event of a schedule, or its start. A delivery has no number yet. */
-export type Happening =
+/** A node's start, or a scheduled event. A delivery has no message number yet. */
+export type InputEvent =
   | Exclude<ScheduledEvent, { readonly do: 'deliver' }>
   | { readonly do: 'deliver'; readonly node: NodeId; readonly from: NodeId }
   | { readonly do: 'start'; readonly node: NodeId }
@@ -11,13 +11,13 @@ export type Happening =
 /** One input of one node. Equal inputs are the same object. */
 export interface Input {
   readonly number: number
-  /** The place of the node among the servers. */
-  readonly place: number
-  readonly event: Happening
+  /** The node's index among the servers. */
+  readonly nodeIndex: number
+  readonly event: InputEvent
   readonly message: Message | undefined
 }
 
-/** All inputs that a search has met. */
+/** Interns the inputs of a search. */
 export class Inputs {
   readonly #servers: readonly NodeId[]
   readonly #data: PlainData
@@ -28,11 +28,16 @@ export class Inputs {
     this.#data = data
   }
 
-  of(event: Happening, message?: Message): Input {
+  of(event: InputEvent, message?: Message): Input {
     const key = `${Object.values(event).join('\0')}\0${this.#data.freeze(message)}`
     let input = this.#known.get(key)
     if (input === undefined) {
-      input = { number: this.#known.size, place: this.#servers.indexOf(event.node), event, message }
+      input = {
+        number: this.#known.size,
+        nodeIndex: this.#servers.indexOf(event.node),
+        event,
+        message,
+      }
       this.#known.set(key, input)
     }
     return input

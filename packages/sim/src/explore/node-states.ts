@@ -14,9 +14,9 @@ import { type Server, scheduledClientId } from '../lab/participant.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Fingerprints } from './fingerprints.ts'
 import type { Input, Inputs } from './inputs.ts'
-import type { Judging, Look, Sighting } from './judging.ts'
-import { LoneNode, type Origin, type Surroundings } from './lone-node.ts'
-import type { Promises, Work } from './promises.ts'
+import type { StepChecker, Projection, CachedObservation } from './step-checker.ts'
+import { StandaloneNode, type InitialState, type NodeEnvironment } from './standalone-node.ts'
+import type { AsyncSteps, Work } from './async-steps.ts'
 
 /** Something that can begin a round, and the bound that counts it. */
 export interface Stimulus {
@@ -26,15 +26,15 @@ export interface Stimulus {
 
 /** A state of a server, and the step that first led to it. */
 export interface NodeState {
-  /** The state before, or what the incarnation began with. */
-  readonly from: NodeState | Origin
+  /** The previous state, or the incarnation's initial state. */
+  readonly from: NodeState | InitialState
   readonly input: Input
   /** How many syncs followed the input. */
   syncs: number
   /** The messages of the step to other servers. */
   sends: readonly Input[]
-  sightings: readonly Sighting[]
-  look: Look | undefined
+  observations: readonly CachedObservation[]
+  look: Projection | undefined
   /** `down` after a `Refusal`, and `beyond` if the step exceeds a bound. */
   is: 'up' | 'down' | 'beyond'
   thrown: InvariantViolation | undefined
@@ -50,14 +50,14 @@ export interface InternedState {
   readonly stimuli: readonly Stimulus[]
 }
 
-/** What the servers of a search share. */
-export interface Common extends Surroundings {
+/** State shared by the servers of a search. */
+export interface SearchContext extends NodeEnvironment {
   readonly exploring: Exploring
   readonly servers: readonly NodeId[]
   readonly nodes: readonly NodeId[]
   readonly inputs: Inputs
-  readonly judging: Judging
-  readonly promises: Promises
+  readonly checker: StepChecker
+  readonly promises: AsyncSteps
   readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
   /** Why states had no fingerprint. */
   readonly hidden: Set<string>
@@ -75,15 +75,15 @@ export class NodeStates {
   /** By their numbers. */
   readonly interned: InternedState[] = []
   readonly #server: Server
-  readonly #common: Common
+  readonly #common: SearchContext
   readonly #byFingerprint = new Map<string, InternedState>()
   /** The views of the first interned states. */
   readonly #views: string[] = []
   readonly #starts = new Map<number, NodeState>()
   /** The incarnation that took the last step, and its state. */
-  #live: { readonly node: LoneNode; readonly state: NodeState } | undefined
+  #live: { readonly node: StandaloneNode; readonly state: NodeState } | undefined
 
-  constructor(server: Server, common: Common) {
+  constructor(server: Server, common: SearchContext) {
     this.#server = server
     this.#common = common
   }
@@ -116,7 +116,7 @@ export class NodeStates {
     return next
   }
 
-  *#started(origin: Origin, stalls: boolean): Work<NodeState> {
+  *#started(origin: InitialState, stalls: boolean): Work<NodeState> {
     const { data, inputs } = this.#common
     const key = data.numberOf([origin, stalls])
     const known = this.#starts.get(key)
@@ -127,18 +127,18 @@ export class NodeStates {
     return state
   }
 
-  #build(origin: Origin): LoneNode {
+  #build(origin: InitialState): StandaloneNode {
     const { id, build, replacement = build } = this.#server
     this.#live = undefined
-    return new LoneNode(id, origin.disks === 0 ? build : replacement, origin, this.#common)
+    return new StandaloneNode(id, origin.disks === 0 ? build : replacement, origin, this.#common)
   }
 
   /** An incarnation in that state. */
-  *#nodeIn(state: NodeState): Work<LoneNode> {
+  *#nodeIn(state: NodeState): Work<StandaloneNode> {
     const live = this.#live
     if (live?.state === state || live?.state.interned?.state === state) return live.node
     const path: NodeState[] = []
-    let at: NodeState | Origin = state
+    let at: NodeState | InitialState = state
     for (; 'input' in at; at = at.from) path.push(at)
     const node = this.#build(at)
     for (const { input, syncs, is } of path.toReversed()) {
@@ -160,10 +160,10 @@ export class NodeStates {
     return node
   }
 
-  /** Takes a step for the first time, and notes all that it does. */
+  /** Executes a step for the first time, and records its effects. */
   *#record(
-    node: LoneNode,
-    from: NodeState | Origin,
+    node: StandaloneNode,
+    from: NodeState | InitialState,
     input: Input,
     stalls: boolean,
   ): Work<NodeState> {
@@ -186,14 +186,19 @@ export class NodeStates {
   }
 
   /** One step of the process. Without an input it is a sync. */
-  #step(node: LoneNode, input: Input | undefined): void {
+  #step(node: StandaloneNode, input: Input | undefined): void {
     this.#common.counts.steps++
     if (input === undefined) node.sync()
-    else give(node, input)
+    else applyInput(node, input)
     node.process.flush?.()
   }
 
-  #guarded(node: LoneNode, state: NodeState, input: Input | undefined, step: () => void): void {
+  #guarded(
+    node: StandaloneNode,
+    state: NodeState,
+    input: Input | undefined,
+    step: () => void,
+  ): void {
     try {
       step()
     } catch (error) {
@@ -202,22 +207,22 @@ export class NodeStates {
       const text = `${node.id} threw: ${messageOf(error)}`
       if (!(error instanceof Refusal)) state.thrown = { invariant: 'no process throws', text }
     }
-    const { judging } = this.#common
+    const { checker } = this.#common
     const replies = this.#takeSent(node, state)
     if (state.is === 'down') return
-    const look = judging.lookAt(node.process)
+    const look = checker.lookAt(node.process)
     if (!look.isWithin) state.is = 'beyond'
     const request = input?.event.do === 'request' ? input.message : undefined
     if (look === state.look && request === undefined && replies.length === 0) return
-    state.sightings = [
-      ...state.sightings,
-      judging.sighting(node.id, [state.look, look], request, replies),
+    state.observations = [
+      ...state.observations,
+      checker.cachedObservation(node.id, [state.look, look], request, replies),
     ]
     state.look = look
   }
 
-  /** Notes the messages to servers, and returns those to the client. */
-  #takeSent(node: LoneNode, state: NodeState): readonly Message[] {
+  /** Records the messages to servers, and returns those to the client. */
+  #takeSent(node: StandaloneNode, state: NodeState): readonly Message[] {
     const { sent, id: from } = node
     if (sent.length === 0) return none
     node.sent = []
@@ -244,7 +249,11 @@ export class NodeStates {
   }
 
   /** States with one fingerprint must look the same. Otherwise the process keeps state outside of itself. */
-  #audit({ id, process }: LoneNode, { look }: NodeState, { number, state }: InternedState): void {
+  #audit(
+    { id, process }: StandaloneNode,
+    { look }: NodeState,
+    { number, state }: InternedState,
+  ): void {
     const view = number < viewsMax ? viewText(process.view()) : undefined
     const first = view === undefined ? undefined : (this.#views[number] ??= view)
     if (look === state.look && view === first) return
@@ -254,7 +263,7 @@ export class NodeStates {
     )
   }
 
-  *#fingerprintOf(node: LoneNode, state: NodeState): Work<string | undefined> {
+  *#fingerprintOf(node: StandaloneNode, state: NodeState): Work<string | undefined> {
     const { fingerprints, hidden, data } = this.#common
     if (state.is === 'down') return `down ${data.numberOf(node.next(false))}`
     if (fingerprints === undefined) return undefined
@@ -264,9 +273,9 @@ export class NodeStates {
     }
     const fingerprint = fingerprints.of(node)
     const reason = fingerprints.hidden
-    const isNews = reason !== undefined && !hidden.has(reason) && hidden.size < hiddenMax
-    if (this.interned.length > 0 && !isNews) return fingerprint
-    // What is met for the first time may be a constant. A second incarnation shows that.
+    const isNewReason = reason !== undefined && !hidden.has(reason) && hidden.size < hiddenMax
+    if (this.interned.length > 0 && !isNewReason) return fingerprint
+    // A new opaque object may be a constant. Comparing with a second incarnation shows whether it is.
     this.#live = undefined
     const twin = yield* this.#nodeIn(state)
     while (fingerprints.learnConstants(node, twin));
@@ -274,7 +283,10 @@ export class NodeStates {
     return fingerprints.of(twin)
   }
 
-  #stimuliOf({ id: node, process, timers, disk }: LoneNode, state: NodeState): readonly Stimulus[] {
+  #stimuliOf(
+    { id: node, process, timers, disk }: StandaloneNode,
+    state: NodeState,
+  ): readonly Stimulus[] {
     const { exploring, inputs, nodes, servers } = this.#common
     const stimuli: Stimulus[] = []
     const add = (event: Input['event'], counts?: string, message?: Message): void =>
@@ -304,13 +316,13 @@ function viewText(view: unknown): string {
   )
 }
 
-function stateAfter(from: NodeState | Origin, input: Input): NodeState {
+function stateAfter(from: NodeState | InitialState, input: Input): NodeState {
   const look = 'input' in from ? from.look : undefined
   const unknown = { thrown: undefined, next: undefined, interned: undefined }
-  return { from, input, syncs: 0, sends: none, sightings: none, look, is: 'up', ...unknown }
+  return { from, input, syncs: 0, sends: none, observations: none, look, is: 'up', ...unknown }
 }
 
-function give(node: LoneNode, { event, message }: Input): void {
+function applyInput(node: StandaloneNode, { event, message }: Input): void {
   const { process } = node
   switch (event.do) {
     case 'start':

@@ -1,6 +1,6 @@
 import { ExploreError } from './explore-error.ts'
 
-/** Numbers plain data, so that equal data get the same number and different data never do. */
+/** Interns plain data: two values get the same number if and only if they are equal. */
 export class PlainData {
   readonly #numbers = new Map<string, number>()
   /** The objects that a process has sent or stored. The contract says that they never change. */

@@ -1,4 +1,4 @@
-/** What a search uses of Node. Elsewhere it sees no private fields, and keeps to no limit of memory. */
+/** The Node APIs that a search uses. On other platforms it cannot read private fields or limit its memory. */
 import { type Captured, ClosureReader, type InspectorSession } from './closure-reader.ts'
 
 interface NodeProcess {
@@ -28,7 +28,7 @@ export function isHeapFull(): boolean {
   return heap !== undefined && heap.used_heap_size > 0.7 * heap.heap_size_limit
 }
 
-/** Looks into objects further than the language can. */
+/** Reflection beyond what JavaScript offers. */
 export interface Introspection {
   /** The keys under which an object holds its private fields, those of its base classes too. */
   privateKeys(object: object): readonly symbol[]
@@ -56,7 +56,7 @@ class Probe {
 
 /**
  * Reads private fields through an intrinsic of V8, which needs neither a loader nor a second build. V8 does
- * not promise its intrinsics, so a probe comes first. `undefined` if the probe fails.
+ * not guarantee its intrinsics, so a probe comes first. `undefined` if the probe fails.
  */
 export function introspection(): Introspection | undefined {
   const process = nodeProcess()

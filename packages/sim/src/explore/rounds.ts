@@ -1,16 +1,16 @@
 /**
  * The rounds that can follow a state of the cluster.
  *
- * A round is one stimulus and a group of servers that then talk until they are quiet. Messages arrive in the
- * order in which they were sent, and those to other servers are lost. Whether a server belongs to the group is
- * decided when the first message would reach it. Two bounds allow deviations: `cuts` lose all messages from
- * some point on, and `stalls` keep a disk from syncing for the rest of the round.
+ * A round is one stimulus and a group of servers that then exchange messages until none is left. Messages
+ * arrive in the order in which they were sent, and those to other servers are lost. Whether a server belongs
+ * to the group is decided when the first message would reach it. Two bounds allow deviations: `cuts` lose all
+ * messages from some point on, and `stalls` keep a disk from syncing for the rest of the round.
  */
 import type { Bounds } from '../lab/exploring.ts'
 import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ExploreError } from './explore-error.ts'
 import type { Input } from './inputs.ts'
-import { boundOf, type Judging } from './judging.ts'
+import { boundOf, type StepChecker } from './step-checker.ts'
 import type { NodeState, NodeStates } from './node-states.ts'
 
 /** One input of a round, and the state to which it led. */
@@ -34,7 +34,7 @@ export class Rounds {
   /** The round so far. */
   readonly moves: Move[] = []
   readonly #servers: readonly NodeStates[]
-  readonly #judging: Judging
+  readonly #checker: StepChecker
   readonly #bounds: Bounds
   readonly #limits: readonly number[]
   readonly #cuts: number
@@ -46,9 +46,9 @@ export class Rounds {
   #outside = 0
   #stalled = 0
 
-  constructor(servers: readonly NodeStates[], judging: Judging, bounds: Bounds) {
+  constructor(servers: readonly NodeStates[], checker: StepChecker, bounds: Bounds) {
     this.#servers = servers
-    this.#judging = judging
+    this.#checker = checker
     this.#bounds = bounds
     this.counted = Object.keys(bounds)
     this.#limits = Object.values(bounds)
@@ -62,30 +62,30 @@ export class Rounds {
     this.#begin(onEnd)
     this.used.fill(0)
     let past: number | InvariantViolation = 0
-    for (const [place, server] of this.#servers.entries()) {
+    for (const [nodeIndex, server] of this.#servers.entries()) {
       const to = server.first(false)
       if (to.is === 'beyond')
         throw new ExploreError('bad-search', 'A node exceeds the bounds when it starts.')
-      this.states[place] = to
+      this.states[nodeIndex] = to
       this.moves.push({ input: to.input, to })
       this.#queue.push(...to.sends)
-      if (typeof past === 'number') past = this.#judged(past, to)
+      if (typeof past === 'number') past = this.#check(past, to)
     }
-    if (typeof past === 'number') this.#talk(0, past)
+    if (typeof past === 'number') this.#deliverFrom(0, past)
     else onEnd(past)
   }
 
   /** The rounds after `states`, which must be interned ones, with `used` as it stands. */
   next(past: number, onEnd: OnEnd): void {
     this.#begin(onEnd)
-    for (let place = 0; place < this.#servers.length; place++) {
-      for (const { input, counts } of this.states[place]?.interned?.stimuli ?? []) {
+    for (let nodeIndex = 0; nodeIndex < this.#servers.length; nodeIndex++) {
+      for (const { input, counts } of this.states[nodeIndex]?.interned?.stimuli ?? []) {
         const bound = counts === undefined ? -1 : this.counted.indexOf(counts)
         if (counts !== undefined && (this.used[bound] ?? 0) >= boundOf(this.#bounds, counts))
           continue
-        this.#inside = 1 << place
+        this.#inside = 1 << nodeIndex
         this.#use(bound, 1)
-        if (this.#give(input, 0, past)) return
+        if (this.#tryInput(input, 0, past)) return
         this.#use(bound, -1)
       }
     }
@@ -109,20 +109,20 @@ export class Rounds {
     return (this.used[bound] as number) < (this.#limits[bound] as number)
   }
 
-  /** Goes on with the message at `head` of the queue. Like the methods below, returns `true` to stop. */
-  #talk(head: number, past: number): boolean {
+  /** Continues with the message at `head` of the queue. Like the methods below, returns `true` to stop. */
+  #deliverFrom(head: number, past: number): boolean {
     const input = this.#queue[head]
     if (input === undefined) return this.#onEnd(past)
-    const bit = 1 << input.place
-    if ((this.#outside & bit) !== 0 || this.states[input.place]?.is !== 'up') {
-      return this.#talk(head + 1, past)
+    const bit = 1 << input.nodeIndex
+    if ((this.#outside & bit) !== 0 || this.states[input.nodeIndex]?.is !== 'up') {
+      return this.#deliverFrom(head + 1, past)
     }
-    if ((this.#inside & bit) !== 0) return this.#give(input, head + 1, past) || this.#cut(past)
+    if ((this.#inside & bit) !== 0) return this.#tryInput(input, head + 1, past) || this.#cut(past)
     this.#inside ^= bit
-    if (this.#give(input, head + 1, past)) return true
+    if (this.#tryInput(input, head + 1, past)) return true
     this.#inside ^= bit
     this.#outside ^= bit
-    if (this.#talk(head + 1, past)) return true
+    if (this.#deliverFrom(head + 1, past)) return true
     this.#outside ^= bit
     return false
   }
@@ -136,10 +136,10 @@ export class Rounds {
   }
 
   /** Gives a server an input, with a disk that works and with one that begins to stall. */
-  #give(input: Input, head: number, past: number): boolean {
-    const server = this.#servers[input.place] as NodeStates
-    const from = this.states[input.place] as NodeState
-    const bit = 1 << input.place
+  #tryInput(input: Input, head: number, past: number): boolean {
+    const server = this.#servers[input.nodeIndex] as NodeStates
+    const from = this.states[input.nodeIndex] as NodeState
+    const bit = 1 << input.nodeIndex
     const to = server.after(from, input, (this.#stalled & bit) !== 0)
     if (this.#move(input, to, head, past)) return true
     if (to.syncs === 0 || !this.#hasLeft(this.#stalls)) return false
@@ -153,32 +153,32 @@ export class Rounds {
 
   #move(input: Input, to: NodeState, head: number, before: number): boolean {
     // A stimulus that would exceed a bound does not happen, and such a message is lost.
-    if (to.is === 'beyond') return head > 0 && this.#talk(head, before)
+    if (to.is === 'beyond') return head > 0 && this.#deliverFrom(head, before)
     if (this.moves.push({ input, to }) > movesMax) {
       const text = `The nodes are not quiet after ${movesMax} messages. Give the lab a level that bounds this.`
       throw new ExploreError('bad-search', text)
     }
     const { states } = this
     const queue = this.#queue
-    const from = states[input.place] as NodeState
+    const from = states[input.nodeIndex] as NodeState
     const queued = queue.length
-    const past = this.#judged(before, to)
-    // A state that has steps of its own keeps them, so that a round always takes the same way.
-    states[input.place] = (to.next === undefined ? to.interned?.state : to) ?? to
+    const past = this.#check(before, to)
+    // A state that has steps of its own keeps them, so that a round always takes the same path.
+    states[input.nodeIndex] = (to.next === undefined ? to.interned?.state : to) ?? to
     for (const sent of to.sends) queue.push(sent)
-    if (typeof past === 'number' ? this.#talk(head, past) : this.#onEnd(past)) return true
+    if (typeof past === 'number' ? this.#deliverFrom(head, past) : this.#onEnd(past)) return true
     while (queue.length > queued) queue.pop()
-    states[input.place] = from
+    states[input.nodeIndex] = from
     this.moves.pop()
     return false
   }
 
-  #judged(before: number, { sightings, thrown }: NodeState): number | InvariantViolation {
+  #check(before: number, { observations, thrown }: NodeState): number | InvariantViolation {
     let past = before
-    for (const sighting of sightings) {
-      const answer = this.#judging.judge(past, sighting)
-      if (typeof answer !== 'number') return answer
-      past = answer
+    for (const cachedObservation of observations) {
+      const result = this.#checker.judge(past, cachedObservation)
+      if (typeof result !== 'number') return result
+      past = result
     }
     return thrown ?? past
   }

@@ -4,20 +4,25 @@ import type { Server } from '../lab/participant.ts'
 import type { Turn } from '../turn.ts'
 import { ClusterStates } from './cluster-states.ts'
 import { Inputs } from './inputs.ts'
-import { Judging } from './judging.ts'
-import { type Common, type InternedState, type NodeState, NodeStates } from './node-states.ts'
+import { StepChecker } from './step-checker.ts'
+import {
+  type SearchContext,
+  type InternedState,
+  type NodeState,
+  NodeStates,
+} from './node-states.ts'
 import { PlainData } from './plain-data.ts'
-import { Promises } from './promises.ts'
+import { AsyncSteps } from './async-steps.ts'
 import { type Move, type OnEnd, Rounds } from './rounds.ts'
 
-/** What a search is made of. */
-export interface SearchParts {
+/** The inputs of a search. */
+export interface SearchInputs {
   readonly exploring: Exploring
   readonly servers: readonly Server[]
   readonly bounds: Bounds
   readonly seed: number
   readonly turn: Turn
-  readonly fingerprints: (data: PlainData) => Common['fingerprints']
+  readonly fingerprints: (data: PlainData) => SearchContext['fingerprints']
 }
 
 /** A violation, the state from which its round began, and that round. */
@@ -29,14 +34,14 @@ interface Finding {
 
 /** A breadth-first search over rounds. Its caller takes it forward, one state at a time. */
 export class Search {
-  readonly common: Common
+  readonly common: SearchContext
   readonly states: ClusterStates
-  /** Every state that so many rounds reach has been judged. The start of the servers is not counted. */
+  /** Every state that this many rounds reach has been checked. The start of the servers is not counted. */
   depth = 0
   finding: Finding | undefined
   readonly #servers: readonly NodeStates[]
   readonly #rounds: Rounds
-  /** The number of each server's state, and then that of the judge's past. */
+  /** The ID of each server's state, followed by that of the checker's state. */
   readonly #row: Int32Array
   /** The most of each bound that a round with an effect has used. */
   readonly #usedMax: Uint8Array
@@ -44,7 +49,7 @@ export class Search {
   #at = -1
   #depthEnd = 0
 
-  constructor({ exploring, servers, bounds, seed, turn, fingerprints }: SearchParts) {
+  constructor({ exploring, servers, bounds, seed, turn, fingerprints }: SearchInputs) {
     const data = new PlainData()
     const ids = servers.map(({ id }) => id)
     this.common = {
@@ -54,15 +59,15 @@ export class Search {
       servers: ids,
       nodes: servers.flatMap(({ id, is }) => (is === 'node' ? [id] : [])),
       inputs: new Inputs(ids, data),
-      judging: new Judging(exploring, bounds, data),
-      promises: new Promises(turn),
+      checker: new StepChecker(exploring, bounds, data),
+      promises: new AsyncSteps(turn),
       fingerprints: fingerprints(data),
       marks: new Set(),
       hidden: new Set(),
       counts: { steps: 0 },
     }
     this.#servers = servers.map((server) => new NodeStates(server, this.common))
-    this.#rounds = new Rounds(this.#servers, this.common.judging, bounds)
+    this.#rounds = new Rounds(this.#servers, this.common.checker, bounds)
     this.#row = new Int32Array(servers.length + 1)
     this.#usedMax = new Uint8Array(this.#rounds.counted.length)
     this.states = new ClusterStates(this.#row.length, this.#usedMax.length)
@@ -75,7 +80,7 @@ export class Search {
   /** The most of each bound that the search has used or reached. */
   get reached(): Bounds {
     const reached = new Map(this.#rounds.counted.map((name, at) => [name, this.#usedMax[at] ?? 0]))
-    for (const { levels, isWithin } of this.common.judging.looks) {
+    for (const { levels, isWithin } of this.common.checker.looks) {
       for (const [name, level] of isWithin ? Object.entries(levels) : []) {
         reached.set(name, Math.max(level, reached.get(name) ?? 0))
       }
@@ -84,8 +89,8 @@ export class Search {
   }
 
   /**
-   * Tries all rounds after the next state. `Promises` may interrupt and repeat this. A large cluster has very
-   * many, so `mustEnd` is asked after each, and leaves the state unfinished.
+   * Tries all rounds after the next state. `AsyncSteps` may interrupt and repeat this. A large cluster has very
+   * many, so `mustEnd` is polled after each, and leaves the state unfinished.
    */
   advance(mustEnd: () => boolean): void {
     let isEnded = false
@@ -132,8 +137,8 @@ export class Search {
     const rounds = this.#rounds
     if (state < 0) return rounds.first(onEnd)
     const row = this.states.row(state)
-    for (const [place, { interned }] of this.#servers.entries()) {
-      rounds.states[place] = (interned[row[place] as number] as InternedState).state
+    for (const [nodeIndex, { interned }] of this.#servers.entries()) {
+      rounds.states[nodeIndex] = (interned[row[nodeIndex] as number] as InternedState).state
     }
     rounds.used.set(this.states.used(state))
     rounds.next(row[this.#servers.length] as number, onEnd)
@@ -142,9 +147,9 @@ export class Search {
   #rowOf(past: number): Int32Array {
     const row = this.#row
     const servers = this.#servers
-    for (let place = 0; place < servers.length; place++) {
-      const state = this.#rounds.states[place] as NodeState
-      row[place] = (servers[place] as NodeStates).intern(state).number
+    for (let nodeIndex = 0; nodeIndex < servers.length; nodeIndex++) {
+      const state = this.#rounds.states[nodeIndex] as NodeState
+      row[nodeIndex] = (servers[nodeIndex] as NodeStates).intern(state).number
     }
     row[servers.length] = past
     return row

@@ -1,4 +1,4 @@
-/** What the source text of a function or a class shows of the state that it can hide. */
+/** Scans the source of functions and classes for hidden state. */
 
 const keywords = new Set(['this', 'return', 'if', 'else', 'true', 'false', 'null', 'undefined'])
 
@@ -17,7 +17,7 @@ export function sourceOf(code: object): string {
 
 /**
  * Whether this is an arrow function that names nothing but its parameters and `this`. Any other word makes
- * the answer no, also one in a string or a comment.
+ * the result false, even one in a string or a comment.
  */
 export function usesOnlyThis(source: string): boolean {
   const [, head, body] = /^(\([\w\s,{}[\]]*\)|\w+)\s*=>(.*)$/s.exec(source) ?? []

@@ -7,7 +7,7 @@ import { parseScenario } from '../scenario-parse.ts'
 import { writeOut } from '../write-out.ts'
 import { ExploreError } from './explore-error.ts'
 
-/** What is searched. */
+/** A resolved search space. */
 export interface Space<Config, Op> {
   readonly exploring: Exploring<Config>
   readonly bounds: Bounds
@@ -16,12 +16,12 @@ export interface Space<Config, Op> {
   readonly servers: readonly Server[]
 }
 
-const usualBounds: Bounds = { crashes: 1, lostDisks: 0, cuts: 0, stalls: 0, hangUps: 0 }
-/** What a state has used of a bound is one byte, and a set of servers is the bits of one number. */
+const defaultBounds: Bounds = { crashes: 1, lostDisks: 0, cuts: 0, stalls: 0, hangUps: 0 }
+/** A bound's usage is stored in one byte, and a set of servers in a bit mask. */
 const boundMax = 255
 const serversMax = 30
 
-/** Puts together the choices of the lab, of its flaws and of the caller. The later one counts. */
+/** Merges the settings of the lab, its flaws and the caller. Later ones take precedence. */
 export function spaceOf<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   flaws: readonly string[],
@@ -35,7 +35,7 @@ export function spaceOf<Config, Op, Value>(
     )
   }
   const layers = [exploring, ...flaws.map((flaw) => exploring.flaws?.[flaw]), chosen]
-  const known = { nodes: lab.scenario.nodes, ...usualBounds, ...exploring.bounds }
+  const known = { nodes: lab.scenario.nodes, ...defaultBounds, ...exploring.bounds }
   const bounds = layers.reduce<Bounds>((all, layer) => ({ ...all, ...layer?.bounds }), known)
   checkBounds(bounds, Object.keys(known))
   const scenario: Scenario<Config, Op> = {

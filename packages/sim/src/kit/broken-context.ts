@@ -1,16 +1,15 @@
 import type { Context } from '@lockstep/process'
 
-/** What each broken context is made of. A fingerprint cannot look into a proxy. */
+/** The target and overrides of each broken context, because fingerprints cannot inspect a proxy. */
 export const brokenParts: WeakMap<object, readonly [context: object, broken: object]> =
   new WeakMap()
 
 /**
- * A context that keeps every promise but those that `broken` replaces. A flaw breaks the world of a process in
- * this way, so no protocol code knows of flaws. A promise that is assigned to the result later is replaced too,
- * and `context` itself stays as it is.
+ * Wraps a context, overriding the methods in `broken`. Flaws break the runtime's guarantees this way, so
+ * protocol code is unaware of them. Assigning to the result adds an override, and leaves `context` unchanged.
  *
  * @example
- * // The node answers before its entry is durable.
+ * // The node responds before its entry is durable.
  * brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
  */
 export function brokenContext<World extends Context>(

@@ -23,12 +23,12 @@ import type {
 } from '../scenario.ts'
 import { fixedOperations, type Operations } from './fixed-operations.ts'
 import { commonReport, commonSentence } from './sentences.ts'
-import { commonStep, commonTelling } from './telling.ts'
+import { commonStep, commonTelling } from './step-reports.ts'
 
-/** A server as a lab lists it: a node of the protocol unless it says that it is a service. */
+/** A server in a lab definition. It is a protocol node unless declared as a service. */
 export type ServerDefinition = Omit<Server, 'is'> & { readonly is?: Server['is'] }
 
-/** What every lab must say. */
+/** The required fields of a lab definition. */
 type Essentials<Config, Op, Value> = Pick<Lab<Config, Op, Value>, 'name' | 'client' | 'judges'> &
   (EqualNodes<Config, Op> | ListedServers<Config, Op>)
 
@@ -45,12 +45,12 @@ interface EqualNodes<Config, Op> {
 
 /** The servers of any other lab. */
 interface ListedServers<Config, Op> {
-  /** Nodes, and services beside them. The clients follow from the work. */
+  /** The nodes and auxiliary services. Clients are derived from the workload. */
   readonly servers: (scenario: ResolvedScenario<Config, Op>) => readonly ServerDefinition[]
   readonly build?: undefined
 }
 
-/** The one operation of a lab that names none. */
+/** The default operation. */
 const request = { type: 'request' } as const
 const requests: object = fixedOperations({ request })
 
@@ -59,7 +59,7 @@ type NoOperations<Op> = typeof request extends Op
   ? { readonly [Part in keyof Operations<Op, unknown>]?: undefined }
   : never
 
-/** What the kit fills in where a lab says nothing. */
+/** The optional fields of a lab definition. */
 interface Optional<Config, Op, Value>
   extends Partial<
     Pick<
@@ -94,13 +94,13 @@ interface Optional<Config, Op, Value>
   readonly views?: Partial<Omit<Views<Op, Value>, 'operation' | 'console'>>
 }
 
-/** The settings of a lab, and how they are read from data of unknown origin. */
+/** A lab's default settings and their schema. */
 interface Settings<Config> {
   readonly config: Config
   readonly configSchema: v.GenericSchema
 }
 
-/** What an area says of its lab. */
+/** The argument of `defineLab`. */
 export type LabDefinition<Config = object, Op = unknown, Value = unknown> = Essentials<
   Config,
   Op,
@@ -124,7 +124,7 @@ const net: NetworkSettings = {
 const disk: DiskSettings = { syncMinMs: 1, syncSpreadMs: 5, loseAll: 0.3 }
 const clocks: ClockSettings = { skewMs: 50, drift: 0.0001 }
 
-/** Every kind of fault now and then, under a little work. */
+/** The default scenario: a light workload with occasional faults. */
 const scenario: Omit<Scenario, 'lab'> = {
   v: 1,
   seed: 1,
@@ -153,7 +153,7 @@ const scenario: Omit<Scenario, 'lab'> = {
 }
 
 /** Slow disks and slow messages: most flaws hide where both are quick. */
-function slowly(draw: Draw): Pick<GeneratedSettings<never>, 'net' | 'disk'> {
+function slowSettings(draw: Draw): Pick<GeneratedSettings<never>, 'net' | 'disk'> {
   return {
     net: { delaySpreadMs: Math.round(2 + 30 * draw('delay') ** 2) },
     disk: {
@@ -171,7 +171,7 @@ const views: Omit<Views<unknown, unknown>, 'operation' | 'console'> = {
   tell: commonTelling,
 }
 
-/** The reports of a lab, and their English. A lab that writes English sentences itself has no reports. */
+/** Derives a lab's English sentences from its reports. A lab that writes English sentences itself has no reports. */
 function reporting(
   own: Optional<unknown, unknown, unknown>['views'] = {},
   words: Words | undefined,
@@ -192,8 +192,8 @@ function reporting(
 }
 
 /**
- * Makes a lab out of what is special about it. Network, disks, clocks, faults, pictures and
- * sentences have defaults; `paced`, `spread` and `fixedOperations` give the usual clients and work.
+ * Creates a lab. Network, disks, clocks, faults, pictures and sentences have defaults; `paced`, `spread` and
+ * `fixedOperations` provide typical clients and workloads.
  *
  * Four fields are enough: `name`, `build`, `client` and `judges`. Then clients have one operation,
  * `{ type: 'request' }`.
@@ -217,14 +217,14 @@ export function defineLab<Config extends object, Op, Value>(
     ...given
   } = { ...(requests as Operations<Op, Value>), ...definition }
   const finalReads = definition.finalReads ?? ((): readonly Op[] => [])
-  const usual = { ...scenario, lab: definition.name, ...given.scenario } as Scenario<Config, Op>
+  const defaults = { ...scenario, lab: definition.name, ...given.scenario } as Scenario<Config, Op>
   return {
     flaws: [],
-    experiments: [usualExperiment(definition.name, usual)],
-    words: { en: { experiments: { [definition.name]: usualWords(title) } } },
+    experiments: [defaultExperiment(definition.name, defaults)],
+    words: { en: { experiments: { [definition.name]: defaultWords(title) } } },
     marks: [],
     messagesPerOperationMax: 15,
-    settings: slowly,
+    settings: slowSettings,
     knobs: {},
     roles: [],
     role: () => undefined,
@@ -236,7 +236,7 @@ export function defineLab<Config extends object, Op, Value>(
     net: { ...net, ...given.net },
     disk: { ...disk, ...given.disk },
     clocks: { ...clocks, ...given.clocks },
-    scenario: usual,
+    scenario: defaults,
     schemas: { config: configSchema, op },
     views: { ...views, ...given.views, ...reporting(given.views, given.words), operation, console },
     processes: (resolved) => [
@@ -255,21 +255,21 @@ function serversOf<Config, Op>(
   return nodes.map((id) => ({ id, build: (context) => build(context, nodes, resolved) }))
 }
 
-/** The experiment of a lab that names none, so that people can open the lab on the page. */
-function usualExperiment<Config, Op>(
+/** The default experiment, so that every lab can be opened in the playground. */
+function defaultExperiment<Config, Op>(
   name: string,
-  usual: Scenario<Config, Op>,
+  defaults: Scenario<Config, Op>,
 ): Experiment<Config, Op> {
   return {
     id: name,
     minutes: 2,
-    scenario: usual,
+    scenario: defaults,
     expect: { is: 'holds' },
     steps: [{ id: 'start' }],
   }
 }
 
-function usualWords(title: string): ExperimentWords {
+function defaultWords(title: string): ExperimentWords {
   return {
     title,
     summary: 'Clients work while nodes crash, links fail and clocks go wrong.',
@@ -282,8 +282,8 @@ function usualWords(title: string): ExperimentWords {
 }
 
 /**
- * The clients of a scenario: those of its schedule and its work, the person at the page, and the final
- * reader if there is something to read.
+ * The clients of a scenario: those of its schedule and workload, the playground's user, and the final reader
+ * if there is something to read.
  */
 function clientsOf<Config, Op>(
   { work, hand, schedule = [], healMs, quietMs }: ResolvedScenario<Config, Op>,

@@ -4,9 +4,9 @@ import type { Lab } from '../lab/lab.ts'
 import type { ConsoleViews } from '../lab/views.ts'
 import { spread } from './spread.ts'
 
-/** What a lab says of the operations of its clients. */
+/** How a lab generates, validates and displays client operations. */
 export interface Operations<Op, Value> extends Pick<Lab<object, Op, Value>, 'generate'> {
-  /** Reads an operation of unknown origin. */
+  /** Validates an untrusted operation. */
   readonly op: v.GenericSchema
   /** An operation and, once it is known, its value, in a few words. */
   readonly operation: (op: Op, value?: Value) => string
@@ -14,8 +14,8 @@ export interface Operations<Op, Value> extends Pick<Lab<object, Op, Value>, 'gen
 }
 
 /**
- * The operations of a lab that has only a few, by the line that a person types for each. Generated
- * work draws among them evenly.
+ * Defines a fixed set of operations, keyed by console command. Generated workloads choose among them
+ * uniformly.
  *
  * @example
  * defineLab({ ...fixedOperations({ add: { type: 'add' }, read: { type: 'read' } }), … })

@@ -1,6 +1,6 @@
 import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
 
-/** What happened to the links of one step. `events` are cuts or mends; each has a link in one direction. */
+/** Describes the link changes of one step. Each event cuts or restores one direction of a link. */
 export function linksReport(events: readonly TraceEvent[]): Fact {
   const isCut = events[0]?.kind === 'cut'
   const links = events.map(({ node = '', peer = '' }) => [node, peer] as const)

@@ -1,7 +1,7 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { finalReaderId, personId } from '../lab/participant.ts'
 
-/** The telling name of a client of any lab: 'Client 1' for c1. `undefined` for other participants. */
+/** The display name of a client of any lab: 'Client 1' for c1. `undefined` for other participants. */
 export function commonName(id: NodeId): Fact | undefined {
   if (id === personId) return { say: 'person-name' }
   if (id === finalReaderId) return { say: 'final-name' }

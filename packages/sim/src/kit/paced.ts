@@ -1,18 +1,18 @@
 import type { Fact } from '@lockstep/process'
 import type { ClientSeat, Lab } from '../lab/lab.ts'
 
-/** How one operation ended; `info` means that nobody knows whether it had an effect. */
+/** An operation's outcome. As in Jepsen, `info` means that it may or may not have taken effect. */
 export type OperationOutcome<Value> =
   | { readonly type: 'ok'; readonly value: Value }
   | { readonly type: 'fail' | 'info'; readonly why: string; readonly fact?: Fact | undefined }
 
-/** Carries out one operation of a client. */
+/** Executes one client operation. */
 export type Perform<Config, Op, Value> = (
   op: Op,
   seat: ClientSeat<Config, Op, Value>,
 ) => Promise<OperationOutcome<Value>>
 
-/** The client of a lab that does one operation after the other, each not before its time, and records all. */
+/** Creates a client that runs and records its operations sequentially, none before its planned time. */
 export function paced<Config, Op, Value>(
   perform: Perform<Config, Op, Value>,
 ): Lab<Config, Op, Value>['client'] {

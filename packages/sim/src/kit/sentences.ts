@@ -4,7 +4,7 @@ import { Speaker } from '../lab/speaker.ts'
 
 const english = new Speaker()
 
-/** What the runtime does to any participant; `undefined` for what is not worth a sentence. */
+/** Describes a runtime event, such as a crash. Returns `undefined` for routine events. */
 export function commonReport(event: TraceEvent): Fact | undefined {
   const { kind, node = '', peer = '', name, value } = event
   if (kind === 'start') return value === 1 ? undefined : { say: 'restarted', node }

@@ -1,9 +1,9 @@
 import type { Draw } from '../lab/lab.ts'
 import type { GeneratedWork, ScriptedOperation, ScriptedWork } from '../scenario.ts'
 
-/** Which operation of a run is to be generated. */
+/** Identifies the operation to generate. */
 export interface Turn {
-  /** Its place among all operations, from 0. */
+  /** Its index among all operations, from 0. */
   readonly index: number
   /** The number of the client that carries it out, from 0. */
   readonly client: number

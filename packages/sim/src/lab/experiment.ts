@@ -11,7 +11,7 @@ export interface Staging {
   readonly chapter?: string
   /** The main picture, or several that stand together. The other kinds are tabs. The ring by default. */
   readonly pictures?: readonly PictureKind[]
-  /** Who gets a lane and a box, in this order. By default, whoever acts. */
+  /** The participants that get a lane and a box, in order. By default, all active ones. */
   readonly cast?: readonly NodeId[]
   /** Whose logs are shown. By default, those of all nodes. */
   readonly logs?: readonly NodeId[]
@@ -20,13 +20,13 @@ export interface Staging {
   /** Whether the lesson's logs leave out the indexes at which every entry `isRoutine`. */
   readonly hidesRoutine?: boolean
   readonly knobs?: readonly Knob[]
-  /** What the guide says instead, for the settings of the knobs that make it false. */
+  /** Alternative endings, for knob settings under which the guide does not apply. */
   readonly outcomes?: readonly Outcome[]
-  /** The declaration that decides, for steps that name none: `packages/lock/src/core/rules.ts#mayPass`. */
+  /** The declaration to show, for steps that name none: `packages/lock/src/core/rules.ts#mayPass`. */
   readonly code?: string
 }
 
-/** A scenario worth watching, with its guide and the verdict that it must reach. Its words are in `Lab.words`. */
+/** A lesson: a scenario, its guide and its expected verdict. Its texts are in `Lab.words`. */
 export interface Experiment<Config = object, Op = unknown> extends Staging {
   readonly id: string
   readonly scenario: Scenario<Config, Op>
@@ -37,7 +37,7 @@ export interface Experiment<Config = object, Op = unknown> extends Staging {
   readonly after?: readonly string[]
   /** The guide through the run. */
   readonly steps: readonly Step[]
-  /** Experiments that are worth a look beside this one: the same run under another rule. */
+  /** Experiments to compare with: the same run under another rule. */
   readonly compare?: readonly string[]
   /** Marks that the run must reach. */
   readonly marks?: readonly string[]

@@ -36,19 +36,19 @@ export interface Observation<Look = unknown> {
   readonly replies: readonly Message[]
 }
 
-/** Where a search looks, unless its caller says otherwise. */
+/** The default bounds and settings of a search. */
 export interface SearchSpace<Config = object> {
   readonly bounds?: Bounds
   /** Settings in place of the lab's defaults. */
   readonly config?: Partial<Config>
 }
 
-/** What a lab needs for `explore`. Each function must depend on its arguments alone. */
+/** A lab's hooks for `explore`. All functions must be pure. */
 export interface Exploring<Config = object, Look = unknown> extends SearchSpace<Config> {
-  /** What the judge needs to know of a process, as plain data. It is not the fingerprint. */
+  /** Projects a process onto the plain data that the checker needs. This is not the fingerprint. */
   look(process: Process): Look
   /**
-   * Checks one step. `past` is the judge's only memory: it holds plain data, and is a part of the searched
+   * Checks one step. `past` is the checker's only state: it holds plain data, and is a part of the searched
    * state. Set its entries, and never change a value in place. The less it holds, the more states are equal.
    */
   judge(seen: Observation<Look>, past: Map<string, unknown>): InvariantViolation | undefined
@@ -62,8 +62,8 @@ export interface Exploring<Config = object, Look = unknown> extends SearchSpace<
   refuses?(config: Config): string | undefined
   /** Marks that a search must reach before it may say that the lab holds. */
   readonly marks?: readonly string[]
-  /** What the lab's own search leaves out, for the report. */
+  /** The behaviours that the lab's search does not cover, for the report. */
   readonly leavesOut?: readonly string[]
-  /** Where each flaw shows, by its name, if the lab's own bounds and settings do not reach it. */
+  /** The search space for each flaw that the lab's defaults do not reach. */
   readonly flaws?: Readonly<Record<string, SearchSpace<Config>>>
 }

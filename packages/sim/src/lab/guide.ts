@@ -2,10 +2,10 @@ import type { Milliseconds, NodeId, TraceKind } from '@lockstep/process'
 import type { PictureKind } from './pictures.ts'
 
 /**
- * One step of a guide through a run, without its words.
+ * One step of a guide through a run, without its texts.
  *
- * A guide is data: moments of the run, and what to look at. So a test can find every moment, and
- * the words of each language stand in a file of their own (`ExperimentWords`).
+ * A guide is data: moments of the run, and what to look at. So a test can find every moment, and each
+ * language's texts are in a separate file (`ExperimentWords`).
  */
 export interface Step {
   readonly id: string
@@ -22,7 +22,7 @@ export interface Step {
    * | `n3` | a participant |
    * | `n3>n1` | the link from one to the other |
    * | `logs` | the logs or the boxes |
-   * | `verdict` | what the judges say of the run |
+   * | `verdict` | the checkers' verdict |
    */
   readonly look?: readonly string[]
   readonly ask?: Question | Task
@@ -49,7 +49,7 @@ export interface EventMoment {
   /** A participant, or a name that an earlier moment gave. With `!` in front: anyone else. */
   readonly node?: NodeId
   readonly peer?: NodeId
-  /** Names the node of the event, for later moments and for the words: `leader`. */
+  /** Names the node of the event, for later moments and texts: `leader`. */
   readonly as?: string
 }
 
@@ -63,6 +63,6 @@ export interface Question {
 
 /** Something that the reader should bring about. The run is checked after every change of it. */
 export interface Task {
-  /** A moment after the one of this step, or a judge or invariant that must be violated. */
+  /** A moment after the one of this step, or a checker or invariant that must be violated. */
   readonly task: Moment | { readonly violated: string }
 }

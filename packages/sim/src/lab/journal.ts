@@ -1,8 +1,8 @@
-/** What the log of a live node says of its process. */
+/** Configures a live node's log output. */
 export interface Journal {
-  /** The marks that are worth a line, and how much they matter; the others are left out. */
+  /** The log level of each mark. Other marks are not logged. */
   readonly levels: Readonly<Record<string, 'debug' | 'info' | 'warn'>>
-  /** From what `process.view()` returned, such as whom it follows; written when it changes. */
+  /** Derives a status, such as the current leader, from `process.view()`. It is logged when it changes. */
   standing(
     view: unknown,
   ): { readonly text: string; readonly facts: Readonly<Record<string, unknown>> } | undefined

@@ -6,7 +6,7 @@ import type { Scenario } from '../scenario.ts'
  */
 export interface Knob {
   readonly id: string
-  /** Where the value stands in the scenario: `faults.0.for`, `config.ttlMs` or `flaws`. */
+  /** The value's path in the scenario: `faults.0.for`, `config.ttlMs` or `flaws`. */
   readonly path: string
   /** At most 24. The experiment's scenario has one of them. */
   readonly values: readonly unknown[]

@@ -1,17 +1,17 @@
 import type { Build, Milliseconds, NodeId, Port } from '@lockstep/process'
 import type { ResolvedScenario } from '../scenario.ts'
 
-/** What an area's administration sees of a live cluster, and may do to its processes. */
+/** The interface through which an `Administration` controls a live cluster. */
 export interface Fleet {
-  /** A connection of the administration's own to the nodes. */
+  /** A dedicated admin connection to the nodes. */
   readonly port: Port
-  /** Every node of the cluster, and whether its process answers now. */
+  /** Every node of the cluster, and whether its process responds. */
   nodes(): readonly { readonly id: NodeId; readonly isRunning: boolean; readonly url?: string }[]
-  /** Starts the process of a node that joins. It founds nothing and waits until the cluster takes it in. */
+  /** Starts a joining node's process. It does not bootstrap, and waits to be added. */
   start(id: NodeId): Promise<void>
-  /** Ends the process of a node that has left. Its disk stays. */
+  /** Stops a removed node's process, keeping its disk. */
   end(id: NodeId): Promise<void>
-  /** Whether the cluster ends. Work that waits for something gives up then. */
+  /** Whether the cluster is shutting down, in which case pending work should give up. */
   readonly isEnding: () => boolean
 }
 
@@ -20,19 +20,19 @@ export interface Verb {
   /** How it is typed, by example: 'promote n4'. */
   readonly usage: string
   readonly text: string
-  /** How many words follow the verb, at least and at most. */
+  /** The minimum and maximum number of arguments. */
   readonly arity: readonly [least: number, most: number]
-  /** Returns rows of a table. Throws a `Refusal` that says how to mend it. */
+  /** Returns rows of a table. Throws a `Refusal` that says how to fix the command. */
   run(words: readonly string[]): Promise<readonly (readonly string[])[]>
 }
 
-/** Changes which nodes belong to a running cluster, and what else an area lets people do to it. */
+/** Membership changes and other admin commands for a live cluster. */
 export interface Administration {
-  /** Takes a node in, its process included. Returns a sentence; throws a `Refusal`. */
+  /** Adds a node and starts its process. Returns a sentence; throws a `Refusal`. */
   join(id: NodeId): Promise<string>
-  /** Takes a node out, and then ends its process. Returns a sentence; throws a `Refusal`. */
+  /** Removes a node, and then stops its process. Returns a sentence; throws a `Refusal`. */
   leave(id: NodeId): Promise<string>
-  /** Commands beside 'add' and 'remove', by their first word. */
+  /** Commands other than 'add' and 'remove', by name. */
   readonly verbs: Readonly<Record<string, Verb>>
 }
 
@@ -52,9 +52,9 @@ export interface LiveSupport<Config, Op> {
   ): Config
   /** How nodes join and leave. Without it the nodes are fixed from the start. */
   readonly membership?: {
-    /** The name of the next node that joins; `undefined` if there are as many as there can be. */
+    /** The name of the next node to join; `undefined` if the cluster is full. */
     next(nodes: readonly NodeId[]): NodeId | undefined
-    /** How to build a node that is not one of the founders. */
+    /** Builds a node that is not an initial member. */
     newcomer(scenario: ResolvedScenario<Config, Op>): Build
     administer(fleet: Fleet): Administration
   }

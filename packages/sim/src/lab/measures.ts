@@ -1,17 +1,17 @@
-/** One number that a process tells of itself, for monitoring. */
+/** A metric of a process. */
 export interface Measure {
   /** In snake case, such as `raft_term`; a counter's ends in `_total`. */
   readonly name: string
-  /** What it counts, in a sentence. */
+  /** The help text. */
   readonly text: string
   /** A counter only grows while the process lives. */
   readonly type: 'gauge' | 'counter'
   readonly value: number
-  /** Tells several measures of one name apart; all of a name have the same labels. */
+  /** Distinguishes metrics with the same name, which must all have the same label keys. */
   readonly labels?: Readonly<Record<string, string>>
 }
 
-/** A process in numbers. */
+/** The readiness and metrics of a process. */
 export interface Measures {
   /** Whether it can serve now, such as by knowing a leader. */
   readonly isReady: boolean

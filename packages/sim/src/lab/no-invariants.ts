@@ -1,4 +1,4 @@
 import type { Invariants } from './lab.ts'
 
-/** The invariants of a lab that has none. A verdict does not say of these that they held. */
+/** The empty set of invariants. Verdicts do not report it as having held. */
 export const noInvariants: Invariants = { stepped: () => undefined }

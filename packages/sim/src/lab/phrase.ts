@@ -1,49 +1,46 @@
 import { assert } from '@lockstep/process'
 
-interface Hole {
+interface Placeholder {
   readonly name: string
   readonly isNumber: boolean
 }
 
-const englishHole = /\{(#?\w+)\}/
-const translatedHole = /\{(\w+)(?:\|([^}]+))?\}/g
+const englishPlaceholder = /\{(#?\w+)\}/
+const translatedPlaceholder = /\{(\w+)(?:\|([^}]+))?\}/g
 const numeral = /^[\d.,]*\d$/
 const separators = /, and |, | and /
 
-/** The words of a text, without digits and signs. */
+/** The words of a string, without digits and punctuation. */
 export function wordsOf(text: string): readonly string[] {
   return text.match(/[a-z]+/gi) ?? []
 }
 
-/** One sentence with holes, and its translation. */
+/** A sentence template and its translation. */
 export class Phrase {
-  /** The number of characters outside of the holes. */
+  /** The number of characters outside the placeholders. */
   readonly fixedLength: number
-  /** Words that stand as whole words in every text that fits. */
+  /** The whole words that every matching string contains. */
   readonly words: readonly string[]
-  /** The text before, between and after the holes: one part more than there are holes. */
+  /** The literal text around the placeholders: one part more than there are placeholders. */
   readonly #parts: readonly string[]
-  readonly #holes: readonly Hole[]
+  readonly #placeholders: readonly Placeholder[]
   readonly #translated: string
 
   constructor(english: string, translated: string) {
-    const pieces = english.split(englishHole)
+    const pieces = english.split(englishPlaceholder)
     this.#parts = pieces.filter((_, i) => i % 2 === 0)
-    this.#holes = pieces
+    this.#placeholders = pieces
       .filter((_, i) => i % 2 === 1)
       .map((name) => ({ name: name.replace('#', ''), isNumber: name.startsWith('#') }))
     this.#translated = translated
     this.fixedLength = this.#parts.join('').length
     assert(this.fixedLength > 0, `the phrase '${english}' has words of its own`)
     assert(!this.#parts.slice(1, -1).includes(''), `the holes of '${english}' are apart`)
-    // A word that touches a hole may be a part of a longer word in the text.
+    // A word next to a placeholder may be part of a longer word in the input.
     this.words = wordsOf(english.replace(/[a-z]*\{#?\w+\}[a-z]*/gi, ' '))
   }
 
-  /**
-   * What stands in the holes if a text fits, by name. Each hole ends as early as it can, and no hole
-   * reaches into another sentence.
-   */
+  /** Returns the placeholders' values if `text` matches. Placeholders match lazily, and never span sentences. */
   match(text: string): ReadonlyMap<string, string> | undefined {
     const [first = '', ...rest] = this.#parts
     const last = rest.pop()
@@ -52,7 +49,7 @@ export class Phrase {
     const values = new Map<string, string>()
     const end = text.length - last.length
     let at = first.length
-    for (const [i, { name, isNumber }] of this.#holes.entries()) {
+    for (const [i, { name, isNumber }] of this.#placeholders.entries()) {
       const next = rest[i]
       const until = next === undefined ? end : text.indexOf(next, at + 1)
       if (until <= at) return undefined
@@ -65,9 +62,9 @@ export class Phrase {
     return values
   }
 
-  /** The translation, with the values in its holes. Each value is translated by `translate`. */
+  /** Fills the translated template, passing each value through `translate`. */
   fill(values: ReadonlyMap<string, string>, translate: (value: string) => string): string {
-    return this.#translated.replace(translatedHole, (_, name: string, joint?: string) => {
+    return this.#translated.replace(translatedPlaceholder, (_, name: string, joint?: string) => {
       const value = values.get(name) ?? ''
       if (joint === undefined) return translate(value)
       return value.split(separators).map(translate).join(joint)

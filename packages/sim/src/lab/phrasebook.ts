@@ -5,12 +5,12 @@ const cachedMax = 20_000
 const betweenSentences = /(?<=\.) /
 
 /**
- * Translates sentences by templates. If several templates fit, the one with the most fixed
- * characters counts. A value in a hole is translated too if a template fits it whole. A text of
- * several sentences is translated if each of them can be.
+ * Translates sentences by templates. The match with the most literal characters wins. A placeholder's value
+ * is translated too if a template matches all of it. Several sentences are translated only if each one
+ * matches.
  */
 export class Phrasebook {
-  /** Each phrase stands under one of its words, so that a text is compared with few phrases. */
+  /** Phrases indexed by their rarest word, so that few are tried for each input. */
   readonly #byWord = new Map<string, Phrase[]>()
   readonly #cache = new Map<string, string | undefined>()
 
@@ -34,28 +34,28 @@ export class Phrasebook {
     if (this.#cache.has(text)) return this.#cache.get(text)
     const whole = this.#find(text)
     const each = text.endsWith('.') ? this.#findEach(text.split(betweenSentences)) : undefined
-    const translated = (weightier(each, whole) ?? whole)?.text
+    const translated = (ifMoreSpecific(each, whole) ?? whole)?.text
     if (this.#cache.size >= cachedMax) this.#cache.clear()
     this.#cache.set(text, translated)
     return translated
   }
 
   /** Translates sentences that end with a full stop, by phrases with or without one. */
-  #findEach(sentences: readonly string[]): Found | undefined {
+  #findEach(sentences: readonly string[]): Translation | undefined {
     const stop = this.#find('.')?.text ?? '.'
-    let all: Found = { text: '', fixedLength: 0 }
+    let all: Translation = { text: '', fixedLength: 0 }
     for (const sentence of sentences) {
       const bare = this.#find(sentence.slice(0, -1))
       const stopped = bare && { ...bare, text: bare.text + stop }
       const whole = this.#find(sentence)
-      const found = weightier(stopped, whole) ?? whole
+      const found = ifMoreSpecific(stopped, whole) ?? whole
       if (found === undefined) return undefined
       all = { text: all.text + found.text, fixedLength: all.fixedLength + found.fixedLength }
     }
     return all
   }
 
-  #find(text: string): Found | undefined {
+  #find(text: string): Translation | undefined {
     let best: { readonly phrase: Phrase; readonly values: ReadonlyMap<string, string> } | undefined
     for (const word of ['', ...wordsOf(text)]) {
       for (const phrase of this.#byWord.get(word) ?? []) {
@@ -71,13 +71,16 @@ export class Phrasebook {
   }
 }
 
-/** A translation, and how many characters of the English text its phrases explain. */
-interface Found {
+/** A translation, and the number of input characters that were matched literally. */
+interface Translation {
   readonly text: string
   readonly fixedLength: number
 }
 
-/** The first translation, if it explains at least as much as the second. */
-function weightier(first: Found | undefined, second: Found | undefined): Found | undefined {
+/** The first translation, if it is at least as specific as the second. */
+function ifMoreSpecific(
+  first: Translation | undefined,
+  second: Translation | undefined,
+): Translation | undefined {
   return first !== undefined && first.fixedLength >= (second?.fixedLength ?? 0) ? first : undefined
 }

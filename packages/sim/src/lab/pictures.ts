@@ -1,4 +1,4 @@
-/** The plain data of which the page draws its pictures. The page knows no area. */
+/** The plain data from which the playground draws its pictures, independent of any area. */
 import type { Fact, Milliseconds, NodeId } from '@lockstep/process'
 
 /**
@@ -18,10 +18,10 @@ export const pictureKinds = ['lanes', 'logs', 'boxes', 'bits', 'chart', 'ring'] 
 /** One of `pictureKinds`. */
 export type PictureKind = (typeof pictureKinds)[number]
 
-/** A fact is put into the reader's language. Text is shown as it is: a key, a path, a command. */
+/** A fact, which is translated, or a string that is shown verbatim, such as a key or a command. */
 export type Label = string | Fact
 
-/** What the pictures show of one participant. It is small, and equal as JSON while nothing changes. */
+/** One participant's data for the pictures. It is small, and equal as JSON while nothing changes. */
 export interface Portrait {
   readonly spans?: readonly Span[]
   readonly boxes?: readonly Box[]
@@ -43,7 +43,7 @@ export interface LogPointer {
   readonly label: Label
 }
 
-/** What all parts of a picture can have. */
+/** Styling common to all picture elements. */
 export interface Coloured {
   /** From 1, in the order of the epochs' colours. Grey if it is 0 or missing. */
   readonly colour?: number

@@ -3,17 +3,17 @@ import type { Label } from './pictures.ts'
 import { clientSentencesEn, commonSentencesEn } from './sentences/en.ts'
 import type { Sentences } from './words.ts'
 
-/** What a speaker knows. */
+/** The options of a `Speaker`. */
 export interface SpeakerOptions {
   readonly language?: 'en' | 'zh'
   /** By code. The English sentences of the kit are always known. */
   readonly sentences?: Sentences
-  /** The telling names of participants. All others go by their ids. */
+  /** The participants' display names. The default is the ID. */
   readonly names?: ReadonlyMap<NodeId, Label>
 }
 
 /** `{field}`, `{@field}`, `{field|separator}` or `{field?one|many}`. */
-export const sentenceHole: RegExp = /\{(@?)(\w+)(?:\?([^|{}]*)\|([^{}]*)|\|([^{}]*))?\}/g
+export const sentencePlaceholder: RegExp = /\{(@?)(\w+)(?:\?([^|{}]*)\|([^{}]*)|\|([^{}]*))?\}/g
 
 const grammars = {
   en: { comma: ', ', and: ' and ', stop: '.', gap: ' ' },
@@ -21,11 +21,11 @@ const grammars = {
 } as const
 
 const chinese = String.raw`[\p{Script=Han}，。：；、（）“”]`
-/** Marks the borders of holes. Chinese has a space beside a Latin name, and none beside a Chinese one. */
+/** Marks the edges of placeholders. Chinese has a space beside a Latin name, and none beside a Chinese one. */
 const border = '\u{e000}'
 const spareSpace = new RegExp(`(?<=${chinese})(?:${border} | ${border})(?=${chinese})`, 'gu')
 
-/** Makes sentences of facts, in one language. */
+/** Formats facts as sentences in one language. */
 export class Speaker {
   readonly #grammar: (typeof grammars)['en' | 'zh']
   readonly #sentences: ReadonlyMap<string, string>
@@ -45,7 +45,7 @@ export class Speaker {
     const template =
       this.#sentences.get(label.say) ?? ('text' in label ? '{text}' : `{${label.say}}`)
     const filled = template.replace(
-      sentenceHole,
+      sentencePlaceholder,
       (hole, at: string, field: string, one?: string, many?: string, separator?: string) => {
         const value = Object.hasOwn(label, field) ? label[field] : undefined
         if (value === undefined) return hole
@@ -69,7 +69,7 @@ export class Speaker {
     return facts.map((fact) => this.say(fact) + stop).join(gap)
   }
 
-  /** What people call a participant. */
+  /** A participant's display name. */
   name(id: NodeId): string {
     return this.say(this.#names.get(id) ?? id)
   }

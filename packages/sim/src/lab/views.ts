@@ -23,16 +23,16 @@ export interface Glyph {
   readonly shape: GlyphShape
   /** The number that gives the colour; `undefined` leaves the message grey. */
   readonly epoch: number | undefined
-  /** What the message says, in the field's words and a few characters: `PREPARE`. Its type by default. */
+  /** A short label: `PREPARE`. Its type by default. */
   readonly label?: Label
   /** Whether it is routine, like a heartbeat. Only the ring draws it then, and without its label. */
   readonly isQuiet?: boolean
 }
 
-/** What the stage shows of a participant: little, plain, and equal as JSON when nothing changed. */
+/** A participant's summary for the cluster view: small plain data, equal as JSON while nothing changes. */
 export interface Summary {
   readonly shape: Shape
-  /** The role in a word or two, for people: 'candidate', 'database'. */
+  /** The role in a word or two: 'candidate', 'database'. */
   readonly role: string
   /** The role as a fact, if it has fields. Otherwise `role.NAME` translates it. */
   readonly roleFact?: Fact
@@ -55,7 +55,7 @@ export interface Summary {
   }
   /** The votes of a participant that is drawn `dotted`. */
   readonly votes?: { readonly granted: readonly NodeId[]; readonly needed: number }
-  /** Whether the participant runs, but does not take part in full yet: to add it again goes on from there. */
+  /** Whether the participant runs but is not a full member yet. Adding it again resumes the join. */
   readonly isJoining?: boolean
   /** The timer that is drawn as an arc around the participant. */
   readonly timer?: string
@@ -65,7 +65,7 @@ export interface Summary {
 export interface LogRow {
   readonly index: number
   readonly epoch: number
-  /** What is shown for the epoch. If it is not given, its number is shown. */
+  /** The epoch's label. Its number by default. */
   readonly label?: string
   readonly text: string
   /** The text as a fact, for other languages. */
@@ -78,7 +78,7 @@ export interface LogRow {
   readonly isRoutine?: boolean
 }
 
-/** How far a follower's log is, as its leader sees it. `0 <= match < next`. */
+/** A follower's replication progress, as its leader sees it. `0 <= match < next`. */
 export interface FollowerLog {
   readonly id: NodeId
   /** Up to here both logs are equal. */
@@ -90,11 +90,11 @@ export interface FollowerLog {
 /** A cell of the picture below the stage. */
 export interface BoardCell {
   readonly text: string
-  /** What the cell holds, for people who point at it: 'time since 2020'. */
+  /** The tooltip: 'time since 2020'. */
   readonly label: string
   /** The number that gives the colour. 0 is grey. */
   readonly epoch: number
-  /** How wide the cell is, beside the others of its row: the number of bits, of ids. 1 if not given. */
+  /** The relative width within the row, such as a number of bits or ids. 1 by default. */
   readonly width?: number
 }
 
@@ -106,7 +106,7 @@ export interface BoardRow {
   readonly key?: string
 }
 
-/** What the pictures of a lab mean. Whatever `summary` and `glyph` draw is explained here. */
+/** The legend of a lab's pictures. It must explain every shape that `summary` and `glyph` return. */
 export interface Legend {
   /**
    * What `epoch` counts in this lab, in one word: 'term'. The word names the number in pictures,
@@ -115,51 +115,51 @@ export interface Legend {
   readonly epoch: string
   readonly shapes: Readonly<Partial<Record<Shape, string>>>
   readonly glyphs: Readonly<Partial<Record<GlyphShape, string>>>
-  /** What stands around a participant, such as an arc or a bar for its log, in a few sentences. */
+  /** Explains what is drawn around a participant, such as an arc or a bar for its log, in a few sentences. */
   readonly around?: string
 }
 
-/** What a person may type into the client console, and how a line is read. */
+/** The client console's commands and parser. */
 export interface ConsoleViews<Op> {
   /** Lines that `parse` understands. If they name a node, it is n1, which every run has. */
   readonly examples: readonly string[]
   /** What each verb does, for the help of a live cluster's prompt. */
   readonly verbs?: Readonly<Record<string, string>>
-  /**
-   * Reads a line. `nodes` are the nodes that a client can ask now. Throws an `Error` whose message
-   * says how to mend the line.
-   */
+  /** Parses a line, given the currently available nodes. Throws an `Error` that says how to fix the line. */
   parse(line: string, nodes: readonly NodeId[]): Op
 }
 
-/** How people see a lab's participants, messages and operations. */
+/** How a lab's participants, messages and operations are displayed. */
 export interface Views<Op, Value> {
   readonly legend: Legend
   glyph(message: Message): Glyph
   /** Reads what `process.view()` returned. */
   summary(view: unknown): Summary
   log?(view: unknown): readonly LogRow[]
-  /** What a leader knows of the logs of its followers. */
+  /** A leader's replication progress for each follower. */
   followers?(view: unknown): readonly FollowerLog[]
-  /** What the pictures show of a participant. Reads what `process.view()` returned. */
+  /** A participant's data for the pictures, derived from `process.view()`. */
   portrait?(view: unknown, id: NodeId): Portrait
-  /** A telling name, such as 'Coordinator'. Without one, servers go by their ids and c1 is 'Client 1'. */
+  /** A display name, such as 'Coordinator'. Without one, servers go by their ids and c1 is 'Client 1'. */
   name?(id: NodeId, scenario: ResolvedScenario): Label | undefined
-  /** What an event means, for the event list; `undefined` leaves it out. `commonReport` knows the faults. */
+  /** Describes an event for the event list; `undefined` leaves it out. `commonReport` knows the faults. */
   report?(event: TraceEvent): Fact | undefined
-  /** What a step did, in one or two facts. `events` are all its rows, with their data. `commonStep` by default. */
+  /** Describes a step in one or two facts. `events` are all its rows, with their data. `commonStep` by default. */
   reportStep?(events: readonly TraceEvent[]): readonly Fact[]
   /** Rows of cells for the picture of boxes, at most 12. The `boxes` of `portrait` can show more. */
   board?(view: unknown): readonly BoardRow[]
-  /** A live process in numbers, for monitoring. Reads what `process.view()` returned. */
+  /** A live process's metrics, derived from `process.view()`. */
   measures?(view: unknown): Measures
-  /** What the log of a live node says of its process. */
+  /** Configures a live node's log output. */
   readonly journal?: Journal
-  /** A sentence for the event list, such as 'n2 became leader of term 4'; `undefined` leaves the event out. `defineLab` makes it of `report`. */
+  /**
+   * A sentence for the event list, such as 'n2 became leader of term 4'; `undefined` leaves the event out.
+   * `defineLab` derives it from `report`.
+   */
   sentence(event: TraceEvent): string | undefined
   /**
-   * One sentence about a step: what reached a participant, and what it did: 'n1 gets the request of n3
-   * and votes for it'. `events` are all rows of the step, with their data. `defineLab` makes it of
+   * One sentence about a step: what reached a participant, and what it did: 'n1 gets the request of n3 and
+   * votes for it'. `events` are all rows of the step, with their data. `defineLab` derives it from
    * `reportStep`.
    */
   tell(events: readonly TraceEvent[]): string

@@ -1,12 +1,11 @@
 import type { Step } from './guide.ts'
 
 /**
- * The words of one step. One or two sentences each.
+ * The texts of one step. One or two sentences each.
  *
- * In all words `{leader}` stands for the participant that a moment named, and `{leader.term}` for a
- * value of it at this moment. `[term]` shows the glossary's text on hover, and `[terms|term]` does
- * so for another form of the word. `{knob.pause}` is the value of a knob. Backticks mark code, and two
- * asterisks mark emphasis.
+ * In all texts `{leader}` stands for the participant that a moment named, and `{leader.term}` for a value of
+ * it at this moment. `[term]` shows the glossary's text on hover, and `[terms|term]` does so for another form
+ * of the word. `{knob.pause}` is the value of a knob. Backticks mark code, and two asterisks mark emphasis.
  */
 export interface StepWords {
   readonly text: string
@@ -18,7 +17,7 @@ export interface StepWords {
   readonly choices?: Readonly<Record<string, string>>
 }
 
-/** The words of an experiment. */
+/** The texts of an experiment. */
 export interface ExperimentWords {
   readonly title: string
   /** One short sentence for the catalogue. */
@@ -38,11 +37,11 @@ export interface ExperimentWords {
   readonly topics?: readonly Topic[]
 }
 
-/** The words of a knob. */
+/** The texts of a knob. */
 export interface KnobWords {
   /** What it changes: 'Pause of {n1}'. */
   readonly label: string
-  /** For a slider: what stands after its number, such as 'ms'. */
+  /** A slider's unit, such as 'ms'. */
   readonly unit?: string
   /** For buttons: one text for each value. */
   readonly choices?: readonly string[]
@@ -62,29 +61,29 @@ export interface Topic {
 /**
  * A whole sentence or label for each code of a `Fact`, without a full stop.
  *
- * | hole | is replaced by |
+ * | placeholder | is replaced by |
  * |---|---|
  * | `{token}` | the field; a list is joined as the language does it |
  * | `{steps\|; }` | the items of a list, joined by what follows the bar |
- * | `{@node}` | the telling names of the participants in the field |
+ * | `{@node}` | the display names of the participants in the field |
  * | `{count?seat\|seats}` | the first word if the field is 1 or a list of one, and otherwise the second |
  */
 export type Sentences = Readonly<Record<string, string>>
 
-/** A guide that stands in a scenario itself, with its words: a teacher's own. */
+/** A custom guide that is embedded in a scenario with its texts, for example by a teacher. */
 export interface OwnGuide {
   readonly title: string
   readonly summary?: string
   readonly steps: readonly (Omit<Step, 'id' | 'code' | 'logs'> & { readonly words: StepWords })[]
 }
 
-/** One word of the field and what it means, in a sentence. */
+/** A technical term and its one-sentence definition. */
 export interface GlossaryEntry {
   readonly word: string
   readonly text: string
 }
 
-/** Everything that an area says to people in one language. */
+/** All texts of an area in one language. */
 export interface AreaWords {
   /** By the id of the experiment. */
   readonly experiments: Readonly<Record<string, ExperimentWords>>
@@ -105,7 +104,7 @@ export interface AreaWords {
 }
 
 /**
- * Sentences of the code as templates, each with its translation. Holes have names in braces:
+ * Sentences of the code as templates, each with its translation. Placeholders have names in braces:
  *
  * ```ts
  * const phrases: Phrases = [
@@ -114,12 +113,12 @@ export interface AreaWords {
  * ]
  * ```
  *
- * `{#n}` stands only for a number. In the translation, `{votes|、}` is a list whose items are joined
- * by '、'. A sentence needs no full stop: the phrase fits with and without one.
+ * `{#n}` stands only for a number. In the translation, `{votes|、}` is a list whose items are joined by '、'. A
+ * sentence needs no full stop: the phrase fits with and without one.
  */
 export type Phrases = readonly (readonly [english: string, translated: string])[]
 
-/** The words of an area by language. English is always there. */
+/** An area's texts by language. English is required. */
 export interface Words {
   readonly en: AreaWords
   readonly zh?: AreaWords

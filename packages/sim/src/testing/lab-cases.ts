@@ -1,10 +1,8 @@
 /**
- * What every lab must show before people rely on it, as cases for any test runner.
+ * The conformance suite for labs, as cases for any test runner.
  *
  * @example
- * describe('the lab', () => {
- *   test.each(labCases(counterLab))('$name', ({ run }) => run(), 600_000)
- * })
+ * describe('the lab', () => { test.each(labCases(counterLab))('$name', ({ run }) => run(), 600_000) })
  */
 import type { NodeId, TimedFault, TraceEvent } from '@lockstep/process'
 import { execute, type Run } from '../execution.ts'
@@ -19,9 +17,9 @@ import { swarm, swarmScenario } from '../swarm.ts'
 import { writeOut } from '../write-out.ts'
 import { must } from './must.ts'
 import { mustSpeakChinese } from './translation-case.ts'
-import { mustBeTold, mustBeTranslated } from './word-cases.ts'
+import { mustHaveTexts, mustBeTranslated } from './word-cases.ts'
 
-/** One thing that a lab must show. */
+/** One conformance test of a lab. */
 export interface LabCase {
   /** A sentence. */
   readonly name: string
@@ -61,7 +59,7 @@ export function labCases<Config, Op, Value>(
       run: () => cases.keepsRole(role),
     })),
     { name: 'the legend explains what is drawn', run: () => cases.isExplained() },
-    { name: 'every step of every guide has its words', run: async () => mustBeTold(lab) },
+    { name: 'every step of every guide has its words', run: async () => mustHaveTexts(lab) },
     { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
     ...(options.isTranslated === true
       ? [{ name: 'every text has its Chinese', run: () => mustSpeakChinese(lab) }]
@@ -78,7 +76,7 @@ export function labCases<Config, Op, Value>(
       name: `the flaw ${name} is found and shrinks`,
       run: () => cases.finds(name, flawRuns, shrinkRuns),
     })),
-    ...placesOf(lab).map((flaw) => ({
+    ...flawsWithScenarios(lab).map((flaw) => ({
       name: `without the flaw ${flaw}, its scenario holds`,
       run: () => cases.isSoundAt(flaw, Math.ceil(flawRuns / 20)),
     })),
@@ -94,7 +92,7 @@ export function labCases<Config, Op, Value>(
 }
 
 /** One flaw for each scenario that flaws have. The others use that of the swarm. */
-function placesOf({ flaws }: Pick<Lab, 'flaws'>): readonly string[] {
+function flawsWithScenarios({ flaws }: Pick<Lab, 'flaws'>): readonly string[] {
   return flaws
     .filter(
       ({ where }, at) =>
@@ -110,7 +108,7 @@ class Cases<Config, Op, Value> {
     this.#lab = lab
   }
 
-  /** Everyone who takes part from the start, where no settings are drawn. */
+  /** The initial participants under the default settings. */
   get participants(): readonly NodeId[] {
     const all = this.#lab.processes(writeOut(this.#lab, { ...this.#lab.scenario, faults: [] }))
     return all.flatMap(({ id }) => (id === finalReaderId ? [] : [id]))
@@ -298,7 +296,7 @@ function isMessage(data: unknown): data is { readonly type: string } {
   return typeof data === 'object' && data !== null && 'type' in data
 }
 
-/** Every violation names its step, or operations of the history: people must be able to see it. */
+/** Every violation must name its step or its operations, so that the playground can show it. */
 function mustBeProven({ verdicts, history }: Pick<Run, 'verdicts' | 'history'>): void {
   const known = new Set(history.map(({ id }) => id))
   for (const verdict of verdicts) {

@@ -4,14 +4,14 @@ import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Trace } from '../trace.ts'
 
-/** One step of a run, as people read it. */
+/** A step of a run, described in English. */
 export interface ToldStep {
   /** Milliseconds since the run began. */
   readonly at: number
   readonly text: string
 }
 
-/** Runs a scenario, and tells each step in a sentence. */
+/** Runs a scenario, and describes each step in a sentence. */
 export async function toldSteps<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
@@ -29,14 +29,14 @@ export function stepsOf(trace: Trace): readonly (readonly TraceEvent[])[] {
   for (const event of trace.events()) {
     const step = steps.at(-1)
     const isSame = step?.[0]?.step === event.step && step[0].at === event.at
-    if (step !== undefined && isSame) step.push(whole(trace, event))
-    else steps.push([whole(trace, event)])
+    if (step !== undefined && isSame) step.push(withMessage(trace, event))
+    else steps.push([withMessage(trace, event)])
   }
   return steps
 }
 
-/** A delivery with its message, which the trace keeps at the sending. */
-function whole(trace: Trace, event: TraceEvent): TraceEvent {
+/** Attaches the message to a delivery event. The trace stores it only with the send. */
+function withMessage(trace: Trace, event: TraceEvent): TraceEvent {
   if (event.kind !== 'deliver' || event.cause < 0) return event
   return { ...event, data: trace.event(event.cause).data }
 }

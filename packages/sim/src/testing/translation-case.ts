@@ -2,7 +2,7 @@ import { type Fact, factOf, type Message } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { Lab } from '../lab/lab.ts'
 import { commonSentencesZh } from '../lab/sentences/zh.ts'
-import { sentenceHole } from '../lab/speaker.ts'
+import { sentencePlaceholder } from '../lab/speaker.ts'
 import { commonTranslationsZh } from '../lab/translations/zh.ts'
 import type { Sentences } from '../lab/words.ts'
 import { run } from '../run.ts'
@@ -93,7 +93,7 @@ async function checkRun<Config, Op, Value>(
   }
 }
 
-/** Collects what a table of sentences cannot express. */
+/** Collects missing translations. */
 class Gaps {
   readonly found = new Set<string>()
   readonly #sentences: Sentences
@@ -118,7 +118,7 @@ class Gaps {
     if (!('say' in data) || typeof data.say !== 'string') return
     const sentence = this.#sentences[data.say]
     if (sentence === undefined) this.found.add(`'${data.say}'`)
-    for (const [, , field = ''] of sentence?.matchAll(sentenceHole) ?? [])
+    for (const [, , field = ''] of sentence?.matchAll(sentencePlaceholder) ?? [])
       if (!(field in data)) this.found.add(`the field ${field} in '${data.say}'`)
   }
 }

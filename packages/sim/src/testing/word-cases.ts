@@ -1,17 +1,17 @@
-/** What the words of a lab must have, in each language that it speaks. */
+/** Checks that a lab's texts are complete in each of its languages. */
 import type { Experiment } from '../lab/experiment.ts'
 import { knobPosition } from '../lab/knob.ts'
-import { sentenceHole } from '../lab/speaker.ts'
+import { sentencePlaceholder } from '../lab/speaker.ts'
 import type { AreaWords, ExperimentWords, Words } from '../lab/words.ts'
 import { must } from './must.ts'
 
-interface Told {
+interface LabTexts {
   readonly experiments: readonly Experiment<unknown>[]
   readonly words: Words
 }
 
-/** Every chapter, step, question and knob has its words, and no words are left over. */
-export function mustBeTold({ experiments, words }: Told): void {
+/** Every chapter, step, question and knob has a text, and no text is unused. */
+export function mustHaveTexts({ experiments, words }: LabTexts): void {
   const known = new Set(experiments.map(({ id }) => id))
   for (const [language, area] of languagesOf(words)) {
     const foreign = Object.keys(area.experiments).filter((id) => !known.has(id))
@@ -30,7 +30,7 @@ export function mustBeTold({ experiments, words }: Told): void {
 }
 
 /** Each language has the codes that English has, and uses no field that English does not. */
-export function mustBeTranslated({ words }: Told): void {
+export function mustBeTranslated({ words }: LabTexts): void {
   const english = words.en.sentences ?? {}
   for (const [language, { sentences = {} }] of languagesOf(words)) {
     for (const code of Object.keys({ ...english, ...sentences })) {
@@ -99,5 +99,5 @@ function languagesOf(words: Words): readonly (readonly [string, AreaWords])[] {
 }
 
 function fieldsOf(sentence: string): readonly string[] {
-  return Array.from(sentence.matchAll(sentenceHole), ([, , field = '']) => field)
+  return Array.from(sentence.matchAll(sentencePlaceholder), ([, , field = '']) => field)
 }

@@ -3,20 +3,20 @@ import { brokenContext, type Exploring, platformTurn } from '@lockstep/sim'
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import { afterAll, describe, expect, test } from 'vitest'
 import { Fingerprints } from '../../src/explore/fingerprints.ts'
-import type { LoneNode } from '../../src/explore/lone-node.ts'
+import type { StandaloneNode } from '../../src/explore/standalone-node.ts'
 import { PlainData } from '../../src/explore/plain-data.ts'
 import { type Introspection, introspection } from '../../src/explore/platform.ts'
-import { Search, type SearchParts } from '../../src/explore/search.ts'
+import { Search, type SearchInputs } from '../../src/explore/search.ts'
 
-const insight = introspection() as Introspection
-afterAll(() => insight.close())
+const inspector = introspection() as Introspection
+afterAll(() => inspector.close())
 
 /** The fingerprints of `make(value)` for each value. */
 function fingerprintsOf<Value>(
   make: (value: Value) => unknown,
   values: readonly Value[],
 ): readonly unknown[] {
-  const fingerprints = new Fingerprints(insight, new PlainData())
+  const fingerprints = new Fingerprints(inspector, new PlainData())
   const subject = (at: number) => ({ state: make(values[at] as Value) })
   while (fingerprints.learnConstants(subject(0), subject(0)));
   return values.map((_, at) => fingerprints.of(subject(at)))
@@ -143,7 +143,7 @@ class Delayed implements Process {
 }
 
 /** All that the judge sees in an exhaustive search. */
-async function reachedWith(fingerprints: SearchParts['fingerprints']): Promise<readonly string[]> {
+async function reachedWith(fingerprints: SearchInputs['fingerprints']): Promise<readonly string[]> {
   const reached = new Set<string>()
   const exploring: Exploring = {
     requests: () =>
@@ -172,12 +172,12 @@ describe('a search with fingerprints', () => {
   const byInputs = (): undefined => undefined
 
   test('sees all that a search by inputs sees', async () => {
-    expect(await reachedWith((data) => new Fingerprints(insight, data))).toEqual(
+    expect(await reachedWith((data) => new Fingerprints(inspector, data))).toEqual(
       await reachedWith(byInputs),
     )
   })
 
-  test.for<[string, (node: LoneNode) => unknown]>([
+  test.for<[string, (node: StandaloneNode) => unknown]>([
     [
       'the private fields',
       ({ process, disk, timers, origin }) => [process.view(), disk, timers, origin],
@@ -186,10 +186,13 @@ describe('a search with fingerprints', () => {
     ['the timers', (node) => (node.state as readonly unknown[]).slice(1)],
   ])('sees less if they leave out %s', async ([, part]) => {
     const mistaken = await reachedWith((data) => {
-      const sound = new Fingerprints(insight, data)
+      const sound = new Fingerprints(inspector, data)
       const of = (node: object): string | undefined => {
-        Object.defineProperty(node, 'state', { value: part(node as LoneNode), configurable: true })
-        const fingerprint = sound.of(node as LoneNode)
+        Object.defineProperty(node, 'state', {
+          value: part(node as StandaloneNode),
+          configurable: true,
+        })
+        const fingerprint = sound.of(node as StandaloneNode)
         Reflect.deleteProperty(node, 'state')
         return fingerprint
       }

@@ -1,10 +1,10 @@
 import type { History, NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
 import {
-  type Answered,
+  type CompletedOperation,
   holds,
-  type Invoked,
-  notUnderstood,
+  type InvokedOperation,
+  unexpectedType,
   operationsIn,
   violated,
 } from './operations.ts'
@@ -15,11 +15,11 @@ export interface BroadcastOperation {
   readonly value?: string
 }
 
-type Read = Answered<BroadcastOperation, readonly string[]>
+type Read = CompletedOperation<BroadcastOperation, readonly string[]>
 
 function partsOf(history: History<BroadcastOperation>): {
-  readonly sent: ReadonlyMap<string | undefined, Invoked<BroadcastOperation>>
-  readonly acknowledged: readonly Answered<BroadcastOperation, unknown>[]
+  readonly sent: ReadonlyMap<string | undefined, InvokedOperation<BroadcastOperation>>
+  readonly acknowledged: readonly CompletedOperation<BroadcastOperation, unknown>[]
   readonly reads: readonly Read[]
 } {
   const { invoked, answered } = operationsIn(history)
@@ -41,7 +41,7 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
   judge(history) {
     const { sent, reads } = partsOf(history)
     if (reads.length === 0) return undefined
-    const odd = notUnderstood('integrity', reads, 'string[]')
+    const odd = unexpectedType('integrity', reads, 'string[]')
     if (odd !== undefined) return odd
     for (const read of reads) {
       for (const [at, value] of read.value.entries()) {
@@ -63,7 +63,7 @@ export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
     const finals = reads.filter(({ isFinal }) => isFinal)
     const from = finals[0]?.began
     if (from === undefined) return undefined
-    const odd = notUnderstood('delivery', reads, 'string[]')
+    const odd = unexpectedType('delivery', reads, 'string[]')
     if (odd !== undefined) return odd
     const due = new Set([
       ...acknowledged.flatMap(({ op, ended }) => (ended < from ? (op.value ?? []) : [])),
@@ -87,11 +87,11 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
   judge(history) {
     const { sent, acknowledged, reads } = partsOf(history)
     if (reads.length === 0) return undefined
-    const odd = notUnderstood('causal order', reads, 'string[]')
+    const odd = unexpectedType('causal order', reads, 'string[]')
     if (odd !== undefined) return odd
-    const before = <One extends Answered<BroadcastOperation, unknown>>(
+    const before = <One extends CompletedOperation<BroadcastOperation, unknown>>(
       all: readonly One[],
-      { op, began }: Invoked<BroadcastOperation>,
+      { op, began }: InvokedOperation<BroadcastOperation>,
     ): readonly One[] => all.filter((one) => one.op.node === op.node && one.ended < began)
     const causes = new Map(
       Array.from(sent, ([value, post]) => [

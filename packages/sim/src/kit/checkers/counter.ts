@@ -1,6 +1,12 @@
 import type { NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
-import { holds, type Invoked, notUnderstood, operationsIn, violated } from './operations.ts'
+import {
+  holds,
+  type InvokedOperation,
+  unexpectedType,
+  operationsIn,
+  violated,
+} from './operations.ts'
 
 /** Adds a positive `amount` at a node. Without one it reads the counter there. */
 export interface CounterOperation {
@@ -8,17 +14,17 @@ export interface CounterOperation {
   readonly amount?: number
 }
 
-const sumOf = (adds: readonly Invoked<CounterOperation>[]): number =>
+const sumOf = (adds: readonly InvokedOperation<CounterOperation>[]): number =>
   adds.reduce((sum, { op }) => sum + (op.amount ?? 0), 0)
 
-/** Larger or fractional amounts are judged only by their bounds. */
+/** Larger or fractional amounts are checked only against their bounds. */
 const sumMax = 100_000
 
 /** Whether a count is the sum of all `certain` additions and of some of the others that were `asked`. */
 function isSum(
   count: number,
-  certain: readonly Invoked<CounterOperation>[],
-  asked: readonly Invoked<CounterOperation>[],
+  certain: readonly InvokedOperation<CounterOperation>[],
+  asked: readonly InvokedOperation<CounterOperation>[],
 ): boolean {
   const amounts = asked.map(({ op }) => op.amount ?? 0)
   if (sumOf(asked) > sumMax || !amounts.every((one) => Number.isInteger(one) && one >= 0))
@@ -37,7 +43,7 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
     const { invoked, answered } = operationsIn(history)
     const reads = answered.filter(({ op }) => op.amount === undefined)
     if (reads.length === 0) return undefined
-    const odd = notUnderstood('bounds', reads, 'number')
+    const odd = unexpectedType('bounds', reads, 'number')
     if (odd !== undefined) return odd
     for (const read of reads) {
       const { node } = read.op
@@ -62,7 +68,7 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
     const reads = answered.filter(({ op, isFinal }) => isFinal && op.amount === undefined)
     const [first] = reads
     if (first === undefined) return undefined
-    const strange = notUnderstood('convergence', reads, 'number')
+    const strange = unexpectedType('convergence', reads, 'number')
     if (strange !== undefined) return strange
     const acknowledged = answered.filter(({ ended }) => ended < first.began)
     const least = sumOf(acknowledged)
@@ -89,7 +95,7 @@ export const countedOnce: Judge<{ readonly node: NodeId }, number> = {
   judge(history) {
     const { invoked, answered } = operationsIn(history)
     if (answered.length === 0) return undefined
-    const odd = notUnderstood('bounds', answered, 'number')
+    const odd = unexpectedType('bounds', answered, 'number')
     if (odd !== undefined) return odd
     for (const one of answered) {
       const { op, value } = one

@@ -2,7 +2,7 @@ import { microseconds } from '../../clock.ts'
 import type { Demand } from '../../lab/lab.ts'
 import { holds, operationsIn, unknown, violated } from './operations.ts'
 
-/** No operation waits for a whole timeout after the heal without an answer. */
+/** Liveness: after the heal, no operation waits a full timeout without a response. */
 export const answersAfterHeal: Demand = {
   judge(history, scenario) {
     const { healMs, work } = scenario
@@ -25,8 +25,8 @@ export const answersAfterHeal: Demand = {
 }
 
 /**
- * Every operation of the work succeeds before the heal, so the protocol is available under the scenario's faults.
- * `isSuccess` can demand more of an answer.
+ * Every operation of the workload succeeds before the heal, so the protocol is available under the scenario's
+ * faults. `isSuccess` can demand more of a response.
  */
 export function answersDespiteFaults<Value = unknown>(
   isSuccess: (value: Value) => boolean = () => true,

@@ -3,30 +3,30 @@ import { finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
 
 /** One operation of a history, from its request to its end. */
-export interface Invoked<Op> {
+export interface InvokedOperation<Op> {
   readonly id: number
   readonly op: Op
   readonly isFinal: boolean
-  /** The place of its request in the history. */
+  /** The index of its request in the history. */
   readonly began: number
 }
 
 /** An operation that succeeded. */
-export interface Answered<Op, Value> extends Invoked<Op> {
+export interface CompletedOperation<Op, Value> extends InvokedOperation<Op> {
   readonly value: Value
-  /** The place of its response in the history. */
+  /** The index of its response in the history. */
   readonly ended: number
 }
 
-/** The operations of a history in the order of their requests, and the answered ones in that of their responses. */
+/** A history's operations in request order, and the successful ones in response order. */
 export function operationsIn<Op, Value>(
   history: History<Op, Value>,
 ): {
-  readonly invoked: readonly Invoked<Op>[]
-  readonly answered: readonly Answered<Op, Value>[]
+  readonly invoked: readonly InvokedOperation<Op>[]
+  readonly answered: readonly CompletedOperation<Op, Value>[]
 } {
-  const invoked = new Map<number, Invoked<Op>>()
-  const answered: Answered<Op, Value>[] = []
+  const invoked = new Map<number, InvokedOperation<Op>>()
+  const answered: CompletedOperation<Op, Value>[] = []
   for (const [at, event] of history.entries()) {
     const { id, client } = event
     const isFinal = client.split('.')[0] === finalReaderId
@@ -49,7 +49,7 @@ export function unknown(by: string, fact: Fact): Verdict {
   return { is: 'unknown', by, ...english.stated(fact) }
 }
 
-/** Equal data has equal text. Two equal objects are never the same object, so `===` cannot compare answers. */
+/** A canonical string, for comparing responses by value. */
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value !== 'object' || value === null) return String(value)
@@ -64,10 +64,10 @@ const types: Readonly<Record<'number' | 'string[]', (value: unknown) => boolean>
   'string[]': (value) => Array.isArray(value) && value.every((one) => typeof one !== 'object'),
 }
 
-/** The verdict on the first answer of another type: a checker can neither pass nor blame what it cannot compare. */
-export function notUnderstood(
+/** An `unknown` verdict for the first response of an unexpected type, which the checker cannot compare. */
+export function unexpectedType(
   by: string,
-  answers: readonly Answered<unknown, unknown>[],
+  answers: readonly CompletedOperation<unknown, unknown>[],
   type: keyof typeof types,
 ): Verdict | undefined {
   const odd = answers.find(({ value }) => !types[type](value))

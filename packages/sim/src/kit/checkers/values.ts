@@ -1,5 +1,5 @@
 import type { Judge } from '../../lab/lab.ts'
-import { type Answered, holds, operationsIn, textOf, violated } from './operations.ts'
+import { type CompletedOperation, holds, operationsIn, textOf, violated } from './operations.ts'
 
 const said = (value: string | number): string | number =>
   typeof value === 'string' || typeof value === 'number' ? value : textOf(value)
@@ -8,7 +8,7 @@ const said = (value: string | number): string | number =>
 export const uniqueAnswers: Judge<unknown, string | number> = {
   name: 'uniqueness',
   judge(history) {
-    const first = new Map<string, Answered<unknown, unknown>>()
+    const first = new Map<string, CompletedOperation<unknown, unknown>>()
     for (const one of operationsIn(history).answered) {
       const text = textOf(one.value)
       const before = first.get(text)

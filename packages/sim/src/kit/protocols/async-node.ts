@@ -13,9 +13,12 @@ export interface AsyncNode {
   readonly peers: readonly NodeId[]
   /** The least number of nodes that is more than half of all. */
   readonly majority: number
-  /** Handles the messages of one type, whose `body` the handler annotates. What the handler returns is the reply; nothing arrives as `null`. */
+  /**
+   * Handles the messages of one type, whose `body` the handler annotates. What the handler returns is the
+   * reply; `undefined` arrives as `null`.
+   */
   on(type: string, handler: (body: never, from: NodeId) => unknown): void
-  /** Sends a message once, and wants no reply. */
+  /** Sends a one-way message, without retries. */
   send(to: NodeId, type: string, body?: unknown): void
   /** Sends a request once. Resolves with the reply, or with `undefined` after `timeoutMs` (200 by default). */
   call<Reply>(
@@ -26,7 +29,10 @@ export interface AsyncNode {
   ): Promise<Reply | undefined>
   /** Sends a request again every 200 ms until its reply comes. */
   ask<Reply>(to: NodeId, type: string, body?: unknown): Promise<Reply>
-  /** Asks all nodes, and resolves with the first replies of `count` different ones: a majority by default. */
+  /**
+   * Sends a request to all nodes, and resolves with the first replies of `count` different ones: a majority
+   * by default.
+   */
   quorum<Reply>(type: string, body?: unknown, count?: number): Promise<Reply[]>
   /** A value on this node's disk. It is `initial` until it is set. */
   durable<Value>(name: string, initial: Value): DurableValue<Value>
@@ -44,7 +50,7 @@ export interface AsyncNode {
 /** Sets a node up. It runs at every start of the node. */
 export type NodeProgram = (self: AsyncNode) => unknown
 
-/** What `view()` of an async node returns. */
+/** The result of an async node's `view()`. */
 export interface AsyncNodeView {
   readonly durable: readonly (readonly [name: string, value: unknown])[]
   readonly shown: readonly (readonly [name: string, value: unknown])[]

@@ -29,7 +29,7 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
   readonly #handlers = new Map<string, Handler>()
   readonly #shown = new Map<string, unknown>()
   readonly #begin: () => unknown
-  /** What async code threw. The next `flush` throws it, so that the runtime sees it. */
+  /** Errors from async code. The next `flush` rethrows the first, so that the runtime sees it. */
   readonly #errors: unknown[] = []
 
   constructor(

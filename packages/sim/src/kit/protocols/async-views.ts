@@ -1,7 +1,7 @@
 import type { Box } from '../../lab/pictures.ts'
 import type { Views } from '../../lab/views.ts'
 import type { AsyncNodeView } from './async-node.ts'
-import { briefly, type Envelope } from './envelope.ts'
+import { abbreviate, type Envelope } from './envelope.ts'
 
 const rowsMax = 8
 
@@ -10,7 +10,7 @@ export const asyncViews: Pick<Views<unknown, unknown>, 'glyph' | 'summary' | 'po
   summary: () => ({ shape: 'circle', role: 'node', epoch: 0, note: '' }),
   glyph: (message) => {
     const { type, body, re } = message as Envelope
-    const text = body === null || body === undefined ? '' : briefly(body, 26)
+    const text = body === null || body === undefined ? '' : abbreviate(body, 26)
     const label = re === undefined ? `${type} ${text}`.trim() : text || 'OK'
     return { shape: 'disc', epoch: undefined, label, isQuiet: type.startsWith('Ping') }
   },
@@ -23,6 +23,6 @@ export const asyncViews: Pick<Views<unknown, unknown>, 'glyph' | 'summary' | 'po
 function boxOf(say: string, values: AsyncNodeView['shown'], isDurable: boolean): readonly Box[] {
   const rows = values
     .slice(0, rowsMax)
-    .map(([name, value]) => ({ name: briefly(name, 20), value: briefly(value, 48) }))
+    .map(([name, value]) => ({ name: abbreviate(name, 20), value: abbreviate(value, 48) }))
   return rows.length === 0 ? [] : [{ title: { say }, rows, isDurable }]
 }

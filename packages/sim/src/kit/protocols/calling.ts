@@ -9,11 +9,11 @@ export interface NodeOperation {
   readonly node: NodeId
 }
 
-/** How a client repeats its requests. */
+/** A client's retry policy. */
 export interface CallingOptions<Op> {
   /**
-   * The node for each attempt, from attempt 0 on, or `undefined` to give up. By default the client asks the
-   * operation's node until it answers.
+   * The node for each attempt, from attempt 0 on, or `undefined` to give up. By default the client retries
+   * the operation's node until it responds.
    */
   readonly nodeOf?: (op: Op, attempt: number, nodes: readonly NodeId[]) => NodeId | undefined
   /** The time between two attempts, 300 by default. A late reply to an earlier attempt still counts. */

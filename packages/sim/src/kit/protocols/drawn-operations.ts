@@ -4,9 +4,9 @@ import type { Draw } from '../../lab/lab.ts'
 import type { Operations } from '../fixed-operations.ts'
 import { spread, type Turn } from '../spread.ts'
 import type { NodeOperation } from './calling.ts'
-import { briefly } from './envelope.ts'
+import { abbreviate } from './envelope.ts'
 
-/** What decides an operation: its place, its client, a drawn node, and further draws. */
+/** The inputs for generating an operation: its index, its client, a random node and a random source. */
 export interface OperationDraw extends Turn {
   readonly node: NodeId
   readonly draw: Draw
@@ -32,8 +32,8 @@ export function drawnOperations<Op extends NodeOperation, Value = unknown>(
         return operationAt({ ...turn, node, draw })
       }),
     operation: ({ type, node, ...body }, value) => {
-      const asked = [type, briefly(body, 40), `@${node}`].filter(Boolean).join(' ')
-      return value === undefined || value === null ? asked : `${asked} → ${briefly(value, 40)}`
+      const asked = [type, abbreviate(body, 40), `@${node}`].filter(Boolean).join(' ')
+      return value === undefined || value === null ? asked : `${asked} → ${abbreviate(value, 40)}`
     },
     console: {
       examples: [example],

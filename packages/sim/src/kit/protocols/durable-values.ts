@@ -55,7 +55,7 @@ export class DurableValues {
     return new Promise((done) => this.#waiting.push({ position: this.#written, done }))
   }
 
-  /** Takes the news that the log is durable up to `position`. */
+  /** Called when the log is durable up to `position`. */
   reached(position: number): void {
     this.#synced = position
     const ready = this.#waiting.filter((one) => one.position <= position)

@@ -1,16 +1,16 @@
 import type { Message } from '@lockstep/process'
 
-/** A message between async nodes and their clients. The body is apart, so it may have any field. */
+/** A message between async nodes and their clients. The body is nested, so it may have any field. */
 export interface Envelope extends Message {
   readonly body: unknown
-  /** The number of a request that wants a reply. */
+  /** The ID of a request that expects a reply. */
   readonly id?: number
-  /** In a reply: the number of its request. */
+  /** In a reply: the request's ID. */
   readonly re?: number
 }
 
 /** Data in at most `lengthMax` characters, for pictures. */
-export function briefly(data: unknown, lengthMax: number): string {
+export function abbreviate(data: unknown, lengthMax: number): string {
   const text = (JSON.stringify(data) ?? '')
     .replaceAll('"', '')
     .replace(/^\{(.*)\}$/, '$1')

@@ -8,7 +8,7 @@ export const resendMs: Milliseconds = 200
 /** A loop that sends without waiting would fill the memory within one step. */
 const effectsMax = 10_000
 
-interface Open {
+interface PendingRequest {
   readonly to: readonly NodeId[]
   readonly count: number
   readonly replies: Map<NodeId, unknown>
@@ -18,7 +18,7 @@ interface Open {
 /** The messages and timers of one async node: it matches replies with requests, and sends requests again. */
 export class Requests {
   readonly #context: Context<Envelope>
-  readonly #open = new Map<number, Open>()
+  readonly #open = new Map<number, PendingRequest>()
   readonly #timers = new Map<string, () => void>()
   #last = 0
   #effects = 0

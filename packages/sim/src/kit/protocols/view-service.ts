@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/process'
 import type { AsyncNode } from './async-node.ts'
 
-/** Who is the primary and who the backup. Each view has a higher number than the one before. */
+/** The current primary and backup. Each view has a higher number than the one before. */
 export interface PrimaryView {
   readonly number: number
   readonly primary: NodeId

@@ -15,13 +15,10 @@ import { commonReport } from './sentences.ts'
 type Naming = Partial<Pick<Views<never, never>, 'glyph' | 'report'>>
 
 const english = new Speaker()
-/** A step with more marks than this is told by its last ones. */
+/** Only this many of a step's last marks are reported. */
 const marksMax = 2
 
-/**
- * What happened in a step of any protocol. If the lab reports marks of the step, these say it. Otherwise its cause
- * and its messages do, by their labels.
- */
+/** Describes a step of any protocol: by its marks if the lab reports any, and otherwise by its cause and messages. */
 export function commonStep(events: readonly TraceEvent[], naming: Naming = {}): readonly Fact[] {
   const [first] = events
   if (first === undefined) return []
@@ -33,10 +30,11 @@ export function commonStep(events: readonly TraceEvent[], naming: Naming = {}): 
   const marks = events
     .flatMap((event) => (event.kind === 'mark' ? (naming.report?.(event) ?? []) : []))
     .slice(-marksMax)
-  if (marks.length > 0) return [naming.report?.(first) ?? [], marks].flat().filter(isFirstOfItself)
+  if (marks.length > 0)
+    return [naming.report?.(first) ?? [], marks].flat().filter(isFirstOccurrence)
   const sent = events.filter(({ kind }) => kind === 'send')
   const { kind, node = '', peer = '' } = first
-  const labels = sent.map((one) => labelOf(one, naming)).filter(isFirstOfItself)
+  const labels = sent.map((one) => labelOf(one, naming)).filter(isFirstOccurrence)
   const peers = [...new Set(sent.map((one) => one.peer ?? ''))]
   const cause = naming.report?.(first) ?? causeReport(first, naming)
   // What a client sends after its result belongs to its next operation.
@@ -55,7 +53,7 @@ export function commonTelling(events: readonly TraceEvent[]): string {
   return english.tell(commonStep(events))
 }
 
-/** What began a step, in English: a message, a timer, a disk, a client or a fault. */
+/** The cause of a step, in English: a message, a timer, a disk, a client or a fault. */
 export function causeOf(event: TraceEvent): string {
   return english.say(causeReport(event, {}))
 }
@@ -103,6 +101,6 @@ function labelOf({ name, data }: TraceEvent, { glyph }: Naming): Label {
   return (isMessage ? glyph?.(data as Message).label : undefined) ?? name
 }
 
-function isFirstOfItself(label: Label, at: number, all: readonly Label[]): boolean {
+function isFirstOccurrence(label: Label, at: number, all: readonly Label[]): boolean {
   return all.findIndex((other) => JSON.stringify(other) === JSON.stringify(label)) === at
 }

@@ -1,6 +1,6 @@
 import type { TraceEvent, TraceKind } from '@lockstep/process'
 import { expect, test } from 'vitest'
-import { commonTelling } from '../../src/kit/telling.ts'
+import { commonTelling } from '../../src/kit/step-reports.ts'
 
 function event(kind: TraceKind, node?: string, peer?: string, more?: Partial<TraceEvent>) {
   return { row: 0, at: 0, step: 0, cause: -1, name: '', value: 0, kind, node, peer, ...more }

@@ -10,11 +10,11 @@ import type {
 import { microseconds, SimClock } from '../clock.ts'
 import { SimDisk } from '../disk.ts'
 import { Draws } from '../draws.ts'
-import { scheduledDrawer } from '../node.ts'
+import { scheduledStreamPrefix } from '../node.ts'
 import type { PlainData } from './plain-data.ts'
 
-/** All that an incarnation begins with, as plain data. */
-export interface Origin {
+/** An incarnation's initial state, as plain data. */
+export interface InitialState {
   readonly saved: RecoveredState<unknown, unknown>
   /** How many disks the node has lost. */
   readonly disks: number
@@ -29,24 +29,24 @@ export interface Sent {
   readonly message: Message
 }
 
-/** What all nodes of a search share. */
-export interface Surroundings {
+/** State shared by all nodes of a search. */
+export interface NodeEnvironment {
   readonly seed: number
   readonly data: PlainData
   readonly marks: Set<string>
 }
 
-/** One incarnation without a world. It behaves as in a simulator that follows a schedule. */
-export class LoneNode implements Context {
+/** An incarnation outside the simulator. It behaves as it would in a scheduled run. */
+export class StandaloneNode implements Context {
   readonly id: NodeId
   readonly incarnation: number
-  readonly origin: Origin
+  readonly origin: InitialState
   readonly process: Process
   readonly disk: SimDisk = new SimDisk()
   readonly timers: Set<string> = new Set()
-  /** What has left since somebody emptied this. */
+  /** The outbox, which the caller drains. */
   sent: Sent[] = []
-  readonly #around: Surroundings
+  readonly #environment: NodeEnvironment
   readonly #clock = new SimClock(1, 0)
   readonly #draws: Draws
   readonly #drawn = new Map<string, number>()
@@ -55,19 +55,19 @@ export class LoneNode implements Context {
   /** The messages that wait for the next sync. */
   #held: Sent[] = []
 
-  constructor(id: NodeId, build: Build, origin: Origin, around: Surroundings) {
+  constructor(id: NodeId, build: Build, origin: InitialState, environment: NodeEnvironment) {
     this.id = id
     this.incarnation = origin.incarnation
     this.origin = origin
-    this.#around = around
-    this.#draws = new Draws(around.seed)
+    this.#environment = environment
+    this.#draws = new Draws(environment.seed)
     this.#clock.pass(origin.clock)
     this.disk.hold(origin.saved)
     this.#keys = Reflect.ownKeys(this).length
     this.process = build(this)
   }
 
-  /** All that decides what this node does from now on. */
+  /** Everything that determines this node's future behaviour. */
   get state(): unknown {
     const { disks, incarnation, clock } = this.origin
     const drawn = [...this.#drawn].map(([label, count]) => `${count} ${label}`).sort()
@@ -78,8 +78,8 @@ export class LoneNode implements Context {
     return [world, this.#held, this.disk, this.process, added]
   }
 
-  /** What the next incarnation begins with, after a crash or a lost disk. */
-  next(losesDisk: boolean): Origin {
+  /** The next incarnation's initial state, after a crash or a lost disk. */
+  next(losesDisk: boolean): InitialState {
     const { disks, incarnation } = this.origin
     const clock = this.#clock.local(0)
     if (losesDisk) return { saved: new SimDisk().saved(), disks: disks + 1, incarnation: 1, clock }
@@ -110,12 +110,12 @@ export class LoneNode implements Context {
 
   random(label: string): number {
     this.#drawn.set(label, (this.#drawn.get(label) ?? 0) + 1)
-    const drawer = scheduledDrawer(this.id, this.origin.disks, this.incarnation)
+    const drawer = scheduledStreamPrefix(this.id, this.origin.disks, this.incarnation)
     return this.#draws.next(`${drawer}/${label}`)
   }
 
   send(to: NodeId, message: Message): void {
-    this.#around.data.freeze(message)
+    this.#environment.data.freeze(message)
     this.sent.push({ to, message })
   }
 
@@ -133,21 +133,21 @@ export class LoneNode implements Context {
   }
 
   append(entry: unknown): number {
-    this.#around.data.freeze(entry)
+    this.#environment.data.freeze(entry)
     return this.disk.append(entry)
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
-    this.#around.data.freeze(snapshot)
+    this.#environment.data.freeze(snapshot)
     this.disk.save(snapshot, keepFrom)
   }
 
   compact(snapshot: unknown, keepFrom: number): void {
-    this.#around.data.freeze(snapshot)
+    this.#environment.data.freeze(snapshot)
     this.disk.compact(snapshot, keepFrom, 1)
   }
 
   mark(name: string): void {
-    this.#around.marks.add(name)
+    this.#environment.marks.add(name)
   }
 }

@@ -6,27 +6,27 @@ import type { InvariantViolation } from '../lab/invariant-violation.ts'
 import { ExploreError } from './explore-error.ts'
 import type { PlainData } from './plain-data.ts'
 
-/** What the lab saw of a process. Equal looks are the same object. */
-export interface Look {
+/** An interned result of the lab's `look`: the part of a process's state that its checker needs. */
+export interface Projection {
   readonly number: number
   readonly value: unknown
   readonly levels: Bounds
   readonly isWithin: boolean
 }
 
-/** An observation, and the judge's answers to it by the number of the past. */
-export interface Sighting {
+/** An interned observation, with the checker's cached results by `past`. */
+export interface CachedObservation {
   readonly observation: Observation
-  readonly answers: Map<number, number | InvariantViolation>
+  readonly results: Map<number, number | InvariantViolation>
 }
 
-/** The lab's judge, which is asked once for each past and observation. A past is a number; 0 is the empty one. */
-export class Judging {
+/** Memoizes the lab's step checker. `past` is the ID of the checker's state; 0 is the empty state. */
+export class StepChecker {
   readonly #exploring: Exploring
   readonly #bounds: Bounds
   readonly #data: PlainData
-  readonly #looks = new Map<number, Look>()
-  readonly #sightings = new Map<string, Sighting>()
+  readonly #looks = new Map<number, Projection>()
+  readonly #observations = new Map<string, CachedObservation>()
   readonly #pasts: (readonly (readonly [string, unknown])[])[] = [[]]
   readonly #pastNumbers = new Map<number, number>()
 
@@ -37,7 +37,7 @@ export class Judging {
     this.#pastNumbers.set(data.numberOf([]), 0)
   }
 
-  lookAt(process: Process): Look {
+  lookAt(process: Process): Projection {
     const seen = this.#exploring.look(process)
     const number = this.#data.numberOf(seen)
     let look = this.#looks.get(number)
@@ -54,38 +54,38 @@ export class Judging {
     return look
   }
 
-  /** Every look so far, also those beyond the bounds. */
-  get looks(): Iterable<Look> {
+  /** All projections so far, including those beyond the bounds. */
+  get looks(): Iterable<Projection> {
     return this.#looks.values()
   }
 
-  sighting(
+  cachedObservation(
     node: NodeId,
-    looks: readonly [before: Look | undefined, now: Look],
+    looks: readonly [before: Projection | undefined, now: Projection],
     request: Message | undefined,
     replies: readonly Message[],
-  ): Sighting {
+  ): CachedObservation {
     const [before, look] = looks
-    const talk = [request, ...replies].map((message) => this.#data.freeze(message))
-    const key = `${node} ${before?.number} ${look.number} ${talk.join()}`
-    let sighting = this.#sightings.get(key)
-    if (sighting === undefined) {
+    const messages = [request, ...replies].map((message) => this.#data.freeze(message))
+    const key = `${node} ${before?.number} ${look.number} ${messages.join()}`
+    let cachedObservation = this.#observations.get(key)
+    if (cachedObservation === undefined) {
       const observation = { node, look: look.value, before: before?.value, request, replies }
-      sighting = { observation, answers: new Map() }
-      this.#sightings.set(key, sighting)
+      cachedObservation = { observation, results: new Map() }
+      this.#observations.set(key, cachedObservation)
     }
-    return sighting
+    return cachedObservation
   }
 
-  /** The past after a step, or what the step violates. */
-  judge(past: number, { observation, answers }: Sighting): number | InvariantViolation {
-    let answer = answers.get(past)
-    if (answer === undefined) {
+  /** Returns the checker's state after a step, or the violation. */
+  judge(past: number, { observation, results }: CachedObservation): number | InvariantViolation {
+    let result = results.get(past)
+    if (result === undefined) {
       const memory = new Map(this.#pasts[past])
-      answer = this.#exploring.judge(observation, memory) ?? this.#numberOf(memory)
-      answers.set(past, answer)
+      result = this.#exploring.judge(observation, memory) ?? this.#numberOf(memory)
+      results.set(past, result)
     }
-    return answer
+    return result
   }
 
   #numberOf(memory: ReadonlyMap<string, unknown>): number {

@@ -1,24 +1,24 @@
 import type { Message, Milliseconds, NodeId, Port, Reply } from '@lockstep/process'
 import { SimClock } from './clock.ts'
 import type { Draws } from './draws.ts'
-import type { Due } from './heap.ts'
+import type { EventKey } from './heap.ts'
 import type { Network } from './network.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
 import { rows, type Trace } from './trace.ts'
 
-/** The end of something that a client waits for. */
-export interface Wake extends Due {
+/** The expiry of a client's sleep or call timeout. */
+export interface Wake extends EventKey {
   readonly kind: 'wake'
-  readonly script: Script
+  readonly simClient: SimClient
   /** The incarnation that waits. */
   readonly incarnation: number
   readonly wake: () => void
-  /** Whether nobody waits any more. */
+  /** Whether the wait has already ended. */
   readonly isStale: (() => boolean) | undefined
 }
 
-/** What a client needs of its world. */
-interface Stage {
+/** The part of the simulator that a client uses. */
+interface ClientRuntime {
   readonly now: number
   steps: number
   cause: number
@@ -30,12 +30,12 @@ interface Stage {
 }
 
 /**
- * A client of a simulated world: asynchronous code over virtual time.
+ * A simulated client: asynchronous code over virtual time.
  *
- * A crash ends the code of a client: whatever it waits for never comes. A restart runs `begin`, which
- * starts new code. The clock is true until a fault changes it.
+ * After a crash its pending promises never settle. A restart calls `begin`. The clock is exact until a fault
+ * changes it.
  */
-export class Script implements Endpoint, Port {
+export class SimClient implements Endpoint, Port {
   readonly id: NodeId
   readonly index: number
   readonly links: Map<NodeId, Link> = new Map()
@@ -45,16 +45,16 @@ export class Script implements Endpoint, Port {
   incarnation = 1
   /** Starts the code of a new incarnation. */
   begin: () => void = () => undefined
-  /** Hears that the code ended with a crash. */
+  /** Called after a crash. */
   crashed: () => void = () => undefined
-  readonly #world: Stage
+  readonly #world: ClientRuntime
   readonly #calls = new Map<number, (reply: Reply | undefined) => void>()
-  /** What came due while the client stood still, in due order. */
+  /** The events that came due during a pause, in order. */
   #backlog: (Arrival | Wake)[] = []
   #lastCall = 0
   #waiting = 0
 
-  constructor(world: Stage, id: NodeId, index: number) {
+  constructor(world: ClientRuntime, id: NodeId, index: number) {
     this.#world = world
     this.id = id
     this.index = index
@@ -64,7 +64,7 @@ export class Script implements Endpoint, Port {
     return this.state !== 'down'
   }
 
-  /** How many promises of this port are open. If code that is not done has none, it waits for something outside of the world. */
+  /** The number of pending promises. An unfinished client with none awaits something outside the simulation. */
   get waiting(): number {
     return this.#waiting
   }
@@ -114,7 +114,7 @@ export class Script implements Endpoint, Port {
     }
     const { link, message, row } = arrival
     this.#world.steps++
-    this.#world.cause = this.#note(rows.deliver, link.from.index, row, message.type)
+    this.#world.cause = this.#record(rows.deliver, link.from.index, row, message.type)
     const { re } = message as Partial<Reply>
     const resolve = re === undefined ? undefined : this.#calls.get(re)
     if (re === undefined || resolve === undefined) return
@@ -123,7 +123,7 @@ export class Script implements Endpoint, Port {
     resolve(message as Reply)
   }
 
-  /** Something that the client waited for came due. */
+  /** Handles an expired sleep or timeout. */
   awake(event: Wake): void {
     if (event.incarnation !== this.incarnation || this.state === 'down') return
     if (event.isStale?.() === true) return
@@ -136,14 +136,14 @@ export class Script implements Endpoint, Port {
     event.wake()
   }
 
-  /** The code ends where it is. `name` is `stopped` if somebody asked for the end. */
+  /** Abandons the running code. `name` is `stopped` for a requested shutdown. */
   crash(name = ''): void {
     if (this.state === 'down') return
     this.state = 'down'
     this.#backlog = []
     this.#calls.clear()
     this.#waiting = 0
-    this.#note(rows.crash, -1, this.#world.cause, name)
+    this.#record(rows.crash, -1, this.#world.cause, name)
     this.crashed()
   }
 
@@ -151,7 +151,7 @@ export class Script implements Endpoint, Port {
     if (this.state !== 'down') return
     this.state = 'up'
     this.incarnation++
-    this.#world.cause = this.#note(rows.start, -1, this.#world.cause, '', this.incarnation)
+    this.#world.cause = this.#record(rows.start, -1, this.#world.cause, '', this.incarnation)
     this.begin()
     this.#world.settled = true
   }
@@ -159,14 +159,14 @@ export class Script implements Endpoint, Port {
   pause(): void {
     if (this.state !== 'up') return
     this.state = 'paused'
-    this.#note(rows.pause, -1, this.#world.cause)
+    this.#record(rows.pause, -1, this.#world.cause)
   }
 
-  /** The client goes on and gets all that came due meanwhile, in due order. */
+  /** Resumes the client and delivers its backlog in order. */
   resume(): void {
     if (this.state !== 'paused') return
     this.state = 'up'
-    this.#note(rows.resume, -1, this.#world.cause)
+    this.#record(rows.resume, -1, this.#world.cause)
     const backlog = this.#backlog
     this.#backlog = []
     for (const event of backlog) {
@@ -178,10 +178,10 @@ export class Script implements Endpoint, Port {
   #wakeAfter(after: Milliseconds, wake: () => void, isStale?: () => boolean): void {
     const at = this.#world.now + Math.ceil(this.clock.trueSpan(after * 1000))
     const { incarnation } = this
-    this.#world.push({ kind: 'wake', at, order: 0, script: this, incarnation, wake, isStale })
+    this.#world.push({ kind: 'wake', at, order: 0, simClient: this, incarnation, wake, isStale })
   }
 
-  #note(kind: number, peer: number, cause: number, name = '', value = 0): number {
+  #record(kind: number, peer: number, cause: number, name = '', value = 0): number {
     const { now, steps, trace } = this.#world
     return trace.add(now, steps, kind, this.index, peer, cause, name, value)
   }

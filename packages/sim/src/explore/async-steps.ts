@@ -1,15 +1,15 @@
 import type { Turn } from '../turn.ts'
 
-/** Work on a node. It yields where the promises of an async node must run their course. */
+/** A computation on a node. It yields where an async node needs the microtask queue drained. */
 export type Work<Result> = Generator<undefined, Result, undefined>
 
 const interruption = new Error('a step waits for promises')
 
 /**
- * Lets a synchronous search take the steps of async nodes. Such a step interrupts the search, finishes, and
- * leaves its result in the node's table. The search then repeats its last piece, and finds the result there.
+ * Lets the synchronous search step async nodes. Such a step interrupts the search, completes, and caches its
+ * result. The search then retries the interrupted task, and hits the cache.
  */
-export class Promises {
+export class AsyncSteps {
   readonly #turn: Turn
   #waiting: Work<unknown> | undefined
 
@@ -17,7 +17,7 @@ export class Promises {
     this.#turn = turn
   }
 
-  /** The result of work that needs no turn. Other work interrupts the piece. */
+  /** Returns the result if `work` completes synchronously. Otherwise interrupts the current task. */
   run<Result>(work: Work<Result>): Result {
     const step = work.next()
     if (step.done === true) return step.value
@@ -25,10 +25,10 @@ export class Promises {
     throw interruption
   }
 
-  /** Runs a piece of the search, and says whether it got to its end. */
-  attempt(piece: () => void): boolean {
+  /** Runs a task, and returns whether it completed. */
+  attempt(task: () => void): boolean {
     try {
-      piece()
+      task()
       return true
     } catch (error) {
       if (error !== interruption) throw error
@@ -36,13 +36,13 @@ export class Promises {
     }
   }
 
-  /** Repeats a piece until it gets to its end. */
-  async complete(piece: () => void): Promise<void> {
+  /** Retries a task until it completes. */
+  async complete(task: () => void): Promise<void> {
     do {
       while (this.#waiting !== undefined) {
         await this.#turn()
         if (this.#waiting.next().done === true) this.#waiting = undefined
       }
-    } while (!this.attempt(piece))
+    } while (!this.attempt(task))
   }
 }
