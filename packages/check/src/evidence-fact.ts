@@ -18,7 +18,7 @@ export function evidenceFact<Op, Value>(
     .filter((operation) => operation !== last)
     .sort((a, b) => a.calledAt - b.calledAt)
   const before = others.filter((operation) => isBefore(operation, last))
-  const beside = others.filter((operation) => !isBefore(operation, last))
+  const concurrent = others.filter((operation) => !isBefore(operation, last))
   let clause = name(last)
   if (others.length === 0)
     return worded('check.alone', '{clause}, which no other operation can explain', { clause })
@@ -27,12 +27,12 @@ export function evidenceFact<Op, Value>(
       clause,
       others: listing(before.map(name)),
     })
-    if (beside.length === 0) return after
+    if (concurrent.length === 0) return after
     clause = after
   }
   return worded('check.during', '{clause}, at the same time as {others}', {
     clause,
-    others: listing(beside.map(name)),
+    others: listing(concurrent.map(name)),
   })
 }
 

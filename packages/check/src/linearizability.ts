@@ -1,12 +1,11 @@
 /**
- * Linearizability: could one copy of the object, used by one client at a time, have given these
- * answers?
+ * Linearizability: could one copy of the object, used by one client at a time, have produced these responses?
  *
- * A history is linearizable (Herlihy and Wing 1990) if its operations have an order that the model
- * allows. Each operation must take effect at one moment between its call and its return.
+ * A history is linearizable (Herlihy and Wing 1990) if its operations have an order that the model allows.
+ * Each operation must take effect at one moment between its call and its return.
  *
- * An example: c1 puts 1 into a key that was missing, and c2 gets that key. The lines of c2 show
- * three different histories:
+ * An example: c1 puts 1 into a key that was missing, and c2 gets that key. The lines of c2 show three
+ * different histories:
  *
  * ```text
  * time  ─────────────────────────────────▶
@@ -17,16 +16,14 @@
  * ```
  *
  * The problem is NP-complete. In practice the time grows with the length of the history. It grows
- * exponentially only with the number of operations that overlap. Three things keep the search
- * short:
+ * exponentially only with the number of operations that overlap. Three things keep the search short:
  *
  * - a memo of the configurations that were already tried;
- * - partitions that are judged separately;
- * - operations with an unknown outcome are tried only if nothing else helps (see
- *   `PartitionSearch`).
+ * - partitions that are checked separately;
+ * - operations with an unknown outcome are tried only if nothing else helps (see `PartitionSearch`).
  *
- * Operations that touch in time count as overlapping, unless they belong to one client. An
- * operation with an unknown outcome may take effect at any time after its call, or never.
+ * Operations that touch in time count as overlapping, unless they belong to one client. An operation with an
+ * unknown outcome may take effect at any time after its call, or never.
  */
 import { type History, type Verdict, worded } from '@lockstep/process'
 import type { Model } from './model.ts'
@@ -43,7 +40,7 @@ export interface LinearizabilityOptions extends SearchLimits {
 }
 
 /**
- * Judges a history, until there is an answer or a limit is reached.
+ * Checks a history for linearizability, until it is decided or a limit is reached.
  *
  * @throws `MalformedHistory` if no clients can have recorded this history.
  */
@@ -56,7 +53,7 @@ export function judgeLinearizable<Op, Value, State>(
 }
 
 /**
- * Judges a history like `judgeLinearizable`, and also returns the details of the search.
+ * Checks a history like `judgeLinearizable`, and also returns the details of the search.
  *
  * @throws `MalformedHistory` if no clients can have recorded this history.
  */

@@ -1,10 +1,10 @@
 import type { Cell, Needs } from './model.ts'
 import type { Operation } from './operation.ts'
 
-/** One content of one key, with the operations that are not linearized yet. */
-interface Content {
+/** One value of one key, with counts of the operations that are not linearized yet. */
+interface CellValue {
   readonly key: Key
-  /** How many of them can only take effect while the key has this content. */
+  /** How many of them can only take effect while the key has this value. */
   demand: number
   /** How many of them may write it. */
   supply: number
@@ -13,13 +13,13 @@ interface Content {
 }
 
 interface Key {
-  readonly contents: Map<unknown, Content>
-  /** The contents that are needed, and that nobody can write any more. */
-  readonly pinned: Set<Content>
+  readonly contents: Map<unknown, CellValue>
+  /** The values that are still needed, but that no remaining operation can write. */
+  readonly pinned: Set<CellValue>
 }
 
 /**
- * Sees dead ends of a search early. A write must not replace a content that a later operation needs, if no
+ * Detects dead ends of a search early. A write must not replace a value that a later operation needs, if no
  * other write can bring it back:
  *
  * ```text
@@ -28,12 +28,12 @@ interface Key {
  * c3              ├─ get: 1 ─┤
  * ```
  *
- * After 'put 1, put 2' nothing explains the get. Without a look ahead, the search notices that only at the
+ * After 'put 1, put 2' nothing explains the get. Without lookahead, the search notices that only at the
  * return of the get, and again for each subset of the other puts.
  */
 export class Lookahead {
-  readonly #needs: readonly (readonly Content[])[]
-  readonly #writes: readonly (readonly Content[])[]
+  readonly #needs: readonly (readonly CellValue[])[]
+  readonly #writes: readonly (readonly CellValue[])[]
 
   /** Operations are known by their index. `observes` has 1 for those that write nothing. */
   constructor(
@@ -42,7 +42,7 @@ export class Lookahead {
     observes: Uint8Array,
   ) {
     const keys = new Map<string, Key>()
-    const contentOf = ({ key: name, value }: Cell): Content => {
+    const contentOf = ({ key: name, value }: Cell): CellValue => {
       const key = keys.get(name) ?? { contents: new Map(), pinned: new Set() }
       const content = key.contents.get(value) ?? { key, demand: 0, supply: 0, lastNeed: -1 }
       keys.set(name, key)
@@ -64,7 +64,7 @@ export class Lookahead {
     })
   }
 
-  /** Hears that an operation was linearized (-1), or taken back (1). */
+  /** Records that an operation was linearized (-1) or undone (1). */
   count(operation: number, change: 1 | -1): void {
     for (const content of this.#needs[operation]!) changeBy(content, change, 0)
     for (const content of this.#writes[operation]!) changeBy(content, 0, change)
@@ -87,7 +87,7 @@ export class Lookahead {
   }
 }
 
-function changeBy(content: Content, demand: number, supply: number): void {
+function changeBy(content: CellValue, demand: number, supply: number): void {
   content.demand += demand
   content.supply += supply
   if (content.demand > 0 && content.supply === 0) content.key.pinned.add(content)

@@ -1,6 +1,6 @@
 import type { WordedFact } from '@lockstep/process'
 
-/** The knowledge of a client about an operation: its value, or nothing. */
+/** An operation's outcome as its client knows it: a value, or unknown. */
 export type Outcome<Value> =
   | { readonly known: true; readonly value: Value }
   | { readonly known: false }
@@ -14,17 +14,16 @@ export type Outcome<Value> =
 export interface Model<Op, Value, State> {
   readonly init: State
   /**
-   * Returns the state after `op`, or `undefined` if `op` cannot have this outcome in this state. An
-   * unknown outcome allows every answer.
+   * Returns the state after `op`, or `undefined` if `op` cannot have this outcome in this state. An unknown
+   * outcome allows any response.
    */
   step(state: State, op: Op, outcome: Outcome<Value>): State | undefined
   equal(a: State, b: State): boolean
   /** Returns a 32-bit integer that is equal for equal states. */
   hash(state: State): number
   /**
-   * Divides the operations into parts that do not affect each other. Each part is judged
-   * separately. A history is linearizable if and only if all its parts are (Herlihy and Wing 1990,
-   * theorem 1).
+   * Divides the operations into parts that do not affect each other. Each part is checked separately. A
+   * history is linearizable if and only if all its parts are (Herlihy and Wing 1990, theorem 1).
    */
   readonly partition?: Partition<Op>
   /**
@@ -43,7 +42,7 @@ export interface Model<Op, Value, State> {
   readonly cells?: Cells<Op, Value>
   /** Lets a long search see its dead ends early. It counts only together with `effect`. */
   readonly needs?: Needs<Op, Value>
-  /** Describes an operation for people, such as 'get by c3 returned 1' or 'put 2 by c1'. */
+  /** Describes an operation in English, such as 'get by c3 returned 1' or 'put 2 by c1'. */
   describe(op: Op, outcome: Outcome<Value>, client: string): string
   /** The description as a fact. A violation has a fact only if this `text` equals the description. */
   report?(op: Op, outcome: Outcome<Value>, client: string): WordedFact
@@ -51,7 +50,7 @@ export interface Model<Op, Value, State> {
 
 /** Says how a model divides operations. */
 export interface Partition<Op> {
-  /** The name of one part for people, such as 'key'. The plural must end with s. */
+  /** The noun for one partition, such as 'key'. The plural must end with s. */
   readonly noun: string
   of(op: Op): string
 }
@@ -63,8 +62,8 @@ export interface Cell {
 }
 
 /**
- * Says which cells an operation writes and which it looks at. The search leaves out operations with an
- * unknown outcome if nobody depends on what they write.
+ * Says which cells an operation writes and which it reads. The search leaves out operations with an unknown
+ * outcome if nobody depends on what they write.
  */
 export interface Cells<Op, Value> {
   /** Everything that the operation may write. */
@@ -76,9 +75,9 @@ export interface Cells<Op, Value> {
   dependsOn(op: Op, outcome: Outcome<Value>, cell: Cell): boolean
 }
 
-/** Says which contents an operation needs and leaves. Contents are equal if `===` says so. */
+/** Declares the cell values that an operation requires and writes. Values are compared with `===`. */
 export interface Needs<Op, Value> {
-  /** The contents without which this answer is impossible. */
+  /** The cell values that this response requires. */
   reads(op: Op, value: Value): readonly Cell[]
   /** What the operation writes if it has an effect. It writes all of these cells, or none. */
   writes(op: Op): readonly Cell[]

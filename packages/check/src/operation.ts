@@ -25,12 +25,12 @@ export type MalformedCode =
   | 'ended-twice'
   | 'ended-by-another'
   | 'time-went-back'
-  /** An operation or its answer does not have the form that the model asks for. */
+  /** An operation or its response does not have the shape that the model expects. */
   | 'bad-operation'
   /** Two transactions write one value to one key. */
   | 'written-twice'
 
-/** A history that no clients can have recorded. It was not judged. */
+/** Thrown for a history that no clients could have recorded. It was not checked. */
 export class MalformedHistory extends LockstepError<MalformedCode> {
   override readonly name = 'MalformedHistory'
   /** The index of the first event that is not possible. */

@@ -57,15 +57,13 @@ export class PartitionSearch<Op, Value, State> {
   readonly #observes: Uint8Array
   /** For each operation, another one that must be linearized before it, or -1. */
   readonly #needs: Int32Array
-  /** Most searches end before a lookahead would have paid for its making. */
+  /** The step at which to build the lookahead. Most searches end before it would pay off. */
   readonly #lookAheadAt: number
   #lookahead: Lookahead | undefined
   #progress: Progress = 'running'
   #state: State
   #cursor: number
-  /**
-   * True while the walk linearizes reads for good. False while it looks for an operation to choose.
-   */
+  /** True while the walk linearizes reads greedily. False while it looks for an operation to choose. */
   #absorbing = true
   /** The first return in the list when the walk began to choose. */
   #barrier = -1
@@ -171,7 +169,7 @@ export class PartitionSearch<Op, Value, State> {
     }
   }
 
-  /** Linearizes a read for good if it fits the current state. */
+  /** Linearizes a read greedily if it fits the current state. */
   #absorb(operation: number, node: number): void {
     if (this.#observes[operation] === 1) {
       const after = this.#stateAfter(operation)

@@ -1,12 +1,12 @@
 import type { Cell, Cells, Model, Needs, Overwrites } from './model.ts'
 import type { Operation } from './operation.ts'
 
-/** What connects operations: one writes something, and another one looks at it. */
-interface Connections<Op, Value, Written> {
+/** The read and write dependencies between operations. */
+interface Dependencies<Op, Value, Written> {
   readonly writes: (op: Op) => readonly Written[]
   /** Whether the outcome of an operation says anything about the state before it. */
-  readonly looks: (operation: Operation<Op, Value>) => boolean
-  /** Whether what was written can be a reason for the outcome of an operation that looks. */
+  readonly reads: (operation: Operation<Op, Value>) => boolean
+  /** Whether what was written can be a reason for the outcome of an operation that reads. */
   readonly dependsOn: (operation: Operation<Op, Value>, written: Written) => boolean
 }
 
@@ -36,12 +36,12 @@ export function relevantOf<Op, Value, State>(
 }
 
 function connected<Op, Value, Written>(
-  { writes, looks, dependsOn }: Connections<Op, Value, Written>,
+  { writes, reads, dependsOn }: Dependencies<Op, Value, Written>,
   known: readonly Operation<Op, Value>[],
   unknown: readonly Operation<Op, Value>[],
   needs?: Needs<Op, Value>,
 ): readonly Operation<Op, Value>[] {
-  const observersOf = observerIndex(known.filter(looks), needs)
+  const observersOf = observerIndex(known.filter(reads), needs)
   const relevant = new Set<Operation<Op, Value>>()
   let added = unknown.filter(({ op, calledAt }) =>
     writes(op).some((written) =>
@@ -52,7 +52,7 @@ function connected<Op, Value, Written>(
   )
   while (added.length > 0) {
     for (const operation of added) relevant.add(operation)
-    const waiting = added.filter(looks)
+    const waiting = added.filter(reads)
     added = unknown.filter(
       (operation) =>
         !relevant.has(operation) &&
@@ -63,8 +63,8 @@ function connected<Op, Value, Written>(
 }
 
 /**
- * Finds the observers that may depend on a write, in a few lists. If the state is one cell, an observer that needs
- * a content depends on no other, so most of them need not be asked.
+ * Finds the observers that may depend on a write, in a few lists. If the state is one cell, an observer that
+ * needs a value depends on no other, so most of them need not be tested.
  */
 function observerIndex<Op, Value>(
   observers: readonly Operation<Op, Value>[],
@@ -84,10 +84,10 @@ function observerIndex<Op, Value>(
 }
 
 /** Each operation may use several cells of the state. */
-function byCells<Op, Value>(cells: Cells<Op, Value>): Connections<Op, Value, Cell> {
+function byCells<Op, Value>(cells: Cells<Op, Value>): Dependencies<Op, Value, Cell> {
   return {
     writes: (op) => cells.writes(op),
-    looks: () => true,
+    reads: () => true,
     dependsOn: ({ op, outcome }, cell) => cells.dependsOn(op, outcome, cell),
   }
 }
@@ -96,13 +96,13 @@ function byCells<Op, Value>(cells: Cells<Op, Value>): Connections<Op, Value, Cel
 function byState<Op, Value, State>(
   model: Model<Op, Value, State>,
   overwrites: Overwrites<Op, Value, State>,
-): Connections<Op, Value, { readonly state: State }> {
+): Dependencies<Op, Value, { readonly state: State }> {
   return {
     writes(op) {
       const state = overwrites.result(op)
       return state === undefined ? [] : [{ state }]
     },
-    looks: ({ op, outcome }) => !overwrites.isBlind(op, outcome),
+    reads: ({ op, outcome }) => !overwrites.isBlind(op, outcome),
     dependsOn({ op, outcome }, { state }) {
       const after = model.step(state, op, outcome)
       return after !== undefined && (outcome.known || !model.equal(state, after))

@@ -12,7 +12,7 @@ export interface PartitionResult {
    */
   readonly name: string | undefined
   readonly answer: Answer
-  /** The reason for an unknown answer. */
+  /** Why the result is unknown. */
   readonly reason?: string
   /** The number of operations, without failed ones. */
   readonly operations: number
@@ -29,7 +29,7 @@ export interface PartitionResult {
 /** The result of the search in a history. */
 export interface LinearizabilityResult<Op = unknown, Value = unknown> {
   readonly verdict: Verdict
-  /** The number of judged operations, without failed ones. */
+  /** The number of checked operations, without failed ones. */
   readonly operations: number
   readonly partitions: readonly PartitionResult[]
   readonly steps: number

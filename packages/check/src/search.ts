@@ -4,9 +4,9 @@ import type { Model } from './model.ts'
 import { type Operation, operationsOf } from './operation.ts'
 import { PartitionSearch } from './partition-search.ts'
 import type { Answer, LinearizabilityResult, PartitionResult } from './result.ts'
-import { countOf, noAnswer, verdictOf } from './verdict.ts'
+import { countOf, noSuccess, verdictOf } from './verdict.ts'
 
-/** Limits a search. At a limit, the answer is `unknown`. */
+/** Limits a search. At a limit, the result is `unknown`. */
 export interface SearchLimits {
   /** The most steps in all partitions together. Default: 10 million, some seconds. */
   readonly stepsMax?: number
@@ -20,24 +20,24 @@ export interface SearchLimits {
   readonly evidenceStepsMax?: number
 }
 
-/** The steps that a partition gets in one turn. */
+/** The steps in one partition's time slice. */
 export const sliceSteps = 20_000
 
 /**
  * Searches all partitions of a history.
  *
- * The partitions take turns. So a violation in one partition is found even if another one would
- * need hours and all the memory. The search ends at the first violation.
+ * The partitions take turns. So a violation in one partition is found even if another one would need hours
+ * and all the memory. The search ends at the first violation.
  *
- * The search can run in small pieces, for example in a worker that also answers messages.
+ * The search can run in small pieces, for example in a worker that also handles messages.
  */
 export class LinearizabilitySearch<Op, Value, State> {
   readonly #model: Model<Op, Value, State>
   readonly #limits: Required<SearchLimits>
-  readonly #parts: readonly Part<Op, Value, State>[]
-  /** The parts without an answer. The first one has the next turn. */
-  readonly #queue: Part<Op, Value, State>[]
-  readonly #lacksAnswers: boolean
+  readonly #parts: readonly PartitionState<Op, Value, State>[]
+  /** The undecided partitions, in round-robin order. */
+  readonly #queue: PartitionState<Op, Value, State>[]
+  readonly #hasNoSuccess: boolean
   #evidence: Evidence<Op, Value> | undefined
   #steps = 0
   /** The number of configurations that the parts in the queue remember now. */
@@ -57,28 +57,25 @@ export class LinearizabilitySearch<Op, Value, State> {
     }
     this.#parts = partsOf(model, operationsOf(history))
     this.#queue = [...this.#parts]
-    this.#lacksAnswers = history.length > 0 && !history.some(({ type }) => type === 'ok')
+    this.#hasNoSuccess = history.length > 0 && !history.some(({ type }) => type === 'ok')
   }
 
   /** Takes up to `steps` steps. If there is a violation, the steps for its evidence are extra. */
   run(steps: number): 'running' | Answer {
     const end = this.#steps + steps
-    while (this.#queue.length > 0 && this.#steps < end) this.#takeTurn(end - this.#steps)
+    while (this.#queue.length > 0 && this.#steps < end) this.#runSlice(end - this.#steps)
     if (this.#queue.length > 0) return 'running'
     if (this.#evidence !== undefined) return 'illegal'
     return this.#parts.every(({ result }) => result?.answer === 'legal') ? 'legal' : 'unknown'
   }
 
-  /**
-   * Gives up on all partitions without an answer. `reason` must be a clause that can follow the
-   * word 'and'.
-   */
+  /** Gives up on all undecided partitions. `reason` must be a clause that can follow the word 'and'. */
   stop(reason: string | WordedFact): void {
     for (const part of this.#queue) conclude(part, 'unknown', reason)
     this.#queue.length = 0
   }
 
-  /** Returns the result so far. A partition without an answer is `unknown`. */
+  /** Returns the result so far. An undecided partition is `unknown`. */
   result(): LinearizabilityResult<Op, Value> {
     const running = worded('check.running', 'the search has not ended')
     const partitions = this.#parts.map((part) => part.result ?? resultOf(part, 'unknown', running))
@@ -86,7 +83,9 @@ export class LinearizabilitySearch<Op, Value, State> {
     const reason =
       this.#parts.find((_, i) => partitions[i]?.answer === 'unknown')?.reason ?? running
     return {
-      verdict: this.#lacksAnswers ? noAnswer : verdictOf(this.#model, partitions, evidence, reason),
+      verdict: this.#hasNoSuccess
+        ? noSuccess
+        : verdictOf(this.#model, partitions, evidence, reason),
       operations: this.#parts.reduce((sum, { operations }) => sum + operations.length, 0),
       partitions,
       steps: this.#steps,
@@ -95,7 +94,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     }
   }
 
-  #takeTurn(steps: number): void {
+  #runSlice(steps: number): void {
     const [part] = this.#queue.splice(0, 1)
     if (part === undefined) return
     const search = (part.search ??= new PartitionSearch(this.#model, part.operations))
@@ -108,7 +107,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     this.#entries += search.memoEntries - entriesBefore
     if (progress === 'running') {
       this.#queue.push(part)
-      this.#keepLimits()
+      this.#enforceLimits()
       return
     }
     this.#entries -= search.memoEntries
@@ -116,7 +115,10 @@ export class LinearizabilitySearch<Op, Value, State> {
     else conclude(part, 'legal')
   }
 
-  #endWithViolation(part: Part<Op, Value, State>, search: PartitionSearch<Op, Value, State>): void {
+  #endWithViolation(
+    part: PartitionState<Op, Value, State>,
+    search: PartitionSearch<Op, Value, State>,
+  ): void {
     const stepsMax = this.#limits.evidenceStepsMax
     const { name, operations } = part
     this.#evidence = evidenceOf(this.#model, name, operations, search.blocked(), stepsMax)
@@ -124,7 +126,7 @@ export class LinearizabilitySearch<Op, Value, State> {
     this.stop('the search ended at a violation elsewhere')
   }
 
-  #keepLimits(): void {
+  #enforceLimits(): void {
     const { stepsMax, memoEntriesMax } = this.#limits
     if (this.#steps >= stepsMax) {
       this.stop(limitOf(stepsMax, 'step'))
@@ -141,10 +143,10 @@ export class LinearizabilitySearch<Op, Value, State> {
   }
 }
 
-interface Part<Op, Value, State> {
+interface PartitionState<Op, Value, State> {
   readonly name: string | undefined
   readonly operations: readonly Operation<Op, Value>[]
-  /** Exists from the first turn until the answer. */
+  /** Exists from the first time slice until the partition is decided. */
   search: PartitionSearch<Op, Value, State> | undefined
   result: PartitionResult | undefined
   /** Why the result is unknown. */
@@ -154,7 +156,7 @@ interface Part<Op, Value, State> {
 function partsOf<Op, Value, State>(
   { partition }: Model<Op, Value, State>,
   operations: readonly Operation<Op, Value>[],
-): Part<Op, Value, State>[] {
+): PartitionState<Op, Value, State>[] {
   const groups = new Map<string | undefined, Operation<Op, Value>[]>()
   for (const operation of operations) {
     const name = partition?.of(operation.op)
@@ -171,9 +173,9 @@ function partsOf<Op, Value, State>(
   }))
 }
 
-/** Sets the answer and frees the memory of the search. */
+/** Sets the result and frees the memory of the search. */
 function conclude<Op, Value, State>(
-  part: Part<Op, Value, State>,
+  part: PartitionState<Op, Value, State>,
   answer: Answer,
   reason?: string | WordedFact,
 ): void {
@@ -183,7 +185,7 @@ function conclude<Op, Value, State>(
 }
 
 function resultOf<Op, Value, State>(
-  { name, operations, search }: Part<Op, Value, State>,
+  { name, operations, search }: PartitionState<Op, Value, State>,
   answer: Answer,
   reason?: string | WordedFact,
 ): PartitionResult {
@@ -198,7 +200,7 @@ function resultOf<Op, Value, State>(
   }
 }
 
-function entriesOf({ search }: Part<unknown, unknown, unknown>): number {
+function entriesOf({ search }: PartitionState<unknown, unknown, unknown>): number {
   return search?.memoEntries ?? 0
 }
 

@@ -5,11 +5,11 @@ import type { Model } from './model.ts'
 import type { Operation } from './operation.ts'
 import type { PartitionResult } from './result.ts'
 
-/** The name of this judge. */
+/** The checker's name. */
 const by = 'linearizability'
 
-/** The verdict on a history that has operations, but no answer that could contradict anything. */
-export const noAnswer: Verdict = {
+/** The verdict on a non-empty history without any successful operation. */
+export const noSuccess: Verdict = {
   is: 'unknown',
   by,
   ...stated('check.no-success', 'Unknown: no operation succeeded'),
@@ -29,26 +29,26 @@ export function verdictOf<Op, Value, State>(
   const [first] = unknown
   if (first !== undefined) {
     const operations = inPartition(noun, first.name, countOf(first.operations, 'operation'))
-    const said = stated('check.undecided', 'Unknown: {operations}, and {reason}', {
+    const wording = stated('check.undecided', 'Unknown: {operations}, and {reason}', {
       operations,
       reason,
     })
-    if (parts === undefined || partitions.length === 1) return { is: 'unknown', by, ...said }
+    if (parts === undefined || partitions.length === 1) return { is: 'unknown', by, ...wording }
     const n = partitions.length - unknown.length
     const english = `{clause}; {n} of {parts} ${n === 1 ? 'is' : 'are'} linearizable`
     return {
       is: 'unknown',
       by,
-      ...stated('check.partly', english, { clause: said.fact, n, parts }),
+      ...stated('check.partly', english, { clause: wording.fact, n, parts }),
     }
   }
   const total = partitions.reduce((sum, partition) => sum + partition.operations, 0)
   const operations = countOf(total, 'operation')
-  const said =
+  const wording =
     parts === undefined
       ? stated('check.holds', 'Linearizable: {operations}', { operations })
       : stated('check.parts-hold', 'Linearizable: {operations} on {parts}', { operations, parts })
-  return { is: 'holds', ...said }
+  return { is: 'holds', ...wording }
 }
 
 function violationOf<Op, Value, State>(

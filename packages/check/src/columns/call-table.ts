@@ -29,11 +29,11 @@ export class CallTable {
   /** The indexes of its events in the history; -1 for a missing end. */
   index: Int32Array = new Int32Array(rowsMin)
   endIndex: Int32Array = new Int32Array(rowsMin)
-  /** Places on the tape. `op` is 0 unless the history gave the whole operation as one value. */
+  /** Offsets on the tape. `op` is 0 unless the history gave the whole operation as one value. */
   op: Int32Array = new Int32Array(rowsMin)
   argument: Int32Array = new Int32Array(rowsMin)
-  /** The value of an `ok`, or the reason of another end. */
-  answer: Int32Array = new Int32Array(rowsMin)
+  /** The value of an `ok`, or the reason for a `fail` or `info`. */
+  response: Int32Array = new Int32Array(rowsMin)
   /** The words of Jepsen's `:f` and `:key`. */
   f: Int32Array = new Int32Array(rowsMin)
   key: Int32Array = new Int32Array(rowsMin)
@@ -66,11 +66,11 @@ export class CallTable {
   }
 
   /** Adds the next event as the end of a row. */
-  end(row: number, ending: number, at: number, answer: number): void {
+  end(row: number, ending: number, at: number, response: number): void {
     this.ending[row] = ending
     this.endedAt[row] = at
     this.endIndex[row] = this.events++
-    this.answer[row] = answer
+    this.response[row] = response
   }
 
   /** An operation is `{ f, value }`, or the bare list of a transaction's steps. */
@@ -104,7 +104,7 @@ export class CallTable {
       'endIndex',
       'op',
       'argument',
-      'answer',
+      'response',
       'f',
       'key',
     ] as const
@@ -120,8 +120,8 @@ export function callTableOf(history: History): CallTable {
     const row = table.invoke(invoke.id, table.clientNumberOf(invoke.client), invoke.at)
     table.setOp(row, tape.pushValue(invoke.op))
     if (end !== undefined) {
-      const answer = tape.pushValue(end.type === 'ok' ? end.value : end.why)
-      table.end(row, endings.indexOf(end.type), end.at, answer)
+      const response = tape.pushValue(end.type === 'ok' ? end.value : end.why)
+      table.end(row, endings.indexOf(end.type), end.at, response)
     }
     table.index[row] = index
     table.endIndex[row] = endIndex

@@ -1,6 +1,6 @@
 type Column = Uint8Array | Int32Array | Float64Array
 
-/** A copy with more room. Pages that are never written cost no memory, so few large steps are cheapest. */
+/** Returns a larger copy. Pages that are never written cost no memory, so few large steps are cheapest. */
 export function enlarged<Kind extends Column>(column: Kind): Kind {
   const factor = column.length < 1 << 25 ? 8 : 2
   const larger = new (column.constructor as new (length: number) => Kind)(factor * column.length)

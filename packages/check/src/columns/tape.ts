@@ -1,6 +1,6 @@
 /**
- * Values in one array of 32-bit words, as simdjson keeps JSON. As objects, the values of a million transactions
- * cost more time in the garbage collector than in the checker.
+ * Values in one array of 32-bit words, as simdjson keeps JSON. As objects, the values of a million
+ * transactions cost more time in the garbage collector than in the checker.
  *
  * The low three bits of a word are its tag. The other bits are a small integer, the number of an atom, or the
  * number of words that follow and belong to it. `[:r 7 [1 2]]` is:
@@ -9,7 +9,7 @@
  * list 5 │ atom r │ integer 7 │ list 2 │ integer 1 │ integer 2
  * ```
  *
- * A value is known by its place on the tape. Place 0 holds nil.
+ * A value is identified by its offset on the tape. Offset 0 holds nil.
  */
 import { enlarged } from './int-list.ts'
 import { ednOf, type Value } from './value.ts'
@@ -17,7 +17,7 @@ import { ednOf, type Value } from './value.ts'
 export const integerTag = 0
 export const atomTag = 1
 export const listTag = 4
-/** Keys and values follow in turns. */
+/** Keys and values alternate. */
 export const mapTag = 5
 /** Two words follow. Times are such numbers, and too many to become atoms. */
 export const doubleTag = 6
@@ -51,7 +51,7 @@ export class Tape {
     if (isSmall(scalar)) return scalar << tagBits
     let word = this.#words.get(scalar)
     if (word === undefined) {
-      // A slice of a string would keep the whole piece of the file alive.
+      // A slice of a string would keep the whole chunk of the file alive.
       const own = typeof scalar === 'string' ? ` ${scalar}`.slice(1) : scalar
       this.#words.set(own, (word = this.#addAtom(own)))
     }
@@ -78,13 +78,13 @@ export class Tape {
     return this.items[at]! & tagMask
   }
 
-  /** The place after a value. */
+  /** The offset after a value. */
   endOf(at: number): number {
     const word = this.items[at]!
     return (word & hasBody) === 0 ? at + 1 : at + 1 + (word >> tagBits)
   }
 
-  /** Whether two places hold the same words. */
+  /** Whether the values at two offsets have the same words. */
   isSame(at: number, other: number): boolean {
     for (let i = 0, length = this.endOf(at) - at; i < length; i++)
       if (this.items[at + i] !== this.items[other + i]) return false
@@ -118,7 +118,10 @@ export class Tape {
     this.push(halves[1]!)
   }
 
-  /** Appends a value, and returns its place. What is no data, such as a `Date`, becomes NaN, which equals nothing. */
+  /**
+   * Appends a value and returns its offset. Anything but plain data, such as a `Date`, becomes NaN, which
+   * equals nothing.
+   */
   pushValue(value: unknown): number {
     const at = this.length
     if (typeof value === 'number') this.pushNumber(value)
@@ -132,12 +135,12 @@ export class Tape {
     return at
   }
 
-  /** Makes the word at a place the head of a collection with all later words. */
+  /** Makes the word at an offset the head of a collection with all later words. */
   close(at: number, tag: number): void {
     this.items[at] = ((this.length - at - 1) << tagBits) | tag
   }
 
-  /** Keeps one value, moves it to an earlier place, and drops all else from that place on. */
+  /** Moves one value to an earlier offset, and truncates the tape after it. */
   keepOnly(at: number, to: number): void {
     const { items } = this
     const end = this.endOf(at)

@@ -1,7 +1,7 @@
 /**
- * The data of a history's file. EDN is read as its JSON twin would be: keywords, symbols and characters
- * become strings, lists become arrays, and the keys of maps become strings. A set becomes a sorted array.
- * An integer beyond 2^53 becomes a `bigint`.
+ * A value in a history file. EDN is read as its JSON equivalent would be: keywords, symbols and characters
+ * become strings, lists become arrays, and the keys of maps become strings. A set becomes a sorted array. An
+ * integer beyond 2^53 becomes a `bigint`.
  */
 export type Value = null | boolean | number | bigint | string | readonly Value[] | ValueMap
 
@@ -32,15 +32,15 @@ export function ednOf(value: Value | undefined): string {
   return `{${pairs.join(', ')}}`
 }
 
-/** The start of a text, for a sentence. */
+/** Truncates a string for a message, without splitting a surrogate pair. */
 export function shortened(text: string, lengthMax = 60): string {
   return text.length > lengthMax
     ? `${text.slice(0, lengthMax).replace(/[\ud800-\udbff]$/, '')}…`
     : text
 }
 
-/** The same number or boolean as a string, or the one in a string. Many drivers return one for the other. */
-export function twinOf(value: Value): Value | undefined {
+/** Converts a number or boolean to its string, or back. Many drivers return one for the other. */
+export function retyped(value: Value): Value | undefined {
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
     return String(value)
   if (value === 'true' || value === 'false') return value === 'true'
@@ -53,12 +53,12 @@ function quoted(value: Value): string {
   return shortened(typeof value === 'string' ? JSON.stringify(value) : ednOf(value))
 }
 
-/** Why keys or ids that differ only as a number and its string are not judged. */
+/** The error message for keys or ids that differ only in type. */
 export function mixedText(one: Value, other: Value): string {
   return `both ${quoted(one)} and ${quoted(other)} occur. Record both with one type`
 }
 
-/** Why a value that was read in another form than it was written is not judged. */
-export function twinText(read: Value, written: Value): string {
+/** The error message for a value that was written with one type and read with another. */
+export function typeMismatchText(read: Value, written: Value): string {
   return `${quoted(read)} is read, but ${quoted(written)} was written. Record both with one type`
 }

@@ -1,4 +1,4 @@
-/** The meaning of single tokens of EDN and JSON. Each function returns `undefined` for one that has none. */
+/** Parses single EDN and JSON tokens. An invalid token gives `undefined`. */
 import type { Value } from '../columns/value.ts'
 import { decimalOf, decimalText } from './decimal.ts'
 
@@ -71,7 +71,7 @@ const escapes: ReadonlyMap<string, string> = new Map(
   Object.entries({ n: '\n', r: '\r', t: '\t', f: '\f', b: '\b' }),
 )
 
-/** What stands between the quotes of a string. Unknown escapes stay, as in the patterns that Clojure prints. */
+/** Unescapes a string literal's contents. Unknown escapes stay, as in the patterns that Clojure prints. */
 export function stringOf(inner: string): string {
   if (!inner.includes('\\')) return inner
   return inner.replaceAll(/\\(u[\da-fA-F]{4}|.)/gs, (whole, name: string) => {

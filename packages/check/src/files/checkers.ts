@@ -1,19 +1,19 @@
-/** The built-in models, and how one of a user's own is run. */
+/** The checkers of the built-in and custom models. */
 import type { History, Verdict } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
 import { ednOf, isList, isMap, type Value } from '../columns/value.ts'
 import type { Workload } from '../isolation/index.ts'
 import type { Model } from '../model.ts'
-import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
-import { judgeByKey, type ObjectModel } from './keys.ts'
-import { judgeBank } from './models/bank.ts'
-import { judgeCounter } from './models/counter.ts'
-import { judgeMutex } from './models/mutex.ts'
-import { judgeBy, judgeCasRegister, judgeMultiRegister } from './models/registers.ts'
-import { isKeyedSet, judgeSet } from './models/set.ts'
-import { judgeTransactions, refuseOtherFunctions } from './models/transactions.ts'
-import { judgeUniqueIds } from './models/unique-ids.ts'
-import { eventsOf, hasAnswer, type Recording } from './recording.ts'
+import { type Judgement, type ModelOptions, nothingChecked } from './judgement.ts'
+import { checkByKey, type ObjectModel } from './keys.ts'
+import { checkBank } from './models/bank.ts'
+import { checkCounter } from './models/counter.ts'
+import { checkMutex } from './models/mutex.ts'
+import { checkWithModel, checkCasRegister, checkMultiRegister } from './models/registers.ts'
+import { isKeyedSet, checkSet } from './models/set.ts'
+import { checkTransactions, refuseOtherFunctions } from './models/transactions.ts'
+import { checkUniqueIds } from './models/unique-ids.ts'
+import { eventsOf, hasSuccess, type Recording } from './recording.ts'
 import { isPair, type Request } from './requests.ts'
 
 /** The names of the built-in models, as Jepsen's checkers have them. */
@@ -32,48 +32,48 @@ export const modelNames = [
 /** The name of a built-in model. */
 export type ModelName = (typeof modelNames)[number]
 
-/** A model of one's own: a sequential specification for linearizability, or a function that judges by itself. */
+/** A custom model: a sequential specification for linearizability, or a checker function. */
 export type OwnModel = Model<Value, Value, unknown> | ((history: History<Value, Value>) => Verdict)
 
 export interface Checker {
   readonly takes: readonly (keyof ModelOptions)[]
-  /** `needed`: nothing holds without real time. `optional`: the checker knows what it can say without. */
+  /** `needed`: nothing can hold without real time. `optional`: the checker handles its absence itself. */
   readonly realTime: 'needed' | 'optional' | 'unused'
-  judge(recording: Recording, options: ModelOptions): Judgement
+  check(recording: Recording, options: ModelOptions): Judgement
 }
 
 const ofRegisters = ['initial', 'nilMatchesAny', 'stepsMax'] as const
 
 const checkers: Readonly<Record<ModelName, Checker>> = {
-  'cas-register': ofObject({ judge: judgeCasRegister, seemsKeyed: isKeyedOnRegister }, ofRegisters),
+  'cas-register': ofObject({ check: checkCasRegister, seemsKeyed: isKeyedOnRegister }, ofRegisters),
   'multi-register': ofSteps(
-    ofObject({ judge: judgeMultiRegister, seemsKeyed: hasKeyedSteps }, ofRegisters),
+    ofObject({ check: checkMultiRegister, seemsKeyed: hasKeyedSteps }, ofRegisters),
   ),
-  mutex: ofObject({ judge: judgeMutex }, ['stepsMax']),
-  counter: ofObject({ judge: judgeCounter }, ['stepsMax']),
+  mutex: ofObject({ check: checkMutex }, ['stepsMax']),
+  counter: ofObject({ check: checkCounter }, ['stepsMax']),
   set: ofObject(
-    { judge: judgeSet, seemsKeyed: ({ answer, f }) => f === 'read' && isKeyedSet(answer) },
+    { check: checkSet, seemsKeyed: ({ response, f }) => f === 'read' && isKeyedSet(response) },
     [],
   ),
-  bank: ofObject({ judge: judgeBank }, ['total', 'negativeBalances'], 'unused'),
+  bank: ofObject({ check: checkBank }, ['total', 'negativeBalances'], 'unused'),
   'list-append': ofTransactions('list-append'),
   'rw-register': ofTransactions('rw-register'),
-  'unique-ids': ofObject({ judge: judgeUniqueIds, seemsKeyed: isKeyedOnIds }, [], 'unused'),
+  'unique-ids': ofObject({ check: checkUniqueIds, seemsKeyed: isKeyedOnIds }, [], 'unused'),
 }
 
 /** @throws `InvalidOptionError` if there is no such model. */
 export function checkerOf(model: ModelName | OwnModel): Checker {
   if (typeof model === 'function') {
-    const judge = ({ calls }: Recording): Judgement => {
+    const check = ({ calls }: Recording): Judgement => {
       const verdict = model(eventsOf(calls))
-      return verdict.is === 'holds' && !hasAnswer(calls) ? nothingJudged : { verdict }
+      return verdict.is === 'holds' && !hasSuccess(calls) ? nothingChecked : { verdict }
     }
-    return { takes: [], realTime: 'needed', judge }
+    return { takes: [], realTime: 'needed', check }
   }
   if (typeof model === 'object') {
-    const judge: Checker['judge'] = ({ calls }, options) =>
-      judgeOwn(model, eventsOf(calls), options)
-    return { takes: ['stepsMax'], realTime: 'needed', judge }
+    const check: Checker['check'] = ({ calls }, options) =>
+      checkCustom(model, eventsOf(calls), options)
+    return { takes: ['stepsMax'], realTime: 'needed', check }
   }
   if (modelNames.includes(model)) return checkers[model]
   throw new InvalidOptionError(`model must be one of ${modelNames.join(', ')}, but it is ${model}`)
@@ -84,25 +84,25 @@ function ofObject(
   takes: Checker['takes'],
   realTime: Checker['realTime'] = 'needed',
 ): Checker {
-  const judge: Checker['judge'] = ({ calls }, options) => judgeByKey(calls, model, options)
-  return { takes: [...takes, 'independent'], realTime, judge }
+  const check: Checker['check'] = ({ calls }, options) => checkByKey(calls, model, options)
+  return { takes: [...takes, 'independent'], realTime, check }
 }
 
 function ofTransactions(workload: Workload): Checker {
-  const judge: Checker['judge'] = (recording, options) =>
-    judgeTransactions(recording, workload, options)
-  return ofSteps({ takes: ['level', 'stepsMax'], realTime: 'optional', judge })
+  const check: Checker['check'] = (recording, options) =>
+    checkTransactions(recording, workload, options)
+  return ofSteps({ takes: ['level', 'stepsMax'], realTime: 'optional', check })
 }
 
 /** For a model whose operations are lists of steps, and which does not look at their functions. */
 function ofSteps(checker: Checker): Checker {
-  const judge: Checker['judge'] = (recording, options) => {
-    // The refusal of a step comes first, because it tells that the history is of another model.
-    const judgement = checker.judge(recording, options)
+  const check: Checker['check'] = (recording, options) => {
+    // Errors in steps take precedence, because they show that the history is for another model.
+    const judgement = checker.check(recording, options)
     refuseOtherFunctions(recording.calls, options)
     return judgement
   }
-  return { ...checker, judge }
+  return { ...checker, check }
 }
 
 /** A request for an id has no argument of its own. */
@@ -126,8 +126,8 @@ function hasKeyedSteps({ argument }: Request): boolean {
   return isPair(argument) && isList(argument[1]) && argument[1].every(isList)
 }
 
-/** The model also learns the client of each operation. If all operations have a key, each key is judged alone. */
-function judgeOwn(
+/** Adds the client to each operation. If all operations have a key, each key is checked separately. */
+function checkCustom(
   model: Model<Value, Value, unknown>,
   events: History<Value, Value>,
   options: ModelOptions,
@@ -139,7 +139,7 @@ function judgeOwn(
       : event,
   )
   const isKeyed = history.every((event) => event.type !== 'invoke' || keyOf(event.op) !== undefined)
-  if (!isKeyed || model.partition !== undefined) return judgeBy(model, history, options)
+  if (!isKeyed || model.partition !== undefined) return checkWithModel(model, history, options)
   const partition = { noun: 'key', of: (op: Value) => ednOf(keyOf(op)) }
   const { init, overwrites, cells, needs } = model
   const effect = model.effect?.bind(model)
@@ -155,5 +155,5 @@ function judgeOwn(
     ...(cells && { cells }),
     ...(needs && { needs }),
   }
-  return judgeBy(keyed, history, options)
+  return checkWithModel(keyed, history, options)
 }

@@ -22,8 +22,8 @@ export const field = {
 
 /** Finds the fields of one event after another on a tape. */
 export class EventFields {
-  /** The place of each field's value, or 0, which holds nil. */
-  readonly places: Int32Array = new Int32Array(Object.keys(field).length)
+  /** The offset of each field's value, or 0, which holds nil. */
+  readonly offsets: Int32Array = new Int32Array(Object.keys(field).length)
   /** The words of the other fields' names. */
   readonly others: number[] = []
   /** A bit for each field that the event has. */
@@ -38,36 +38,36 @@ export class EventFields {
     this.#first = Object.keys(field).map((name) => tape.wordOf(name))[0]!
   }
 
-  /** @throws `HistoryFileError` if the event is no map. */
+  /** @throws `HistoryFileError` if the event is not a map. */
   find(event: number, line: number): void {
     const tape = this.#tape
-    const { places, others } = this
+    const { offsets, others } = this
     if (tape.tagAt(event) !== mapTag)
       throw badEvent(line, `an event is a map, not ${shortened(ednOf(tape.valueAt(event)))}`)
-    for (let i = 0; i < places.length; i++) places[i] = 0
+    for (let i = 0; i < offsets.length; i++) offsets[i] = 0
     if (others.length > 0) others.length = 0
     this.present = 0
     for (let at = event + 1, end = tape.endOf(event); at < end; at = tape.endOf(at)) {
       const word = tape.wordAt(at)
       const number = (word - this.#first) >> tagBits
       at = tape.endOf(at)
-      if ((word & tagMask) === atomTag && number >= 0 && number < places.length) {
-        places[number] = at
+      if ((word & tagMask) === atomTag && number >= 0 && number < offsets.length) {
+        offsets[number] = at
         this.present |= 1 << number
       } else others.push(word)
     }
   }
 
   has(number: number): boolean {
-    return this.places[number] !== 0
+    return this.offsets[number] !== 0
   }
 
   wordOf(number: number): number {
-    return this.#tape.wordAt(this.places[number]!)
+    return this.#tape.wordAt(this.offsets[number]!)
   }
 
   valueOf(number: number): Value {
-    return this.#tape.valueAt(this.places[number]!)
+    return this.#tape.valueAt(this.offsets[number]!)
   }
 }
 

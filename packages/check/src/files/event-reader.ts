@@ -1,14 +1,14 @@
 /**
- * Reads EDN and JSON piece by piece onto a tape, and hands on one event at a time. The first key of the file
- * tells which of the two it is: JSON has a string there.
+ * A streaming EDN and JSON parser that writes to a tape, and emits one event at a time. The first key of the
+ * file tells which of the two it is: JSON has a string there.
  *
- * The readers on npm need the whole text, name no line, and round large integers, which makes different
- * writes equal.
+ * The parsers on npm need the whole input, report no line numbers, and round large integers, which makes
+ * different writes equal.
  */
 import { Tape } from '../columns/tape.ts'
 import { shortened, type Value } from '../columns/value.ts'
 import { atomOf, stringOf } from './atoms.ts'
-import { type FileLimits, fileLimits, HistoryFileError, keepWithin } from './history-file-error.ts'
+import { type FileLimits, fileLimits, HistoryFileError, checkLength } from './history-file-error.ts'
 import { isEnd, RecentTokens, recentLengthMax } from './recent-tokens.ts'
 import { type OnEvent, ValueBuilder } from './value-builder.ts'
 
@@ -22,7 +22,7 @@ const leftBracket = 0x5b
 const backslash = 0x5c
 const rightBracket = 0x5d
 
-/** A token that may go on in the next piece. */
+/** A token that may continue in the next chunk. */
 const unfinished = -1
 /** An integer with at most this many digits is exact as a number. */
 const exactDigitsMax = 15
@@ -41,7 +41,7 @@ export class EventReader {
   readonly #limits: FileLimits
   readonly #recent = new RecentTokens()
   #bytes = new Uint8Array(0)
-  /** The start of a token that the last piece cut off. */
+  /** The start of a token that the last chunk cut off. */
   #rest = ''
   #line = 1
   #isJson: boolean | undefined
@@ -67,11 +67,11 @@ export class EventReader {
     return this.#builder.isBetweenEvents && this.#rest === ''
   }
 
-  /** @throws `HistoryFileError` at the first mistake. */
-  push(piece: string): void {
+  /** @throws `HistoryFileError` at the first error. */
+  push(chunk: string): void {
     const { eventLengthMax, tokenLengthMax } = this.#limits
     // Joining makes one flat string, which is faster to scan than the pair that `+` makes.
-    const text = this.#rest === '' ? piece : [this.#rest, piece].join('')
+    const text = this.#rest === '' ? chunk : [this.#rest, chunk].join('')
     const bytes = this.#bytesOf(text)
     let at = this.#isInComment ? this.#comment(text, 0) : 0
     while (at < text.length) {
@@ -79,7 +79,7 @@ export class EventReader {
       else {
         if (this.#isJson !== undefined && this.#builder.keepsValues)
           at = this.#plainTokens(bytes, at)
-        keepWithin(this.#read + at - this.#eventAt, eventLengthMax, 'an event', this.#line)
+        checkLength(this.#read + at - this.#eventAt, eventLengthMax, 'an event', this.#line)
       }
       const end = at < text.length ? this.#token(text, at) : unfinished
       if (end === unfinished) break
@@ -87,7 +87,7 @@ export class EventReader {
     }
     this.#read += at
     this.#rest = text.slice(at)
-    keepWithin(this.#rest.length, tokenLengthMax, 'a string or word', this.#line)
+    checkLength(this.#rest.length, tokenLengthMax, 'a string or word', this.#line)
   }
 
   /** @throws `HistoryFileError` if the text was cut off. */
@@ -110,8 +110,8 @@ export class EventReader {
   }
 
   /**
-   * Takes the tokens of which most events consist, as far as they go: natural numbers, recent words, and vectors.
-   * None of them becomes a string. Returns where the first other token begins.
+   * The fast path for a run of the most common tokens: natural numbers, recent words, and vectors. None of
+   * them becomes a string. Returns where the first other token begins.
    */
   #plainTokens(bytes: Uint8Array, from: number): number {
     const tape = this.#tape
@@ -148,7 +148,7 @@ export class EventReader {
     return at
   }
 
-  /** Takes one token, and returns where the next one begins. */
+  /** Consumes one token, and returns where the next one begins. */
   #token(text: string, at: number): number {
     const sign = text[at]!
     switch (sign) {
@@ -198,7 +198,7 @@ export class EventReader {
       if (code === newline) lines++
       else if (code === backslash && text.charCodeAt(end + 1) !== newline) end++
       else if (code === quote) {
-        keepWithin(end + 1 - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
+        checkLength(end + 1 - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
         this.#add(text, at, end + 1)
         this.#line += lines
         return end + 1
@@ -248,7 +248,7 @@ export class EventReader {
     // A character such as \( may begin with any sign.
     let end = Math.min(text.length, at + (text.charCodeAt(at) === backslash ? 2 : 1))
     while (end < text.length && !isEnd(text.charCodeAt(end))) end++
-    keepWithin(end - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
+    checkLength(end - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)
     return end === text.length && !this.#isEnding ? unfinished : end
   }
 }

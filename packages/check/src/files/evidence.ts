@@ -2,13 +2,13 @@ import { shortened } from '../columns/value.ts'
 import { type HistoryFile, recordingOf } from './history-file.ts'
 import { requestAt, requestText } from './requests.ts'
 
-/** An operation that a verdict or an anomaly names, as it stands in the file. */
+/** An operation that a verdict or anomaly cites, as recorded in the file. */
 export interface Witness {
   readonly id: number
   readonly client: string
   /** The line of its invocation. */
   readonly line: number
-  /** What it asked, and what it was answered. */
+  /** The request and its response. */
   readonly text: string
   readonly ending: 'ok' | 'fail' | 'info'
   readonly calledAt: number

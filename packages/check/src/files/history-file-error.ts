@@ -3,10 +3,10 @@ import { LockstepError } from '@lockstep/process/async'
 /** `syntax`: neither EDN nor JSON. `too-large`: beyond `fileLimits`. `bad-event`: not an event of this history. */
 export type HistoryFileCode = 'syntax' | 'too-large' | 'bad-event'
 
-/** A file that holds no history. It was not judged. */
+/** Thrown for a file that is not a valid history. It was not checked. */
 export class HistoryFileError extends LockstepError<HistoryFileCode> {
   override readonly name = 'HistoryFileError'
-  /** The line of the mistake, from 1. */
+  /** The line of the error, from 1. */
   readonly line: number
 
   constructor(code: HistoryFileCode, line: number, text: string) {
@@ -15,7 +15,7 @@ export class HistoryFileError extends LockstepError<HistoryFileCode> {
   }
 }
 
-/** The limits of a history's file. */
+/** The size limits of a history file. */
 export interface FileLimits {
   /** How many collections may be open at once. */
   readonly depthMax: number
@@ -35,8 +35,8 @@ export const fileLimits: FileLimits = {
   eventsMax: 4_000_000,
 }
 
-/** @throws `HistoryFileError` if a text is longer than its limit. */
-export function keepWithin(length: number, lengthMax: number, what: string, line: number): void {
+/** @throws `HistoryFileError` if `length` exceeds the limit. */
+export function checkLength(length: number, lengthMax: number, what: string, line: number): void {
   if (length <= lengthMax) return
   const text = `${what} has more than ${lengthMax.toLocaleString('en-US')} characters`
   throw new HistoryFileError('too-large', line, text)

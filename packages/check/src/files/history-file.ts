@@ -3,30 +3,31 @@ import { callTableOf } from '../columns/call-table.ts'
 import { Tape } from '../columns/tape.ts'
 import type { Value } from '../columns/value.ts'
 import { EventReader } from './event-reader.ts'
-import { type FileLimits, fileLimits, HistoryFileError, keepWithin } from './history-file-error.ts'
+import { type FileLimits, fileLimits, HistoryFileError, checkLength } from './history-file-error.ts'
 import { Recorder } from './recorder.ts'
 import { eventsOf, type Recording } from './recording.ts'
 import { isTable, TableReader } from './text-table.ts'
 
-/** A history, and where its events stand in their file. */
+/** A parsed history file, with the line of each event. */
 export interface HistoryFile {
   /**
-   * From Jepsen's maps, an operation is `{ f, value }`, with `key` and `final?` if it has them, and its answer is
-   * the `value` of its end. Its id and its times are places in the file, from 0, as in Jepsen's `:index`.
+   * From Jepsen's maps, an operation is `{ f, value }`, with `key` and `final?` if it has them, and its
+   * response is the `value` of its completion. Its id and its times are positions in the file, from 0, as in
+   * Jepsen's `:index`.
    */
   readonly history: History<Value, Value>
   /** The line of each event. */
   readonly lines: readonly number[]
 }
 
-/** The columns behind each file that was read. Its events become objects only if somebody asks for them. */
+/** The columns behind each parsed file. Event objects are created lazily. */
 const recordings = new WeakMap<HistoryFile, Recording>()
 
 /**
- * Reads Jepsen's EDN or `history.txt`, elle-cli's JSON, or JSON Lines with one `HistoryEvent` in each line. `text`
- * is the whole text, or its pieces.
+ * Reads Jepsen's EDN or `history.txt`, elle-cli's JSON, or JSON Lines with one `HistoryEvent` in each line.
+ * `text` is the whole text, or its chunks.
  *
- * @throws `HistoryFileError` with the line of the first mistake.
+ * @throws `HistoryFileError` with the line of the first error.
  */
 export async function readHistory(
   text: string | Iterable<string> | AsyncIterable<string>,
@@ -38,18 +39,18 @@ export async function readHistory(
   const events = new EventReader(tape, (at, line) => recorder.add(at, line), all)
   let reader: EventReader | TableReader | undefined
   let length = 0
-  for await (const piece of typeof text === 'string' ? [text] : text) {
-    if (typeof piece !== 'string')
+  for await (const chunk of typeof text === 'string' ? [text] : text) {
+    if (typeof chunk !== 'string')
       throw new HistoryFileError(
         'syntax',
         events.line,
         "a piece is no string. Read the file as 'utf8'",
       )
-    keepWithin((length += piece.length), all.fileLengthMax, 'the file', events.line)
-    if (reader === undefined && /\S/.test(piece))
-      reader = isTable(piece) ? new TableReader(events, all.eventLengthMax) : events
+    checkLength((length += chunk.length), all.fileLengthMax, 'the file', events.line)
+    if (reader === undefined && /\S/.test(chunk))
+      reader = isTable(chunk) ? new TableReader(events, all.eventLengthMax) : events
     const next = reader ?? events
-    next.push(piece)
+    next.push(chunk)
   }
   reader?.end()
   return fileOf({ ...recorder.end(), isTable: reader instanceof TableReader })
@@ -70,7 +71,7 @@ function fileOf(recording: Recording): HistoryFile {
   return file
 }
 
-/** @throws `MalformedHistory` for a file that a program put together, if no clients can have recorded it. */
+/** @throws `MalformedHistory` if a hand-built `HistoryFile` is invalid. */
 export function recordingOf(file: HistoryFile): Recording {
   const recording = recordings.get(file)
   if (recording !== undefined) return recording
@@ -78,6 +79,6 @@ export function recordingOf(file: HistoryFile): Recording {
     calls: callTableOf(file.history),
     lines: file.lines,
     hasRealTime: true,
-    strangeFields: new Map(),
+    unknownFields: new Map(),
   }
 }

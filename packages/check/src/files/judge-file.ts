@@ -1,14 +1,14 @@
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { nil } from '../columns/tape.ts'
 import { shortened, type Value } from '../columns/value.ts'
-import { demandOf, isolationLevels } from '../isolation/levels.ts'
+import { constraintOf, isolationLevels } from '../isolation/levels.ts'
 import { MalformedHistory } from '../operation.ts'
 import { type Checker, checkerOf, type ModelName, type OwnModel } from './checkers.ts'
 import { badEvent } from './event-fields.ts'
 import { type HistoryFile, recordingOf } from './history-file.ts'
 import type { Judgement, ModelOptions } from './judgement.ts'
 import { amountOf } from './models/amounts.ts'
-import { otherReadingsOf } from './other-readings.ts'
+import { interpretationsOf } from './interpretations.ts'
 import type { Recording } from './recording.ts'
 
 /** Fields that tests add to describe how an operation went. None of them changes what it means. */
@@ -23,9 +23,10 @@ const descriptive: readonly string[] = [
 ]
 
 /**
- * Judges the history of a file by a model.
+ * Checks a history file against a model.
  *
- * @throws `HistoryFileError` if an event does not fit the model, and `InvalidOptionError` if an option does not.
+ * @throws `HistoryFileError` if an event does not fit the model, and `InvalidOptionError` if an option does
+ * not.
  */
 export function judgeHistory(
   file: HistoryFile,
@@ -36,15 +37,15 @@ export function judgeHistory(
   checkModelOptions(options, checker)
   try {
     const recording = without(recordingOf(file), options.ignoreFields ?? [])
-    refuseStrangeFields(recording, options, typeof model !== 'string')
-    const usual = judgeInTime(recording, checker, options)
+    rejectUnknownFields(recording, options, typeof model !== 'string')
+    const usual = checkWithTiming(recording, checker, options)
     const judgement =
       usual.verdict.is === 'violated' && typeof model === 'string'
         ? confirmed(usual, recording, checker, options)
         : usual
     return recording.calls.count > 0
       ? judgement
-      : noted(judgement, 'The file has no operation of a client.')
+      : withNote(judgement, 'The file has no operation of a client.')
   } catch (error) {
     if (!(error instanceof MalformedHistory)) throw error
     throw badEvent(file.lines[error.index] ?? 1, error.reason)
@@ -89,13 +90,13 @@ function without(recording: Recording, ignored: readonly string[]): Recording {
   return { ...rest, calls: cleared(calls), otherTimes: { ...otherTimes, calls: timed } }
 }
 
-/** A model of one's own gets the whole `op` of Lockstep's format, so no part of that is dropped. */
-function refuseStrangeFields(
-  { strangeFields }: Recording,
+/** A custom model gets the whole `op` of Lockstep's format, so none of its fields is dropped. */
+function rejectUnknownFields(
+  { unknownFields }: Recording,
   { ignoreFields = [] }: ModelOptions,
   isOwn: boolean,
 ): void {
-  for (const [name, line] of strangeFields) {
+  for (const [name, line] of unknownFields) {
     if (
       descriptive.includes(name) ||
       ignoreFields.includes(name) ||
@@ -108,9 +109,9 @@ function refuseStrangeFields(
 }
 
 /** A verdict stands only if it does not depend on times that the file lacks, or that it gives in two ways. */
-function judgeInTime(recording: Recording, checker: Checker, options: ModelOptions): Judgement {
+function checkWithTiming(recording: Recording, checker: Checker, options: ModelOptions): Judgement {
   const { hasRealTime, otherTimes } = recording
-  const judgement = checker.judge(recording, options)
+  const judgement = checker.check(recording, options)
   const { verdict } = judgement
   if (checker.realTime === 'unused') return judgement
   if (!hasRealTime && checker.realTime === 'needed' && verdict.is === 'holds') {
@@ -119,20 +120,20 @@ function judgeInTime(recording: Recording, checker: Checker, options: ModelOptio
     return { ...judgement, verdict: { is: 'unknown', by: 'history', text } }
   }
   if (!hasRealTime)
-    return noted(
+    return withNote(
       judgement,
       'The file has no invocations, so nothing that needs real time was judged.',
     )
   if (otherTimes === undefined) return judgement
-  const order = demandOf(options.level ?? 'strict-serializable')?.order ?? 'data'
+  const order = constraintOf(options.level ?? 'strict-serializable')?.order ?? 'data'
   const isTimeless = order === 'data' || (order === 'process' && otherTimes.calls !== undefined)
   if (isTimeless)
-    return noted(
+    return withNote(
       judgement,
       `In line ${otherTimes.line}, :time contradicts the order of the file. This level needs neither.`,
     )
   const { line, calls } = otherTimes
-  const other = calls && checker.judge({ ...recording, calls }, options)
+  const other = calls && checker.check({ ...recording, calls }, options)
   if (other?.verdict.is !== verdict.is) {
     const effect =
       other === undefined
@@ -144,10 +145,10 @@ function judgeInTime(recording: Recording, checker: Checker, options: ModelOptio
     )
   }
   const note = `In line ${line}, :time contradicts the order of the file. The verdict is the same by both, and its details follow the file.`
-  return noted(judgement, note)
+  return withNote(judgement, note)
 }
 
-/** @throws `MalformedHistory` if a violation depends on how an unclear event is read. */
+/** @throws `MalformedHistory` if a violation depends on how an ambiguous event is interpreted. */
 function confirmed(
   violation: Judgement,
   recording: Recording,
@@ -155,12 +156,12 @@ function confirmed(
   options: ModelOptions,
 ): Judgement {
   let [judgement, { calls }] = [violation, recording]
-  for (const reading of otherReadingsOf(recording)) {
+  for (const interpretation of interpretationsOf(recording)) {
     const other = calls.withTimes(calls.calledAt, calls.endedAt)
-    reading.apply(other)
+    interpretation.apply(other)
     const verdict = verdictIfUnderstood({ ...recording, calls: other }, checker, options)
     if (verdict === undefined) continue
-    const { index, doubt, advice } = reading
+    const { index, doubt, advice } = interpretation
     if (verdict.is !== 'violated')
       throw new MalformedHistory(
         'bad-operation',
@@ -168,7 +169,7 @@ function confirmed(
         `${doubt}, and the verdict depends on such events. ${advice}`,
       )
     const note = `In line ${recording.lines[index]}, ${doubt}. The verdict does not depend on such events, but its details may.`
-    judgement = noted(judgement, note)
+    judgement = withNote(judgement, note)
     calls = other
   }
   return judgement
@@ -180,13 +181,13 @@ function verdictIfUnderstood(
   options: ModelOptions,
 ): Judgement['verdict'] | undefined {
   try {
-    return checker.judge(recording, options).verdict
+    return checker.check(recording, options).verdict
   } catch (error) {
     if (error instanceof MalformedHistory) return undefined
     throw error
   }
 }
 
-function noted(judgement: Judgement, note: string): Judgement {
+function withNote(judgement: Judgement, note: string): Judgement {
   return { ...judgement, notes: [...(judgement.notes ?? []), note] }
 }

@@ -11,7 +11,7 @@ export interface ModelOptions {
   readonly initial?: Value
   /** A register's read of nil matches any value, as in Knossos. */
   readonly nilMatchesAny?: boolean
-  /** Each value is `[key value]`, and each key is judged alone. */
+  /** Each value is `[key value]`, and each key is checked separately. */
   readonly independent?: boolean
   /** The sum of a bank's balances. Default: that of its first read. */
   readonly total?: number | bigint
@@ -23,7 +23,7 @@ export interface ModelOptions {
   readonly ignoreFields?: readonly string[]
 }
 
-/** The verdict on a file, with all that explains it. */
+/** A file's verdict, with its notes and anomalies. */
 export interface Judgement {
   readonly verdict: Verdict
   /** What was assumed about the history, and what the model cannot see, as sentences. */
@@ -33,8 +33,8 @@ export interface Judgement {
   readonly anomalies?: readonly Anomaly[]
 }
 
-/** The judgement on requests of which none says anything. */
-export const nothingJudged: Judgement = {
+/** The result when there is no successful operation to check. */
+export const nothingChecked: Judgement = {
   verdict: {
     is: 'unknown',
     by: 'history',

@@ -1,20 +1,20 @@
-/** Judges each key of a history alone. Keys stand in Jepsen's `:key`, or in values of the form `[key value]`. */
+/** Checks each key of a history separately. Keys are in Jepsen's `:key`, or in values of the form `[key value]`. */
 import type { CallTable } from '../columns/call-table.ts'
 import { groupsOf } from '../columns/int-list.ts'
 import { listTag, nil } from '../columns/tape.ts'
 import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { counted } from '../verdict.ts'
-import { type Judgement, type ModelOptions, nothingJudged } from './judgement.ts'
+import { type Judgement, type ModelOptions, nothingChecked } from './judgement.ts'
 import {
-  badAnswer,
+  badResponse,
   badRequest,
-  hasUnjudgedAnswer,
+  hasUncheckedResponse,
   isPair,
   type Request,
   requestAt,
 } from './requests.ts'
-import { twinGuard } from './twins.ts'
+import { mixedTypeGuard } from './mixed-types.ts'
 
 /** The settings of a model, and what all keys of a history share. */
 export interface ObjectOptions extends ModelOptions {
@@ -24,12 +24,12 @@ export interface ObjectOptions extends ModelOptions {
 
 /** A model of one object. */
 export interface ObjectModel {
-  judge(requests: readonly Request[], options: ObjectOptions): Judgement
-  /** Whether a request whose value is a pair reads better as `[key value]`. Default: yes. */
+  check(requests: readonly Request[], options: ObjectOptions): Judgement
+  /** Whether a request whose value is a pair is more likely `[key value]`. Default: yes. */
   readonly seemsKeyed?: (request: Request) => boolean
 }
 
-export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelOptions): Judgement {
+export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelOptions): Judgement {
   const isPaired = options.independent ?? seemsIndependent(calls, model)
   const { names, numbers } = keysOf(calls, isPaired)
   const { starts, members } = groupsOf(numbers, names.length)
@@ -45,13 +45,13 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
     const requests = Array.from(rows, (row) =>
       isPaired ? unpaired(requestAt(calls, row)) : requestAt(calls, row),
     )
-    const judgement = model.judge(requests, { ...options, hasFinal })
-    if (requests.some(hasUnjudgedAnswer)) notes.add(unjudgedAnswers)
+    const judgement = model.check(requests, { ...options, hasFinal })
+    if (requests.some(hasUncheckedResponse)) notes.add(uncheckedResponses)
     if (name === undefined)
       return notes.size === 0
         ? judgement
         : { ...judgement, notes: [...notes, ...(judgement.notes ?? [])] }
-    if (judgement === nothingJudged || !requests.some(({ ending }) => ending === 'ok')) continue
+    if (judgement === nothingChecked || !requests.some(({ ending }) => ending === 'ok')) continue
     const { verdict, notes: own = [] } = judgement
     const { fact: _ofOneKey, ...plain } = verdict
     const named = { verdict: { ...plain, text: `Key ${name}: ${verdict.text}` } }
@@ -63,12 +63,12 @@ export function judgeByKey(calls: CallTable, model: ObjectModel, options: ModelO
     operations += rows.length
   }
   const text = `Every key holds: ${counted(operations, 'operation')} on ${counted(keys, 'key')}`
-  const holding: Judgement = keys === 0 ? nothingJudged : { verdict: { is: 'holds', text } }
+  const holding: Judgement = keys === 0 ? nothingChecked : { verdict: { is: 'holds', text } }
   return { ...(wrong ?? unknown ?? holding), notes: [...notes] }
 }
 
 const notesMax = 5
-const unjudgedAnswers =
+const uncheckedResponses =
   'Some updates answer with another value than their own. That was taken for a success, and the value was not judged.'
 
 function isPairAt({ tape }: CallTable, at: number): boolean {
@@ -97,7 +97,7 @@ function keysOf(
   if (!isPaired && !hasField) return { names: [undefined], numbers }
   const known = new Map<number | string, number>()
   const names: string[] = []
-  const guards = [twinGuard(), twinGuard()]
+  const guards = [mixedTypeGuard(), mixedTypeGuard()]
   for (let row = 0; row < calls.count; row++) {
     if (hasField && key[row] === nil)
       throw new MalformedHistory(
@@ -125,10 +125,10 @@ function keysOf(
 }
 
 function unpaired(request: Request): Request {
-  const { answer } = request
+  const { response } = request
   const [key, argument] = request.argument as readonly [Request['key'], Request['argument']]
-  if (answer === null) return { ...request, argument }
-  if (isPair(answer) && (answer[0] === key || ednOf(answer[0]) === ednOf(key)))
-    return { ...request, argument, answer: answer[1] }
-  throw badAnswer(request, `[${shortened(ednOf(key))} VALUE]`)
+  if (response === null) return { ...request, argument }
+  if (isPair(response) && (response[0] === key || ednOf(response[0]) === ednOf(key)))
+    return { ...request, argument, response: response[1] }
+  throw badResponse(request, `[${shortened(ednOf(key))} VALUE]`)
 }

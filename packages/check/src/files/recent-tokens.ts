@@ -12,14 +12,14 @@ export const recentLengthMax = 32
 const slots = 1024
 const quote = 0x22
 
-/** A history repeats a few short keywords and strings. This knows them again by their characters alone. */
+/** A cache of the few short keywords and strings that a history repeats, looked up by their bytes. */
 export class RecentTokens {
   /** For each slot: the length of its token or 0, and the word of its value. */
   readonly lengths: Uint8Array = new Uint8Array(slots)
   readonly words: Int32Array = new Int32Array(slots)
   readonly #codes = new Uint8Array(slots * recentLengthMax)
 
-  /** The slot of the token at a place, or -1. The text must go on for more than `recentLengthMax` characters. */
+  /** The slot of the token at an offset, or -1. The text must continue for more than `recentLengthMax` characters. */
   find(bytes: Uint8Array, at: number): number {
     const slot = slotOf(bytes, at)
     const length = this.lengths[slot]!

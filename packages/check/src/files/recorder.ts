@@ -26,7 +26,7 @@ export class Recorder {
   readonly #types: readonly number[]
   readonly #nemesis: number
   readonly #lines = new IntList()
-  readonly #strangeFields = new Map<string, number>()
+  readonly #unknownFields = new Map<string, number>()
   readonly #badFields = new Map<string, Error>()
   readonly #infoValues = new Map<number, number>()
   #lacksClients = false
@@ -34,9 +34,9 @@ export class Recorder {
   /** The number of each client by its word, and its last row by that number. */
   readonly #clients = new Map<number, number>()
   readonly #lastRows: number[] = []
-  /** Events of type `info` before all others. They are notes of the log, unless the file has no invocations. */
+  /** Events of type `info` before all others. They are log messages, unless the file has no invocations. */
   readonly #early: (readonly [words: Int32Array, line: number, place: number])[] = []
-  #place = -1
+  #eventIndex = -1
   #lastIndex = Number.NEGATIVE_INFINITY
   #form: 'jepsen' | 'ends' | 'lockstep' | undefined
 
@@ -52,11 +52,11 @@ export class Recorder {
 
   /** @throws `HistoryFileError` if the event is not one of this history. */
   add(event: number, line: number): void {
-    if (++this.#place === this.#eventsMax) {
+    if (++this.#eventIndex === this.#eventsMax) {
       const text = `the file has more than ${this.#eventsMax.toLocaleString('en-US')} events`
       throw new HistoryFileError('too-large', line, text)
     }
-    this.#take(event, line, this.#place)
+    this.#take(event, line, this.#eventIndex)
   }
 
   /** @throws `HistoryFileError` if two operations have one id. */
@@ -72,7 +72,7 @@ export class Recorder {
       lacksClients: this.#lacksClients,
       badFields: this.#badFields,
       infoValues: this.#infoValues,
-      strangeFields: this.#strangeFields,
+      unknownFields: this.#unknownFields,
       ...(otherTimes && { otherTimes }),
     }
   }
@@ -88,13 +88,13 @@ export class Recorder {
     if (fields.wordOf(field.process) === this.#nemesis) tape.length = event
     else if (this.#form === undefined) this.#takeFirst(event, type, line, place)
     else {
-      if (type === invoke || type === ok) this.#noteStrangeFields(line)
-      if (this.#form === 'lockstep') this.#takeOwn(event, type, line)
+      if (type === invoke || type === ok) this.#recordUnknownFields(line)
+      if (this.#form === 'lockstep') this.#takeLockstep(event, type, line)
       else this.#takeJepsen(event, type, line, place)
     }
   }
 
-  /** The first event of a client tells the form of the file. */
+  /** The first client event determines the file's format. */
   #takeFirst(event: number, type: number, line: number, place: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
     const isOwn = fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
@@ -148,21 +148,21 @@ export class Recorder {
     if (type === invoke || hasOnlyEnds) calls.argument[row] = value
     else if (type === info && value !== 0) this.#infoValues.set(row, value)
     if (type === invoke) return
-    const answer = typeof why === 'string' ? this.#tape.pushValue(shortened(why)) : 0
-    this.#end(row, type, at, type === ok ? value : answer, line)
+    const response = typeof why === 'string' ? this.#tape.pushValue(shortened(why)) : 0
+    this.#end(row, type, at, type === ok ? value : response, line)
   }
 
   /** Whether the event's value says anything. The nil of an `ok` with an error may be left from its invocation. */
   #hasValue(row: number, type: number): boolean {
     const fields = this.#fields
     if (type === invoke || (type === ok && !fields.has(field.error))) return true
-    const at = fields.places[field.value]!
+    const at = fields.offsets[field.value]!
     const isNil = this.#tape.items[at] === nil
     if (type === ok) return !isNil || fields.wordOf(field.error) === nil
     return type === info && !isNil && !this.#tape.isSame(at, this.#calls.argument[row]!)
   }
 
-  #takeOwn(event: number, type: number, line: number): void {
+  #takeLockstep(event: number, type: number, line: number): void {
     const [calls, fields] = [this.#calls, this.#fields]
     const [at, id, name] = [
       fields.valueOf(field.at),
@@ -182,7 +182,7 @@ export class Recorder {
       const row = this.#invoke(id, client, at, line)
       const op = this.#keep(field.op, event)
       calls.setOp(row, op === 0 ? this.#tape.pushValue(null) : op)
-      if (this.#tape.tagAt(op) === mapTag) this.#noteStrangeParts(op, line)
+      if (this.#tape.tagAt(op) === mapTag) this.#recordUnknownOpFields(op, line)
     } else if (open === noRow || calls.id[open] !== id) {
       throw badEvent(
         line,
@@ -201,12 +201,12 @@ export class Recorder {
     return (this.#lastRows[client] = this.#calls.invoke(id, client, at))
   }
 
-  #end(row: number, type: number, at: number, answer: number, line: number): void {
+  #end(row: number, type: number, at: number, response: number, line: number): void {
     this.#lines.push(line)
-    this.#calls.end(row, type, at, answer)
+    this.#calls.end(row, type, at, response)
   }
 
-  /** An end may leave out its function and its key, or be the first to name them. */
+  /** A completion may omit its function and its key, or be the first to name them. */
   #checkEnd(row: number, line: number): void {
     const [calls, f, key] = [
       this.#calls,
@@ -262,34 +262,34 @@ export class Recorder {
     throw badEvent(line, `:final? is true or false, not ${shortened(ednOf(isFinal))}`)
   }
 
-  /** Drops an event from the tape but for the value of one field, and returns the place of that. */
+  /** Drops an event from the tape except for one field's value, and returns that value's offset. */
   #keep(number: number | undefined, event: number): number {
-    const at = number === undefined ? 0 : this.#fields.places[number]!
+    const at = number === undefined ? 0 : this.#fields.offsets[number]!
     if (at === 0) this.#tape.length = event
     else this.#tape.keepOnly(at, event)
     return at === 0 ? 0 : event
   }
 
-  #noteStrangeFields(line: number): void {
+  #recordUnknownFields(line: number): void {
     const { present, others } = this.#fields
-    const strange = present & ~(this.#form === 'lockstep' ? ofLockstep : ofJepsen)
-    for (const word of others) this.#noteStrange(this.#tape.valueOfWord(word), line)
-    if (strange === 0) return
+    const unknown = present & ~(this.#form === 'lockstep' ? ofLockstep : ofJepsen)
+    for (const word of others) this.#recordUnknown(this.#tape.valueOfWord(word), line)
+    if (unknown === 0) return
     for (const [name, number] of Object.entries(field))
-      if (strange & (1 << number)) this.#noteStrange(name, line)
+      if (unknown & (1 << number)) this.#recordUnknown(name, line)
   }
 
-  #noteStrangeParts(op: number, line: number): void {
+  #recordUnknownOpFields(op: number, line: number): void {
     const tape = this.#tape
     for (let at = op + 1; at < tape.endOf(op); at = tape.endOf(tape.endOf(at))) {
       const name = keyText(tape.valueAt(at))
-      if (!ofOps.has(name)) this.#noteStrange(`op.${name}`, line)
+      if (!ofOps.has(name)) this.#recordUnknown(`op.${name}`, line)
     }
   }
 
-  #noteStrange(name: Value, line: number): void {
+  #recordUnknown(name: Value, line: number): void {
     const text = keyText(name)
-    if (!this.#strangeFields.has(text)) this.#strangeFields.set(text, line)
+    if (!this.#unknownFields.has(text)) this.#unknownFields.set(text, line)
   }
 
   #clientOf(word: number): number {

@@ -3,28 +3,28 @@ import { type CallTable, endings, ok } from '../columns/call-table.ts'
 import { nil } from '../columns/tape.ts'
 import type { Value } from '../columns/value.ts'
 
-/** A history's file in typed columns, with all that a model must know about how it was recorded. */
+/** A history file in typed columns, with metadata on how it was recorded. */
 export interface Recording {
   readonly calls: CallTable
   /** The line of each event. */
   readonly lines: ArrayLike<number>
-  /** False for a file that has only the ends of operations. All its times are 0. */
+  /** False for a file that has only completions. All its times are 0. */
   readonly hasRealTime: boolean
-  /** Set if some of those ends name no client, so that not even the order of each client is known. */
+  /** Set if some of those completions name no client, so that not even the order of each client is known. */
   readonly lacksClients?: boolean
-  /** The first mistake in `:index` and in `:time`, by the field's name. It counts unless that field is ignored. */
+  /** The first error in `:index` and in `:time`, by the field's name. It counts unless that field is ignored. */
   readonly badFields?: ReadonlyMap<string, Error>
-  /** The fields of invocations and answers that have no meaning here, with their first lines. */
-  readonly strangeFields: ReadonlyMap<string, number>
+  /** The unknown fields of invocations and responses, with the first line of each. */
+  readonly unknownFields: ReadonlyMap<string, number>
   /** Set for Jepsen's `history.txt`, which has no column for `:final?`. */
   readonly isTable?: boolean
-  /** For each `info` that has another value than its invocation: the place of that value, by row. */
+  /** For each `info` that has another value than its invocation: the offset of that value, by row. */
   readonly infoValues?: ReadonlyMap<number, number>
-  /** Set if by Jepsen's `:time` other operations overlap than by the order of the file. */
+  /** Set if Jepsen's `:time` and the file order disagree on which operations overlap. */
   readonly otherTimes?: OtherTimes
 }
 
-/** What Jepsen's `:time` says. */
+/** The timing according to Jepsen's `:time`. */
 export interface OtherTimes {
   /** The first line at which it contradicts the order of the file. */
   readonly line: number
@@ -44,7 +44,7 @@ export function eventsOf(calls: CallTable): History<Value, Value> {
     history[calls.index[row]!] = { type: 'invoke', at: calls.calledAt[row]!, client, id, op }
     if (calls.endIndex[row] === -1) continue
     const [type, at] = [endings[calls.ending[row]!]!, calls.endedAt[row]!]
-    const value = tape.valueAt(calls.answer[row]!)
+    const value = tape.valueAt(calls.response[row]!)
     history[calls.endIndex[row]!] =
       type === 'ok'
         ? { type, at, client, id, value }
@@ -65,6 +65,6 @@ function opOf(calls: CallTable, row: number): Value {
 }
 
 /** Whether some operation succeeded. */
-export function hasAnswer(calls: CallTable): boolean {
+export function hasSuccess(calls: CallTable): boolean {
   return calls.ending.subarray(0, calls.count).includes(ok)
 }

@@ -3,7 +3,7 @@ import { type CallTable, endings } from '../columns/call-table.ts'
 import { ednOf, isList, shortened, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 
-/** An operation of a file, with its answer. */
+/** An operation from a file, with its response. */
 export interface Request {
   readonly id: number
   readonly client: NodeId
@@ -16,7 +16,7 @@ export interface Request {
   readonly isFinal: boolean
   readonly ending: 'ok' | 'fail' | 'info'
   /** `null` unless it ended with `ok`. */
-  readonly answer: Value
+  readonly response: Value
   readonly calledAt: number
   /** Infinity if it never ended. */
   readonly endedAt: number
@@ -37,7 +37,7 @@ export function requestAt(calls: CallTable, row: number): Request {
     key: tape.valueOfWord(calls.key[row]!),
     isFinal: calls.isFinal[row] === 1,
     ending,
-    answer: ending === 'ok' ? tape.valueAt(calls.answer[row]!) : null,
+    response: ending === 'ok' ? tape.valueAt(calls.response[row]!) : null,
     calledAt: calls.calledAt[row]!,
     endedAt: calls.endedAt[row]!,
     index: calls.index[row]!,
@@ -45,16 +45,16 @@ export function requestAt(calls: CallTable, row: number): Request {
   }
 }
 
-/** Whether one request had its answer before another began. Equal times order only the requests of one client. */
+/** Whether one request succeeded before another began. Equal times order only the requests of one client. */
 export function precedes(a: Request, b: Request): boolean {
   if (a.ending !== 'ok' || a.endedAt > b.calledAt) return false
   return a.endedAt < b.calledAt || (a.client === b.client && a.index < b.index)
 }
 
-/** Makes a history in the words of a model. `translate` is told the answers too, and may leave requests out. */
+/** Converts requests to a model's history. `translate` also maps the responses, and may omit requests. */
 export function historyOf<Op, Answer>(
   requests: readonly Request[],
-  translate: (request: Request) => readonly [op: Op, answer: Answer] | undefined,
+  translate: (request: Request) => readonly [op: Op, response: Answer] | undefined,
 ): History<Op, Answer> {
   return requests.flatMap((request): HistoryEvent<Op, Answer>[] => {
     const translated = translate(request)
@@ -76,61 +76,64 @@ export function badRequest({ f, argument, index }: Request, expected: string): M
   return new MalformedHistory('bad-operation', index, `expected ${expected}, but found ${found}`)
 }
 
-/** The error for an answer that does not have the form of its model. */
-export function badAnswer({ answer, endIndex }: Request, expected: string): MalformedHistory {
-  const text = `expected ${expected} as the answer, but found ${shortened(ednOf(answer))}`
+/** The error for a response whose shape does not fit the model. */
+export function badResponse({ response, endIndex }: Request, expected: string): MalformedHistory {
+  const text = `expected ${expected} as the answer, but found ${shortened(ednOf(response))}`
   return new MalformedHistory('bad-operation', endIndex, text)
 }
 
-/** A request with its answer, for people. */
-export function requestText({ f, argument, ending, answer, key }: Request): string {
+/** Formats a request and its response. */
+export function requestText({ f, argument, ending, response, key }: Request): string {
   const isEcho = ending === 'ok' && (argument === null || f === 'txn' || f === '')
-  const shown = isEcho ? answer : argument
-  const asked =
+  const shown = isEcho ? response : argument
+  const requested =
     `${f === 'txn' ? '' : f} ${shown === null && f !== 'read' ? '' : ednOf(shown)}`.trim()
-  const differs = ending === 'ok' && !isEcho && answer !== null && ednOf(answer) !== ednOf(argument)
-  const text = differs ? `${asked} → ${ednOf(answer)}` : asked
+  const differs =
+    ending === 'ok' && !isEcho && response !== null && ednOf(response) !== ednOf(argument)
+  const text = differs ? `${requested} → ${ednOf(response)}` : requested
   return key === null ? text : `${text} on key ${ednOf(key)}`
 }
 
-function isYes(answer: Value): boolean {
-  return answer === true || answer === 'ok' || answer === 'OK'
+function isYes(response: Value): boolean {
+  return response === true || response === 'ok' || response === 'OK'
 }
 
-/** Whether the answer says no more than that the request succeeded. */
-export function isAcknowledged({ argument, answer }: Request): boolean {
-  if (answer === null || answer === argument || isYes(answer)) return true
-  return ednOf(answer) === ednOf(argument)
+/** Whether the response is a bare acknowledgement. */
+export function isAcknowledged({ argument, response }: Request): boolean {
+  if (response === null || response === argument || isYes(response)) return true
+  return ednOf(response) === ednOf(argument)
 }
 
-/** Whether an answer can be a revision, a count or a fencing token. Zero and text may also report a failure. */
-export function isPositive(answer: Value): boolean {
-  return (typeof answer === 'number' || typeof answer === 'bigint') && answer > 0
+/** Whether a response can be a revision, a count or a fencing token. Zero and strings may also report a failure. */
+export function isPositive(response: Value): boolean {
+  return (typeof response === 'number' || typeof response === 'bigint') && response > 0
 }
 
 /**
- * What a request writes or adds. A client that learns this only from the system names it at the end. `isResult`
- * tells which other answers a success may have in this model, such as the previous value.
+ * The value that a request writes or adds. A client that learns this only from the system names it in the
+ * completion. `isResult` tells which other responses a success may have in this model, such as the previous
+ * value.
  *
- * @throws `MalformedHistory` if the answer may mean a failure.
+ * @throws `MalformedHistory` if the response may mean a failure.
  */
-export function writtenBy(request: Request, isResult?: (answer: Value) => boolean): Value {
-  const { argument, answer } = request
-  if (argument === null && !isYes(answer)) return answer
-  if (isAcknowledged(request) || isPositive(answer) || isResult?.(answer) === true) return argument
-  throw badAnswer(request, `${shortened(ednOf(argument))} or nil`)
+export function writtenBy(request: Request, isResult?: (response: Value) => boolean): Value {
+  const { argument, response } = request
+  if (argument === null && !isYes(response)) return response
+  if (isAcknowledged(request) || isPositive(response) || isResult?.(response) === true)
+    return argument
+  throw badResponse(request, `${shortened(ednOf(argument))} or nil`)
 }
 
 const updates: ReadonlySet<string> = new Set(['write', 'cas', 'add', 'broadcast'])
 
-/** Whether an update answers with a result that its model does not compare with anything. */
-export function hasUnjudgedAnswer(request: Request): boolean {
-  const { f, argument, answer } = request
+/** Whether an update returns a result that its model does not check. */
+export function hasUncheckedResponse(request: Request): boolean {
+  const { f, argument, response } = request
   const isUpdate = f === 'acquire' || f === 'release' || (argument !== null && updates.has(f))
-  return isUpdate && answer !== false && !isAcknowledged(request)
+  return isUpdate && response !== false && !isAcknowledged(request)
 }
 
-/** @throws `MalformedHistory` if only ends name what is written, and one such request has no end. */
+/** @throws `MalformedHistory` if only completions name what is written, and one such request has an unknown outcome. */
 export function refuseUnnamedWrites(
   requests: readonly Request[],
   isWrite: (request: Request) => boolean,
@@ -142,10 +145,13 @@ export function refuseUnnamedWrites(
     throw badRequest(lost, 'the value of an operation whose outcome is unknown')
 }
 
-/** @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the answer there. */
+/**
+ * @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the
+ * response there.
+ */
 export function refuseArgument(read: Request): void {
-  const { argument, answer, ending } = read
-  if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(answer)) return
+  const { argument, response, ending } = read
+  if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(response)) return
   // Typed languages have these in place of nil.
   if (argument === 0 || argument === '') return
   if (typeof argument === 'object' && Object.keys(argument).length === 0) return

@@ -6,14 +6,14 @@ import type { OtherTimes } from './recording.ts'
 
 /**
  * Compares Jepsen's `:time` with the order of the file. Jepsen takes the time before it logs an event, so it
- * goes back by a little. That matters only between an invocation and a successful end.
+ * goes back by a little. That matters only between an invocation and a successful completion.
  */
 export class StatedTimes {
   /** By row; NaN if the event has no time. */
   #calledAt: Float64Array = new Float64Array(8)
   #endedAt: Float64Array = new Float64Array(8)
   #lastCall = Number.NEGATIVE_INFINITY
-  #lastAnswer = Number.NEGATIVE_INFINITY
+  #lastResponse = Number.NEGATIVE_INFINITY
   #line: number | undefined
   /** Times beyond 2^53, such as nanoseconds since 1970, count from the first of them. */
   #origin: bigint | undefined
@@ -27,14 +27,14 @@ export class StatedTimes {
     }
     if (ending === undefined) {
       this.#calledAt[row] = time
-      if (time < this.#lastAnswer) this.#line ??= line
+      if (time < this.#lastResponse) this.#line ??= line
       if (time > this.#lastCall) this.#lastCall = time
     }
-    // Only the time of an answer orders anything.
+    // Only a successful completion's time constrains the order.
     this.#endedAt[row] = ending === ok ? time : this.#calledAt[row]!
     if (ending !== ok) return
     if (time < this.#lastCall) this.#line ??= line
-    if (time > this.#lastAnswer) this.#lastAnswer = time
+    if (time > this.#lastResponse) this.#lastResponse = time
   }
 
   /** Returns `undefined` if the times agree with the order of the file. */

@@ -1,16 +1,19 @@
-/** Jepsen's `history.txt` has one event in each line: process, type, function, value and error, parted by tabs. */
+/** Jepsen's `history.txt` has one event in each line: process, type, function, value and error, separated by tabs. */
 import { shortened } from '../columns/value.ts'
 import type { EventReader } from './event-reader.ts'
-import { HistoryFileError, keepWithin } from './history-file-error.ts'
+import { HistoryFileError, checkLength } from './history-file-error.ts'
 
 const columns = /^\s*(\d+|:[\w-]+)\s+(:[\w-]+)\s+([^\s[\]{}()";]+)\s+([^\t]+)/
 
-/** Whether a file that begins so is such a table. EDN and JSON begin with a collection, a tag or a comment. */
+/**
+ * Whether a file that starts with `start` is such a table. EDN and JSON begin with a collection, a tag or a
+ * comment.
+ */
 export function isTable(start: string): boolean {
   return /^\s*[\d:]/.test(start)
 }
 
-/** Hands each line to a reader of EDN, as a map in a line of its own. */
+/** Converts each line to an EDN map, and feeds it to the parser. */
 export class TableReader {
   readonly #reader: EventReader
   readonly #lineLengthMax: number
@@ -21,13 +24,13 @@ export class TableReader {
     this.#lineLengthMax = lineLengthMax
   }
 
-  /** @throws `HistoryFileError` at the first mistake. */
-  push(piece: string): void {
-    const lines = piece.split('\n')
+  /** @throws `HistoryFileError` at the first error. */
+  push(chunk: string): void {
+    const lines = chunk.split('\n')
     lines[0] = this.#rest + lines[0]
     this.#rest = lines.pop()!
     for (const line of lines) this.#take(line)
-    keepWithin(this.#rest.length, this.#lineLengthMax, 'an event', this.#reader.line)
+    checkLength(this.#rest.length, this.#lineLengthMax, 'an event', this.#reader.line)
   }
 
   end(): void {

@@ -14,14 +14,14 @@ import { type FileLimits, HistoryFileError } from './history-file-error.ts'
 /** How a collection begins. */
 export type Opening = '[' | '(' | '{' | '#{'
 
-/** Gets the place of an event on the tape. It must take from the tape what it does not want to keep. */
+/** Called with an event's offset on the tape. It must remove what it does not keep. */
 export type OnEvent = (at: number, line: number) => void
 
 interface Frame {
   /** `undefined` for the file itself. */
   opening: Opening | undefined
   line: number
-  /** The place of its head on the tape. */
+  /** The offset of its head on the tape. */
   at: number
   /** Whether its items are events, which are handed on. */
   holdsEvents: boolean
@@ -37,7 +37,7 @@ export class ValueBuilder {
   readonly #tape: Tape
   readonly #onEvent: OnEvent
   readonly #limits: FileLimits
-  /** One for each depth, used again and again. */
+  /** One reusable frame per depth. */
   readonly #frames: Frame[] = [
     { opening: undefined, line: 1, at: 0, holdsEvents: true, discards: 0 },
   ]
@@ -61,12 +61,12 @@ export class ValueBuilder {
     return this.#frame.opening === '{' && this.#tape.length === this.#frame.at + 1
   }
 
-  /** Whether the next values simply stay on the tape, so that `added` need not hear of them. */
+  /** Whether the next values simply stay on the tape, so that `added` need not be called. */
   get keepsValues(): boolean {
     return !this.#frame.holdsEvents && this.#frame.discards === 0
   }
 
-  /** Hears that the tape has a whole value from a place on. */
+  /** Called when the tape has a complete value at `at`. */
   added(at: number, line: number): void {
     const frame = this.#frame
     if (frame.discards > 0) {
@@ -163,7 +163,7 @@ export class ValueBuilder {
     }
   }
 
-  /** Short texts come first, which for natural numbers is their own order. */
+  /** Short strings come first, which for natural numbers is their own order. */
   #sort(set: number): void {
     const tape = this.#tape
     const words = tape.items.subarray(set + 1, tape.length)

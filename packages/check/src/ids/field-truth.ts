@@ -1,7 +1,7 @@
 import { type Fact, type Verdict, worded } from '@lockstep/process'
 import { countOf, stated } from '../verdict.ts'
 
-/** The name of this judge. */
+/** The checker's name. */
 const by = 'field truth'
 
 /** The fields that an id contains about its creation. */
@@ -31,7 +31,7 @@ export interface TruthBounds {
   readonly aheadMs: number
 }
 
-/** Judges the fields of ids: does each id contain its true time and worker? */
+/** Checks that each id contains its true creation time and worker. */
 export class FieldTruth<Id extends bigint | number | string> {
   readonly #fieldsOf: (id: Id) => IdFields
   readonly #bounds: TruthBounds
@@ -56,7 +56,7 @@ export class FieldTruth<Id extends bigint | number | string> {
    */
   add(id: Id, made: IdOrigin): void {
     this.#count++
-    const lie = this.#lieOf(this.#fieldsOf(id), made)
+    const lie = this.#mismatchOf(this.#fieldsOf(id), made)
     if (lie === undefined) return
     this.#untrue++
     this.#first ??= { id: String(id), lie }
@@ -77,7 +77,7 @@ export class FieldTruth<Id extends bigint | number | string> {
     return { is: 'violated', by, ...said }
   }
 
-  #lieOf({ timeMs, workerId }: IdFields, made: IdOrigin): Fact | undefined {
+  #mismatchOf({ timeMs, workerId }: IdFields, made: IdOrigin): Fact | undefined {
     if (made.workerId !== undefined && workerId !== made.workerId) {
       return worded('ids.worker', 'worker {n}, but worker {maker} made it', {
         n: String(workerId),

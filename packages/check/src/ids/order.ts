@@ -1,7 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import { countOf, stated } from '../verdict.ts'
 
-/** The name of this judge. */
+/** The checker's name. */
 const by = 'order'
 
 /** The record of one source. */
@@ -14,10 +14,10 @@ interface SourceState<Id> {
 }
 
 /**
- * Judges the order of ids: do the ids of each source grow?
+ * Checks that each source's ids increase.
  *
- * Numbers are compared as numbers. Strings are compared by their code units, like in databases with
- * binary collation. Ids of different sources are not compared.
+ * Numbers are compared as numbers. Strings are compared by their code units, like in databases with binary
+ * collation. Ids of different sources are not compared.
  */
 export class Order<Id extends bigint | string> {
   readonly #sources = new Map<string, SourceState<Id>>()

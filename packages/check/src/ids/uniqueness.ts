@@ -1,18 +1,17 @@
 /**
- * Uniqueness: was any id given twice?
+ * Uniqueness: was any id issued twice?
  *
- * The judge compares all ids of all sources. The answer is exact, because nothing is sampled or
- * hashed.
+ * The checker compares all ids of all sources. The result is exact, because nothing is sampled or hashed.
  */
 import { type FactValue, type Verdict, worded } from '@lockstep/process'
 import { both } from '../evidence-fact.ts'
 import { countOf, stated } from '../verdict.ts'
 import { Intervals } from './intervals.ts'
 
-/** The name of this judge. */
+/** The checker's name. */
 const by = 'uniqueness'
 
-/** Judges ids while they are added. Consecutive 64-bit numbers need almost no memory. */
+/** Checks ids for duplicates as they are added. Consecutive 64-bit numbers need almost no memory. */
 export class Uniqueness {
   readonly #sources = new Map<string, number>()
   readonly #numbers = new Intervals()
@@ -40,7 +39,7 @@ export class Uniqueness {
     } else this.#addTexts(index, ids as readonly string[])
   }
 
-  /** Returns how many ids were given before. */
+  /** Returns the number of duplicates. */
   duplicates(): number {
     return this.#numbers.duplicates() + this.#textCount - this.#texts.size
   }

@@ -27,7 +27,7 @@ export type CycleKind = 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item'
  * | incompatible-order | no order of the appends to a key explains its reads |
  * | duplicate-elements | a list has one append twice |
  * | garbage-read | a read saw a value that nobody wrote |
- * | changed-answer | an answer has other steps than its request |
+ * | changed-answer | a response has different steps from its request |
  */
 export type DirectKind =
   | 'G1a'
@@ -40,7 +40,10 @@ export type DirectKind =
   | 'garbage-read'
   | 'changed-answer'
 
-/** What a cycle needs besides the data: nothing, the order within each client, or the order in real time. */
+/**
+ * The ordering that a cycle needs besides data dependencies: none, the order within each client, or the order
+ * in real time.
+ */
 export type Order = 'data' | 'process' | 'realtime'
 
 /** One transaction must come before another one. */

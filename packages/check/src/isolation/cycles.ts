@@ -28,9 +28,14 @@ export function cyclesOf(entire: Graph): readonly Anomaly[] {
   for (const [i, order] of [0, byProcess, byRealtime].entries()) {
     const whole = subgraph(all, order)
     if (!whole.isCyclic) continue
-    const search = (kind: CycleKind, within: Subgraph, seed: number, wayBack?: Subgraph): void => {
+    const search = (
+      kind: CycleKind,
+      within: Subgraph,
+      seed: number,
+      returnGraph?: Subgraph,
+    ): void => {
       if (!within.isCyclic) return
-      for (const edges of new CycleSearch(within, wayBack).through(seed)) {
+      for (const edges of new CycleSearch(within, returnGraph).through(seed)) {
         const anomaly = anomalyOf(graph, edges)
         if (!found.has(anomaly.name)) found.set(anomaly.name, anomaly)
         if (anomaly.kind === kind && anomaly.order === orders[i]) return
@@ -62,7 +67,7 @@ const stepsPerSentence = 100
 /** Finds the shortest cycles through the edges of one kind, breadth first. */
 class CycleSearch {
   readonly #within: Subgraph
-  readonly #wayBack: Subgraph | undefined
+  readonly #returnGraph: Subgraph | undefined
   /** For each state: the search that reached it last, and by which edge from which state. */
   readonly #reached: Int32Array
   readonly #viaEdge: Int32Array
@@ -71,11 +76,11 @@ class CycleSearch {
   #searches = 0
   #stepsLeft: number
 
-  /** With `wayBack`, all edges of a cycle but the first must be in that subgraph too. */
-  constructor(within: Subgraph, wayBack: Subgraph | undefined) {
+  /** With `returnGraph`, all edges of a cycle but the first must be in that subgraph too. */
+  constructor(within: Subgraph, returnGraph: Subgraph | undefined) {
     const array = (): Int32Array => new Int32Array(within.component.length)
     this.#within = within
-    this.#wayBack = wayBack
+    this.#returnGraph = returnGraph
     this.#reached = array()
     this.#viaEdge = array()
     this.#viaState = array()
@@ -88,11 +93,11 @@ class CycleSearch {
     const { graph, component, shift } = this.#within
     const { starts, labels, members } = graph
     for (let vertex = 0; vertex < members.length; vertex++) {
-      const home = vertex << shift
+      const origin = vertex << shift
       for (let edge = starts[vertex]!; edge < starts[vertex + 1]!; edge++) {
-        const first = (labels[edge]! & kindMask) === kind ? this.#within.next(home, edge) : -1
-        if (first === -1 || component[first] !== component[home]) continue
-        const path = this.#pathOf(first, home)
+        const first = (labels[edge]! & kindMask) === kind ? this.#within.next(origin, edge) : -1
+        if (first === -1 || component[first] !== component[origin]) continue
+        const path = this.#pathOf(first, origin)
         if (path !== undefined) yield [edge, ...path]
         this.#stepsLeft -= stepsPerSentence * (path?.length ?? 0)
         if (this.#stepsLeft <= 0) return
@@ -100,40 +105,43 @@ class CycleSearch {
     }
   }
 
-  #pathOf(first: number, home: number): readonly number[] | undefined {
+  #pathOf(first: number, origin: number): readonly number[] | undefined {
     const [within, reached, queue] = [this.#within, this.#reached, this.#queue]
     const { starts } = within.graph
     const search = ++this.#searches
     reached[first] = search
     queue[0] = first
-    for (let head = 0, tail = 1; head < tail && reached[home] !== search; head++) {
+    for (let head = 0, tail = 1; head < tail && reached[origin] !== search; head++) {
       const state = queue[head]!
       const vertex = state >> within.shift
       for (let edge = starts[vertex]!; edge < starts[vertex + 1]!; edge++) {
         this.#stepsLeft--
         const next = within.next(state, edge)
         if (next === -1 || reached[next] === search) continue
-        if (within.component[next] !== within.component[home]) continue
-        if (!this.#mayLeadTo(home >> within.shift, vertex, edge)) continue
+        if (within.component[next] !== within.component[origin]) continue
+        if (!this.#mayLeadTo(origin >> within.shift, vertex, edge)) continue
         reached[next] = search
         this.#viaEdge[next] = edge
         this.#viaState[next] = state
         queue[tail++] = next
       }
     }
-    if (reached[home] !== search) return undefined
+    if (reached[origin] !== search) return undefined
     const path: number[] = []
-    for (let at = home; at !== first; at = this.#viaState[at]!) path.push(this.#viaEdge[at]!)
+    for (let at = origin; at !== first; at = this.#viaState[at]!) path.push(this.#viaEdge[at]!)
     return path.toReversed()
   }
 
-  /** The components are in topological order, so no way back passes one that comes after home. */
-  #mayLeadTo(home: number, vertex: number, edge: number): boolean {
-    const wayBack = this.#wayBack
-    if (wayBack === undefined) return true
-    const next = wayBack.next(vertex, edge)
+  /** The components are in topological order, so no return path passes one after the origin's. */
+  #mayLeadTo(origin: number, vertex: number, edge: number): boolean {
+    const returnGraph = this.#returnGraph
+    if (returnGraph === undefined) return true
+    const next = returnGraph.next(vertex, edge)
     if (next === -1) return false
     // A relay that only `rw` edges reach has no component there.
-    return wayBack.component[next] === -1 || wayBack.component[next]! >= wayBack.component[home]!
+    return (
+      returnGraph.component[next] === -1 ||
+      returnGraph.component[next]! >= returnGraph.component[origin]!
+    )
   }
 }

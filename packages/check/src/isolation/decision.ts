@@ -7,7 +7,7 @@ import { cyclesOf } from './cycles.ts'
 import { type Graph, GraphBuilder } from './graph.ts'
 import {
   bySeverity,
-  demandOf,
+  constraintOf,
   forbids,
   implies,
   type IsolationLevel,
@@ -23,7 +23,7 @@ import { Transactions } from './transactions.ts'
 import { searchVersionOrder } from './version-search.ts'
 import { Versions } from './versions.ts'
 
-/** Says what a history holds, and what it must satisfy. */
+/** The workload of a history, and the level that it must satisfy. */
 export interface IsolationOptions {
   /** Default: `list-append`. */
   readonly workload?: Workload
@@ -36,7 +36,7 @@ export interface IsolationOptions {
   readonly stepsMax?: number
 }
 
-/** What a check of isolation found. */
+/** The result of an isolation check. */
 export interface IsolationResult {
   /** The verdict on the level that was asked for. */
   readonly verdict: Verdict
@@ -45,7 +45,7 @@ export interface IsolationResult {
    * search ran out of steps.
    */
   readonly strongest: readonly IsolationLevel[]
-  /** An example of each anomaly that was found, the gravest first, also of those that the level allows. */
+  /** An example of each anomaly that was found, the most severe first, also of those that the level allows. */
   readonly anomalies: readonly Anomaly[]
   /** How many transactions are known to have committed. */
   readonly committed: number
@@ -53,7 +53,7 @@ export interface IsolationResult {
 
 const by = 'isolation'
 
-/** Judges a table of transactions. Levels that need more than the known order can be violated but never hold. */
+/** Checks a table of transactions. Levels that need more than the known order can be violated but never hold. */
 export function decideIsolation(
   calls: CallTable,
   options: IsolationOptions,
@@ -67,9 +67,9 @@ export function decideIsolation(
   const candidates = isolationLevels.filter(
     (one) =>
       !certain.some((anomaly) => forbids(one, anomaly)) &&
-      orders.indexOf(demandOf(one)?.order ?? 'data') <= orders.indexOf(known),
+      orders.indexOf(constraintOf(one)?.order ?? 'data') <= orders.indexOf(known),
   )
-  const { holding, refuted, isComplete } = searched(graph, versions, candidates, stepsMax)
+  const { holding, refuted, isComplete } = searchLevels(graph, versions, candidates, stepsMax)
   const anomalies = [...certain, ...refuted].sort(bySeverity)
   const committed = calls.ending.subarray(0, calls.count).filter((one) => one === ok).length
   const isJudged = transactions.owner.some((one) => calls.ending[one] === ok)
@@ -86,7 +86,7 @@ export function decideIsolation(
     return { verdict: { is: 'holds', text: `Satisfies ${level}: ${count}${best}` }, ...found }
   const obstacle = candidates.includes(level)
     ? `the search for an order of the writes reached its limit of ${counted(stepsMax, 'step')}`
-    : demandOf(level)?.order === 'process'
+    : constraintOf(level)?.order === 'process'
       ? `${level} needs the order of each client, and the history names no :process`
       : `${level} needs real time, and the history has no invocations`
   const text = isJudged
@@ -101,7 +101,7 @@ interface Inferred {
   readonly direct: readonly Anomaly[]
 }
 
-/** What holds in every order of the writes. */
+/** Infers the dependencies and anomalies that hold in every order of the writes. */
 function inferred(transactions: Transactions, workload: Workload): Inferred {
   const builder = new GraphBuilder(transactions)
   const [anomalies, versions] = [new DirectAnomalies(transactions), new Versions()]
@@ -115,7 +115,7 @@ function inferred(transactions: Transactions, workload: Workload): Inferred {
   return { graph: builder.build(explain), versions, direct: [...anomalies.found.values()] }
 }
 
-interface Searched {
+interface SearchResult {
   readonly holding: readonly IsolationLevel[]
   readonly refuted: readonly Anomaly[]
   /** Whether each candidate holds or is refuted. */
@@ -123,21 +123,23 @@ interface Searched {
 }
 
 /** Decides the levels that no certain anomaly breaks, the strongest first. One that holds settles all that it implies. */
-function searched(
+function searchLevels(
   graph: Graph,
   versions: Versions,
   candidates: readonly IsolationLevel[],
   stepsMax: number,
-): Searched {
+): SearchResult {
   const holding: IsolationLevel[] = []
   let refuted: (readonly [IsolationLevel, Anomaly])[] = []
   const isRefuted = (level: IsolationLevel): boolean =>
     refuted.some(([, anomaly]) => forbids(level, anomaly))
   for (const level of candidates) {
     if (isRefuted(level)) continue
-    const demand = holding.some((other) => implies(other, level)) ? undefined : demandOf(level)
+    const constraint = holding.some((other) => implies(other, level))
+      ? undefined
+      : constraintOf(level)
     const result =
-      demand === undefined ? 'found' : searchVersionOrder(graph, versions, demand, stepsMax)
+      constraint === undefined ? 'found' : searchVersionOrder(graph, versions, constraint, stepsMax)
     if (result === 'found') holding.push(level)
     else if (result !== 'unknown')
       refuted = [...refuted.filter(([other]) => !implies(other, level)), [level, result]]

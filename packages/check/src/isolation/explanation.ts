@@ -45,7 +45,7 @@ export function anomalyOf(graph: Graph, edges: readonly number[]): Anomaly {
   }
 }
 
-/** The same cycle with as few hops, and as grave ones, as are easily found. */
+/** Shortens a cycle and picks its most severe dependencies, as far as is cheap. */
 export function simplified(graph: Graph, cycle: readonly Hop[]): readonly Hop[] {
   const simple = withoutDetour(cycle).map((hop) => strongest(graph, hop))
   let hops: readonly Hop[] = simple
@@ -92,7 +92,7 @@ function withoutDetour(hops: readonly Hop[]): readonly Hop[] {
   return hops
 }
 
-/** Of several dependencies between two transactions, the one that makes the gravest cycle. */
+/** Of several dependencies between two transactions, the one that makes the most severe cycle. */
 function strongest(graph: Graph, hop: Hop): Hop {
   const { starts, targets, labels } = graph
   let best = hop

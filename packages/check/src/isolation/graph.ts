@@ -2,8 +2,8 @@
  * The dependency graph of a history. Its first vertices are the transactions.
  *
  * One fact can order a transaction before thousands of others: all that began after it ended, or all whose
- * appends it missed. So that the graph stays linear, such a dependency is one edge to a relay, and relays
- * pass it on to the transactions.
+ * appends it missed. So that the graph stays linear, such a dependency is one edge to a relay (an auxiliary
+ * vertex), and relays pass it on to the transactions.
  */
 import { IntList } from '../columns/int-list.ts'
 import type { Transactions } from './transactions.ts'
@@ -84,10 +84,10 @@ export class GraphBuilder {
     const [targets, causes] = [new Int32Array(count), new Int32Array(count)]
     const labels = new Uint8Array(count)
     for (let edge = count - 1; edge >= 0; edge--) {
-      const place = --starts[sources[edge]!]!
-      targets[place] = ends[edge]!
-      labels[place] = details[edge]! & ((1 << labelBits) - 1)
-      causes[place] = details[edge]! >> labelBits
+      const position = --starts[sources[edge]!]!
+      targets[position] = ends[edge]!
+      labels[position] = details[edge]! & ((1 << labelBits) - 1)
+      causes[position] = details[edge]! >> labelBits
     }
     const { transactions } = this
     const members = this.#members

@@ -1,5 +1,5 @@
 /**
- * Transaction isolation: which levels could have given these answers?
+ * Transaction isolation: which levels could have produced these responses?
  *
  * Adya (1999) defines each level by the anomalies that it forbids, and most anomalies are cycles of
  * dependencies between transactions. Clients cannot see dependencies, but Elle (Kingsbury and Alvaro 2020)
@@ -14,8 +14,9 @@ import { isolationLevels } from './levels.ts'
 import type { TransactionHistory } from './transaction.ts'
 
 /**
- * Judges the isolation of transactions. Where the history leaves the order of writes open, a search decides. If that
- * reaches `stepsMax`, the verdict is `unknown`. Otherwise the time grows about linearly with the history.
+ * Checks the isolation of transactions. Where the history leaves the order of writes open, a search decides.
+ * If that reaches `stepsMax`, the verdict is `unknown`. Otherwise the time grows about linearly with the
+ * history.
  *
  * @throws `MalformedHistory` if no clients can have recorded this history, if a step does not belong to the
  * workload, or if two transactions write one value to one key.

@@ -74,14 +74,14 @@ export function implies(level: IsolationLevel, other: IsolationLevel): boolean {
   return covers(strengths[level], strengths[other])
 }
 
-/** What a level asks of the order of transactions; `undefined` below snapshot isolation. */
-export function demandOf(level: IsolationLevel): Demand | undefined {
+/** A level's constraint on the order of transactions; `undefined` below snapshot isolation. */
+export function constraintOf(level: IsolationLevel): OrderConstraint | undefined {
   const [rank, order] = strengths[level]
   return rank < snapshot ? undefined : { isSerial: rank === serial, order }
 }
 
-/** Transactions run one after another, or else on snapshots. Either way they keep an order. */
-export interface Demand {
+/** Whether transactions must run serially or on snapshots, and which order they must respect. */
+export interface OrderConstraint {
   readonly isSerial: boolean
   readonly order: Order
 }

@@ -13,7 +13,7 @@
  */
 import { tagBits } from '../columns/tape.ts'
 import type { DirectAnomalies, DirectKind } from './anomaly.ts'
-import { Fan } from './fan.ts'
+import { RangeEdges } from './range-edges.ts'
 import { type Explain, type GraphBuilder, noStep, rw, wr, ww } from './graph.ts'
 import type { Transactions } from './transactions.ts'
 import type { Versions } from './versions.ts'
@@ -42,14 +42,14 @@ export function inferFromLists(
   return (step, label, from, to) => lists.explain(step, label, from, to)
 }
 
-/** What is known about each step on a list. */
+/** Per-step indexes for list operations. */
 class Lists {
   readonly all: Transactions
   /** The appends of the same transaction to the same key, before and after a step; or `noStep`. */
   readonly earlier: Int32Array
   readonly later: Int32Array
-  /** For an append: its place in the longest read, or -1. */
-  readonly place: Int32Array
+  /** For an append: its position in the longest read, or -1. */
+  readonly position: Int32Array
   /** For an append: the last one before it that is known and did not fail. */
   readonly follows: Int32Array
   /** 1 for a transaction with an append that some read shows. */
@@ -60,13 +60,13 @@ class Lists {
     this.all = all
     this.earlier = column()
     this.later = column()
-    this.place = column()
+    this.position = column()
     this.follows = column()
     this.isSeen = new Uint8Array(all.count)
   }
 
   isUnseenFinal(step: number): boolean {
-    return this.all.isWrite[step] === 1 && this.place[step] === -1 && this.later[step] === noStep
+    return this.all.isWrite[step] === 1 && this.position[step] === -1 && this.later[step] === noStep
   }
 
   /** Nil, which is atom 0, has the length of the empty list. */
@@ -74,8 +74,8 @@ class Lists {
     return this.all.tape.items[this.all.value[read]!]! >> tagBits
   }
 
-  elementOf(read: number, place: number): number {
-    return this.all.tape.items[this.all.value[read]! + 1 + place]!
+  elementOf(read: number, position: number): number {
+    return this.all.tape.items[this.all.value[read]! + 1 + position]!
   }
 
   elementsOf(read: number): Int32Array {
@@ -111,12 +111,12 @@ class Lists {
       return `${all.nameOf(all.owner[step]!)} ${text}, so an append by ${first} came before one by ${second}.`
     if (label === wr)
       return `${second} ${text}, which ends with the append of ${all.scalarOf(elements.at(-1)!)} by ${first}.`
-    const missed = all.writesBeside(step, to).find((one) => !elements.includes(all.value[one]!))!
+    const missed = all.writesToKeyOf(step, to).find((one) => !elements.includes(all.value[one]!))!
     return `${first} ${text}, and so missed the append of ${this.appended(missed)} by ${second}.`
   }
 }
 
-/** Finds what the reads of one key say, key after key. */
+/** Infers dependencies from reads, one key at a time. */
 class Inference {
   readonly #lists: Lists
   readonly #all: Transactions
@@ -132,7 +132,7 @@ class Inference {
   /** The last transaction so far in the longest read that ended with `ok`. */
   #lastOk: number | undefined
   /** The transactions with an append that no read shows. */
-  #unseen: Fan | undefined
+  #unseen: RangeEdges | undefined
 
   constructor(lists: Lists, graph: GraphBuilder, anomalies: DirectAnomalies) {
     this.#lists = lists
@@ -182,11 +182,11 @@ class Inference {
   #orderSeen(): number {
     const [lists, all, longest] = [this.#lists, this.#all, this.#longest]
     let last = noStep
-    for (let place = 0; place < lists.lengthOf(longest); place++) {
-      const append = this.#appendOf(lists.elementOf(longest, place), longest)
+    for (let position = 0; position < lists.lengthOf(longest); position++) {
+      const append = this.#appendOf(lists.elementOf(longest, position), longest)
       if (append === undefined) continue
       const [by, earlier] = [all.owner[append]!, lists.earlier[append]!]
-      if (lists.place[append] !== -1) {
+      if (lists.position[append] !== -1) {
         this.#report(
           'duplicate-elements',
           longest,
@@ -195,14 +195,14 @@ class Inference {
         )
         continue
       }
-      lists.place[append] = place
-      if (earlier !== noStep && lists.place[earlier] === -1) {
+      lists.position[append] = position
+      if (earlier !== noStep && lists.position[earlier] === -1) {
         const rest = `, but ${all.nameOf(by)} appended ${lists.appended(earlier)} before ${lists.appended(append)}`
         this.#report('incompatible-order', longest, by, rest)
       }
       if (all.hasFailed(by)) continue
       lists.isSeen[by] = 1
-      while (this.#missed.length <= place) this.#missed.push(append)
+      while (this.#missed.length <= position) this.#missed.push(append)
       this.#addAfter(last, append)
       last = append
       if (all.isOk(by)) this.#lastOk = by
@@ -210,15 +210,15 @@ class Inference {
     return last
   }
 
-  #orderUnseen(last: number): Fan {
+  #orderUnseen(last: number): RangeEdges {
     const writers = new Set<number>()
     for (const append of this.#appends.values()) {
       const by = this.#all.owner[append]!
-      if (this.#lists.place[append] !== -1 || this.#all.hasFailed(by)) continue
+      if (this.#lists.position[append] !== -1 || this.#all.hasFailed(by)) continue
       writers.add(by)
       this.#addAfter(last, append)
     }
-    return new Fan(this.#graph, [...writers])
+    return new RangeEdges(this.#graph, [...writers])
   }
 
   #addAfter(before: number, append: number): void {
@@ -284,8 +284,10 @@ class Inference {
         ` just after it had appended ${lists.appended(own)}`,
       )
     if (next === noStep) return
-    const place = lists.place[next]!
-    if (isPrefix ? place >= 0 && place < length : lists.elementsOf(read).includes(value[next]!))
+    const position = lists.position[next]!
+    if (
+      isPrefix ? position >= 0 && position < length : lists.elementsOf(read).includes(value[next]!)
+    )
       this.#report(
         'future-read',
         read,
@@ -310,7 +312,7 @@ class Inference {
     const all = this.#all
     const append = this.#appends.get(word)
     if (append === undefined) {
-      all.refuseTwin(this.#appends, word, read)
+      all.rejectMixedTypes(this.#appends, word, read)
       this.#report(
         'garbage-read',
         read,

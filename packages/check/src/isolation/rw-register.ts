@@ -12,7 +12,7 @@
  */
 import { nil } from '../columns/tape.ts'
 import type { DirectAnomalies, DirectKind } from './anomaly.ts'
-import { Fan } from './fan.ts'
+import { RangeEdges } from './range-edges.ts'
 import { byProcess, byRealtime, type Explain, type GraphBuilder, noStep, rw, wr } from './graph.ts'
 import { firstLater, sortedBy } from './timing.ts'
 import type { Transactions } from './transactions.ts'
@@ -40,7 +40,7 @@ function readText(all: Transactions, read: number): string {
 function explain(all: Transactions, read: number, label: number, from: number, to: number): string {
   const [first, second, text] = [all.nameOf(from), all.nameOf(to), readText(all, read)]
   if (label === wr) return `${second} ${text}, which ${first} wrote.`
-  const written = all.scalarOf(all.value[all.writesBeside(read, to).at(-1)!]!)
+  const written = all.scalarOf(all.value[all.writesToKeyOf(read, to).at(-1)!]!)
   const missed = `${first} ${text}, and so missed the write of ${written} by ${second}`
   if (label === rw) return `${missed}${all.value[read] === nil ? '' : ', which had read the same'}.`
   const seen = all.scalarOf(all.value[read]!)
@@ -98,7 +98,7 @@ class Inference {
         all.enter(this.#writes, (last = step))
       } else if (own === noStep) reads.push(step)
       else if (value[own] !== value[step]) {
-        all.refuseTwin(this.#writes, value[step]!, step)
+        all.rejectMixedTypes(this.#writes, value[step]!, step)
         this.#report(
           'internal',
           step,
@@ -130,7 +130,7 @@ class Inference {
     )
     open.addKey(versions, (version) => this.#readsOf(version).map((read) => owner[read]!))
     const byUse = sortedBy(Int32Array.from(versions), this.#usedAt)
-    const fan = new Fan(
+    const ranges = new RangeEdges(
       this.#graph,
       Array.from(byUse, (version) => owner[version]!),
     )
@@ -142,7 +142,7 @@ class Inference {
       const first = reads.length === 0 ? 0 : firstLater(byUse, this.#usedAt, 0, existedAt)
       for (const read of reads) {
         if (successor !== undefined) this.#graph.add(owner[read]!, successor, rw | byProcess, read)
-        fan.connect(owner[read]!, rw | byRealtime, read, first, by)
+        ranges.connect(owner[read]!, rw | byRealtime, read, first, by)
       }
     }
   }
@@ -174,7 +174,7 @@ class Inference {
     const all = this.#all
     const [by, write] = [all.owner[read]!, this.#writes.get(all.value[read]!)]
     if (write === undefined) {
-      all.refuseTwin(this.#writes, all.value[read]!, read)
+      all.rejectMixedTypes(this.#writes, all.value[read]!, read)
       return this.#report('garbage-read', read, by, ', which nobody wrote')
     }
     const writer = all.owner[write]!
@@ -209,8 +209,8 @@ class Inference {
 
   #addMisses(reads: readonly number[], later: readonly number[]): void {
     if (later.length === 0) return
-    const fan = new Fan(this.#graph, later)
-    for (const read of reads) fan.connect(this.#all.owner[read]!, rw, read)
+    const ranges = new RangeEdges(this.#graph, later)
+    for (const read of reads) ranges.connect(this.#all.owner[read]!, rw, read)
   }
 
   #report(kind: DirectKind, read: number, other: number, rest: string): void {

@@ -6,7 +6,7 @@
  * commit. An `rw` edge then leads from a start to a commit, and every other edge from a commit to a start.
  */
 import { byProcess, type Graph, kindMask, pass, rw } from './graph.ts'
-import { type Demand, orders } from './levels.ts'
+import { type OrderConstraint, orders } from './levels.ts'
 import { sortedBy } from './timing.ts'
 
 /** An edge that is not in the graph, between the vertices of two transactions. */
@@ -20,16 +20,16 @@ export interface Link {
 const ownEdge = -1
 
 export class Schedule<Extra extends Link> {
-  /** The place of each node. */
-  readonly place: Int32Array
+  /** The position of each node. */
+  readonly position: Int32Array
   /** How many nodes and edges were visited. */
   steps = 0
-  /** No node before this place has moved since the owner last set it. */
+  /** No node before this position has moved since the owner last set it. */
   movedFrom = 0
   readonly #graph: Graph
   readonly #shift: number
   readonly #widest: number
-  /** The node at each place. */
+  /** The node at each position. */
   readonly #nodes: Int32Array
   /** The added edges, by the node that they leave. */
   readonly #extras = new Map<number, Set<Extra>>()
@@ -37,14 +37,14 @@ export class Schedule<Extra extends Link> {
   readonly #reached: Int32Array
   #searches = 0
 
-  /** The graph must have no cycle that the demand forbids. */
-  constructor(graph: Graph, { isSerial, order }: Demand) {
+  /** The graph must have no cycle that the constraint forbids. */
+  constructor(graph: Graph, { isSerial, order }: OrderConstraint) {
     this.#graph = graph
     this.#shift = isSerial ? 0 : 1
     this.#widest = orders.indexOf(order) * byProcess
-    this.place = new Int32Array(graph.vertices << this.#shift).fill(-1)
-    this.#nodes = new Int32Array(this.place.length)
-    this.#reached = new Int32Array(this.place.length)
+    this.position = new Int32Array(graph.vertices << this.#shift).fill(-1)
+    this.#nodes = new Int32Array(this.position.length)
+    this.#reached = new Int32Array(this.position.length)
     this.#sort()
   }
 
@@ -56,9 +56,9 @@ export class Schedule<Extra extends Link> {
     return (transaction << this.#shift) + this.#shift
   }
 
-  /** The transaction that commits at a place, or -1. */
-  committerAt(place: number): number {
-    const node = this.#nodes[place]!
+  /** The transaction that commits at a position, or -1. */
+  committerAt(position: number): number {
+    const node = this.#nodes[position]!
     const vertex = node >> this.#shift
     return vertex < this.#graph.members.length && node === this.commitOf(vertex) ? vertex : -1
   }
@@ -67,7 +67,8 @@ export class Schedule<Extra extends Link> {
   add(extra: Extra): readonly (number | Extra)[] | undefined {
     const [tail, head] = [this.#tailOf(extra), this.#headOf(extra)]
     this.steps++
-    const path = this.place[head]! < this.place[tail]! ? this.#moveBehind(head, tail) : undefined
+    const path =
+      this.position[head]! < this.position[tail]! ? this.#moveBehind(head, tail) : undefined
     if (path === undefined) this.#extras.set(tail, (this.#extras.get(tail) ?? new Set()).add(extra))
     return path
   }
@@ -100,13 +101,17 @@ export class Schedule<Extra extends Link> {
   /** Sorts depth first from the last transaction, so that the order follows time as far as the edges allow. */
   #sort(): void {
     const { starts, transactions } = this.#graph
-    const [place, shift, cursor] = [this.place, this.#shift, new Int32Array(this.place.length)]
-    const path = new Int32Array(place.length)
-    let free = place.length
+    const [position, shift, cursor] = [
+      this.position,
+      this.#shift,
+      new Int32Array(this.position.length),
+    ]
+    const path = new Int32Array(position.length)
+    let free = position.length
     const visit = (root: number): void => {
       let depth = 0
       for (let next = root; next !== -1 || depth > 0; ) {
-        if (next !== -1 && place[next] === -1) {
+        if (next !== -1 && position[next] === -1) {
           cursor[next] = starts[next >> shift]! - 1
           path[depth++] = next
         }
@@ -115,7 +120,7 @@ export class Schedule<Extra extends Link> {
         const hasEdge = cursor[node]! < starts[(node >> shift) + 1]!
         next = hasEdge ? this.#next(node, cursor[node]!++) : -1
         if (hasEdge) continue
-        this.#nodes[(place[node] = --free)] = node
+        this.#nodes[(position[node] = --free)] = node
         depth--
       }
     }
@@ -123,19 +128,19 @@ export class Schedule<Extra extends Link> {
     const times = calledAt.map((at, one) => (transactions.isOk(one) ? endedAt[one]! : at))
     const byTime = sortedBy(this.#graph.members.slice(), times)
     for (let i = byTime.length - 1; i >= 0; i--) visit(this.startOf(byTime[i]!))
-    for (let node = 0; node < place.length; node++) visit(node)
+    for (let node = 0; node < position.length; node++) visit(node)
   }
 
   /** Moves `head` and all that must follow it behind `tail`. If `tail` is among those, returns the path to it. */
   #moveBehind(head: number, tail: number): readonly (number | Extra)[] | undefined {
-    const [place, reached, search] = [this.place, this.#reached, ++this.#searches]
+    const [position, reached, search] = [this.position, this.#reached, ++this.#searches]
     const { starts } = this.#graph
     const queue = [head]
     /** How each node of the queue was reached: by which edge, from which index. */
     const [edges, parents]: [(number | Extra)[], number[]] = [[ownEdge], [0]]
     const reach = (node: number, edge: number | Extra, parent: number): void => {
       this.steps++
-      if (node === -1 || reached[node] === search || place[node]! > place[tail]!) return
+      if (node === -1 || reached[node] === search || position[node]! > position[tail]!) return
       reached[node] = search
       queue.push(node)
       edges.push(edge)
@@ -150,7 +155,7 @@ export class Schedule<Extra extends Link> {
       for (const extra of this.#extras.get(node) ?? []) reach(this.#headOf(extra), extra, i)
     }
     if (reached[tail] !== search) {
-      this.#move(queue, place[head]!, place[tail]!)
+      this.#move(queue, position[head]!, position[tail]!)
       return undefined
     }
     const path: (number | Extra)[] = []
@@ -159,16 +164,16 @@ export class Schedule<Extra extends Link> {
     return path.toReversed()
   }
 
-  /** Puts the nodes that the last search reached at the end of a range of places. */
+  /** Puts the nodes that the last search reached at the end of a range of positions. */
   #move(moved: number[], from: number, to: number): void {
-    const [place, nodes] = [this.place, this.#nodes]
+    const [position, nodes] = [this.position, this.#nodes]
     let [free, count] = [from, 0]
     for (let at = from; at <= to; at++) {
       const node = nodes[at]!
       if (this.#reached[node] === this.#searches) moved[count++] = node
-      else nodes[(place[node] = free++)] = node
+      else nodes[(position[node] = free++)] = node
     }
-    for (const node of moved) nodes[(place[node] = free++)] = node
+    for (const node of moved) nodes[(position[node] = free++)] = node
     this.movedFrom = Math.min(this.movedFrom, from)
     // Shifting a node is several times cheaper than following an edge.
     this.steps += (to - from) >> 2

@@ -37,7 +37,7 @@ export function sortedBy(numbers: Int32Array, times: Float64Array | Int32Array):
   return numbers
 }
 
-/** The first place from `from` on whose time is above a bound. It is mostly near, so the search gallops. */
+/** The first position from `from` on whose time is above a bound. It is mostly near, so the search gallops. */
 export function firstLater(
   sorted: Int32Array,
   times: Float64Array,
@@ -55,7 +55,7 @@ export function firstLater(
   return low
 }
 
-/** Whether a client began one transaction after it had the answer to another. */
+/** Whether a client began one transaction after it had the response to another. */
 export function followsInProcess(all: Transactions, first: number, second: number): boolean {
   return all.isOk(first) && all.calls.client[first] === all.calls.client[second] && first < second
 }

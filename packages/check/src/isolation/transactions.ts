@@ -10,7 +10,7 @@ import {
   type Tape,
   tagMask,
 } from '../columns/tape.ts'
-import { ednOf, mixedText, twinOf, twinText, type Value } from '../columns/value.ts'
+import { ednOf, mixedText, retyped, typeMismatchText, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import type { Scalar, Workload } from './transaction.ts'
 
@@ -31,11 +31,11 @@ export class Transactions {
   /** Keys are numbered from 0. */
   readonly key: Int32Array
   readonly isWrite: Int32Array
-  /** A word of the tape; for the read of a list, the place of a list of such words. */
+  /** A word of the tape; for the read of a list, the offset of a list of such words. */
   readonly value: Int32Array
   readonly byKey: Groups
   readonly keyCount: number
-  /** The first transaction whose answer has other steps than its request. */
+  /** The first transaction whose response has different steps from its request. */
   readonly firstChanged: number | undefined
   readonly #keyWords: readonly number[]
 
@@ -56,14 +56,14 @@ export class Transactions {
     this.value = reader.value.view()
     this.#keyWords = [...reader.keys.keys()]
     this.keyCount = reader.keys.size
-    this.#refuseTwinKeys(reader.keys)
+    this.#rejectMixedKeyTypes(reader.keys)
     this.byKey = groupsOf(this.key, this.keyCount)
   }
 
-  #refuseTwinKeys(keys: ReadonlyMap<number, number>): void {
+  #rejectMixedKeyTypes(keys: ReadonlyMap<number, number>): void {
     for (const [word, number] of keys) {
       const key = this.tape.valueOfWord(word)
-      const twin = typeof key === 'string' ? twinOf(key) : undefined
+      const twin = typeof key === 'string' ? retyped(key) : undefined
       if (twin === undefined || ednOf(twin) !== key || !keys.has(this.tape.wordOf(twin))) continue
       const index = this.calls.index[this.owner[this.key.indexOf(number)]!]!
       throw new MalformedHistory('bad-operation', index, mixedText(key, twin))
@@ -76,7 +76,7 @@ export class Transactions {
   }
 
   /** The writes of a transaction to the key of a step. */
-  writesBeside(step: number, by: number): readonly number[] {
+  writesToKeyOf(step: number, by: number): readonly number[] {
     const writes: number[] = []
     for (let own = this.starts[by]!; own < this.starts[by + 1]!; own++)
       if (this.isWrite[own] === 1 && this.key[own] === this.key[step]) writes.push(own)
@@ -100,7 +100,7 @@ export class Transactions {
     return this.calls.id[transaction]!
   }
 
-  /** How sentences call a transaction. */
+  /** A transaction's name in messages. */
   nameOf(transaction: number): string {
     return `T${this.idOf(transaction)}`
   }
@@ -125,7 +125,7 @@ export class Transactions {
   }
 
   /**
-   * Enters a write among those of its key, by value. A client may try the values of a failed transaction again.
+   * Indexes a key's write by value. A client may try the values of a failed transaction again.
    *
    * @throws `MalformedHistory` if the value does not tell who wrote it.
    */
@@ -140,12 +140,12 @@ export class Transactions {
   }
 
   /** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
-  refuseTwin(writes: ReadonlyMap<number, number>, word: number, read: number): void {
+  rejectMixedTypes(writes: ReadonlyMap<number, number>, word: number, read: number): void {
     const value = this.tape.valueOfWord(word)
-    const twin = twinOf(value)
+    const twin = retyped(value)
     if (twin === undefined || !writes.has(this.tape.wordOf(twin))) return
     const index = this.calls.endIndex[this.owner[read]!]!
-    throw new MalformedHistory('bad-operation', index, twinText(value, twin))
+    throw new MalformedHistory('bad-operation', index, typeMismatchText(value, twin))
   }
 }
 
@@ -162,9 +162,9 @@ class StepReader {
   readonly #workload: Workload
   readonly #readWord: number
   readonly #writeWord: number
-  /** Three numbers for each step of the present request and answer: whether it writes, its key and its value. */
-  readonly #asked = new IntList()
-  readonly #answered = new IntList()
+  /** Three numbers for each step of the current request and response: whether it writes, its key and its value. */
+  readonly #request = new IntList()
+  readonly #response = new IntList()
   /** The event that is being read. */
   #index = 0
 
@@ -176,19 +176,19 @@ class StepReader {
     this.#writeWord = calls.tape.wordOf(workload === 'list-append' ? 'append' : 'w')
   }
 
-  /** Returns whether the answer has the steps of the request. */
+  /** Returns whether the response has the steps of the request. */
   read(row: number): boolean {
     const calls = this.#calls
     const isOk = calls.ending[row] === ok
-    this.#parse(calls.argument[row]!, calls.index[row]!, this.#asked)
-    if (isOk) this.#parse(calls.answer[row]!, calls.endIndex[row]!, this.#answered)
-    const { items, length } = isOk ? this.#answered : this.#asked
-    const asked = this.#asked.items
-    let isAsAsked = length === this.#asked.length
+    this.#parse(calls.argument[row]!, calls.index[row]!, this.#request)
+    if (isOk) this.#parse(calls.response[row]!, calls.endIndex[row]!, this.#response)
+    const { items, length } = isOk ? this.#response : this.#request
+    const request = this.#request.items
+    let matchesRequest = length === this.#request.length
     for (let i = 0; i < length; i += 3) {
       const isWrite = items[i]!
-      isAsAsked &&= isWrite === asked[i] && items[i + 1] === asked[i + 1]
-      isAsAsked &&= isWrite === 0 || items[i + 2] === asked[i + 2]
+      matchesRequest &&= isWrite === request[i] && items[i + 1] === request[i + 1]
+      matchesRequest &&= isWrite === 0 || items[i + 2] === request[i + 2]
       if (isWrite === 0 && !isOk) continue
       let key = this.keys.get(items[i + 1]!)
       if (key === undefined) this.keys.set(items[i + 1]!, (key = this.keys.size))
@@ -197,26 +197,29 @@ class StepReader {
       this.key.push(key)
       this.value.push(items[i + 2]!)
     }
-    if (!isAsAsked) this.#refuseOtherForms(row)
-    if (this.owner.length < stepsMax) return isAsAsked
+    if (!matchesRequest) this.#refuseOtherForms(row)
+    if (this.owner.length < stepsMax) return matchesRequest
     const text = `the history has more than ${stepsMax.toLocaleString('en-US')} steps`
     throw new MalformedHistory('bad-operation', this.#index, text)
   }
 
-  /** An answer has not changed a request that names no steps, or whose numbers it repeats as strings. */
+  /**
+   * Rejects recording errors that only look like a changed response: a request without steps, or numbers
+   * repeated as strings.
+   */
   #refuseOtherForms(row: number): void {
-    const [asked, answered] = [this.#asked.view(), this.#answered.view()]
-    if (asked.length === 0) {
+    const [request, response] = [this.#request.view(), this.#response.view()]
+    if (request.length === 0) {
       const text =
         'this transaction is invoked without the steps of its answer. Record them in both'
       throw new MalformedHistory('bad-operation', this.#calls.index[row]!, text)
     }
-    answered.forEach((word, i) => {
-      const isScalar = i % 3 === 1 || (i % 3 === 2 && answered[i - 2] === 1)
+    response.forEach((word, i) => {
+      const isScalar = i % 3 === 1 || (i % 3 === 2 && response[i - 2] === 1)
       const value = isScalar ? this.#tape.valueOfWord(word) : null
-      const twin = twinOf(value)
-      if (twin !== undefined && this.#tape.wordOf(twin) === asked[i])
-        throw new MalformedHistory('bad-operation', this.#index, twinText(value, twin))
+      const twin = retyped(value)
+      if (twin !== undefined && this.#tape.wordOf(twin) === request[i])
+        throw new MalformedHistory('bad-operation', this.#index, typeMismatchText(value, twin))
     })
   }
 

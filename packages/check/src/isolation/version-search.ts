@@ -16,7 +16,7 @@ import { counted } from '../verdict.ts'
 import type { Anomaly, CycleKind } from './anomaly.ts'
 import { cycleText, dependencyOf, type Hop, hopsOf, kindOf, simplified } from './explanation.ts'
 import { type Graph, rw, ww } from './graph.ts'
-import type { Demand } from './levels.ts'
+import type { OrderConstraint } from './levels.ts'
 import { Schedule } from './schedule.ts'
 import type { Transactions } from './transactions.ts'
 import type { Versions } from './versions.ts'
@@ -45,18 +45,18 @@ interface Proof {
   readonly premises: readonly Proof[]
 }
 
-/** The graph must have no cycle that the demand forbids. An anomaly says that no order exists. */
+/** The graph must have no cycle that the constraint forbids. An anomaly says that no order exists. */
 export function searchVersionOrder(
   graph: Graph,
   versions: Versions,
-  demand: Demand,
+  constraint: OrderConstraint,
   stepsMax: number,
 ): 'found' | 'unknown' | Anomaly {
   // Versions that nobody read fit into any serial order.
-  if (versions.writes.length === 0 || (demand.isSerial && versions.readers.length === 0))
+  if (versions.writes.length === 0 || (constraint.isSerial && versions.readers.length === 0))
     return 'found'
-  const result = new VersionSearch(graph, versions, demand, stepsMax).run()
-  return typeof result === 'string' ? result : anomalyOf(graph, result, demand)
+  const result = new VersionSearch(graph, versions, constraint, stepsMax).run()
+  return typeof result === 'string' ? result : anomalyOf(graph, result, constraint)
 }
 
 const none = -1
@@ -72,7 +72,7 @@ class VersionSearch {
   readonly #versionOf: Int32Array
   /** The latest version of each key in the part of the schedule that has been followed. */
   readonly #current: Int32Array
-  /** Three numbers for each version in that part: its place, its key, and the version that it replaced. */
+  /** Three numbers for each version in that part: its position, its key, and the version that it replaced. */
   readonly #trail = new IntList()
   /** The choices in force, by their pairs. */
   readonly #made = new Map<number, Choice>()
@@ -80,7 +80,7 @@ class VersionSearch {
   readonly #learned = new Map<number, Proof[]>()
   #choices = 0
 
-  constructor(graph: Graph, versions: Versions, demand: Demand, stepsMax: number) {
+  constructor(graph: Graph, versions: Versions, constraint: OrderConstraint, stepsMax: number) {
     const { keyCount, owner } = (this.#transactions = graph.transactions)
     this.#versions = versions
     this.#stepsMax = stepsMax
@@ -88,37 +88,37 @@ class VersionSearch {
     this.#versionOf = new Int32Array(owner.length).fill(none)
     versions.writes.view().forEach((step, version) => (this.#versionOf[step] = version))
     this.#current = new Int32Array(keyCount).fill(none)
-    this.#schedule = new Schedule(graph, demand)
+    this.#schedule = new Schedule(graph, constraint)
   }
 
   /** Follows the schedule. Where a version replaces another too early, it orders the two and goes back a little. */
   run(): 'found' | 'unknown' | Proof {
     const schedule = this.#schedule
-    for (let place = 0; place < schedule.place.length; ) {
-      const pair = this.#commit(place)
+    for (let position = 0; position < schedule.position.length; ) {
+      const pair = this.#commit(position)
       if (pair === undefined) {
-        place++
+        position++
         continue
       }
-      schedule.movedFrom = place
+      schedule.movedFrom = position
       const [one, other] = pair
       const isLikely = this.#timeOf(one) <= this.#timeOf(other)
       const proof = isLikely ? this.#decide(one, other) : this.#decide(other, one)
       if (proof !== undefined) return proof
-      if (this.#isSpent) return 'unknown'
-      this.#goBackTo((place = schedule.movedFrom))
+      if (this.#isOverBudget) return 'unknown'
+      this.#goBackTo((position = schedule.movedFrom))
     }
     return 'found'
   }
 
-  get #isSpent(): boolean {
+  get #isOverBudget(): boolean {
     return this.#schedule.steps >= this.#stepsMax
   }
 
-  /** Installs the versions of a place. Returns a pair that the schedule has in neither order. */
-  #commit(place: number): readonly [number, number] | undefined {
+  /** Installs the versions at a position. Returns a pair that the schedule has in neither order. */
+  #commit(position: number): readonly [number, number] | undefined {
     const { starts, key } = this.#transactions
-    const by = this.#schedule.committerAt(place)
+    const by = this.#schedule.committerAt(position)
     this.#schedule.steps++
     if (by === -1) return undefined
     for (let step = starts[by]!; step < starts[by + 1]!; step++) {
@@ -126,7 +126,7 @@ class VersionSearch {
       if (version === none) continue
       if (replaced !== none && !this.#precedes(replaced, version)) return [replaced, version]
       this.#current[key[step]!] = version
-      this.#trail.push(place)
+      this.#trail.push(position)
       this.#trail.push(key[step]!)
       this.#trail.push(replaced)
     }
@@ -142,37 +142,39 @@ class VersionSearch {
     return sum / (1 + starts[version + 1]! - starts[version]!)
   }
 
-  #goBackTo(place: number): void {
+  #goBackTo(position: number): void {
     const trail = this.#trail
-    for (; trail.length > 0 && trail.items[trail.length - 3]! >= place; trail.length -= 3)
+    for (; trail.length > 0 && trail.items[trail.length - 3]! >= position; trail.length -= 3)
       this.#current[trail.items[trail.length - 2]!] = trail.items[trail.length - 1]!
   }
 
   /** Whether the schedule has one version before another. */
   #precedes(earlier: number, later: number): boolean {
     const [schedule, writers] = [this.#schedule, this.#writers]
-    const { place } = schedule
+    const { position } = schedule
     const [starts, readers] = [this.#versions.readerStarts.items, this.#versions.readers.items]
     schedule.steps += 1 + starts[earlier + 1]! - starts[earlier]!
-    if (place[schedule.commitOf(writers[earlier]!)]! > place[schedule.startOf(writers[later]!)]!)
+    if (
+      position[schedule.commitOf(writers[earlier]!)]! > position[schedule.startOf(writers[later]!)]!
+    )
       return false
-    const overwritten = place[schedule.commitOf(writers[later]!)]!
+    const overwritten = position[schedule.commitOf(writers[later]!)]!
     for (let i = starts[earlier]!; i < starts[earlier + 1]!; i++)
-      if (place[schedule.startOf(readers[i]!)]! > overwritten) return false
+      if (position[schedule.startOf(readers[i]!)]! > overwritten) return false
     return true
   }
 
   /** Orders a pair, or else reverses an earlier guess. Returns a proof if the level cannot hold. */
   #decide(one: number, other: number): Proof | undefined {
     let proof = this.#choose(one, other, undefined)
-    for (let [earlier, later] = [other, one]; proof !== undefined && !this.#isSpent; ) {
+    for (let [earlier, later] = [other, one]; proof !== undefined && !this.#isOverBudget; ) {
       const conflict = this.#choose(earlier, later, proof)
       if (conflict === undefined || conflict.guesses.size === 0) return conflict
       this.#learn(conflict)
       const guesses = new Set(conflict.guesses)
       const culprit = [...guesses].reduce((a, b) => (b.number > a.number ? b : a))
       guesses.delete(culprit)
-      for (const choice of [culprit, ...culprit.consequences]) this.#takeBack(choice)
+      for (const choice of [culprit, ...culprit.consequences]) this.#undo(choice)
       proof = { ...conflict, guesses }
       earlier = culprit.later
       later = culprit.earlier
@@ -193,13 +195,13 @@ class VersionSearch {
       writes.items[earlier]!,
     ]
     const first = readerStarts.items[earlier]!
-    for (let i = first - 1; i < readerStarts.items[earlier + 1]! && !this.#isSpent; i++) {
+    for (let i = first - 1; i < readerStarts.items[earlier + 1]! && !this.#isOverBudget; i++) {
       const from = i < first ? this.#writers[earlier]! : readers.items[i]!
       if (from === to) continue
       const edge = { from, to, label: i < first ? ww : rw, cause, assumes, choice }
       const path = this.#schedule.add(edge)
       if (path !== undefined) {
-        this.#takeBack(choice)
+        this.#undo(choice)
         const others = path.flatMap((one) =>
           typeof one === 'number' || one.choice === choice ? [] : [one.choice],
         )
@@ -212,7 +214,7 @@ class VersionSearch {
     return undefined
   }
 
-  #takeBack(choice: Choice): void {
+  #undo(choice: Choice): void {
     for (const edge of choice.edges.splice(0)) this.#schedule.remove(edge)
     if (this.#made.get(this.#pairOf(choice)) === choice) this.#made.delete(this.#pairOf(choice))
   }
@@ -267,8 +269,8 @@ const stepsPerProof = 50
 /** The most cycles of a proof that are looked at, and the most transactions and keys that its anomaly names. */
 const [cyclesMax, namedMax, keysMax] = [1_000, 40, 4]
 
-/** Shows the most telling cycle of a proof. The transactions of its other cycles follow those of that one. */
-function anomalyOf(graph: Graph, proof: Proof, { isSerial, order }: Demand): Anomaly {
+/** Shows the most informative cycle of a proof. The transactions of its other cycles follow those of that one. */
+function anomalyOf(graph: Graph, proof: Proof, { isSerial, order }: OrderConstraint): Anomaly {
   const { transactions } = graph
   const proofs = new Set([proof])
   for (const { premises } of proofs)

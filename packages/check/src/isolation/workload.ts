@@ -11,7 +11,7 @@ export interface TransactionWorkload {
 /** As in Elle's generator: 1 to 4 steps on a few keys, and a key retires after 32 appends. */
 const [clients, stepsMax, activeKeys, appendsMax] = [16, 4, 16, 32]
 
-interface Open {
+interface OpenTransaction {
   readonly id: number
   readonly request: readonly Step[]
   /** The length of each step's list when the transaction began. */
@@ -32,7 +32,7 @@ export function generateTransactions(
     return random() < 0.5 ? ['r', slot.key, null] : ['append', slot.key, ++slot.appends]
   }
   const names = Array.from({ length: clients }, (_, i) => `c${i + 1}`)
-  const open = new Map<string, Open>()
+  const open = new Map<string, OpenTransaction>()
   const history: HistoryEvent<readonly Step[], readonly Step[]>[] = []
   for (let begun = 0; begun < transactions || open.size > 0; ) {
     const [client, at] = [names[below(clients)]!, history.length]
@@ -56,9 +56,9 @@ export function generateTransactions(
   return history
 }
 
-/** Returns the answer, or `undefined` after a conflict. */
+/** Returns the response, or `undefined` after a conflict. */
 function commit(
-  { request, lengths }: Open,
+  { request, lengths }: OpenTransaction,
   lists: readonly number[][],
   readsSnapshots: boolean,
 ): readonly Step[] | undefined {

@@ -19,7 +19,7 @@ export type KvOp =
       readonly to: string
     }
 
-/** The answer of a key-value store to a get, a put, a delete or a compare-and-set. */
+/** The response of a key-value store to a get, a put, a delete or a compare-and-set. */
 export type KvValue =
   /** `null` if the key is missing. */
   | { readonly type: 'value'; readonly value: string | null }
@@ -27,15 +27,12 @@ export type KvValue =
   | { readonly type: 'deleted'; readonly existed: boolean }
   | { readonly type: 'swapped'; readonly swapped: boolean }
 
-/**
- * A key-value store that is empty at first. Each key is judged separately, so the state is the
- * value of one key.
- */
+/** A key-value store that is empty at first. Each key is checked separately, so the state is the value of one key. */
 export const keyValue: Model<KvOp, KvValue, string | null> = {
   init: null,
   step(state, op, outcome) {
-    const [after, answer] = applyKv(state, op)
-    return !outcome.known || isSame(outcome.value, answer) ? after : undefined
+    const [after, response] = applyKv(state, op)
+    return !outcome.known || isSame(outcome.value, response) ? after : undefined
   },
   equal: (a, b) => a === b,
   hash: (state) => (state === null ? 0 : hashText(state)),
@@ -62,11 +59,11 @@ export const keyValue: Model<KvOp, KvValue, string | null> = {
   ...describing(requestOf, endingOf),
 }
 
-/** Returns the value of the key after an operation, and the answer. */
+/** Returns the value of the key after an operation, and the response. */
 export function applyKv(
   state: string | null,
   op: KvOp,
-): readonly [after: string | null, answer: KvValue] {
+): readonly [after: string | null, response: KvValue] {
   switch (op.type) {
     case 'get':
       return [state, { type: 'value', value: state }]
@@ -83,16 +80,16 @@ export function applyKv(
   }
 }
 
-/** The content of its key that an answer proves. */
-export function kvReads(op: KvOp, answer: KvValue): readonly Cell[] {
+/** The key's value that a response implies. */
+export function kvReads(op: KvOp, response: KvValue): readonly Cell[] {
   const { key } = op
-  if (answer.type === 'value') return [{ key, value: answer.value }]
-  if (answer.type === 'deleted') return answer.existed ? [] : [{ key, value: null }]
-  const swapped = answer.type === 'swapped' && answer.swapped
+  if (response.type === 'value') return [{ key, value: response.value }]
+  if (response.type === 'deleted') return response.existed ? [] : [{ key, value: null }]
+  const swapped = response.type === 'swapped' && response.swapped
   return swapped && op.type === 'cas' ? [{ key, value: op.from }] : []
 }
 
-/** What an operation may write. */
+/** The cells that an operation may write. */
 export function kvWrites(op: KvOp): readonly Cell[] {
   const { key } = op
   if (op.type === 'get') return []
@@ -108,16 +105,16 @@ function isSame(a: KvValue, b: KvValue): boolean {
 }
 
 function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
-  const answer = outcome.known ? outcome.value : undefined
+  const response = outcome.known ? outcome.value : undefined
   switch (op.type) {
     case 'get':
       return undefined
     case 'put':
       return `put ${op.value}`
     case 'delete':
-      return answer?.type === 'deleted' && !answer.existed ? undefined : 'delete'
+      return response?.type === 'deleted' && !response.existed ? undefined : 'delete'
     case 'cas':
-      if (answer?.type === 'swapped' && !answer.swapped) return undefined
+      if (response?.type === 'swapped' && !response.swapped) return undefined
       return JSON.stringify([op.from, op.to])
     default:
       return unreachable(op)

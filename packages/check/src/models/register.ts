@@ -14,7 +14,7 @@ export type RegisterOp =
   /** Compare and set: writes `to` if the register has the value `from`. */
   | { readonly type: 'cas'; readonly from: RegisterContent; readonly to: RegisterContent }
 
-/** The answer of a register to a read, a write or a compare-and-set. */
+/** The response of a register to a read, a write or a compare-and-set. */
 export type RegisterValue =
   | { readonly type: 'value'; readonly value: RegisterContent }
   | { readonly type: 'done' }
@@ -27,8 +27,8 @@ export function register(
   return {
     init: initial,
     step(state, op, outcome) {
-      const [after, answer] = apply(state, op)
-      return !outcome.known || isSame(outcome.value, answer) ? after : undefined
+      const [after, response] = apply(state, op)
+      return !outcome.known || isSame(outcome.value, response) ? after : undefined
     },
     equal: (a, b) => a === b,
     hash: (state) => hashText(String(state)),
@@ -41,9 +41,9 @@ export function register(
       isBlind: (op) => op.type === 'write',
     },
     needs: {
-      reads(op, answer) {
-        if (answer.type === 'value') return [{ key: '', value: answer.value }]
-        const swapped = answer.type === 'swapped' && answer.swapped
+      reads(op, response) {
+        if (response.type === 'value') return [{ key: '', value: response.value }]
+        const swapped = response.type === 'swapped' && response.swapped
         return swapped && op.type === 'cas' ? [{ key: '', value: op.from }] : []
       },
       writes: (op) =>
@@ -58,7 +58,7 @@ export function register(
 function apply(
   state: RegisterContent,
   op: RegisterOp,
-): readonly [after: RegisterContent, answer: RegisterValue] {
+): readonly [after: RegisterContent, response: RegisterValue] {
   switch (op.type) {
     case 'read':
       return [state, { type: 'value', value: state }]
@@ -86,8 +86,8 @@ function effectOf(op: RegisterOp, outcome: Outcome<RegisterValue>): string | und
     case 'write':
       return typed(op.value)
     case 'cas': {
-      const answer = outcome.known ? outcome.value : undefined
-      if (answer?.type === 'swapped' && !answer.swapped) return undefined
+      const response = outcome.known ? outcome.value : undefined
+      if (response?.type === 'swapped' && !response.swapped) return undefined
       return JSON.stringify([typed(op.from), typed(op.to)])
     }
     default:

@@ -3,9 +3,9 @@ import type { Model } from '../model.ts'
 import { describing } from './description.ts'
 
 /**
- * The model of anything whose state is small plain data, such as a counter or a lock: `apply` says which
- * state an operation leaves and what it answers. States and answers are compared as JSON, but a `Map`, a
- * `Set` and a `bigint` by their contents. The order of an answer's keys does not count.
+ * Creates a model of an object whose state is small plain data, such as a counter or a lock. `apply` returns
+ * the next state and the response. Both are compared as JSON, with `Map`, `Set` and `bigint` by value. Key
+ * order is ignored in responses.
  *
  * @example
  * const counter = sequential(0, (count, op: 'add' | 'read') => {
@@ -15,13 +15,13 @@ import { describing } from './description.ts'
  */
 export function sequential<Op, Value, State>(
   init: State,
-  apply: (state: State, op: Op) => readonly [after: State, answer: Value],
+  apply: (state: State, op: Op) => readonly [after: State, response: Value],
 ): Model<Op, Value, State> {
   return {
     init,
     step(state, op, outcome) {
-      const [after, answer] = apply(state, op)
-      return !outcome.known || textOf(outcome.value, true) === textOf(answer, true)
+      const [after, response] = apply(state, op)
+      return !outcome.known || textOf(outcome.value, true) === textOf(response, true)
         ? after
         : undefined
     },
@@ -32,7 +32,7 @@ export function sequential<Op, Value, State>(
   }
 }
 
-/** A program can see the order of a state's keys, so only answers are sorted. */
+/** `apply` can observe a state's key order, so only responses are sorted. */
 function textOf(value: unknown, isSorted = false): string {
   if (typeof value === 'bigint') return String(value)
   if (typeof value !== 'object' || value === null)

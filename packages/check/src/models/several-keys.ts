@@ -25,7 +25,7 @@ export interface KeyContent {
   readonly value: string | null
 }
 
-/** The answer of the store. */
+/** The store's response. */
 export type SeveralKeysValue =
   | KvValue
   | { readonly type: 'read'; readonly values: readonly (string | null)[] }
@@ -33,15 +33,12 @@ export type SeveralKeysValue =
 
 type Content = ReadonlyMap<string, string>
 
-/**
- * A key-value store that is empty at first. It is judged as a whole, because one request can use
- * several keys.
- */
+/** A key-value store that is empty at first. It is checked as a whole, because one request can use several keys. */
 export const severalKeys: Model<SeveralKeysOp, SeveralKeysValue, Content> = {
   init: new Map(),
   step(state, op, outcome) {
-    const [after, answer] = apply(state, op)
-    return !outcome.known || isSame(outcome.value, answer) ? after : undefined
+    const [after, response] = apply(state, op)
+    return !outcome.known || isSame(outcome.value, response) ? after : undefined
   },
   equal(a, b) {
     if (a.size !== b.size) return false
@@ -59,7 +56,7 @@ export const severalKeys: Model<SeveralKeysOp, SeveralKeysValue, Content> = {
   ...describing(requestOf, responseOf),
 }
 
-/** The order of an answer's fields does not count. */
+/** Compares responses, ignoring field order. */
 function isSame(given: SeveralKeysValue, expected: SeveralKeysValue): boolean {
   return Object.entries(expected).every(([name, value]: [string, unknown]) => {
     const other: unknown = Reflect.get(given, name)
@@ -72,7 +69,7 @@ function isSame(given: SeveralKeysValue, expected: SeveralKeysValue): boolean {
 function apply(
   state: Content,
   op: SeveralKeysOp,
-): readonly [after: Content, answer: SeveralKeysValue] {
+): readonly [after: Content, response: SeveralKeysValue] {
   if (op.type === 'read') {
     return [state, { type: 'read', values: op.keys.map((key) => state.get(key) ?? null) }]
   }
@@ -80,8 +77,8 @@ function apply(
     const wrote = op.holds.every(({ key, value }) => (state.get(key) ?? null) === value)
     return [wrote ? written(state, op.writes) : state, { type: 'wrote', wrote }]
   }
-  const [value, answer] = applyKv(state.get(op.key) ?? null, op)
-  return [written(state, [{ key: op.key, value }]), answer]
+  const [value, response] = applyKv(state.get(op.key) ?? null, op)
+  return [written(state, [{ key: op.key, value }]), response]
 }
 
 function written(state: Content, writes: readonly KeyContent[]): Content {
@@ -96,17 +93,17 @@ function written(state: Content, writes: readonly KeyContent[]): Content {
 }
 
 function effectOf(op: SeveralKeysOp, outcome: Outcome<SeveralKeysValue>): string | undefined {
-  const answer = outcome.known ? outcome.value : undefined
+  const response = outcome.known ? outcome.value : undefined
   switch (op.type) {
     case 'get':
     case 'read':
       return undefined
     case 'write-if':
-      return answer?.type === 'wrote' && !answer.wrote ? undefined : JSON.stringify(op)
+      return response?.type === 'wrote' && !response.wrote ? undefined : JSON.stringify(op)
     case 'delete':
-      return answer?.type === 'deleted' && !answer.existed ? undefined : JSON.stringify(op)
+      return response?.type === 'deleted' && !response.existed ? undefined : JSON.stringify(op)
     case 'cas':
-      return answer?.type === 'swapped' && !answer.swapped ? undefined : JSON.stringify(op)
+      return response?.type === 'swapped' && !response.swapped ? undefined : JSON.stringify(op)
     case 'put':
       return JSON.stringify(op)
     default:
@@ -119,12 +116,14 @@ function writesOf(op: SeveralKeysOp): readonly Cell[] {
   return op.type === 'write-if' ? op.writes : kvWrites(op)
 }
 
-function readsOf(op: SeveralKeysOp, answer: SeveralKeysValue): readonly Cell[] {
-  if (op.type === 'write-if') return answer.type === 'wrote' && answer.wrote ? op.holds : []
+function readsOf(op: SeveralKeysOp, response: SeveralKeysValue): readonly Cell[] {
+  if (op.type === 'write-if') return response.type === 'wrote' && response.wrote ? op.holds : []
   if (op.type === 'read') {
-    return answer.type === 'read' ? op.keys.map((key, i) => ({ key, value: answer.values[i] })) : []
+    return response.type === 'read'
+      ? op.keys.map((key, i) => ({ key, value: response.values[i] }))
+      : []
   }
-  return answer.type === 'read' || answer.type === 'wrote' ? [] : kvReads(op, answer)
+  return response.type === 'read' || response.type === 'wrote' ? [] : kvReads(op, response)
 }
 
 /** Whether a key with this value can be a reason for the outcome. */
@@ -133,23 +132,25 @@ function dependsOn(
   outcome: Outcome<SeveralKeysValue>,
   { key, value }: Cell,
 ): boolean {
-  const answer = outcome.known ? outcome.value : undefined
+  const response = outcome.known ? outcome.value : undefined
   if (op.type === 'write-if') {
-    const wrote = answer?.type !== 'wrote' || answer.wrote
+    const wrote = response?.type !== 'wrote' || response.wrote
     return op.holds.some((one) => one.key === key && (one.value === value) === wrote)
   }
   if (op.type === 'read') {
     return (
-      answer?.type === 'read' && op.keys.some((one, i) => one === key && answer.values[i] === value)
+      response?.type === 'read' &&
+      op.keys.some((one, i) => one === key && response.values[i] === value)
     )
   }
   if (op.key !== key) return false
   if (op.type === 'cas') {
-    const swapped = answer?.type !== 'swapped' || answer.swapped
+    const swapped = response?.type !== 'swapped' || response.swapped
     return (op.from === value) === swapped
   }
-  if (op.type === 'delete') return answer?.type === 'deleted' && answer.existed === (value !== null)
-  return answer?.type === 'value' && answer.value === value
+  if (op.type === 'delete')
+    return response?.type === 'deleted' && response.existed === (value !== null)
+  return response?.type === 'value' && response.value === value
 }
 
 function requestOf(op: SeveralKeysOp): string | WordedFact {

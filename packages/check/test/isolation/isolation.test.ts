@@ -29,16 +29,20 @@ describe('the checker and brute force', () => {
         arbitrary: guessedTransactions(workload),
       })
       .filter((txns) => txns.some(({ ending }) => ending === 'ok'))
-    const property = fc.property(histories, fc.constantFrom(...isolationLevels), (txns, asked) => {
-      const { verdict, anomalies } = checkIsolation(historyOf(txns), { workload, level: asked })
-      const holding = isolationLevels.filter((level) => holdsByBruteForce(txns, level))
-      expect(
-        isolationLevels.filter((level) => !anomalies.some((one) => forbids(level, one))),
-      ).toEqual(holding)
-      expect(verdict.is).toBe(holding.includes(asked) ? 'holds' : 'violated')
-      expect(verdict.text).toMatch(/strongest level|no level holds/)
-      expectWholeCycles(anomalies)
-    })
+    const property = fc.property(
+      histories,
+      fc.constantFrom(...isolationLevels),
+      (txns, request) => {
+        const { verdict, anomalies } = checkIsolation(historyOf(txns), { workload, level: request })
+        const holding = isolationLevels.filter((level) => holdsByBruteForce(txns, level))
+        expect(
+          isolationLevels.filter((level) => !anomalies.some((one) => forbids(level, one))),
+        ).toEqual(holding)
+        expect(verdict.is).toBe(holding.includes(request) ? 'holds' : 'violated')
+        expect(verdict.text).toMatch(/strongest level|no level holds/)
+        expectWholeCycles(anomalies)
+      },
+    )
     fc.assert(property, { numRuns })
   })
 
@@ -137,8 +141,8 @@ test('without a committed transaction nothing is known', () => {
 
 test('an answer with other steps than its request breaks every level', () => {
   const [invoke, ok] = written('ax1 ry[]')
-  const answered = { ...ok, value: [['append', 'x', 1]] }
-  expect(checkIsolation([invoke, answered] as never)).toMatchObject({
+  const response = { ...ok, value: [['append', 'x', 1]] }
+  expect(checkIsolation([invoke, response] as never)).toMatchObject({
     strongest: [],
     anomalies: [{ name: 'changed-answer' }],
   })

@@ -2,7 +2,7 @@ import { isMap, shortened } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
 import { type Decimal, decimalText, sumOf } from '../decimal.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
-import { badAnswer, badRequest, refuseArgument, type Request } from '../requests.ts'
+import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
 import { amountOf } from './amounts.ts'
 
 const by = 'bank'
@@ -11,7 +11,7 @@ const by = 'bank'
  * Accounts with `transfer` and `read`. Transfers only move money, so each read of all balances must find the
  * same total. Accounts may come and go, as in tests that create them on demand.
  */
-export function judgeBank(requests: readonly Request[], options: ModelOptions): Judgement {
+export function checkBank(requests: readonly Request[], options: ModelOptions): Judgement {
   const odd = requests.find(({ f }) => f !== 'transfer' && f !== 'read')
   if (odd !== undefined) throw badRequest(odd, 'transfer or read')
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
@@ -21,7 +21,7 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
   }
   if (
     options.total === undefined &&
-    reads.every(({ answer }) => isMap(answer) && Object.keys(answer).length === 0)
+    reads.every(({ response }) => isMap(response) && Object.keys(response).length === 0)
   )
     return { verdict: { is: 'unknown', by, text: 'Unknown: no read found an account' } }
   const total = decimalText(amountOf(options.total) ?? balancesOf(first).sum)
@@ -43,7 +43,7 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
   }
   const { read, problem } = example
   const text = `Wrong balances in ${wrong.length} of ${counted(reads.length, 'read')}: read by ${read.client} ${problem}`
-  const beside = requests.filter(
+  const concurrent = requests.filter(
     (one) =>
       one.f === 'transfer' &&
       one.ending === 'ok' &&
@@ -51,7 +51,7 @@ export function judgeBank(requests: readonly Request[], options: ModelOptions): 
       one.endedAt >= read.calledAt,
   )
   const reference = options.total === undefined && read !== first ? [first] : []
-  const operations = [...reference, ...beside.slice(0, 8), read].map(({ id }) => id)
+  const operations = [...reference, ...concurrent.slice(0, 8), read].map(({ id }) => id)
   return { verdict: { is: 'violated', by, text, operations }, notes }
 }
 
@@ -65,13 +65,13 @@ interface Balances {
 function balancesOf(read: Request): Balances {
   const expected = 'a map from accounts to exact numbers'
   refuseArgument(read)
-  if (!isMap(read.answer)) throw badAnswer(read, expected)
+  if (!isMap(read.response)) throw badResponse(read, expected)
   let sum: Decimal = { units: 0n, scale: 0 }
   let [missing, negative]: [Balances['missing'], Balances['negative']] = [undefined, undefined]
-  for (const [account, given] of Object.entries(read.answer)) {
+  for (const [account, given] of Object.entries(read.response)) {
     const balance = amountOf(given)
     if (given === null) missing ??= account
-    else if (balance === undefined) throw badAnswer(read, expected)
+    else if (balance === undefined) throw badResponse(read, expected)
     else {
       sum = sumOf(sum, balance)
       if (balance.units < 0n) negative ??= [account, balance]

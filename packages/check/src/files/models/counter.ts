@@ -6,7 +6,7 @@ import { type Decimal, decimalText, unitsAt } from '../decimal.ts'
 import type { Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
 import {
-  badAnswer,
+  badResponse,
   badRequest,
   precedes,
   refuseArgument,
@@ -19,7 +19,7 @@ import { hasSubsetSum } from './subset-sum.ts'
 const by = 'counter'
 
 /** An addition or a read, with its number in the smallest unit of the history. */
-interface Counted {
+interface Amount {
   readonly request: Request
   readonly amount: bigint
 }
@@ -29,8 +29,8 @@ interface Counted {
  * before it began, and of some others that began before it ended. In a history with final reads, the other reads
  * may be stale: they may lack any addition.
  */
-export function judgeCounter(requests: readonly Request[], options: ObjectOptions): Judgement {
-  const { additions, reads, scale } = countedOf(requests)
+export function checkCounter(requests: readonly Request[], options: ObjectOptions): Judgement {
+  const { additions, reads, scale } = amountsOf(requests)
   const { hasFinal } = options
   const budget = { stepsLeft: options.stepsMax ?? stepsMaxFor(requests.length) }
   const sweep = new Sweep(additions)
@@ -65,29 +65,29 @@ export function judgeCounter(requests: readonly Request[], options: ObjectOption
   return { verdict: { is: 'holds', text }, notes }
 }
 
-function countedOf(requests: readonly Request[]): {
-  additions: Counted[]
-  reads: Counted[]
+function amountsOf(requests: readonly Request[]): {
+  additions: Amount[]
+  reads: Amount[]
   scale: number
 } {
   let canFall: boolean | undefined
-  const isTotal = (answer: Value): boolean => {
-    const total = amountOf(answer)
+  const isTotal = (response: Value): boolean => {
+    const total = amountOf(response)
     return total !== undefined && (total.units > 0n || (canFall ??= requests.some(isNegative)))
   }
   const all = requests.flatMap((request): (readonly [Request, Decimal])[] => {
-    const { f, ending, answer } = request
+    const { f, ending, response } = request
     if (f !== 'read' && f !== 'add') throw badRequest(request, 'add NUMBER or read')
     if (f === 'read' ? ending !== 'ok' : ending === 'fail') return []
     if (f === 'read') refuseArgument(request)
-    const amount = amountOf(f === 'read' ? (answer ?? 0) : writtenBy(request, isTotal))
+    const amount = amountOf(f === 'read' ? (response ?? 0) : writtenBy(request, isTotal))
     if (amount !== undefined) return [[request, amount]]
     throw f === 'read'
-      ? badAnswer(request, 'an exact number')
+      ? badResponse(request, 'an exact number')
       : badRequest(request, 'add NUMBER or read')
   })
   const scale = all.reduce((widest, [, one]) => Math.max(widest, one.scale), 0)
-  const of = (name: string): Counted[] =>
+  const of = (name: string): Amount[] =>
     all
       .filter(([{ f }]) => f === name)
       .map(([request, one]) => ({ request, amount: unitsAt(one, scale) }))
@@ -98,8 +98,8 @@ function isNegative({ argument }: Request): boolean {
   return (amountOf(argument)?.units ?? 0n) < 0n
 }
 
-/** What a read must count, and what it may. */
-interface Seen {
+/** The additions that a read must include, and those that it may. */
+interface VisibleAdditions {
   readonly certain: bigint
   /** How many additions it may count of each amount. */
   readonly optional: ReadonlyMap<bigint, number>
@@ -109,8 +109,8 @@ interface Seen {
 
 /** Follows the additions through time. Reads must come in the order of their ends. */
 class Sweep {
-  readonly #byCall: readonly Counted[]
-  readonly #byEnd: readonly Counted[]
+  readonly #byCall: readonly Amount[]
+  readonly #byEnd: readonly Amount[]
   /** The sum of the first `i` acknowledged additions. */
   readonly #sums = [0n]
   #begun = 0
@@ -119,7 +119,7 @@ class Sweep {
   readonly #all = new Map<bigint, number>()
   readonly #open = new Map<bigint, number>()
 
-  constructor(additions: readonly Counted[]) {
+  constructor(additions: readonly Amount[]) {
     this.#byCall = additions.toSorted((a, b) => a.request.calledAt - b.request.calledAt)
     this.#byEnd = additions
       .filter(({ request }) => request.ending === 'ok')
@@ -127,7 +127,7 @@ class Sweep {
     for (const { amount } of this.#byEnd) this.#sums.push(this.#sums.at(-1)! + amount)
   }
 
-  seenBy(read: Request, mayBeStale: boolean): Seen {
+  seenBy(read: Request, mayBeStale: boolean): VisibleAdditions {
     const [byCall, byEnd] = [this.#byCall, this.#byEnd]
     const isOver = (time: number | undefined): boolean => time !== undefined && time <= read.endedAt
     for (; isOver(byCall[this.#begun]?.request.calledAt); this.#begun++) {

@@ -2,14 +2,14 @@ import { ednOf } from '../../columns/value.ts'
 import type { Model } from '../../model.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
 import {
-  badAnswer,
+  badResponse,
   badRequest,
   historyOf,
   isAcknowledged,
   isPositive,
   type Request,
 } from '../requests.ts'
-import { judgeBy } from './registers.ts'
+import { checkWithModel } from './registers.ts'
 
 type MutexOp = 'acquire' | 'release'
 
@@ -24,15 +24,15 @@ const mutex: Model<MutexOp, null, boolean> = {
 }
 
 /** A lock that starts free, with `acquire` and `release`. A refused one is a `fail`. */
-export function judgeMutex(requests: readonly Request[], options: ModelOptions): Judgement {
+export function checkMutex(requests: readonly Request[], options: ModelOptions): Judgement {
   const name = ednOf(requests[0]?.argument)
   const history = historyOf(requests, (request): readonly [MutexOp, null] => {
     const { f, argument } = request
     if ((f !== 'acquire' && f !== 'release') || ednOf(argument) !== name)
       throw badRequest(request, 'acquire or release without a value, or always with the same one')
-    if (!isAcknowledged(request) && !isPositive(request.answer))
-      throw badAnswer(request, 'nil, true or a positive number')
+    if (!isAcknowledged(request) && !isPositive(request.response))
+      throw badResponse(request, 'nil, true or a positive number')
     return [f, null]
   })
-  return judgeBy(mutex, history, options)
+  return checkWithModel(mutex, history, options)
 }

@@ -14,7 +14,7 @@ export interface Contents {
   readonly hash: number
 }
 
-/** A transaction that succeeded found `holds`, and each transaction leaves `writes`. */
+/** A successful transaction's reads (`holds`), and any transaction's writes. */
 interface Access {
   readonly holds: readonly KeyContent[]
   readonly writes: readonly KeyContent[]

@@ -1,4 +1,4 @@
-/** Knossos' models of registers, judged for linearizability. */
+/** Knossos's register models, checked for linearizability. */
 import type { History } from '@lockstep/process'
 import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { judgeLinearizable } from '../../linearizability.ts'
@@ -6,9 +6,9 @@ import type { Model } from '../../model.ts'
 import { register, type RegisterOp, type RegisterValue } from '../../models/register.ts'
 import { type KeyContent, severalKeys, type SeveralKeysValue } from '../../models/several-keys.ts'
 import { stepsMaxFor } from '../../steps-max.ts'
-import { type Judgement, type ModelOptions, nothingJudged } from '../judgement.ts'
+import { type Judgement, type ModelOptions, nothingChecked } from '../judgement.ts'
 import {
-  badAnswer,
+  badResponse,
   badRequest,
   historyOf,
   isAcknowledged,
@@ -19,24 +19,24 @@ import {
   requestText,
   writtenBy,
 } from '../requests.ts'
-import { twinGuard, unwrittenGuard } from '../twins.ts'
+import { mixedTypeGuard, unwrittenGuard } from '../mixed-types.ts'
 import { type Contents, registerStates } from './register-states.ts'
 
-/** Judges for linearizability. A longer search may also remember more. */
-export function judgeBy<Op, Answer, State>(
+/** Checks linearizability. A larger step budget also allows a larger memo. */
+export function checkWithModel<Op, Answer, State>(
   model: Model<Op, Answer, State>,
   history: History<Op, Answer>,
   { stepsMax }: ModelOptions,
 ): Judgement {
-  if (!history.some(({ type }) => type === 'ok')) return nothingJudged
+  if (!history.some(({ type }) => type === 'ok')) return nothingChecked
   const remembered = stepsMax === undefined ? 2 * history.length : stepsMax / 20
   const memoEntriesMax = Math.min(20_000_000, Math.max(500_000, remembered))
   const limits = { stepsMax: stepsMax ?? stepsMaxFor(history.length >> 1), memoEntriesMax }
   return { verdict: judgeLinearizable(model, history, limits) }
 }
 
-/** One register with `read`, `write` and `cas`. A compare-and-set that did not swap is a `fail`, or answers false. */
-export function judgeCasRegister(requests: readonly Request[], options: ModelOptions): Judgement {
+/** One register with `read`, `write` and `cas`. A compare-and-set that did not swap is a `fail`, or returns false. */
+export function checkCasRegister(requests: readonly Request[], options: ModelOptions): Judgement {
   const { initial = null, nilMatchesAny = false } = options
   refuseUnnamedWrites(requests, ({ f }) => f === 'write')
   const written = new Map([[ednOf(initial), initial]])
@@ -50,7 +50,7 @@ export function judgeCasRegister(requests: readonly Request[], options: ModelOpt
   const history = historyOf(
     requests,
     (request): readonly [RegisterOp, RegisterValue] | undefined => {
-      const { f, argument, answer } = request
+      const { f, argument, response } = request
       if (f === 'write')
         return [{ type: f, value: writing(writtenBy(request, isPrevious)) }, { type: 'done' }]
       if (f === 'cas' && isPair(argument)) {
@@ -62,45 +62,45 @@ export function judgeCasRegister(requests: readonly Request[], options: ModelOpt
       }
       if (f !== 'read') throw badRequest(request, 'read, write VALUE or cas [FROM TO]')
       refuseArgument(request)
-      if (answer === null && nilMatchesAny) return undefined
-      return [{ type: f }, { type: 'value', value: ednOf(answer) }]
+      if (response === null && nilMatchesAny) return undefined
+      return [{ type: f }, { type: 'value', value: ednOf(response) }]
     },
   )
-  const meetUnwritten = unwrittenGuard(() => written.values())
+  const checkUnwritten = unwrittenGuard(() => written.values())
   for (const one of requests) {
-    const { f, argument, answer, ending } = one
-    const seen = f === 'cas' && isPair(argument) ? argument[0] : answer
-    if (ending === 'ok' && f !== 'write' && !written.has(ednOf(seen))) meetUnwritten(one, seen)
+    const { f, argument, response, ending } = one
+    const seen = f === 'cas' && isPair(argument) ? argument[0] : response
+    if (ending === 'ok' && f !== 'write' && !written.has(ednOf(seen))) checkUnwritten(one, seen)
   }
-  return judgeBy(register(ednOf(initial)), history, options)
+  return checkWithModel(register(ednOf(initial)), history, options)
 }
 
-/** Tells whether the answer of a write can be the value that it replaced. */
+/** Returns a test of whether a write's response can be the value that it replaced. */
 function previousValuesOf(
   requests: readonly Request[],
   initial: Value,
-): (answer: Value) => boolean {
+): (response: Value) => boolean {
   let texts: ReadonlySet<string> | undefined
   const valueOf = ({ f, argument }: Request): Value =>
     f === 'cas' && isPair(argument) ? argument[1] : argument
-  return (answer) => {
+  return (response) => {
     texts ??= new Set([initial, ...requests.map(valueOf)].map(ednOf))
-    return answer !== false && texts.has(ednOf(answer))
+    return response !== false && texts.has(ednOf(response))
   }
 }
 
 /**
- * Tells whether a compare-and-set swapped. All may answer with the old value, or all with the new one. If both occur,
- * the answer may be the value that was found, and then the new one means a failure.
+ * Returns a test of whether a compare-and-set swapped. All may return the old value, or all the new one. If
+ * both occur, the response may be the value found, and then the new one means failure.
  */
 function swapReader(): (cas: Request, from: string, to: string) => boolean {
-  let answersOld: boolean | undefined
+  let returnsOld: boolean | undefined
   return (cas, from, to) => {
-    if (cas.answer === false || isAcknowledged(cas)) return cas.answer !== false
-    const answer = ednOf(cas.answer)
-    if (from !== to) answersOld ??= answer === from
-    if (answer === (answersOld === true ? from : to)) return true
-    throw badAnswer(cas, '[FROM TO], true or false')
+    if (cas.response === false || isAcknowledged(cas)) return cas.response !== false
+    const response = ednOf(cas.response)
+    if (from !== to) returnsOld ??= response === from
+    if (response === (returnsOld === true ? from : to)) return true
+    throw badResponse(cas, '[FROM TO], true or false')
   }
 }
 
@@ -116,19 +116,19 @@ type RegisterStep = readonly [isRead: boolean, key: string, value: Value]
 const stepForms = 'a list of [read KEY VALUE] and [write KEY VALUE]'
 
 /** Several registers, which each operation reads and writes at one moment. */
-export function judgeMultiRegister(requests: readonly Request[], options: ModelOptions): Judgement {
+export function checkMultiRegister(requests: readonly Request[], options: ModelOptions): Judgement {
   const steps = new Map(requests.map((request) => [request, stepsOf(request)]))
-  const meet = twinGuard()
+  const checkType = mixedTypeGuard()
   for (const { argument, index } of requests)
     for (const step of isList(argument) ? argument : [])
-      if (isList(step)) meet(step[1] ?? null, index)
+      if (isList(step)) checkType(step[1] ?? null, index)
   const seen = [...steps].flatMap(([{ ending }, all]) =>
     ending === 'ok' ? all.flatMap(([isRead, , value]) => (isRead ? [value] : [])) : [],
   )
   const startsAtZero = options.initial === undefined && seen.includes(0) && !seen.includes(null)
   const first = startsAtZero ? 0 : (options.initial ?? null)
   const initial = ednOf(first)
-  refuseTwins(steps, first)
+  rejectMixedTypes(steps, first)
   const history = historyOf(requests, (request): readonly [Txn, SeveralKeysValue] | undefined => {
     const txn = txnOf(request, steps.get(request) ?? [], initial, options)
     return txn.holds.length + txn.writes.length === 0
@@ -145,21 +145,24 @@ export function judgeMultiRegister(requests: readonly Request[], options: ModelO
     describe: ({ request }, outcome, client) =>
       `${shortened(requestText(request), 200)} by ${client}${outcome.known ? '' : ' (outcome unknown)'}`,
   }
-  const judgement = judgeBy(model, history, options)
+  const judgement = checkWithModel(model, history, options)
   if (!startsAtZero) return judgement
   const note =
     'No read returned nil, so the registers were taken to start at 0. Name the initial value to change that.'
   return { ...judgement, notes: [note] }
 }
 
-function refuseTwins(steps: ReadonlyMap<Request, readonly RegisterStep[]>, initial: Value): void {
+function rejectMixedTypes(
+  steps: ReadonlyMap<Request, readonly RegisterStep[]>,
+  initial: Value,
+): void {
   const written = new Map([[ednOf(initial), initial]])
   for (const all of steps.values())
     for (const [isRead, , value] of all) if (!isRead) written.set(ednOf(value), value)
-  const meetUnwritten = unwrittenGuard(() => written.values())
+  const checkUnwritten = unwrittenGuard(() => written.values())
   for (const [request, all] of steps) {
     for (const [isRead, , value] of request.ending === 'ok' ? all : [])
-      if (isRead && !written.has(ednOf(value))) meetUnwritten(request, value)
+      if (isRead && !written.has(ednOf(value))) checkUnwritten(request, value)
   }
 }
 
@@ -173,17 +176,17 @@ function stepsOf(request: Request): readonly RegisterStep[] {
     })
     return steps.length === value.length ? steps : undefined
   }
-  const asked = read(request.argument)
-  if (asked === undefined) throw badRequest(request, stepForms)
-  if (request.ending !== 'ok') return asked
-  const answered = read(request.answer)
+  const requested = read(request.argument)
+  if (requested === undefined) throw badRequest(request, stepForms)
+  if (request.ending !== 'ok') return requested
+  const responded = read(request.response)
   const shape = (steps: readonly RegisterStep[]): string =>
     ednOf(steps.map(([isRead, key, value]) => (isRead ? [key] : [key, value])))
-  if (answered !== undefined && shape(answered) === shape(asked)) return answered
-  throw badAnswer(request, 'the steps of the request')
+  if (responded !== undefined && shape(responded) === shape(requested)) return responded
+  throw badResponse(request, 'the steps of the request')
 }
 
-/** What a transaction needs before it, and what it leaves. A register with its initial value counts as missing. */
+/** A transaction's preconditions and writes. A register with its initial value counts as missing. */
 function txnOf(
   request: Request,
   steps: readonly RegisterStep[],
@@ -197,7 +200,7 @@ function txnOf(
     if (!isRead) written.set(key, value)
     else if (request.ending !== 'ok' || (given === null && nilMatchesAny)) continue
     else if (!written.has(key)) holds.push({ key, value })
-    // It missed its own write. No value has the empty text, so no state explains that.
+    // It missed its own write. No value prints as the empty string, so no state explains that.
     else if (written.get(key) !== value) holds.push({ key, value: '' })
   }
   const writes = Array.from(written, ([key, value]) => ({ key, value }))

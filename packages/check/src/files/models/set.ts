@@ -3,7 +3,7 @@ import { counted } from '../../verdict.ts'
 import type { Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
 import {
-  badAnswer,
+  badResponse,
   badRequest,
   isPair,
   precedes,
@@ -12,16 +12,16 @@ import {
   type Request,
   writtenBy,
 } from '../requests.ts'
-import { unwrittenGuard } from '../twins.ts'
+import { unwrittenGuard } from '../mixed-types.ts'
 
 const by = 'set'
 
-/** What is known about one element. */
+/** The evidence about one element. */
 interface Element {
   readonly value: Value
   /** The additions that did not fail. */
   readonly adds: Request[]
-  /** The earliest answers that show that it is in the set. They all have one time. */
+  /** The earliest responses that show that it is in the set. They all have one time. */
   proofs: Request[]
   /** The last read that had it. */
   read: Request | undefined
@@ -32,12 +32,12 @@ interface Element {
  * every element that was acknowledged or seen before it began. If no read is marked as final, the last one is,
  * and the verdict is unknown if a read that overlaps it is incomplete. No read may have an element that nobody added, or have one twice.
  */
-export function judgeSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
+export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
   const elements = new Elements(requests)
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
-  const odd = reads.find(({ answer }) => answer !== null && !isList(answer))
-  if (odd !== undefined) throw badAnswer(odd, 'a set or a list')
-  const keyed = reads.find(({ answer }) => isKeyedSet(answer))
+  const odd = reads.find(({ response }) => response !== null && !isList(response))
+  if (odd !== undefined) throw badResponse(odd, 'a set or a list')
+  const keyed = reads.find(({ response }) => isKeyedSet(response))
   if (keyed !== undefined && requests.every(({ f, argument }) => f === 'read' || isPair(argument)))
     throw badRequest(
       keyed,
@@ -65,15 +65,15 @@ function lastOf(reads: readonly Request[]): readonly Request[] {
   return ofClients.filter((read) => !precedes(read, last!))
 }
 
-/** Whether an answer is `[key elements]`. Pairs can also be the elements of one set, but then it is a list of them. */
-export function isKeyedSet(answer: Value): boolean {
-  return isPair(answer) && !isList(answer[0]) && (answer[1] === null || isList(answer[1]))
+/** Whether a response is `[key elements]`. Pairs can also be the elements of one set, but then it is a list of them. */
+export function isKeyedSet(response: Value): boolean {
+  return isPair(response) && !isList(response[0]) && (response[1] === null || isList(response[1]))
 }
 
 class Elements {
-  /** By their texts in EDN; a number stands for itself. */
+  /** Keyed by EDN string, or by the number itself. */
   readonly all = new Map<string | number, Element>()
-  readonly #meetUnadded = unwrittenGuard(() => Array.from(this.all.values(), ({ value }) => value))
+  readonly #checkUnadded = unwrittenGuard(() => Array.from(this.all.values(), ({ value }) => value))
 
   constructor(requests: readonly Request[]) {
     refuseUnnamedWrites(requests, ({ f }) => f !== 'read')
@@ -82,7 +82,7 @@ class Elements {
       if (request.f !== 'add' && request.f !== 'broadcast')
         throw badRequest(request, 'add ELEMENT, broadcast ELEMENT or read')
       if (request.ending === 'fail') continue
-      const value = writtenBy(request, (answer) => hasElement(answer, request.argument))
+      const value = writtenBy(request, (response) => hasElement(response, request.argument))
       if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
       const element = this.all.get(keyOf(value)) ?? {
         value,
@@ -96,13 +96,13 @@ class Elements {
     }
   }
 
-  /** Notes what a read proves. Returns the first violation: an earlier one, or one of this read. */
+  /** Records what a read proves. Returns the first violation: an earlier one, or one of this read. */
   follow(read: Request, earlier: Judgement | undefined): Judgement | undefined {
     let wrong = earlier
     for (const value of valuesOf(read)) {
       const element = this.all.get(keyOf(value))
       const isTwice = element?.read === read
-      if (element === undefined) this.#meetUnadded(read, value)
+      if (element === undefined) this.#checkUnadded(read, value)
       else {
         element.read = read
         prove(element, read)
@@ -119,7 +119,7 @@ class Elements {
     return wrong
   }
 
-  /** What a read lacks although it was in the set before that read began. */
+  /** The elements that a read lacks although they were in the set before it began. */
   lostBy(read: Request): readonly Element[] {
     return this.lackedBy(read).filter(({ proofs }) => proofs.some((one) => precedes(one, read)))
   }
@@ -140,8 +140,8 @@ function hasElement(set: Value, element: Value): boolean {
   return isList(set) && set.some((one) => keyOf(one) === keyOf(element))
 }
 
-function valuesOf({ answer }: Request): readonly Value[] {
-  return isList(answer) ? answer : []
+function valuesOf({ response }: Request): readonly Value[] {
+  return isList(response) ? response : []
 }
 
 function prove(element: Element, proof: Request): void {

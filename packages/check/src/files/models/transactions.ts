@@ -7,12 +7,12 @@ import { MalformedHistory } from '../../operation.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
 import type { Recording } from '../recording.ts'
 
-/** What Jepsen's workloads call a list of steps. */
+/** The `:f` values that Jepsen's workloads use for transactions. */
 const functions = [null, 'txn', 'read', 'write', 'append']
 
 /**
- * A history may have a name of its own for all transactions. Beside other names it may mean something else, such
- * as a rollback.
+ * A history may have one custom `:f` for all transactions. Mixed with other names it may mean something else,
+ * such as a rollback.
  *
  * @throws `MalformedHistory` at such a name.
  */
@@ -26,8 +26,8 @@ export function refuseOtherFunctions(calls: CallTable, { ignoreFields = [] }: Mo
   throw new MalformedHistory('bad-operation', calls.index[row]!, text)
 }
 
-/** Judges the isolation of transactions on lists or registers. */
-export function judgeTransactions(
+/** Checks the isolation of transactions on lists or registers. */
+export function checkTransactions(
   { calls, hasRealTime, lacksClients = false }: Recording,
   workload: Workload,
   { level, stepsMax }: ModelOptions,

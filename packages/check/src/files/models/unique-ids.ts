@@ -1,33 +1,33 @@
 import { ednOf, shortened } from '../../columns/value.ts'
 import { counted } from '../../verdict.ts'
-import { type Judgement, nothingJudged } from '../judgement.ts'
-import { badAnswer, badRequest, refuseArgument, type Request } from '../requests.ts'
-import { twinGuard } from '../twins.ts'
+import { type Judgement, nothingChecked } from '../judgement.ts'
+import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
+import { mixedTypeGuard } from '../mixed-types.ts'
 
 const by = 'unique-ids'
 
-/** A generator of ids with `generate`. No two answers may be equal. */
-export function judgeUniqueIds(requests: readonly Request[]): Judgement {
-  const givers = new Map<string, Request>()
+/** A generator of ids with `generate`. No two responses may be equal. */
+export function checkUniqueIds(requests: readonly Request[]): Judgement {
+  const requestsById = new Map<string, Request>()
   let first: readonly [id: string, one: Request, other: Request] | undefined
   let count = 0
-  const meet = twinGuard()
+  const checkType = mixedTypeGuard()
   for (const request of requests) {
     if (request.f !== 'generate') throw badRequest(request, 'generate')
     if (request.ending !== 'ok') continue
-    if (request.answer === null) throw badAnswer(request, 'an id')
+    if (request.response === null) throw badResponse(request, 'an id')
     refuseArgument(request)
-    meet(request.answer, request.endIndex)
-    const id = ednOf(request.answer)
-    const giver = givers.get(id)
+    checkType(request.response, request.endIndex)
+    const id = ednOf(request.response)
+    const earlier = requestsById.get(id)
     count++
-    if (giver === undefined) givers.set(id, request)
-    else first ??= [id, giver, request]
+    if (earlier === undefined) requestsById.set(id, request)
+    else first ??= [id, earlier, request]
   }
-  if (count === 0) return nothingJudged
+  if (count === 0) return nothingChecked
   if (first === undefined)
     return { verdict: { is: 'holds', text: `Unique: ${counted(count, 'id')}` } }
   const [id, one, other] = first
-  const text = `Not unique: ${counted(count - givers.size, 'duplicate')} among ${counted(count, 'id')}, the first is ${shortened(id)}, given to ${one.client} and ${other.client}`
+  const text = `Not unique: ${counted(count - requestsById.size, 'duplicate')} among ${counted(count, 'id')}, the first is ${shortened(id)}, given to ${one.client} and ${other.client}`
   return { verdict: { is: 'violated', by, text, operations: [one.id, other.id] } }
 }

@@ -40,11 +40,11 @@ export function evidencePage(title: string, file: HistoryFile, judgement: Judgem
   const named = verdict.is === 'violated' ? (verdict.operations ?? []) : []
   const ofAnomalies = anomalies?.flatMap(({ transactions }) => transactions.slice(0, shownMax))
   const witnesses = witnessesOf(file, ofAnomalies ?? named)
-  const guilty =
-    'by' in verdict && verdict.by === 'linearizability' ? lastAnswered(witnesses) : named.at(-1)
+  const culprit =
+    'by' in verdict && verdict.by === 'linearizability' ? lastCompleted(witnesses) : named.at(-1)
   const sections =
     anomalies?.map((one) => anomalySection(one, witnesses)) ??
-    conflictSection(guiltyFirst(witnesses, guilty))
+    conflictSection(culpritFirst(witnesses, culprit))
   return html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -62,7 +62,7 @@ ${sections}
 `.html
 }
 
-function lastAnswered(witnesses: readonly Witness[]): number | undefined {
+function lastCompleted(witnesses: readonly Witness[]): number | undefined {
   return witnesses
     .filter(({ ending }) => ending === 'ok')
     .sort((a, b) => a.endedAt - b.endedAt)
@@ -70,23 +70,23 @@ function lastAnswered(witnesses: readonly Witness[]): number | undefined {
 }
 
 /** The others follow from the latest to the earliest, because the latest mostly decide. */
-function guiltyFirst(
+function culpritFirst(
   witnesses: readonly Witness[],
-  guilty: number | undefined,
+  culprit: number | undefined,
 ): readonly Witness[] {
-  const rankOf = ({ id }: Witness): number => (id === guilty ? 0 : 1)
+  const rankOf = ({ id }: Witness): number => (id === culprit ? 0 : 1)
   return witnesses.toReversed().sort((a, b) => rankOf(a) - rankOf(b))
 }
 
 function conflictSection(witnesses: readonly Witness[]): Markup {
-  const [guilty] = witnesses
-  if (guilty === undefined) return html``
+  const [culprit] = witnesses
+  if (culprit === undefined) return html``
   const shown = witnesses.slice(0, shownMax)
   const more =
     witnesses.length > shownMax
       ? html`<p>${witnesses.length - shownMax} earlier operations take part too.</p>`
       : ''
-  return html`<h2>Line ${guilty.line}: <span class="violated">${shortened(guilty.text)}</span> by ${guilty.client}</h2>
+  return html`<h2>Line ${culprit.line}: <span class="violated">${shortened(culprit.text)}</span> by ${culprit.client}</h2>
     <figure>${timeline(shown)}</figure>${table(shown, '')}${more}`
 }
 
@@ -104,7 +104,7 @@ function anomalySection(
       : ''
   return html`<h2>${name}</h2>
     <p>${text.charAt(0).toUpperCase()}${text.slice(1)}${edges.length > 0 ? ', so no order explains the reads' : ''}.</p>
-    <figure>${isDrawn ? cycle(edges) : timeline(guiltyFirst(witnesses, transactions[0]))}</figure>
+    <figure>${isDrawn ? cycle(edges) : timeline(culpritFirst(witnesses, transactions[0]))}</figure>
     ${edges.length > 0 ? html`<ol>${reasons}</ol>${more}` : ''}${table(witnesses, 'T')}`
 }
 

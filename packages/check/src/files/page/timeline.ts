@@ -2,7 +2,7 @@ import { shortened } from '../../columns/value.ts'
 import type { Witness } from '../evidence.ts'
 import { html, type Markup } from './markup.ts'
 
-/** Places across are in percent, so that the whole picture fits any screen without scaling its text. */
+/** Horizontal positions are in percent, so that the whole picture fits any screen without scaling its text. */
 const [left, right] = [14, 99]
 /** The width of a character on a narrow phone. */
 const characterWidth = 2.3
@@ -11,9 +11,10 @@ const labelLengthMax = 36
 const [rowHeight, labelHeight] = [38, 16]
 
 /**
- * Draws each operation as a bar from its call to its end, in one row for each client. The rows come in the order
- * of the witnesses, of which the first is the guilty one. The first two of each client have a label. The axis keeps
- * the order of moments but not their distances, so that a short overlap shows as well as a long one.
+ * Draws each operation as a bar from its call to its end, in one row for each client. The rows come in the
+ * order of the witnesses, of which the first is the culprit. The first two of each client have a label. The
+ * axis keeps the order of moments but not their distances, so that a short overlap shows as well as a long
+ * one.
  */
 export function timeline(witnesses: readonly Witness[]): Markup {
   const times = [...new Set(witnesses.flatMap(({ calledAt, endedAt }) => [calledAt, endedAt]))]
@@ -56,5 +57,5 @@ function label(
   return html`<text x="${Math.min(x, 100)}%" y="${y}" text-anchor="${anchor}" class="${kind}">${shown}</text>`
 }
 
-/** How an ending other than `ok` is called. */
+/** The labels of outcomes other than `ok`. */
 export const endings = { fail: 'failed', info: 'outcome unknown' } as const

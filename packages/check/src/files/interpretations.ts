@@ -1,15 +1,15 @@
 /**
- * Some events can be read in two ways. A history is judged by the usual reading, and a violation stands only if it
- * also stands in the other one. So these functions run only after a violation.
+ * Some events are ambiguous. A history is checked under the default interpretation, and a violation counts
+ * only if it also occurs under the alternatives. So these functions run only after a violation.
  */
 import { type CallTable, info, ok } from '../columns/call-table.ts'
 import { listTag } from '../columns/tape.ts'
 import { ednOf, isList } from '../columns/value.ts'
 import type { Recording } from './recording.ts'
-import { hasUnjudgedAnswer, requestAt } from './requests.ts'
+import { hasUncheckedResponse, requestAt } from './requests.ts'
 
-/** Another meaning of some operations. */
-export interface Reading {
+/** An alternative interpretation of some operations. */
+export interface Interpretation {
   /** The first event that it changes. */
   readonly index: number
   /** What is unclear about that event. */
@@ -19,14 +19,14 @@ export interface Reading {
   apply(calls: CallTable): void
 }
 
-export function otherReadingsOf(recording: Recording): readonly Reading[] {
+export function interpretationsOf(recording: Recording): readonly Interpretation[] {
   const all = [
     withoutEmptyReads(recording),
     withInfoValues(recording),
-    withAnsweredValues(recording),
+    withResponseValues(recording),
     withFinalReads(recording),
   ]
-  return all.filter((reading) => reading !== undefined)
+  return all.filter((interpretation) => interpretation !== undefined)
 }
 
 function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly number[] {
@@ -36,14 +36,14 @@ function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly 
 }
 
 /** Many writers of JSON leave out a null. But a client may also have failed to record what it read. */
-function withoutEmptyReads({ calls }: Recording): Reading | undefined {
+function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const reads = [tape.wordOf('read'), tape.wordOf('r')]
   const lacksValue = (row: number): boolean => {
-    const answer = calls.answer[row]!
-    if (answer === 0) return calls.f[row] === reads[0]
-    if (tape.tagAt(answer) !== listTag) return false
-    for (let step = answer + 1; step < tape.endOf(answer); step = tape.endOf(step)) {
+    const response = calls.response[row]!
+    if (response === 0) return calls.f[row] === reads[0]
+    if (tape.tagAt(response) !== listTag) return false
+    for (let step = response + 1; step < tape.endOf(response); step = tape.endOf(step)) {
       const isRead = tape.tagAt(step) === listTag && reads.includes(tape.items[step + 1]!)
       if (isRead && tape.endOf(step + 2) === tape.endOf(step)) return true
     }
@@ -66,12 +66,12 @@ function withoutEmptyReads({ calls }: Recording): Reading | undefined {
 function withInfoValues({
   calls,
   infoValues = new Map<number, number>(),
-}: Recording): Reading | undefined {
+}: Recording): Interpretation | undefined {
   const { tape } = calls
   const named = [...infoValues].filter(([row, at]) => {
-    const [asked, ended] = [tape.valueAt(calls.argument[row]!), tape.valueAt(at)]
-    if (asked === null) return tape.valueOfWord(calls.f[row]!) !== 'read'
-    return typeof asked === typeof ended && isList(asked) === isList(ended)
+    const [requested, ended] = [tape.valueAt(calls.argument[row]!), tape.valueAt(at)]
+    if (requested === null) return tape.valueOfWord(calls.f[row]!) !== 'read'
+    return typeof requested === typeof ended && isList(requested) === isList(ended)
   })
   if (named.length === 0) return undefined
   return {
@@ -85,20 +85,20 @@ function withInfoValues({
   }
 }
 
-/** An update may answer with a revision or a total. But a value that no invocation names may be the one that it wrote. */
-function withAnsweredValues({ calls }: Recording): Reading | undefined {
+/** An update may return a revision or a total. But a value that no invocation names may be the one that it wrote. */
+function withResponseValues({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const updates = ['write', 'add', 'broadcast'].map((name) => tape.wordOf(name))
   const all = rowsOf(calls, (row) => updates.includes(calls.f[row]!))
   const differing = all.filter(
     (row) =>
       calls.ending[row] === ok &&
-      !tape.isSame(calls.answer[row]!, calls.argument[row]!) &&
-      hasUnjudgedAnswer(requestAt(calls, row)),
+      !tape.isSame(calls.response[row]!, calls.argument[row]!) &&
+      hasUncheckedResponse(requestAt(calls, row)),
   )
   if (differing.length === 0) return undefined
   const invoked = new Set(all.map((row) => ednOf(tape.valueAt(calls.argument[row]!))))
-  const rows = differing.filter((row) => !invoked.has(ednOf(tape.valueAt(calls.answer[row]!))))
+  const rows = differing.filter((row) => !invoked.has(ednOf(tape.valueAt(calls.response[row]!))))
   if (rows.length === 0) return undefined
   return {
     index: calls.endIndex[rows[0]!]!,
@@ -106,13 +106,13 @@ function withAnsweredValues({ calls }: Recording): Reading | undefined {
     advice: 'Record in both events the value that was written',
     apply(table) {
       table.argument = table.argument.slice()
-      for (const row of rows) table.argument[row] = table.answer[row]!
+      for (const row of rows) table.argument[row] = table.response[row]!
     },
   }
 }
 
 /** Maelstrom ends a test with one final read for each client, and its `history.txt` does not mark them. */
-function withFinalReads({ calls, isTable = false }: Recording): Reading | undefined {
+function withFinalReads({ calls, isTable = false }: Recording): Interpretation | undefined {
   if (!isTable) return undefined
   const [add, read] = [calls.tape.wordOf('add'), calls.tape.wordOf('read')]
   const lastAdd = calls.f.subarray(0, calls.count).lastIndexOf(add)

@@ -1,16 +1,24 @@
-/** Twins are values that differ only in their types, because a driver returned strings for what it was given. */
-import { ednOf, isList, isMap, mixedText, twinOf, twinText, type Value } from '../columns/value.ts'
+/** Detects values that differ only in type, as when a driver returns numbers as strings. */
+import {
+  ednOf,
+  isList,
+  isMap,
+  mixedText,
+  retyped,
+  typeMismatchText,
+  type Value,
+} from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 import { readValue } from './event-reader.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import type { Request } from './requests.ts'
 
-/** Meets the keys or ids of a history. It throws `MalformedHistory` if one is both a number or boolean and its string. */
-export function twinGuard(): (value: Value, index: number) => void {
+/** Returns a validator for keys or ids. It throws `MalformedHistory` if a number or boolean also occurs as a string. */
+export function mixedTypeGuard(): (value: Value, index: number) => void {
   const [plains, strings] = [new Set<Value>(), new Set<Value>()]
   return (value, index) => {
     const isString = typeof value === 'string'
-    const plain = isString ? twinOf(value) : value
+    const plain = isString ? retyped(value) : value
     if (plain === undefined || typeof plain === 'object') return
     if (isString && String(plain) !== value) return
     const [own, other] = isString ? [strings, plains] : [plains, strings]
@@ -21,8 +29,8 @@ export function twinGuard(): (value: Value, index: number) => void {
 }
 
 /**
- * Meets the values that are read although nobody wrote them. It throws `MalformedHistory` if one has a twin among
- * `written`, which is called at most once.
+ * Returns a validator for values that were read but never written. It throws `MalformedHistory` if one is in
+ * `written` with another type. `written` is called at most once.
  */
 export function unwrittenGuard(
   written: () => Iterable<Value>,
@@ -32,13 +40,13 @@ export function unwrittenGuard(
     twins ??= new Map(Array.from(written(), (one) => [ednOf(untyped(one)), one]))
     const twin = twins.get(ednOf(untyped(value)))
     if (twin !== undefined && (typeof twin !== 'string' || typeof value !== 'string'))
-      throw new MalformedHistory('bad-operation', read.endIndex, twinText(value, twin))
+      throw new MalformedHistory('bad-operation', read.endIndex, typeMismatchText(value, twin))
   }
 }
 
 /** The value with each string replaced by the number, boolean or collection that it spells. */
 function untyped(value: Value): Value {
-  if (typeof value === 'string') return twinOf(value) ?? collectionIn(value) ?? value
+  if (typeof value === 'string') return retyped(value) ?? collectionIn(value) ?? value
   if (isList(value)) return value.map(untyped)
   if (!isMap(value)) return value
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, untyped(one ?? null)]))

@@ -2,17 +2,17 @@ import { type GraphBuilder, pass } from './graph.ts'
 
 /** A range of this length needs no relays. */
 const directMax = 2
-/** The place of a transaction that is not in a row. */
+/** The position of a transaction that is not in the row. */
 const absent = -1
 
 /**
  * Reaches any range of a row of transactions with a few edges. The relays form a segment tree: node `i` passes
  * on to the nodes `2i` and `2i + 1`, and the leaves are the transactions.
  */
-export class Fan {
+export class RangeEdges {
   readonly #graph: GraphBuilder
   readonly #row: readonly number[]
-  #places: Map<number, number> | undefined
+  #positions: Map<number, number> | undefined
   /** The vertex of node 0, which is not used. */
   #base = 0
 
@@ -22,16 +22,16 @@ export class Fan {
     this.#row = row
   }
 
-  /** Puts `from` before each transaction of the row from the place `first` on, but for itself and `spared`. */
-  connect(from: number, label: number, cause: number, first = 0, spared: number = from): void {
+  /** Adds edges from `from` to each transaction from position `first` on, except itself and `excluded`. */
+  connect(from: number, label: number, cause: number, first = 0, excluded: number = from): void {
     const row = this.#row
     if (row.length - first <= directMax) {
-      for (let place = first; place < row.length; place++)
-        if (row[place] !== spared) this.#graph.add(from, row[place]!, label, cause)
+      for (let position = first; position < row.length; position++)
+        if (row[position] !== excluded) this.#graph.add(from, row[position]!, label, cause)
       return
     }
-    const places = (this.#places ??= this.#build())
-    const [one, other] = [places.get(from) ?? absent, places.get(spared) ?? absent]
+    const positions = (this.#positions ??= this.#build())
+    const [one, other] = [positions.get(from) ?? absent, positions.get(excluded) ?? absent]
     let begin = first
     for (const end of [Math.min(one, other), Math.max(one, other), row.length]) {
       if (end < begin) continue
@@ -47,7 +47,7 @@ export class Fan {
     }
   }
 
-  /** Adds the relays, and returns the place of each transaction. */
+  /** Adds the relays, and returns the position of each transaction. */
   #build(): Map<number, number> {
     const [graph, row] = [this.#graph, this.#row]
     this.#base = graph.addRelays(row.length - 1) - 1
@@ -55,9 +55,9 @@ export class Fan {
       graph.add(this.#vertexOf(node), this.#vertexOf(2 * node), pass)
       graph.add(this.#vertexOf(node), this.#vertexOf(2 * node + 1), pass)
     }
-    const places = new Map<number, number>()
-    row.forEach((transaction, place) => places.set(transaction, place))
-    return places
+    const positions = new Map<number, number>()
+    row.forEach((transaction, position) => positions.set(transaction, position))
+    return positions
   }
 
   #vertexOf(node: number): number {
