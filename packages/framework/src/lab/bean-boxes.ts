@@ -28,7 +28,7 @@ export function threeCaches(factory: DefaultBeanFactory): () => readonly TracedB
   ]
 }
 
-/** Gives the store of a factory's singletons, from the creation of the first one on. */
+/** Returns a getter for a factory's singleton store, which is known once the first singleton is created. */
 export function singletonsOf(factory: DefaultBeanFactory): () => BeanStore | undefined {
   let singletons: BeanStore | undefined
   onCall(factory['creator'], 'createBean', (creation) => {

@@ -26,7 +26,7 @@ export const experiments: readonly TracedExperiment[] = [
   ...patterns,
 ]
 
-/** What the experiments say to people, by language. */
+/** The experiments' texts, by language. */
 export const words: typeof patternWords = {
   en: { experiments: en },
   zh: { experiments: zh, translations },

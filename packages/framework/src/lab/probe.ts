@@ -4,15 +4,15 @@ import { shortFormOf } from './short-forms.ts'
 type Method = (...parameters: unknown[]) => unknown
 
 /**
- * Shows a tracer the calls inside of the framework. It wraps methods of single objects, protected ones
- * too, so the framework has no code for tracing.
+ * Reports the framework's internal calls to a tracer. It wraps methods of single objects, protected ones too,
+ * so the framework has no code for tracing.
  *
- * The caller is the participant whose call began last, and at first `program`. So an experiment must
- * not run two things at once. A call shows one argument at most.
+ * The caller is the participant whose call began last, and at first `program`. So an experiment must not run
+ * two things at once. A call shows one argument at most.
  */
 export class Probe {
   readonly #trace: Tracer
-  readonly #busy: string[] = []
+  readonly #callStack: string[] = []
   readonly #named = new WeakSet()
 
   constructor(trace: Tracer) {
@@ -46,14 +46,14 @@ export class Probe {
     return (...parameters) => {
       let result!: R
       const run = (_argument: unknown): unknown => {
-        result = this.#asBusy(callee, () => inner(...parameters))
+        result = this.#withFrame(callee, () => inner(...parameters))
         return result instanceof Promise
           ? result.then((value) => this.#shown(value))
           : this.#shown(result)
       }
       const argument = parameters.map((one) => this.#shown(one)).find((one) => one !== undefined)
       const recorded = this.#trace.calling(
-        this.#busy.at(-1) ?? 'program',
+        this.#callStack.at(-1) ?? 'program',
         callee,
         run,
         method,
@@ -62,44 +62,44 @@ export class Probe {
     }
   }
 
-  #asBusy<R>(callee: string, work: () => R): R {
+  #withFrame<R>(callee: string, work: () => R): R {
     let isOver = true
-    this.#busy.push(callee)
+    this.#callStack.push(callee)
     try {
       const result = work()
       if (!(result instanceof Promise)) return result
       isOver = false
-      return result.finally(() => this.#busy.pop()) as R
+      return result.finally(() => this.#callStack.pop()) as R
     } finally {
-      if (isOver) this.#busy.pop()
+      if (isOver) this.#callStack.pop()
     }
   }
 
   #shown(value: unknown): unknown {
-    // A long text, such as a cache key, would hide the arrows.
+    // A long string, such as a cache key, would hide the arrows.
     if (typeof value === 'function' || (typeof value === 'string' && value.length > 30))
       return undefined
     return !isObject(value) || this.#named.has(value) ? value : shortFormOf(value)
   }
 }
 
-/** Lets an experiment reach the objects that a method returns. Nothing is recorded. */
-export function onResult(object: object, method: string, see: (result: object) => void): void {
+/** Passes a method's result to a callback, without tracing the call. */
+export function onResult(object: object, method: string, callback: (result: object) => void): void {
   replaceMethod(object, method, (inner) => (...parameters) => {
     const result = inner(...parameters)
-    if (isObject(result)) see(result)
+    if (isObject(result)) callback(result)
     return result
   })
 }
 
-/** Lets an experiment reach the parameters that a method gets. Nothing is recorded. */
+/** Passes a method's arguments to a callback, without tracing the call. */
 export function onCall(
   object: object,
   method: string,
-  see: (...parameters: unknown[]) => void,
+  callback: (...parameters: unknown[]) => void,
 ): void {
   replaceMethod(object, method, (inner) => (...parameters) => {
-    see(...parameters)
+    callback(...parameters)
     return inner(...parameters)
   })
 }

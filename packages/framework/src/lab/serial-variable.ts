@@ -1,4 +1,4 @@
-/** Keeps a value through `await` in a browser too. It is right only while one piece of work runs at a time. */
+/** A substitute for `AsyncLocalStorage` in browsers. It is correct only while one task runs at a time. */
 export class SerialVariable {
   #value: unknown
 

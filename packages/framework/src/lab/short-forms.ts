@@ -1,7 +1,7 @@
 import { Creation } from '../ioc/creation.ts'
 import { Exchange, ModelAndView } from '../mvc/index.ts'
 
-/** What a diagram shows of the objects of the framework: a name, a path, a status or a row. */
+/** A framework object's short form in a diagram: a name, a path, a status or a row. */
 export function shortFormOf(value: object): unknown {
   if (value instanceof Error) return value
   if (value instanceof Creation) return value.definition.name

@@ -1,4 +1,4 @@
-/** The classes of Spring that do the work of the participants with these names. */
+/** The Spring class that corresponds to each participant. */
 export const springNames = {
   program: 'main',
   factory: 'DefaultListableBeanFactory',

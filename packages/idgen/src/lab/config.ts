@@ -1,9 +1,9 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { ClockBack } from '../snowflake/clock-back.ts'
 
-/** Settings of the lab's nodes, and of what they lease and load from. */
+/** The settings of the lab's nodes and stores. */
 export interface IdLabConfig {
-  /** Whether each node has a worker id of its own, and a mark on its own disk, or leases both. */
+  /** Whether each node has a static worker id and a local high-water mark, or leases both. */
   readonly workerIds: 'own' | 'leased'
   readonly clockBack: ClockBack['policy']
   /** How far ids may be ahead of the clock with `borrow`. */
@@ -15,9 +15,12 @@ export interface IdLabConfig {
   readonly waitMaxMs: Milliseconds
   readonly markAheadMs: Milliseconds
   readonly leaseTtlMs: Milliseconds
-  /** Whether marks are kept with the worker ids that are lent. Without them ids rest on clocks that agree. */
+  /**
+   * Whether the lease store keeps each worker id's high-water mark. Without that, uniqueness depends on
+   * synchronized clocks.
+   */
   readonly lentMarks: boolean
-  /** How many ids the database gives at a time. */
+  /** The segment size. */
   readonly step: number
   /** Whether a node asks the database for every single id, as with a plain sequence. */
   readonly takesEachId?: boolean
@@ -32,7 +35,7 @@ export interface IdLabConfig {
   readonly evictsLeases?: boolean
 }
 
-/** Small enough that ticks, worker ids and segments run out while one looks. */
+/** The defaults, small enough that sequences, worker ids and segments visibly run out. */
 export const idLabConfig: IdLabConfig = {
   workerIds: 'leased',
   clockBack: 'wait',

@@ -1,6 +1,6 @@
 import { take } from '../redis/scripts.ts'
 
-/** What the scripts keep of a name. */
+/** The scripts' state for one counter name. */
 interface NameState {
   readonly run: string
   readonly era: string
@@ -8,7 +8,7 @@ interface NameState {
   readonly last: string
 }
 
-/** The decision of the scripts on which it rests that a request that comes twice sets no counter back. */
+/** The scripts' safety rule, which keeps a duplicate request from resetting a counter. */
 export interface CounterScriptRules {
   isSameState(seen: string | undefined, identity: string): boolean
 }
@@ -17,7 +17,7 @@ export const soundScripts: CounterScriptRules = {
   isSameState: (seen, identity) => seen === identity,
 }
 
-/** The data of a Redis, as far as the scripts of `redis/scripts.ts` know it, and what they do to it. */
+/** An in-memory model of the scripts in `redis/scripts.ts` and their Redis keys. */
 export class CounterData {
   readonly #states: Map<string, NameState>
   readonly #counters: Map<string, string>
@@ -43,7 +43,7 @@ export class CounterData {
     for (const keys of [this.#states, this.#born, this.#counters]) keys.delete(key)
   }
 
-  /** Runs a script on the server process of that name. */
+  /** Runs a script on the server whose `run_id` is `run`. */
   eval(
     run: string,
     script: string,

@@ -25,17 +25,17 @@ interface TakenIds {
   readonly by: NodeId
 }
 
-/** What stands on the database's disk: the newest entry of each tag and of each name counts. */
+/** A log record of the database. The latest one for a tag or name wins. */
 export type DatabaseEntry =
   | ({ readonly type: 'taken' } & TakenIds)
   | ({ readonly type: 'floor'; readonly name: string } & Floor)
   | { readonly type: 'keys'; readonly version: 4 | 7; readonly keys: readonly string[] }
 
-/** The decisions of the database on which it rests that no segment and no number of a counter is given twice. */
+/** The database's safety rules, which keep segments and counter values unique. */
 export interface DatabaseRules {
-  /** Up to where a counter may have given ids, as who begins an era behind that is told. */
+  /** The upper bound of issued ids that is reported to a client that begins a new era. */
   boundToTell(bound: string): string
-  /** When it answers: once it would remember after a crash, or at once. */
+  /** When it responds: once the write is durable, or immediately. */
   whenToAnswer(): 'synced' | 'now'
 }
 
@@ -74,10 +74,10 @@ export class Database implements Process<Message, DatabaseEntry> {
   }
 
   receive(from: NodeId, message: Message): void {
-    const answer = this.#run(from, message as TakeSegment | FloorRequest | InsertKeys)
-    if (answer === undefined) return
-    if (this.#waitsForDisk(message as DatabaseWrite)) this.#context.sendOnceSynced(from, answer)
-    else this.#context.send(from, answer)
+    const response = this.#run(from, message as TakeSegment | FloorRequest | InsertKeys)
+    if (response === undefined) return
+    if (this.#waitsForDisk(message as DatabaseWrite)) this.#context.sendOnceSynced(from, response)
+    else this.#context.send(from, response)
   }
 
   #run(
@@ -99,8 +99,8 @@ export class Database implements Process<Message, DatabaseEntry> {
         const { id: re, name } = request
         const { era, bound } = this.#floorOf(name)
         this.#write({ type: 'floor', name, era: era + 1, bound })
-        const told = this.#rules.boundToTell(bound)
-        return { type: 'EraBegun', re, era: era + 1, bound: told }
+        const reported = this.#rules.boundToTell(bound)
+        return { type: 'EraBegun', re, era: era + 1, bound: reported }
       }
       case 'RaiseFloor': {
         const { id: re, name, era, bound } = request
@@ -116,7 +116,7 @@ export class Database implements Process<Message, DatabaseEntry> {
   }
 
   timeout(): void {
-    // It sets none.
+    // No timers.
   }
 
   view(): DatabaseView {
@@ -164,17 +164,17 @@ export class Database implements Process<Message, DatabaseEntry> {
   }
 }
 
-/** What one insert of UUIDs did to their index. */
+/** The cost of one UUID insert. */
 interface IndexWrite extends IndexCost {
   readonly version: 4 | 7
   /** The number of inserted UUIDs. */
   readonly keys: number
 }
 
-/** How the database stands, for people. */
+/** The database's displayed state. */
 export interface DatabaseView {
   readonly is: 'database'
-  /** The newest segments that it gave. */
+  /** The most recently granted segments. */
   readonly taken: readonly TakenIds[]
   /** The highest id that each counter in Redis may have given. */
   readonly floors: readonly { readonly name: string; readonly bound: string }[]

@@ -5,7 +5,7 @@ import type { IdExperiment } from './experiments/steady.ts'
 import { uuidExperiments } from './experiments/uuids.ts'
 import { workerExperiments } from './experiments/workers.ts'
 
-/** The experiments, in the order in which they teach. */
+/** The lab's lessons, in teaching order. */
 export const experiments: readonly IdExperiment[] = [
   ...clockExperiments,
   ...restartExperiments,

@@ -1,10 +1,10 @@
 import type { Flaw } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
-import { databaseId, lenderId } from './remote-stores.ts'
+import { databaseId, leaseStoreId } from './remote-stores.ts'
 
-type Place = NonNullable<Flaw['where']>
+type FlawScenario = NonNullable<Flaw['where']>
 
-/** Callers that leave hardly a tick without ids: a time that is used twice gives an id twice. */
+/** A load that uses almost every tick, so a reused timestamp causes a duplicate. */
 const dense = {
   clients: 6,
   operations: 150,
@@ -17,7 +17,7 @@ const dense = {
 }
 
 /** Three nodes and two worker ids: a node without one waits for the first that is free. Clocks agree, and no marks help. */
-const crowded: Place = {
+const crowded: FlawScenario = {
   nodes: 3,
   config: {
     workerIds: 'leased',
@@ -31,7 +31,10 @@ const crowded: Place = {
 }
 
 /** The database crashes while it has commits that are not on its slow disk. */
-function crashing(commits: NonNullable<IdLabConfig['commits']>, segmentShare: number): Place {
+function crashing(
+  commits: NonNullable<IdLabConfig['commits']>,
+  segmentShare: number,
+): FlawScenario {
   return {
     nodes: 2,
     config: { workerIds: 'own', step: 10, commits },
@@ -41,8 +44,8 @@ function crashing(commits: NonNullable<IdLabConfig['commits']>, segmentShare: nu
   }
 }
 
-/** Where flaws show that hardly ever show elsewhere. */
-export const places: Readonly<Record<string, Place>> = {
+/** Scenarios for the flaws that rarely show elsewhere. */
+export const flawScenarios: Readonly<Record<string, FlawScenario>> = {
   'turn-reused': {
     nodes: 1,
     config: { workerIds: 'own', clockBack: 'reserve', turnBits: 1 },
@@ -55,7 +58,7 @@ export const places: Readonly<Record<string, Place>> = {
     work: dense,
     faults: { everyMs: 100, kinds: { clock: 1, crash: 2 }, settings: false },
   },
-  // The disk stands still when the clock is set ahead, and forgets the mark that it was asked to keep.
+  // The disk stalls while the clock jumps ahead, and loses the high-water mark.
   'mark-not-awaited': {
     nodes: 1,
     config: { workerIds: 'own', clockBack: 'wait' },
@@ -83,7 +86,7 @@ export const places: Readonly<Record<string, Place>> = {
     ...crowded,
     faults: { everyMs: 200, kinds: { pause: 1, isolate: 1 }, settings: false },
   },
-  // Answers take long. A run with a few segments ends later, because a final reader asks for more of them.
+  // Responses are slow. A run with a few segments ends later, because a final reader asks for more of them.
   'lease-from-answer': {
     ...crowded,
     work: { ...dense, segmentShare: 0.1 },
@@ -97,7 +100,7 @@ export const places: Readonly<Record<string, Place>> = {
   },
   'segment-before-sync': crashing('synchronous', 1),
   'async-commit-inherited': crashing('asynchronous', 1),
-  // Snowflake ids go on where the database is refused.
+  // Snowflake ids are still issued when the database is rejected.
   'unflushed-log-unchecked': crashing('unflushed', 0.7),
   'eviction-unchecked': {
     ...crowded,
@@ -113,6 +116,6 @@ export const places: Readonly<Record<string, Place>> = {
   },
   'loans-forgotten': {
     ...crowded,
-    faults: [600, 1000, 1400, 1800].map((at) => ({ at, do: 'crash', node: lenderId, for: 20 })),
+    faults: [600, 1000, 1400, 1800].map((at) => ({ at, do: 'crash', node: leaseStoreId, for: 20 })),
   },
 }

@@ -5,21 +5,21 @@ import { type SnowflakeRules, sound } from '../snowflake/rules.ts'
 import { leaseFlaws, type LeaseRules, soundLease } from '../worker/rules.ts'
 import { type CounterScriptRules, soundScripts } from './counter-data.ts'
 import { type DatabaseRules, soundDatabase } from './database.ts'
-import { type LenderRules, soundLender } from './lender.ts'
+import { type LeaseStoreRules, soundLeaseStore } from './lease-store.ts'
 import { soundStores, type StoreRules } from './store-rules.ts'
 
-/** All decisions of a run, each part's own. */
+/** The replaceable rules of all components. */
 export interface LabRules {
   readonly snowflake: SnowflakeRules
   readonly segment: SegmentRules
   readonly lease: LeaseRules
-  readonly lender: LenderRules
+  readonly lender: LeaseStoreRules
   readonly database: DatabaseRules
   readonly redis: CounterScriptRules
   readonly stores: StoreRules
 }
 
-/** Decisions that replace the sound ones. */
+/** Overrides of the correct rules. */
 export type ReplacedRules = { readonly [Part in keyof LabRules]?: Partial<LabRules[Part]> }
 
 interface LabFlaw {
@@ -28,10 +28,10 @@ interface LabFlaw {
   readonly breaks: ReplacedRules
 }
 
-/** These flaws cost time or numbers, but no id comes twice. So the judges cannot find them. */
+/** These flaws waste time or ids but cause no duplicates, so the checkers cannot find them. */
 const harmless = new Set(['switched-early', 'threshold-ignored', 'step-never-adapted'])
 
-/** Rules broken on purpose: those of the generators, and those of what they lease and load from. */
+/** Deliberate bugs in the generators and their stores. */
 export const labFlaws: readonly LabFlaw[] = [
   ...snowflakeFlaws.map(({ breaks, ...flaw }) => ({ ...flaw, breaks: { snowflake: breaks } })),
   ...segmentFlaws
@@ -80,13 +80,13 @@ export const labFlaws: readonly LabFlaw[] = [
   },
 ]
 
-/** The rules with some of them broken. The names are known: the world has checked them. */
+/** The rules with the named flaws applied. The runtime has already validated the names. */
 export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): LabRules {
   const rules = {
     snowflake: sound,
     segment: leaf,
     lease: soundLease,
-    lender: soundLender,
+    lender: soundLeaseStore,
     database: soundDatabase,
     redis: soundScripts,
     stores: soundStores,

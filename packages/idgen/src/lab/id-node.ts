@@ -1,4 +1,4 @@
-/** A node that gives ids: the generators of this package, in a process, over the lab's network. */
+/** A node that issues ids: it runs the library's generators over the lab's network. */
 import {
   type Context,
   factOf,
@@ -25,31 +25,31 @@ import { UuidV7 } from '../uuid/v7.ts'
 import { LeasedWorker } from '../worker/leased-worker.ts'
 import type { IdLabConfig } from './config.ts'
 import type { LabRules } from './flaws.ts'
-import type { GivenIds } from './given-ids.ts'
+import type { IssuedIds } from './issued-ids.ts'
 import { layoutOf } from './layout.ts'
 import { refusals, waits } from './marks.ts'
-import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
+import type { IssuedBatch, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
 import { insertKeys, RemoteFloor, RemoteLeases, RemoteRedis, RemoteStore } from './remote-stores.ts'
 import { ServerChecks } from './store-rules.ts'
 import { replacedRules } from '../replaced-rules.ts'
 
-/** What stands on a node's disk: the mark of its worker id, where that is its own. */
+/** A node's log record: the high-water mark of its statically assigned worker id. */
 export interface MarkEntry {
   readonly markMs: Milliseconds
 }
 
-/** A generator that is open, with the lease that it rests on. */
-interface Opened {
+/** An open Snowflake generator and its lease. */
+interface OpenGenerator {
   readonly ids: Snowflake
   readonly workerId: number
   readonly lease: LeasedWorker | undefined
 }
 
-/** How long a node waits before it asks for a worker id again. */
-const againMs: Milliseconds = 100
-/** So far ahead of a counter its floor is raised. */
+/** The delay before a node requests another worker id. */
+const leaseRetryMs: Milliseconds = 100
+/** How far ahead of the counter its floor is raised. */
 const counterAhead = 50
-/** A plain sequence: segments of one id, and none ahead. */
+/** A plain sequence: segments of one id, without prefetching. */
 const eachId = { loadsBelow: () => 0, nextStep: () => 1 }
 
 /** The number of segments, and of UUIDs of each version, that are shown. */
@@ -64,39 +64,39 @@ export class IdNode implements Process<Message, MarkEntry> {
   readonly #rules: LabRules
   readonly #port: ProcessPort
   readonly #checks: ServerChecks
-  readonly #own: number
+  readonly #staticWorkerId: number
   readonly #segment: SegmentIds
   readonly #counter: RedisSequence
   readonly #v4: UuidV4
   readonly #v7: UuidV7
   readonly #observer: IdObserver
-  #snowflake: Promise<Opened> | undefined
-  #opened: Opened | undefined
+  #snowflake: Promise<OpenGenerator> | undefined
+  #opened: OpenGenerator | undefined
   #markMs: Milliseconds | undefined
   #savedMarkMs: Milliseconds | undefined
-  /** The answers under way, with the earliest and the latest time that the clock showed meanwhile. */
-  readonly #reading = new Set<{ fromMs: Milliseconds; toMs: Milliseconds }>()
+  /** The in-flight requests, each with the range of wall-clock times seen while it ran. */
+  readonly #inFlight = new Set<{ fromMs: Milliseconds; toMs: Milliseconds }>()
   readonly #clock: InterruptibleClock
   #isStopping = false
   #serial = 0
-  #answers = 0
-  readonly #given: GivenIds
+  #responses = 0
+  readonly #issued: IssuedIds
   #segments: readonly Segment[] = []
   readonly #uuids = new Map<4 | 7, readonly string[]>()
 
-  /** `own` is the worker id of a node that leases none. `given` is kept when the node restarts. */
+  /** `staticWorkerId` is used if the node does not lease one. `given` survives restarts. */
   constructor(
     context: Context<Message, MarkEntry>,
-    own: number,
+    staticWorkerId: number,
     config: IdLabConfig,
     rules: LabRules,
-    given: GivenIds,
+    given: IssuedIds,
   ) {
     this.#context = context
-    this.#own = own
+    this.#staticWorkerId = staticWorkerId
     this.#config = config
     this.#rules = rules
-    this.#given = given
+    this.#issued = given
     const port = new ProcessPort(context)
     this.#port = port
     this.#checks = new ServerChecks(config, rules.stores)
@@ -140,7 +140,7 @@ export class IdNode implements Process<Message, MarkEntry> {
 
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message) || this.#isStopping) return
-    if (message.type === 'Next') void this.#answer(from, message as Next)
+    if (message.type === 'Next') void this.#onNext(from, message as Next)
     if (message.type === 'Insert') void this.#insert(from, message as Insert)
   }
 
@@ -152,7 +152,7 @@ export class IdNode implements Process<Message, MarkEntry> {
     this.#port.reached(position)
   }
 
-  /** Closes the generator, which takes its mark back to the last id, and then releases the worker id. */
+  /** Closes the generator, which lowers its high-water mark to the last id, and then releases the worker id. */
   stop(done: () => void): void {
     this.#isStopping = true
     const closed = this.#snowflake?.then(({ ids, lease }) => ids.close().then(() => lease?.close()))
@@ -164,8 +164,8 @@ export class IdNode implements Process<Message, MarkEntry> {
       is: 'node',
       workerId: this.#opened?.workerId ?? null,
       held: this.#segment.held,
-      answers: this.#answers,
-      given: this.#given.newest,
+      answers: this.#responses,
+      given: this.#issued.newest,
       segments: this.#segments.map(({ first, end }) => ({
         first: Number(first),
         end: Number(end),
@@ -177,20 +177,20 @@ export class IdNode implements Process<Message, MarkEntry> {
     }
   }
 
-  async #answer(from: NodeId, { id: re, kind, count }: Next): Promise<void> {
+  async #onNext(from: NodeId, { id: re, kind, count }: Next): Promise<void> {
     const reply = await this.#reply(re, kind, count)
-    this.#answers++
+    this.#responses++
     this.#context.send(from, reply)
   }
 
-  /** Says nothing where the database does not: whether the keys were inserted is not known then. */
+  /** Does not respond if the database times out, because the outcome is then unknown. */
   async #insert(from: NodeId, { id: re, version, count }: Insert): Promise<void> {
     const ids = version === 4 ? this.#v4 : this.#v7
     const keys = await ids.nextBatch(count)
     this.#uuids.set(version, keys.slice(-shownMax))
     const cost = await insertKeys(this.#port, version, keys)
     if (cost === undefined) return
-    this.#answers++
+    this.#responses++
     const inserted: Inserted = { type: 'Inserted', re, cost }
     this.#context.send(from, inserted)
   }
@@ -198,25 +198,25 @@ export class IdNode implements Process<Message, MarkEntry> {
   async #reply(re: number, kind: IdKind, count: number): Promise<NextReply> {
     const now = this.#context.wall()
     const times = { fromMs: now, toMs: now }
-    this.#reading.add(times)
+    this.#inFlight.add(times)
     try {
       const known = kind === 'snowflake' ? await this.#open() : { ids: this.#shared(kind) }
       const generator: IdGenerator<bigint> = known.ids
       const ids = (await generator.nextBatch(count)).map(String)
-      const of = 'workerId' in known ? this.#saying(known.workerId) : {}
+      const of = 'workerId' in known ? this.#snowflakeMetadata(known.workerId) : {}
       const made = { ids, node: this.#context.id, life: this.#context.incarnation, ...of }
-      const given: Given = { type: 'ids', kind, serial: ++this.#serial, ...made, ...times }
-      this.#given.add(given)
+      const given: IssuedBatch = { type: 'ids', kind, serial: ++this.#serial, ...made, ...times }
+      this.#issued.add(given)
       return { type: 'Ids', re, given }
     } catch (error) {
       if (!(error instanceof IdError)) throw error
-      if (error.code === 'lease-lost') this.#lost()
+      if (error.code === 'lease-lost') this.#onLeaseLost()
       else this.#refused(error.code)
       const { code, message: text, retryAfterMs: ms = 0 } = error
       const fact = factOf(error) ?? factOf(error.cause) ?? { say: `error.${code}`, text, ms }
       return { type: 'NoIds', re, code, text, fact }
     } finally {
-      this.#reading.delete(times)
+      this.#inFlight.delete(times)
     }
   }
 
@@ -226,15 +226,15 @@ export class IdNode implements Process<Message, MarkEntry> {
 
   #wall(): Milliseconds {
     const now = this.#context.wall()
-    for (const times of this.#reading) {
+    for (const times of this.#inFlight) {
       times.fromMs = Math.min(times.fromMs, now)
       times.toMs = Math.max(times.toMs, now)
     }
     return now
   }
 
-  /** What Snowflake ids say, and how truly. */
-  #saying(workerId: number): Partial<Given> {
+  /** The metadata that the checkers need to decode and verify Snowflake ids. */
+  #snowflakeMetadata(workerId: number): Partial<IssuedBatch> {
     const { aheadMaxMs, clockBack } = this.#config
     return {
       workerId,
@@ -245,7 +245,7 @@ export class IdNode implements Process<Message, MarkEntry> {
   }
 
   /** The generator of Snowflake ids, which needs a worker id first. */
-  #open(): Promise<Opened> {
+  #open(): Promise<OpenGenerator> {
     this.#snowflake ??= this.#openSnowflake().catch((error: unknown) => {
       this.#snowflake = undefined
       throw error
@@ -253,10 +253,10 @@ export class IdNode implements Process<Message, MarkEntry> {
     return this.#snowflake
   }
 
-  async #openSnowflake(): Promise<Opened> {
+  async #openSnowflake(): Promise<OpenGenerator> {
     const { smallStepMs, waitMaxMs, markAheadMs } = this.#config
     const lease = this.#config.workerIds === 'own' ? undefined : await this.#lease()
-    const worker = lease ?? this.#own
+    const worker = lease ?? this.#staticWorkerId
     const workerId = typeof worker === 'number' ? worker : worker.workerId
     const opening = Snowflake.open({
       worker,
@@ -271,8 +271,8 @@ export class IdNode implements Process<Message, MarkEntry> {
       markAheadMs,
     })
     const ids = await opening.catch((error: unknown) => {
-      // A worker id that is of no use is not kept from the others.
-      giveBack(lease)
+      // Release the unusable worker id for other nodes.
+      releaseQuietly(lease)
       throw error
     })
     this.#opened = { ids, workerId, lease }
@@ -288,8 +288,8 @@ export class IdNode implements Process<Message, MarkEntry> {
     })
   }
 
-  /** The worker id is not ours any more: the next caller, or a moment, gets another one. */
-  #lost(): void {
+  /** Handles a lost lease. A new one is acquired at the next request, or after a delay. */
+  #onLeaseLost(): void {
     const open = this.#opened
     if (open === undefined) return
     this.#opened = undefined
@@ -297,8 +297,8 @@ export class IdNode implements Process<Message, MarkEntry> {
     const { ids, workerId, lease } = open
     this.#context.mark('lost its worker id', { workerId })
     void ids.close().catch(() => undefined)
-    giveBack(lease)
-    void this.#port.sleep(againMs).then(() => this.#open().catch(() => undefined))
+    releaseQuietly(lease)
+    void this.#port.sleep(leaseRetryMs).then(() => this.#open().catch(() => undefined))
   }
 
   #ownMark(): HighWaterMark {
@@ -322,21 +322,21 @@ export class IdNode implements Process<Message, MarkEntry> {
   }
 }
 
-/** Where the lender does not hear of it, the lease ends by itself. */
-function giveBack(lease: LeasedWorker | undefined): void {
+/** If the release is lost, the lease just expires. */
+function releaseQuietly(lease: LeasedWorker | undefined): void {
   void lease?.close().catch(() => undefined)
 }
 
-/** How a node stands, for people. */
+/** The node's displayed state. */
 export interface IdNodeView {
   readonly is: 'node'
   readonly workerId: number | null
   /** How many ids of segments it has in memory. */
   readonly held: number
-  /** The number of answers of this life. */
+  /** The number of responses in this incarnation. */
   readonly answers: number
-  /** Its newest answers, also those from before a restart. */
-  readonly given: readonly Given[]
+  /** Its most recent batches, including those from before a restart. */
+  readonly given: readonly IssuedBatch[]
   /** The newest segments that it loaded. `end` is the first id after a segment. */
   readonly segments: readonly { readonly first: number; readonly end: number }[]
   /** The newest UUIDs that it made, by version. */
@@ -348,7 +348,7 @@ export interface IdNodeView {
   readonly nearMarkMs: Milliseconds | undefined
 }
 
-/** Bytes of the run's own draws: a run must be the same again. */
+/** Random bytes from the run's seed, so that runs are reproducible. */
 function randomnessOf(context: Pick<Context, 'random'>): Randomness {
   return {
     draw(bytes) {

@@ -1,7 +1,7 @@
 /** The most keys of a leaf. */
 export const leafMax = 32
 
-/** What keys did to an index. */
+/** The cost of an insert into the index. */
 export interface IndexCost {
   /** How many different leaves were written. */
   readonly touched: number
@@ -10,7 +10,7 @@ export interface IndexCost {
   readonly fill: number
 }
 
-/** One leaf of an index, for people. */
+/** One leaf page, for display. */
 export interface IndexPage {
   /** The number of keys in it. */
   readonly keys: number
@@ -56,7 +56,7 @@ export class IndexPages {
       if (right.length === 0 || key >= (right[0] ?? '')) leaf = right
     }
     touched.add(leaf)
-    leaf.splice(placeIn(leaf, key), 0, key)
+    leaf.splice(insertionIndex(leaf, key), 0, key)
   }
 
   /** The last leaf that begins at or before a key. */
@@ -72,7 +72,7 @@ export class IndexPages {
   }
 }
 
-function placeIn(leaf: readonly string[], key: string): number {
+function insertionIndex(leaf: readonly string[], key: string): number {
   let low = 0
   let high = leaf.length
   while (low < high) {

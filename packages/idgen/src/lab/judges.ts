@@ -1,31 +1,31 @@
 /**
- * The judges of what the lab's clients got: no id twice, in order, and true. A judge names the
- * answers that contradict each other, in the order in which clients saw them.
+ * Checks that issued ids are unique, ordered and have correct fields. A violation lists the conflicting
+ * responses in the order in which clients saw them.
  */
 import { FieldTruth, Uniqueness } from '@lockstep/check'
 import type { Fact, History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { SnowflakeLayout } from '../snowflake/layout.ts'
-import { judgePages } from './judge-pages.ts'
-import type { Given } from './messages.ts'
+import { checkPages } from './check-pages.ts'
+import type { IssuedBatch } from './messages.ts'
 import { english } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
-/** The most expensive mistakes come first. */
+/** The lab's checkers, most important first. */
 export const judges: readonly Judge<IdOp, IdValue>[] = [
-  { name: 'index pages', judge: judgePages },
-  { name: 'uniqueness', judge: (history) => judgeUniqueness(answersOf(history)) },
-  { name: 'order', judge: judgeOrder },
-  { name: 'field truth', judge: (history) => judgeTruth(answersOf(history)) },
+  { name: 'index pages', judge: checkPages },
+  { name: 'uniqueness', judge: (history) => checkUniqueness(responsesOf(history)) },
+  { name: 'order', judge: checkOrder },
+  { name: 'field truth', judge: (history) => checkFields(responsesOf(history)) },
 ]
 
-/** Ids that a client got, and the operation that asked for them. */
-interface Answer {
+/** A batch of ids, and the operation that requested it. */
+interface Response {
   readonly operation: number
-  readonly given: Given
+  readonly given: IssuedBatch
 }
 
-function answersOf(history: History<IdOp, IdValue>): readonly Answer[] {
+function responsesOf(history: History<IdOp, IdValue>): readonly Response[] {
   return history.flatMap((event) =>
     event.type === 'ok' && event.value.type === 'ids'
       ? [{ operation: event.id, given: event.value }]
@@ -34,59 +34,59 @@ function answersOf(history: History<IdOp, IdValue>): readonly Answer[] {
 }
 
 /** Ids of different kinds are compared separately, because they are for different tables. */
-function judgeUniqueness(all: readonly Answer[]): Verdict | undefined {
+function checkUniqueness(all: readonly Response[]): Verdict | undefined {
   let count = 0
   for (const kind of ['counter', 'segment', 'snowflake'] as const) {
-    const answers = all.filter(({ given }) => given.kind === kind)
+    const responses = all.filter(({ given }) => given.kind === kind)
     const uniqueness = new Uniqueness()
-    for (const { given } of answers) uniqueness.add(given.node, given.ids.map(BigInt))
+    for (const { given } of responses) uniqueness.add(given.node, given.ids.map(BigInt))
     count += uniqueness.count
     const duplicates = uniqueness.duplicates()
-    if (duplicates > 0) return notUnique(answers, duplicates, uniqueness.count)
+    if (duplicates > 0) return notUnique(responses, duplicates, uniqueness.count)
   }
   return count === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'unique', count }) }
 }
 
-/** Names the first answer with an id that a client had already, and the answer that had it first. */
-function notUnique(answers: readonly Answer[], duplicates: number, count: number): Verdict {
-  const first = new Map<string, Answer>()
-  for (const answer of answers) {
-    for (const id of answer.given.ids) {
+/** Reports the first duplicate id, with both responses that contain it. */
+function notUnique(responses: readonly Response[], duplicates: number, count: number): Verdict {
+  const first = new Map<string, Response>()
+  for (const response of responses) {
+    for (const id of response.given.ids) {
       const before = first.get(id)
       if (before === undefined) {
-        first.set(id, answer)
+        first.set(id, response)
         continue
       }
-      const fact = { ...givenTwice(before.given, answer.given), id, duplicates, count }
+      const fact = { ...duplicateFact(before.given, response.given), id, duplicates, count }
       return {
         is: 'violated',
         by: 'uniqueness',
         ...english.stated(fact),
-        operations: [...new Set([before.operation, answer.operation])],
+        operations: [...new Set([before.operation, response.operation])],
       }
     }
   }
   throw new Error(`${duplicates} duplicates, and no id comes twice`)
 }
 
-function givenTwice(before: Given, again: Given): Fact {
+function duplicateFact(before: IssuedBatch, again: IssuedBatch): Fact {
   const { node } = again
   if (before.node !== node) return { say: 'both-issued', nodes: [before.node, node] }
   return { say: before.life === again.life ? 'issued-twice' : 'issued-after-restart', node }
 }
 
-/** The highest id that a source gave so far, and the operation that got it. */
+/** The highest id that a source issued so far, and the operation that got it. */
 interface Highest {
   readonly id: bigint
   readonly operation: number
 }
 
 /**
- * The ids of one life of a node must grow while it has one worker id. Only a generator that follows
- * its clock back promises no order. Each answer must be in order, and higher than all answers that
- * ended before its question. Questions at the same time may share a range.
+ * Ids must increase within one incarnation and worker id, unless the generator follows its clock backwards.
+ * Each batch must be sorted, and higher than all batches returned before its request. Concurrent requests may
+ * interleave.
  */
-function judgeOrder(history: History<IdOp, IdValue>): Verdict | undefined {
+function checkOrder(history: History<IdOp, IdValue>): Verdict | undefined {
   const highest = new Map<string, Highest>()
   const before = new Map<number, ReadonlyMap<string, Highest>>()
   let count = 0
@@ -113,15 +113,15 @@ function judgeOrder(history: History<IdOp, IdValue>): Verdict | undefined {
 }
 
 /** Each id names the worker that made it, and a time that the clock showed while it was made. */
-function judgeTruth(all: readonly Answer[]): Verdict | undefined {
-  const answers = all.filter(({ given }) => given.kind === 'snowflake')
-  // Each answer is read with its own layout, and may be as far ahead as its own node allows.
+function checkFields(all: readonly Response[]): Verdict | undefined {
+  const responses = all.filter(({ given }) => given.kind === 'snowflake')
+  // Each batch is decoded with its own layout, and may be as far ahead as its own node allows.
   let layout: SnowflakeLayout
   const bounds = { behindMs: 0, aheadMs: 0 }
   const truth = new FieldTruth<bigint>((id) => layout.fieldsOf(id), bounds)
   const untrue: number[] = []
   let unread = 0
-  for (const { operation, given } of answers) {
+  for (const { operation, given } of responses) {
     const { ids, fromMs, toMs, workerId, layout: options, aheadMs = 0 } = given
     if (options === undefined || workerId === undefined) {
       unread += ids.length
@@ -135,7 +135,7 @@ function judgeTruth(all: readonly Answer[]): Verdict | undefined {
   }
   const verdict = truth.verdict()
   if (verdict.is === 'violated') return { ...verdict, operations: untrue.slice(0, 1) }
-  if (unread === 0) return answers.length === 0 ? undefined : verdict
+  if (unread === 0) return responses.length === 0 ? undefined : verdict
   return {
     is: 'unknown',
     by: 'field truth',

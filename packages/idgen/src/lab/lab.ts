@@ -11,14 +11,14 @@ import { type IdLabConfig, idLabConfig } from './config.ts'
 import { Database, type DatabaseEntry } from './database.ts'
 import { experiments as lessons } from './experiments.ts'
 import { labFlaws, type ReplacedRules, rulesWith } from './flaws.ts'
-import { GivenIds } from './given-ids.ts'
+import { IssuedIds } from './issued-ids.ts'
 import { IdNode, type MarkEntry } from './id-node.ts'
 import { judges } from './judges.ts'
-import { Lender, type LoanEntry } from './lender.ts'
+import { LeaseStore, type LeaseEntry } from './lease-store.ts'
 import { marks } from './marks.ts'
-import { places } from './flaw-scenarios.ts'
+import { flawScenarios } from './flaw-scenarios.ts'
 import { type RedisEntry, RedisServer } from './redis-server.ts'
-import { databaseId, lenderId, redisId } from './remote-stores.ts'
+import { databaseId, leaseStoreId, redisId } from './remote-stores.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { settings } from './settings.ts'
 import { glyph } from './labels.ts'
@@ -48,7 +48,7 @@ export { type SnowflakeFlaw, snowflakeFlaws } from '../snowflake/flaws.ts'
 export type { ClockPosition, SnowflakeRules } from '../snowflake/rules.ts'
 export { type LeaseFlaw, type LeaseRules, leaseFlaws } from '../worker/rules.ts'
 
-/** Nodes that make ids, and the services that the work of this run needs. */
+/** The generator nodes, and the services that this run's workload needs. */
 function servers(
   scenario: ResolvedScenario<IdLabConfig, IdOp>,
   replaced: ReplacedRules = {},
@@ -58,20 +58,20 @@ function servers(
   const { evictShare = 0, evictsLeases = false } = config
   const workers = 2 ** config.workerBits
   const node = (own: number): Build<Message, MarkEntry> => {
-    const given = new GivenIds()
+    const given = new IssuedIds()
     return (context) => new IdNode(context, own % workers, config, rules, given)
   }
   const asked = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
-  // A live cluster has no planned work, so people may ask it for anything.
+  // A live cluster has no planned workload, so it needs all services.
   const isOpen = asked.length === 0
-  const lender: Build<Message, LoanEntry> = (context) =>
-    new Lender(context, workers, evictsLeases ? evictShare : 0, rules.lender)
+  const lender: Build<Message, LeaseEntry> = (context) =>
+    new LeaseStore(context, workers, evictsLeases ? evictShare : 0, rules.lender)
   const database: Build<Message, DatabaseEntry> = (context) =>
     new Database(context, config, rules.database)
   const redis: Build<Message, RedisEntry> = (context) =>
     new RedisServer(context, evictShare, rules.redis)
   const services = [
-    { id: lenderId, build: lender, isUsed: config.workerIds === 'leased' },
+    { id: leaseStoreId, build: lender, isUsed: config.workerIds === 'leased' },
     { id: databaseId, build: database, isUsed: isOpen || asked.some(needsDatabase) },
     { id: redisId, build: redis, isUsed: isOpen || asked.some(needsRedis) },
   ]
@@ -83,7 +83,7 @@ function servers(
   ]
 }
 
-/** Nodes that make ids, a service that lends worker ids, and a database and a Redis that count. */
+/** The ID lab: generator nodes, a lease store for worker ids, a database and Redis. */
 export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   name: 'idgen',
   title: 'Unique IDs',
@@ -118,7 +118,7 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
     quietMs: 2000,
   },
   flaws: labFlaws.map(({ name, text }) => {
-    const where = places[name]
+    const where = flawScenarios[name]
     return where === undefined ? { name, text } : { name, text, where }
   }),
   marks,

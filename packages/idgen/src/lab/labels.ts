@@ -1,7 +1,7 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
 import { take } from '../redis/scripts.ts'
-import type { Evaled, Given, LabMessage } from './messages.ts'
+import type { EvalReply, IssuedBatch, LabMessage } from './messages.ts'
 import { countedText, numberOfDay, rangeText } from './counter-numbers.ts'
 
 type Glyphs = {
@@ -34,7 +34,7 @@ const glyphs: Glyphs = {
   SegmentTaken: ({ first, end }) => drawn('square', rangeText(first, end)),
   Eval: ({ script, values }) =>
     drawn('square', script === take ? `INCRBY ${values[1]}` : `SET ${values[2]}`),
-  Evaled: (m) => drawn('square', answerLabel(m)),
+  Evaled: (m) => drawn('square', replyLabel(m)),
   BeginEra: () => drawn('dot', { say: 'read-bound' }),
   EraBegun: ({ bound }) => drawn('dot', { say: 'bound', bound: numberOfDay(bound) }),
   RaiseFloor: ({ bound }) => drawn('dot', { say: 'raise-bound', bound: numberOfDay(bound) }),
@@ -43,17 +43,17 @@ const glyphs: Glyphs = {
 
 /** How a message is drawn. A worker id gives the colour. */
 export function glyph(message: Message): Glyph {
-  // The function stands under the type of this message.
+  // The table is keyed by message type, so the cast is safe.
   const own = glyphs[message.type as LabMessage['type']] as ((m: Message) => Glyph) | undefined
   return own?.(message) ?? { shape: 'disc', epoch: undefined }
 }
 
-function idsLabel({ kind, ids }: Given): Label {
+function idsLabel({ kind, ids }: IssuedBatch): Label {
   if (kind !== 'snowflake') return { say: 'id', id: countedText(ids) }
   return ids.length === 1 ? { say: 'id', id: ids } : { say: 'ids', count: ids.length }
 }
 
-function answerLabel({ answer: [said, last = ''] }: Evaled): Label {
+function replyLabel({ answer: [said, last = ''] }: EvalReply): Label {
   if (said === 'taken') return last
   return said === 'adopted' ? 'OK' : { say: 'untrusted' }
 }

@@ -1,14 +1,14 @@
 import type { IdErrorCode } from '../id-error.ts'
 import type { WaitReason } from '../observer.ts'
 
-/** What a node waited for, as a mark. */
+/** The coverage mark for each reason to wait. */
 export const waits: Readonly<Record<WaitReason, string>> = {
   'clock-behind': 'waited for its clock',
   exhausted: 'waited for more ids',
   unavailable: 'waited for its mark',
 }
 
-/** Why a node refused a caller, as a mark, where the lab has such a refusal. */
+/** The coverage mark for each error that the lab can reach. */
 export const refusals: Readonly<Partial<Record<IdErrorCode, string>>> = {
   'clock-behind': 'refused a caller because its clock is behind',
   exhausted: 'refused a caller because no worker id is free',

@@ -2,7 +2,7 @@ import type { Fact, Message, Milliseconds, NodeId } from '@lockstep/process'
 import type { IndexCost } from './index-pages.ts'
 import type { LayoutOptions } from '../snowflake/layout.ts'
 
-/** Which generator of a node is asked. */
+/** Selects one of a node's generators. */
 export type IdKind = 'snowflake' | 'segment' | 'counter'
 
 /** A client asks a node for ids. */
@@ -13,22 +13,22 @@ export interface Next extends Message {
   readonly count: number
 }
 
-/** Ids that a node gave, and what is known of how it made them. */
-export interface Given {
+/** A batch of issued ids, with metadata for the checkers. */
+export interface IssuedBatch {
   readonly type: 'ids'
   readonly kind: IdKind
   readonly ids: readonly string[]
   readonly node: NodeId
-  /** Which of the node's lives gave them. */
+  /** The incarnation that issued them. */
   readonly life: number
-  /** One more for each answer of a life, in the order in which they were given. */
+  /** The batch's sequence number within the incarnation. */
   readonly serial: number
   /** The earliest and the latest time that the node's wall clock showed while they were made. */
   readonly fromMs: Milliseconds
   readonly toMs: Milliseconds
-  /** Where ids name one. */
+  /** Only for Snowflake ids. */
   readonly workerId?: number
-  /** How they are to be read, where they say something. */
+  /** The bit layout of Snowflake ids. */
   readonly layout?: LayoutOptions
   /** How far the times of ids may be ahead of the clock. */
   readonly aheadMs?: Milliseconds
@@ -44,14 +44,14 @@ export interface Insert extends Message {
   readonly count: number
 }
 
-/** The answer to `Insert`. */
+/** The response to `Insert`. */
 export interface Inserted extends Message {
   readonly type: 'Inserted'
   readonly re: number
   readonly cost: IndexCost
 }
 
-/** What the database is asked: to insert keys. It answers with what that did, as `Inserted`. */
+/** Inserts keys into the database. The response is `Inserted`. */
 export interface InsertKeys extends Message {
   readonly type: 'InsertKeys'
   readonly id: number
@@ -60,9 +60,9 @@ export interface InsertKeys extends Message {
   readonly keys: readonly string[]
 }
 
-/** The answer to `Next`. */
+/** The response to `Next`. */
 export type NextReply =
-  | { readonly type: 'Ids'; readonly re: number; readonly given: Given }
+  | { readonly type: 'Ids'; readonly re: number; readonly given: IssuedBatch }
   | {
       readonly type: 'NoIds'
       readonly re: number
@@ -71,8 +71,8 @@ export type NextReply =
       readonly fact?: Fact
     }
 
-/** What the lender of worker ids is asked. */
-export type LenderRequest =
+/** A request to the lease store. */
+export type LeaseRequest =
   | {
       readonly type: 'Lend'
       readonly id: number
@@ -100,8 +100,8 @@ export type LenderRequest =
       readonly markMs: Milliseconds
     }
 
-/** What it answers. */
-export type LenderReply =
+/** The lease store's response. */
+export type LeaseReply =
   | {
       readonly type: 'Lent'
       readonly re: number
@@ -110,25 +110,25 @@ export type LenderReply =
       readonly markMs: Milliseconds | null
     }
   | { readonly type: 'AllLent'; readonly re: number }
-  /** Whether the loan was the asker's. */
+  /** Whether the caller still held the lease. */
   | { readonly type: 'Kept'; readonly re: number; readonly isOurs: boolean }
 
-/** What every write to the database may say. */
+/** Options common to all database writes. */
 export interface DatabaseWrite {
   /** Set if the write turns `synchronous_commit` on for itself. */
   readonly flushes?: true
 }
 
-/** What the database is asked: the next ids of a tag. */
+/** Requests a tag's next segment from the database. */
 export interface TakeSegment extends Message, DatabaseWrite {
   readonly type: 'TakeSegment'
   readonly id: number
   readonly tag: string
-  /** As many as the step says if not given. */
+  /** Defaults to the step. */
   readonly size?: number
 }
 
-/** What it answers; `end` is the first id that is not taken. */
+/** The granted segment. `end` is exclusive. */
 export interface SegmentTaken extends Message {
   readonly type: 'SegmentTaken'
   readonly re: number
@@ -137,7 +137,7 @@ export interface SegmentTaken extends Message {
   readonly step: number
 }
 
-/** What Redis is asked: to run a script. */
+/** Runs a script in Redis. */
 export interface Eval extends Message {
   readonly type: 'Eval'
   readonly id: number
@@ -146,14 +146,14 @@ export interface Eval extends Message {
   readonly values: readonly string[]
 }
 
-/** What it answers. */
-export interface Evaled extends Message {
+/** The script's result. */
+export interface EvalReply extends Message {
   readonly type: 'Evaled'
   readonly re: number
   readonly answer: readonly string[]
 }
 
-/** What the database is asked about the floor of a counter: to begin an era, or to raise the bound of one. */
+/** A request about a counter's floor in the database: begins an era, or raises its bound. */
 export type FloorRequest =
   | { readonly type: 'BeginEra'; readonly id: number; readonly name: string }
   | {
@@ -165,7 +165,7 @@ export type FloorRequest =
       readonly bound: string
     }
 
-/** What it answers. */
+/** The response to a `FloorRequest`. */
 export type FloorReply =
   | {
       readonly type: 'EraBegun'
@@ -175,18 +175,18 @@ export type FloorReply =
     }
   | { readonly type: 'FloorRaised'; readonly re: number; readonly isRaised: boolean }
 
-/** All that goes over the lab's network. */
+/** Any message of this lab. */
 export type LabMessage =
   | Insert
   | Inserted
   | InsertKeys
   | Eval
-  | Evaled
+  | EvalReply
   | FloorRequest
   | FloorReply
   | Next
   | NextReply
-  | LenderRequest
-  | LenderReply
+  | LeaseRequest
+  | LeaseReply
   | TakeSegment
   | SegmentTaken

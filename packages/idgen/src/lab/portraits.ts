@@ -1,27 +1,27 @@
 import type { NodeId } from '@lockstep/process'
 import type { Box, Label, Portrait } from '@lockstep/sim'
 import type { DatabaseView } from './database.ts'
-import type { LenderView } from './lender.ts'
+import type { LeaseStoreView } from './lease-store.ts'
 import { numberOfDay, rangeText } from './counter-numbers.ts'
 import { nodePortrait } from './portraits/node.ts'
-import { databaseId, lenderId, redisId } from './remote-stores.ts'
+import { databaseId, leaseStoreId, redisId } from './remote-stores.ts'
 import type { View } from './views.ts'
 
-/** What the pictures show of a generator or a service. */
+/** Draws a generator or a service. */
 export function portrait(view: unknown): Portrait {
   const one = view as View
   if (one.is === 'node') return nodePortrait(one)
-  if (one.is === 'lender') return ofLender(one)
+  if (one.is === 'lender') return leaseStorePortrait(one)
   if (one.is === 'database') return { boxes: tablesOf(one) }
   return {
     boxes: [{ title: { say: 'counter' }, rows: [{ name: 'orders', value: `${one.last}` }] }],
   }
 }
 
-/** What people call a participant. */
+/** A participant's display name. */
 export function name(id: NodeId): Label | undefined {
   if (id === databaseId) return { say: 'database' }
-  if (id === lenderId) return { say: 'lease-store' }
+  if (id === leaseStoreId) return { say: 'lease-store' }
   if (id === redisId) return 'Redis'
   return /^n\d+$/.test(id) ? { say: 'generator', number: id.slice(1) } : undefined
 }
@@ -29,7 +29,7 @@ export function name(id: NodeId): Label | undefined {
 /** A lane has room for few leases. */
 const leasesMax = 4
 
-function ofLender({ loans }: LenderView): Portrait {
+function leaseStorePortrait({ loans }: LeaseStoreView): Portrait {
   return {
     spans: loans.slice(0, leasesMax).map(({ workerId, holder, leftMs }) => ({
       key: `${workerId} ${holder}`,

@@ -1,8 +1,8 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import { CounterData, type CounterScriptRules } from './counter-data.ts'
-import type { Eval, Evaled } from './messages.ts'
+import type { Eval, EvalReply } from './messages.ts'
 
-/** What stands on Redis's disk, as in its append-only file. */
+/** A record of Redis's append-only file. */
 export type RedisEntry = EvalEntry | { readonly evicted: string }
 
 /** A script that ran. */
@@ -13,10 +13,10 @@ interface EvalEntry {
   readonly values: readonly string[]
 }
 
-/** A Redis that answers before it is durable, as Redis does: a crash takes along what it said last. It may evict keys. */
+/** A Redis that responds before its writes are durable, so a crash loses the latest ones. It may evict keys. */
 export class RedisServer implements Process<Message, RedisEntry> {
   readonly #context: Context<Message, RedisEntry>
-  /** Each server process has a name of its own. */
+  /** The server's `run_id`, which changes at each restart. */
   readonly #run: string
   readonly #evictShare: number
   readonly #data: CounterData
@@ -45,7 +45,7 @@ export class RedisServer implements Process<Message, RedisEntry> {
     if (this.#evictShare > 0 && this.#context.random('evicts') < this.#evictShare) this.#evict(keys)
     const answer = this.#data.eval(this.#run, script, keys, values)
     this.#context.append({ run: this.#run, script, keys, values })
-    const evaled: Evaled = { type: 'Evaled', re: id, answer }
+    const evaled: EvalReply = { type: 'Evaled', re: id, answer }
     this.#context.send(from, evaled)
   }
 
@@ -57,7 +57,7 @@ export class RedisServer implements Process<Message, RedisEntry> {
   }
 
   timeout(): void {
-    // It sets none.
+    // No timers.
   }
 
   view(): RedisView {
@@ -65,10 +65,10 @@ export class RedisServer implements Process<Message, RedisEntry> {
   }
 }
 
-/** How Redis stands, for people. */
+/** Redis's displayed state. */
 export interface RedisView {
   readonly is: 'redis'
   readonly run: string
-  /** The number that it gave last, as far as it remembers. */
+  /** The last number issued, as far as it remembers. */
   readonly last: number
 }

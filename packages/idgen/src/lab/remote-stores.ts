@@ -1,4 +1,4 @@
-/** What the lab's nodes lease and load from, over the network: the ports of the generators, as other programs have them. */
+/** The generators' store interfaces, implemented over the lab's network. */
 import type { RedisCommands } from '@lockstep/drivers'
 import {
   type Message,
@@ -14,21 +14,21 @@ import type { Segment, SegmentStore } from '../segment/segment-store.ts'
 import type { LentWorker, WorkerLeases } from '../worker/worker-leases.ts'
 import type { IdLabConfig } from './config.ts'
 import type { IndexCost } from './index-pages.ts'
-import type { Evaled, FloorReply, Inserted, LenderReply, SegmentTaken } from './messages.ts'
+import type { EvalReply, FloorReply, Inserted, LeaseReply, SegmentTaken } from './messages.ts'
 import type { ServerChecks } from './store-rules.ts'
 
 /** A request, to which the port adds its id. */
-type Question = Message & Readonly<Record<string, unknown>>
+type Request = Message & Readonly<Record<string, unknown>>
 
-/** How long an answer is waited for. */
-const answerMs: Milliseconds = 250
+/** The request timeout. */
+const requestTimeoutMs: Milliseconds = 250
 
-/** The names of the processes beside the nodes. */
-export const lenderId = 'lender'
+/** The IDs of the services. */
+export const leaseStoreId = 'lender'
 export const databaseId = 'db'
 export const redisId = 'redis'
 
-/** Leases worker ids from the lab's lender. */
+/** Leases worker ids from the lab's lease store. */
 export class RemoteLeases implements WorkerLeases {
   readonly #port: Port
   readonly #forMs: Milliseconds
@@ -49,36 +49,38 @@ export class RemoteLeases implements WorkerLeases {
   async lend(): Promise<LentWorker | undefined> {
     this.#checks.beforeLease()
     const forMs = this.#forMs
-    const reply = await this.#ask({ type: 'Lend', holder: this.#port.id, ttlMs: forMs })
+    const reply = await this.#call({ type: 'Lend', holder: this.#port.id, ttlMs: forMs })
     if (reply.type !== 'Lent') return undefined
     const { workerId, token, markMs } = reply
-    const loan = { workerId, token }
+    const lease = { workerId, token }
     return {
       workerId,
       forMs,
-      renew: () => this.#isKept({ type: 'Renew', ...loan, ttlMs: forMs }),
-      release: async () => void (await this.#isKept({ type: 'Release', ...loan })),
+      renew: () => this.#isKept({ type: 'Renew', ...lease, ttlMs: forMs }),
+      release: async () => void (await this.#isKept({ type: 'Release', ...lease })),
       mark: this.#keepsMarks
         ? {
             load: () => Promise.resolve(markMs ?? undefined),
-            save: (next) => this.#saveMark({ type: 'SaveMark', ...loan, markMs: next }),
+            save: (next) => this.#saveMark({ type: 'SaveMark', ...lease, markMs: next }),
           }
         : { load: () => Promise.resolve(undefined), save: () => Promise.resolve() },
     }
   }
 
-  async #saveMark(request: Question): Promise<void> {
+  async #saveMark(request: Request): Promise<void> {
     if (await this.#isKept(request)) return
     throw new IdError('lease-lost', 'the worker id is not ours any more: lease another one')
   }
 
-  async #isKept(request: Question): Promise<boolean> {
-    const reply = await this.#ask(request)
+  async #isKept(request: Request): Promise<boolean> {
+    const reply = await this.#call(request)
     return reply.type === 'Kept' && reply.isOurs
   }
 
-  async #ask(request: Question): Promise<LenderReply> {
-    return answered(await this.#port.call(lenderId, request, answerMs)) as LenderReply
+  async #call(request: Request): Promise<LeaseReply> {
+    return requireReply(
+      await this.#port.call(leaseStoreId, request, requestTimeoutMs),
+    ) as LeaseReply
   }
 }
 
@@ -89,7 +91,7 @@ export class RemoteStore implements SegmentStore {
   readonly #step: number
   readonly #loaded: (segment: Segment) => void
 
-  /** `loaded` hears of every segment. */
+  /** `loaded` is called with each segment. */
   constructor(port: Port, checks: ServerChecks, step: number, loaded: (segment: Segment) => void) {
     this.#port = port
     this.#checks = checks
@@ -103,7 +105,7 @@ export class RemoteStore implements SegmentStore {
 
   async load(tag: string, size?: number): Promise<Segment> {
     const request = { type: 'TakeSegment', tag, ...(size === undefined ? {} : { size }) }
-    const reply = await written(this.#port, this.#checks, request)
+    const reply = await write(this.#port, this.#checks, request)
     const { first, end, step } = reply as Reply & SegmentTaken
     const segment = { first: BigInt(first), end: BigInt(end), step }
     this.#loaded(segment)
@@ -124,9 +126,9 @@ export class RemoteRedis implements RedisCommands {
     keys: readonly string[],
     values: readonly string[],
   ): Promise<readonly string[]> {
-    const question: Question = { type: 'Eval', script, keys, values }
-    const reply = answered(await this.#port.call(redisId, question, answerMs))
-    return (reply as Reply & Evaled).answer
+    const message: Request = { type: 'Eval', script, keys, values }
+    const reply = requireReply(await this.#port.call(redisId, message, requestTimeoutMs))
+    return (reply as Reply & EvalReply).answer
   }
 }
 
@@ -141,41 +143,41 @@ export class RemoteFloor implements RedisFloor {
   }
 
   async begin(name: string): Promise<FloorEra> {
-    const reply = await this.#ask({ type: 'BeginEra', name })
+    const reply = await this.#call({ type: 'BeginEra', name })
     if (reply.type === 'EraBegun') return { era: reply.era, bound: BigInt(reply.bound) }
     throw new IdError('unavailable', `the floor answered ${reply.type}: ask again`)
   }
 
   async raise(name: string, era: number, bound: bigint): Promise<boolean> {
-    const reply = await this.#ask({ type: 'RaiseFloor', name, era, bound: String(bound) })
+    const reply = await this.#call({ type: 'RaiseFloor', name, era, bound: String(bound) })
     return reply.type === 'FloorRaised' && reply.isRaised
   }
 
-  async #ask(question: Question): Promise<FloorReply> {
-    return (await written(this.#port, this.#checks, question)) as FloorReply
+  async #call(message: Request): Promise<FloorReply> {
+    return (await write(this.#port, this.#checks, message)) as FloorReply
   }
 }
 
-/** Inserts UUIDs of a version into their index; `undefined` if the database does not answer. */
+/** Inserts UUIDs of a version into their index; `undefined` if the database times out. */
 export async function insertKeys(
   port: Port,
   version: 4 | 7,
   keys: readonly string[],
 ): Promise<IndexCost | undefined> {
-  const question: Question = { type: 'InsertKeys', version, keys }
-  const reply = await port.call(databaseId, question, answerMs)
+  const message: Request = { type: 'InsertKeys', version, keys }
+  const reply = await port.call(databaseId, message, requestTimeoutMs)
   return reply === undefined ? undefined : (reply as Reply & Inserted).cost
 }
 
-async function written(port: Port, checks: ServerChecks, request: Question): Promise<Reply> {
-  const question: Question = { ...request, ...checks.beforeWrite() }
-  return answered(await port.call(databaseId, question, answerMs))
+async function write(port: Port, checks: ServerChecks, request: Request): Promise<Reply> {
+  const message: Request = { ...request, ...checks.beforeWrite() }
+  return requireReply(await port.call(databaseId, message, requestTimeoutMs))
 }
 
-function answered(reply: Reply | undefined): Reply {
+function requireReply(reply: Reply | undefined): Reply {
   if (reply !== undefined) return reply
   const fact = worded('error.no-response', 'no answer came within {ms} ms: it may be down', {
-    ms: answerMs,
+    ms: requestTimeoutMs,
   })
   throw withFact(new IdError('unavailable', fact.text), fact)
 }

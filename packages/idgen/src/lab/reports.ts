@@ -3,10 +3,10 @@ import { commonReport, Speaker } from '@lockstep/sim'
 import { refusals, waits } from './marks.ts'
 import { sentences } from './words/en/sentences.ts'
 
-/** Gives verdicts their English. */
+/** Formats the lab's facts in English. */
 export const english: Speaker = new Speaker({ sentences })
 
-/** By mark. A millisecond that is used up is left out, because it would drown the rest. */
+/** The sentence code of each mark. Sequence overflows are omitted, because they would flood the list. */
 const codes: ReadonlyMap<string | undefined, string> = new Map([
   ['has a worker id', 'became-worker'],
   ['lost its worker id', 'lost-worker'],
@@ -23,7 +23,7 @@ const codes: ReadonlyMap<string | undefined, string> = new Map([
   [refusals['invalid-option'], 'refused-risky'],
 ])
 
-/** What happened; `undefined` for what is not worth a sentence. The data of a mark are the fields. */
+/** Describes an event; `undefined` omits it. A mark's data becomes the fact's fields. */
 export function report(event: TraceEvent): Fact | undefined {
   const { kind, node = '', name, data } = event
   if (kind !== 'mark') return commonReport(event)

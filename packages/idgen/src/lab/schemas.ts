@@ -6,13 +6,13 @@ const span = v.pipe(v.number(), v.finite(), v.minValue(1))
 const bits = (least: number, most: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most))
 
-/** The node that an operation asks, and for how many ids. */
+/** An operation's target node and batch size. */
 const asked = {
   count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(countMax)),
   node: v.pipe(v.string(), v.regex(/^n\d+$/, 'a node such as n1')),
 }
 
-/** Reads the lab's settings from data of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.pipe(
   v.partial(
     v.strictObject({
@@ -44,7 +44,7 @@ export const configSchema: v.GenericSchema = v.pipe(
   }, 'turnBits, workerBits and sequenceBits must be at most 22 together'),
 )
 
-/** Reads an operation of a client from data of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('next'),

@@ -3,7 +3,7 @@ import { withFact } from '@lockstep/process'
 import { storeFailure } from '../id-error.ts'
 import type { IdLabConfig } from './config.ts'
 
-/** The decisions of the drivers on which it rests that no server takes back what it has acknowledged. */
+/** The drivers' safety rules, which keep a server from losing acknowledged writes. */
 export interface StoreRules {
   /** The risks of a Redis with this `maxmemory-policy`. */
   evictionRisks(policy: string): readonly ServerRisk[]
@@ -19,7 +19,7 @@ export const soundStores: StoreRules = {
   asksForFlush: () => true,
 }
 
-/** What a node does before it uses a server. The settings never change in a run, so it need not ask for them. */
+/** A node's durability checks on its servers. Their settings are fixed in a run, so it need not query them. */
 export class ServerChecks {
   readonly #config: IdLabConfig
   readonly #rules: StoreRules

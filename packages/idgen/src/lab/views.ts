@@ -2,16 +2,16 @@ import type { Fact } from '@lockstep/process'
 import type { Legend, LogRow, Summary } from '@lockstep/sim'
 import type { DatabaseView } from './database.ts'
 import type { IdNodeView } from './id-node.ts'
-import type { LenderView } from './lender.ts'
+import type { LeaseStoreView } from './lease-store.ts'
 import type { RedisView } from './redis-server.ts'
 import { numberOfDay, rangeText } from './counter-numbers.ts'
 import { english } from './reports.ts'
 import { idsText } from './work.ts'
 
-/** What the processes of this lab tell people of themselves. */
-export type View = IdNodeView | LenderView | DatabaseView | RedisView
+/** The displayed state of any of the lab's processes. */
+export type View = IdNodeView | LeaseStoreView | DatabaseView | RedisView
 
-/** What the pictures of this lab mean. */
+/** The legend of the lab's pictures. */
 export const legend: Legend = {
   epoch: 'worker',
   shapes: {
@@ -28,7 +28,7 @@ export const legend: Legend = {
   },
 }
 
-/** What the stage shows: the worker id is the colour of a node. */
+/** A participant's summary. A node's colour comes from its worker id. */
 export function summary(view: unknown): Summary {
   const one = view as View
   switch (one.is) {
@@ -64,7 +64,7 @@ export function summary(view: unknown): Summary {
   }
 }
 
-/** What the database was asked for last, in a word or two: the text must fit into the drum. */
+/** A note on the database's contents, short enough to fit into its icon. */
 function databaseNote({ taken, floors, indexes }: DatabaseView): Fact {
   const pages = indexes.reduce((sum, index) => sum + index.pages.length, 0)
   if (pages > 0) return { say: 'note-pages', n: pages }
@@ -73,7 +73,7 @@ function databaseNote({ taken, floors, indexes }: DatabaseView): Fact {
   return { say: 'note-next', n: taken.at(-1)?.end ?? 1 }
 }
 
-/** What a node gave, and what the others lent or counted. */
+/** The inspector's rows: issued ids, leases, segments or the counter. */
 export function logRows(view: unknown): readonly LogRow[] {
   const one = view as View
   switch (one.is) {

@@ -15,7 +15,7 @@ import { restarts as restartsZh } from './words/zh/restarts.ts'
 import { uuids as uuidsZh } from './words/zh/uuids.ts'
 import { workers as workersZh } from './words/zh/workers.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = {
   en: {
     experiments: { ...clocks, ...restarts, ...workers, ...counters, ...uuids },

@@ -13,10 +13,10 @@ import {
 } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
 import type { IndexCost } from './index-pages.ts'
-import type { Given, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
+import type { IssuedBatch, IdKind, Insert, Inserted, Next, NextReply } from './messages.ts'
 import { english } from './reports.ts'
 
-/** What the lab's clients ask of a node: ids, or to insert UUIDs into the database's index. */
+/** A client operation: requests ids, or inserts UUIDs into the database's index. */
 export type IdOp =
   | {
       readonly type: 'next'
@@ -31,10 +31,10 @@ export type IdOp =
       readonly node: NodeId
     }
 
-/** What they are answered. */
-export type IdValue = Given | ({ readonly type: 'inserted' } & IndexCost)
+/** The result of a client operation. */
+export type IdValue = IssuedBatch | ({ readonly type: 'inserted' } & IndexCost)
 
-/** What `generateWork` reads beside the common fields. */
+/** The lab-specific workload parameters. */
 export const knobs = {
   /** Shares of the operations that want ids of a segment, and of a counter. */
   segmentShare: 0.3,
@@ -71,8 +71,8 @@ function kindOf(drawn: number, segmentShare: number, counterShare: number): IdKi
 }
 
 /**
- * Each node gives ids of segments again, if the run has a database. Ids of a clock may have to wait for it
- * for longer than the final reader does.
+ * Requests a segment id from each node, if the run has a database. A Snowflake generator may wait for its
+ * clock beyond the final reader's timeout.
  */
 export function finalReads(work: readonly IdOp[]): readonly IdOp[] {
   if (!work.some(needsDatabase)) return []
@@ -80,7 +80,7 @@ export function finalReads(work: readonly IdOp[]): readonly IdOp[] {
   return nodes.map((node) => ({ type: 'next', kind: 'segment', count: 1, node }))
 }
 
-/** Whether an operation needs the database. Only ids of a clock do not. */
+/** Whether an operation needs the database. Only Snowflake ids do not. */
 export function needsDatabase(op: IdOp): boolean {
   return op.type === 'insert' || op.kind !== 'snowflake'
 }
@@ -90,7 +90,7 @@ export function needsRedis(op: IdOp): boolean {
   return op.type === 'next' && op.kind === 'counter'
 }
 
-/** How long the final client waits for one answer before it asks again. */
+/** The final reader's timeout per attempt. */
 const attemptMs: Milliseconds = 500
 
 /** Runs the operations of one client. */
@@ -98,7 +98,7 @@ export async function runClient(seat: ClientSeat<IdLabConfig, IdOp, IdValue>): P
   const { nodes, operations, port, scenario } = seat
   // Its reads need the database, and the nodes must refuse one that never flushes.
   if (port.id === finalReaderId && scenario.config.commits === 'unflushed') return
-  // Work that was written for more nodes fails where it asks them. The final reader must not.
+  // A workload written for more nodes fails on the missing ones. The final reader must skip those.
   const known = operations.filter(
     ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
   )
@@ -109,16 +109,16 @@ const pacedClient = paced<IdLabConfig, IdOp, IdValue>(async (op, { nodes, port, 
   if (!nodes.includes(op.node))
     return english.failure('fail', { say: 'no-such-node', node: op.node })
   const { timeoutMs } = scenario.work
-  const isPatient = port.id === finalReaderId
-  const reply = await (isPatient ? askUntil(port, op, timeoutMs) : ask(port, op, timeoutMs))
+  const retries = port.id === finalReaderId
+  const reply = await (retries ? callWithRetries(port, op, timeoutMs) : ask(port, op, timeoutMs))
   if (reply === undefined) return english.failure('info', { say: 'no-response' })
   if (reply.type === 'Ids') return { type: 'ok', value: reply.given }
   if (reply.type === 'NoIds') return { type: 'fail', why: reply.text, fact: reply.fact }
   return { type: 'ok', value: { ...reply.cost, type: 'inserted' } }
 })
 
-/** Asks again until there are ids, or the time is over. */
-async function askUntil(
+/** Retries until it gets ids or times out. */
+async function callWithRetries(
   port: Port,
   op: IdOp,
   timeoutMs: Milliseconds,
@@ -154,9 +154,9 @@ export const consoleExamples: readonly string[] = [
 ]
 
 /**
- * Reads a line such as `next 3 snowflake n1`. The node must be one of `nodes`.
+ * Parses a line such as `next 3 snowflake n1`. The node must be one of `nodes`.
  *
- * @throws {Error} when the line cannot be read, with a sentence that says how to mend it.
+ * @throws {Error} when the line cannot be read, with a sentence that says how to fix it.
  */
 export function parseOperation(line: string, nodes: readonly NodeId[]): IdOp {
   const [verb, digits = '', kind, node = ''] = consoleWords(line).map(plainWord)
@@ -176,7 +176,7 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): IdOp {
 /** The most ids that one operation asks for. */
 export const countMax = 200
 
-/** An operation and what it gave: 'next 3 snowflake of n1 → 1234, 1235, 1236'. */
+/** An operation and its result: 'next 3 snowflake of n1 → 1234, 1235, 1236'. */
 export function reportOperation(op: IdOp, value?: IdValue): Fact {
   const { count: n, node } = op
   const request =
@@ -191,8 +191,8 @@ function costOf({ touched, leaves, fill }: IndexCost): Fact {
   return { say: 'op-cost', n: touched, all: leaves, share: Math.round(100 * fill) }
 }
 
-/** The ids of an answer in a few words. */
-export function idsText({ ids }: Given): string {
+/** A batch of ids, abbreviated. */
+export function idsText({ ids }: IssuedBatch): string {
   if (ids.length <= 3) return ids.join(', ')
   return `${ids[0]} … ${ids.at(-1)}`
 }

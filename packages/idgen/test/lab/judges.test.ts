@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '@lockstep/process'
 import { describe, expect, it } from 'vitest'
 import { judges } from '../../src/lab/judges.ts'
-import type { Given } from '../../src/lab/messages.ts'
+import type { IssuedBatch } from '../../src/lab/messages.ts'
 import type { IdOp, IdValue } from '../../src/lab/work.ts'
 
 /** Operations one after the other, each answered at once. */
@@ -13,7 +13,7 @@ function judged(...ended: readonly (readonly [IdOp, IdValue])[]) {
   return Object.fromEntries(judges.map((one) => [one.name, one.judge(history)]))
 }
 
-function next(ids: readonly string[], more: Partial<Given> = {}): readonly [IdOp, IdValue] {
+function next(ids: readonly string[], more: Partial<IssuedBatch> = {}): readonly [IdOp, IdValue] {
   const given = { type: 'ids', kind: 'segment', node: 'n1', life: 1, serial: 1 } as const
   return [
     { type: 'next', kind: 'segment', count: ids.length, node: 'n1' },
@@ -64,7 +64,7 @@ describe('the judges of ids', () => {
 
   it('judge each answer by its own layout and bounds, and admit what they cannot read', () => {
     const layout = { epochMs: 0, workerBits: 0, sequenceBits: 1 }
-    const at = (ms: number, more: Partial<Given>) =>
+    const at = (ms: number, more: Partial<IssuedBatch>) =>
       next([`${2 * ms}`], { kind: 'snowflake', layout, workerId: 0, ...more })
     const truth = (...later: (readonly [IdOp, IdValue])[]) =>
       judged(at(5, { aheadMs: 9 }), ...later)['field truth']?.is

@@ -1,4 +1,4 @@
-/** A program that needs locks: it reads how many seats are sold, and writes one more. */
+/** The application under test: under a lock, it reads the number of sold seats and increments it. */
 import {
   type Context,
   type Message,
@@ -27,7 +27,7 @@ import type {
 import { databaseId } from './participants.ts'
 import { OfficeStore } from './redis/office-store.ts'
 import { isBook } from './request-schemas.ts'
-import { type Attempt, Witness } from './witness.ts'
+import { type Attempt, ObservedStore } from './observed-store.ts'
 
 /** A seat that this box office has sold. */
 export interface SoldSeat {
@@ -36,28 +36,28 @@ export interface SoldSeat {
   readonly token: number
 }
 
-/** How a sale ended. `unknown` if nobody knows whether the database has written it down. */
+/** A sale's outcome. It is `unknown` if the write timed out. */
 type Sale =
   | { readonly is: 'sold'; readonly seat: SoldSeat }
   | { readonly is: 'refused'; readonly why: Refusal }
   | { readonly is: 'unknown' }
 
-/** How long an answer of the database is waited for. */
-const answerMs = 250
+/** The timeout of a database request. */
+const requestTimeoutMs = 250
 const shownMax = 3
 const sharedName = 'web-1'
 
 export class BoxOffice implements Process {
   readonly leavesPromises = true
-  /** The last entry in ZooKeeper whose end has woken this program. */
+  /** The last znode whose deletion woke this application. */
   wokenBy: string | undefined
   readonly #context: Context
   readonly #config: LockLabConfig
   readonly #port: ProcessPort
   readonly #redis: OfficeStore | undefined
-  readonly #witness: Witness
+  readonly #observed: ObservedStore
   readonly #locks: StoredLocks
-  /** The locks of the sales under way. */
+  /** The locks of the sales in progress. */
   readonly #held = new Set<Lock>()
   #waiting = 0
   #watched: string | undefined
@@ -68,10 +68,10 @@ export class BoxOffice implements Process {
     this.#config = config
     this.#port = new ProcessPort(context)
     this.#redis = config.store === 'redis' ? new OfficeStore(this.#port, config) : undefined
-    this.#witness = new Witness(this.#redis?.store ?? this.#queues(rules), context)
+    this.#observed = new ObservedStore(this.#redis?.store ?? this.#queues(rules), context)
     this.#locks = new StoredLocks(
       {
-        store: this.#witness,
+        store: this.#observed,
         clock: this.#port,
         client: config.sharesName ? sharedName : context.id,
         randomness: {
@@ -83,13 +83,13 @@ export class BoxOffice implements Process {
     )
   }
 
-  /** The locks that this program uses now. */
+  /** The locks in use. */
   get locks(): ReadonlySet<Lock> {
     return this.#held
   }
 
   get attempts(): Iterable<Attempt> {
-    return this.#witness.attempts
+    return this.#observed.attempts
   }
 
   start(): void {
@@ -99,7 +99,7 @@ export class BoxOffice implements Process {
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message)) return
     this.#redis?.received(from, message)
-    if (isBook(message)) void this.#answer(from, message)
+    if (isBook(message)) void this.#onBook(from, message)
   }
 
   timeout(timer: string): void {
@@ -134,7 +134,7 @@ export class BoxOffice implements Process {
     return new QueueLockStore(treeSessions(this.#port, this.#config, watching, { watched, woken }))
   }
 
-  async #answer(from: NodeId, { id: re, show }: Book): Promise<void> {
+  async #onBook(from: NodeId, { id: re, show }: Book): Promise<void> {
     const sale = await this.#sale(show)
     if (sale.is === 'sold') {
       const { seat, token } = sale.seat
@@ -167,7 +167,7 @@ export class BoxOffice implements Process {
     }
   }
 
-  /** Does not ask whether the lock is still held: a pause can come after every such question. */
+  /** Does not check that the lock is still held, because a pause could follow any such check. */
   async #sell(show: Show, lock: Lock): Promise<Sale> {
     const { token } = lock
     const about = { show, token }
@@ -175,13 +175,13 @@ export class BoxOffice implements Process {
     this.#context.mark('has the lock', about)
     lock.signal.addEventListener('abort', () => this.#context.mark('lost the lock', about))
     try {
-      const read = await this.#port.call(databaseId, { type: 'Read', ...about }, answerMs)
+      const read = await this.#port.call(databaseId, { type: 'Read', ...about }, requestTimeoutMs)
       if (read === undefined) return { is: 'refused', why: 'database-silent' }
       if (read.type === 'TokenRefused') return { is: 'refused', why: 'token-refused' }
       const seat = (read as Sold).sold + 1
       await this.#port.sleep(this.#config.workMs)
       const write = { type: 'Write', ...about, sold: seat }
-      const written = await this.#port.call(databaseId, write, answerMs)
+      const written = await this.#port.call(databaseId, write, requestTimeoutMs)
       if (written === undefined) return { is: 'unknown' }
       return (written as Written | TokenRefused).type === 'Written'
         ? { is: 'sold', seat: { ...about, seat } }
@@ -198,7 +198,7 @@ function refusalOf(error: unknown): Refusal {
   throw error
 }
 
-/** How a box office stands, for people. */
+/** The box office's displayed state. */
 export interface BoxOfficeView {
   readonly is: 'office'
   readonly id: NodeId
@@ -208,10 +208,10 @@ export interface BoxOfficeView {
     readonly token: number
     readonly isLost: boolean
   }[]
-  /** The entry in ZooKeeper that it has watched last. */
+  /** The znode that it watched last. */
   readonly watched?: string | undefined
   /** The number of sales that wait for a lock. */
   readonly waiting: number
-  /** The newest seats that this life has sold. */
+  /** This incarnation's most recent sales. */
   readonly sold: readonly SoldSeat[]
 }

@@ -13,13 +13,13 @@ export interface LockLabConfig {
    * and keep their locks only in memory.
    */
   readonly masters: number
-  /** What keeps the locks. ZooKeeper is three servers of `@lockstep/zab`, and Raft three of `@lockstep/raft`. */
+  /** The lock store. ZooKeeper is three servers of `@lockstep/zab`, and Raft three of `@lockstep/raft`. */
   readonly store: 'redis' | 'zookeeper' | 'raft'
   /** Whether a single Redis copies its locks to a replica. */
   readonly hasReplica: boolean
   /** Whether a box office has a lock only after the replica has it. */
   readonly waitsForReplica: boolean
-  /** Whether all box offices give their locks one name. Otherwise each has its own, also after a restart. */
+  /** Whether all box offices use the same client name. Otherwise each has its own, also after a restart. */
   readonly sharesName: boolean
   /** Whether all box offices connect to ZooKeeper's first server, so that one lane shows all their requests. */
   readonly sharesServer?: boolean
@@ -30,7 +30,7 @@ export interface LockLabConfig {
   readonly textbook?: 'del' | 'compare-and-delete'
 }
 
-/** Times that one can watch. */
+/** The defaults, with times suited to watching. */
 export const lockLabConfig: LockLabConfig = {
   ttlMs: 400,
   waitMs: 1_500,

@@ -7,7 +7,7 @@ import { queueExperiments } from './experiments/queues.ts'
 import { redlockExperiments } from './experiments/redlock.ts'
 import type { LockExperiment } from './experiments/steady.ts'
 
-/** Runs that are worth watching, in the order in which one learns from them. */
+/** The lab's lessons, in teaching order. */
 export const experiments: readonly LockExperiment[] = [
   ...plainExperiments,
   ...queueExperiments,

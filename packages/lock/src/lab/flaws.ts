@@ -2,26 +2,26 @@ import { assert } from '@lockstep/process'
 import type { Flaw } from '@lockstep/sim'
 import { type LockScripts, nextToken, soundScripts } from '../redis/scripts.ts'
 import { type LockRules, soundLock } from '../core/rules.ts'
-import { watchHolder, type Watching, watchPredecessor } from './ensemble/sessions.ts'
+import { watchHolder, type WatchStrategy, watchPredecessor } from './ensemble/sessions.ts'
 import { booking } from './experiments/steady.ts'
 import { type SeatRules, soundSeats } from './seat-database.ts'
 
-/** All decisions of a run, each part's own. */
+/** The replaceable rules of all components. */
 export interface LabRules {
   readonly lock: LockRules
   readonly scripts: LockScripts
   readonly seats: SeatRules
-  readonly watching: Watching
-  /** Whether Redis answers before its disk has the changes. */
+  readonly watching: WatchStrategy
+  /** Whether Redis responds before its changes are durable. */
   readonly answersEarly: boolean
 }
 
-/** Decisions that replace the sound ones. */
+/** Overrides of the correct rules. */
 export interface ReplacedRules {
   readonly lock?: Partial<LockRules>
   readonly scripts?: Partial<LockScripts>
   readonly seats?: Partial<SeatRules>
-  readonly watching?: Watching
+  readonly watching?: WatchStrategy
   readonly answersEarly?: true
 }
 
@@ -29,7 +29,7 @@ interface LabFlaw extends Flaw {
   readonly breaks: ReplacedRules
 }
 
-/** A script with another text wherever it has `from`. */
+/** Replaces every `from` in a script, which must contain it. */
 function edited(script: string, from: string, to: string): string {
   assert(script.includes(from), `the script has the text '${from}'`)
   return script.replaceAll(from, () => to)
@@ -37,7 +37,7 @@ function edited(script: string, from: string, to: string): string {
 
 const { ask, extend, leave } = soundScripts
 
-/** The scripts of a single Redis with the same mistake in what they share. */
+/** Plants the same bug in the code that all single-Redis scripts share. */
 function allEdited(from: string, to: string): Partial<LockScripts> {
   return {
     ask: edited(ask, from, to),
@@ -50,7 +50,7 @@ function allEdited(from: string, to: string): Partial<LockScripts> {
 const oneRedis = { store: 'redis', masters: 1 } as const
 
 /** Few sales, short locks and many faults: most flaws show there within some runs. */
-const hurried: NonNullable<Flaw['where']> = {
+const frequentFaults: NonNullable<Flaw['where']> = {
   nodes: 2,
   config: { ...oneRedis, ttlMs: 150, workMs: 60 },
   work: { clients: 3, operations: 16, thinkMs: 50, timeoutMs: 5_000 },
@@ -58,7 +58,7 @@ const hurried: NonNullable<Flaw['where']> = {
   healMs: 1_500,
 }
 
-/** n2 asks while n1 sells. Some flaws show only if a fault comes just between the two. */
+/** n2 requests the lock while n1 sells. Some flaws show only if a fault comes just between the two. */
 const twoSales: NonNullable<Flaw['where']> = {
   nodes: 2,
   work: { script: [booking(0, 300, 'n1'), booking(1, 400, 'n2')], timeoutMs: 5_000 },
@@ -81,24 +81,24 @@ const byNameAndCounter: Partial<LockRules> = {
   holderName: (client, _instance, number) => `${client}/${number}`,
 }
 
-/** Rules broken on purpose: those of the locks, of Redis, and of the database that they protect. */
+/** Deliberate bugs in the locks, Redis and the protected database. */
 export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'fence-ignored',
     text: 'The database does not compare tokens, so a program writes after its lock is over.',
-    where: hurried,
+    where: frequentFaults,
     breaks: { seats: { mayPass: () => true } },
   },
   {
     name: 'fence-only-on-writes',
     text: 'The database does not remember the tokens of reads, so an old write can follow a new read.',
-    where: { ...hurried, faults: { everyMs: 60, kinds: { pause: 1 }, settings: true } },
+    where: { ...frequentFaults, faults: { everyMs: 60, kinds: { pause: 1 }, settings: true } },
     breaks: { seats: { highestAfterRead: (highest) => highest } },
   },
   {
     name: 'release-of-others',
     text: 'A release deletes the lock without a look at its holder, like a plain DEL.',
-    where: hurried,
+    where: frequentFaults,
     breaks: {
       scripts: {
         leave: edited(leave, 'if name == asker then isHolder', 'if true then isHolder'),
@@ -108,7 +108,7 @@ export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'time-from-answer',
     text: 'A program counts the time of its lock from the answer, although Redis has counted since the question.',
-    where: hurried,
+    where: frequentFaults,
     breaks: { lock: { heldUntil: (_askedAtMs, answeredAtMs, ttlMs) => answeredAtMs + ttlMs } },
   },
   {
@@ -127,7 +127,7 @@ export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'used-after-loss',
     text: 'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
-    where: hurried,
+    where: frequentFaults,
     breaks: { lock: { heldUntil: (askedAtMs) => askedAtMs + 3_600_000 } },
   },
   {
@@ -153,13 +153,13 @@ export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'lock-without-end',
     text: 'A lock has no time to live, so nobody gets the lock of a program that crashed.',
-    where: hurried,
+    where: frequentFaults,
     breaks: { scripts: allEdited('if ends + 0 > now then', 'if true then') },
   },
   {
     name: 'vanished-waiter-kept',
     text: 'A program that crashed while it waited keeps its place in the queue, and blocks all others.',
-    where: hurried,
+    where: frequentFaults,
     breaks: {
       scripts: {
         ask: edited(
@@ -173,7 +173,7 @@ export const labFlaws: readonly LabFlaw[] = [
   {
     name: 'tokens-restart',
     text: 'Tokens are counted from 1 again whenever nobody holds the lock or waits for it.',
-    where: hurried,
+    where: frequentFaults,
     breaks: {
       scripts: {
         ask: edited(
@@ -231,7 +231,7 @@ export const labFlaws: readonly LabFlaw[] = [
   },
 ]
 
-/** The rules with some of them broken. The names are known: the world has checked them. */
+/** The rules with the named flaws applied. The runtime has already validated the names. */
 export function rulesWith(broken: readonly string[], own: ReplacedRules = {}): LabRules {
   const rules = {
     lock: soundLock,

@@ -4,23 +4,23 @@ import { BoxOffice } from './box-office.ts'
 import type { LockLabConfig } from './config.ts'
 import { english } from './reports.ts'
 import { PlainOffice } from './textbook/plain-office.ts'
-import type { Attempt } from './witness.ts'
+import type { Attempt } from './observed-store.ts'
 
 /**
- * Only the simulator can look into all programs at the same moment. Clients see the damage later, and
- * only if the database lets it happen.
+ * Only the simulator can inspect all applications at the same moment. Clients see the damage later, and only
+ * if the database lets it happen.
  */
 export class LockInvariants implements Invariants {
   readonly #isFair: boolean
   readonly #offices = new Map<NodeId, BoxOffice>()
   readonly #holders = new Map<NodeId, BoxOffice | PlainOffice>()
-  /** The waiters that stood in the queue when an attempt began. */
+  /** The waiters that were queued when an attempt began. */
   readonly #ahead = new WeakMap<Attempt, readonly Attempt[]>()
-  /** The waiters that the end of each entry has woken. */
+  /** The waiter that each znode's deletion woke. */
   readonly #woken = new Map<string, NodeId>()
 
   constructor({ store, masters, hasReplica }: LockLabConfig) {
-    // Redlock and a replica can forget a place, so they promise the order only while nothing fails.
+    // Redlock and a replica can lose a queue position, so they are fair only without faults.
     this.#isFair = store !== 'redis' || (masters === 1 && !hasReplica)
   }
 
@@ -31,7 +31,7 @@ export class LockInvariants implements Invariants {
     return this.#oneHolder(process, id) ?? this.#fairness(process, id) ?? this.#noHerd(process, id)
   }
 
-  /** At every moment at most one program believes that it has a lock. */
+  /** Mutual exclusion: at most one application believes that it holds a lock. */
   #oneHolder(office: BoxOffice | PlainOffice, id: NodeId): InvariantViolation | undefined {
     this.#holders.set(id, office)
     for (const lock of office.locks) {
@@ -47,13 +47,13 @@ export class LockInvariants implements Invariants {
     return undefined
   }
 
-  /** Nobody gets a lock while somebody still waits who stood in the queue before. */
+  /** Fairness: no waiter is overtaken by a later one. */
   #fairness(office: BoxOffice, id: NodeId): InvariantViolation | undefined {
     if (!this.#isFair) return undefined
     for (const attempt of office.attempts) {
       const ahead = this.#ahead.get(attempt) ?? this.#noteAhead(attempt)
       if (!attempt.isGranted) continue
-      const overtaken = ahead.find((other) => other.hasPlace())?.node
+      const overtaken = ahead.find((other) => other.isQueued())?.node
       if (overtaken === undefined) continue
       const fact = { say: 'overtaken', node: id, overtaken, show: attempt.resource }
       return { invariant: 'fairness', ...english.stated(fact) }
@@ -61,7 +61,7 @@ export class LockInvariants implements Invariants {
     return undefined
   }
 
-  /** The end of an entry in ZooKeeper wakes at most one program. */
+  /** No thundering herd: deleting a znode wakes at most one application. */
   #noHerd({ wokenBy }: BoxOffice, id: NodeId): InvariantViolation | undefined {
     if (wokenBy === undefined) return undefined
     const first = this.#woken.get(wokenBy) ?? id
@@ -74,7 +74,7 @@ export class LockInvariants implements Invariants {
     const ahead: Attempt[] = []
     for (const { attempts } of this.#offices.values()) {
       for (const one of attempts) {
-        if (one.resource === attempt.resource && one.hasPlace()) ahead.push(one)
+        if (one.resource === attempt.resource && one.isQueued()) ahead.push(one)
       }
     }
     this.#ahead.set(attempt, ahead)

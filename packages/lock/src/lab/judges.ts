@@ -1,21 +1,21 @@
-/** The judges of what the lab's clients got: no seat twice, and tokens that rise. */
+/** Checks that no seat is sold twice, and that fencing tokens increase. */
 import type { History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { noToken, type Show, shows } from './messages.ts'
 import { english } from './reports.ts'
 import type { LockOp, LockValue } from './work.ts'
 
-/** The most expensive mistakes come first. */
+/** The lab's checkers, most important first. */
 export const judges: readonly Judge<LockOp, LockValue>[] = [
-  { name: 'exclusion', judge: judgeExclusion },
-  { name: 'order of tokens', judge: judgeTokens },
+  { name: 'exclusion', judge: checkExclusion },
+  { name: 'order of tokens', judge: checkTokens },
 ]
 
 /** A seat that a client got. */
 interface Booking extends LockValue {
   readonly operation: number
   readonly show: Show
-  /** The places of its question and its answer in the history. */
+  /** The indexes of its request and response in the history. */
   readonly began: number
   readonly ended: number
 }
@@ -25,9 +25,9 @@ function bookingsOf(history: History<LockOp, LockValue>): readonly Booking[] {
   const bookings: Booking[] = []
   for (const [at, event] of history.entries()) {
     if (event.type === 'invoke') asked.set(event.id, { show: event.op.show, began: at })
-    const question = asked.get(event.id)
-    if (event.type !== 'ok' || question === undefined) continue
-    bookings.push({ ...event.value, ...question, operation: event.id, ended: at })
+    const request = asked.get(event.id)
+    if (event.type !== 'ok' || request === undefined) continue
+    bookings.push({ ...event.value, ...request, operation: event.id, ended: at })
   }
   return bookings
 }
@@ -36,7 +36,7 @@ function bookingsOf(history: History<LockOp, LockValue>): readonly Booking[] {
  * Each sale reads how many seats are sold and writes one more. If two sales overlap, both sell the
  * same seat.
  */
-function judgeExclusion(history: History<LockOp, LockValue>): Verdict | undefined {
+function checkExclusion(history: History<LockOp, LockValue>): Verdict | undefined {
   const first = new Map<string, number>()
   const bookings = bookingsOf(history)
   for (const { show, seat, operation } of bookings) {
@@ -53,7 +53,7 @@ function judgeExclusion(history: History<LockOp, LockValue>): Verdict | undefine
 }
 
 /** If a sale began after another one of its show had ended, its token must be higher. */
-function judgeTokens(history: History<LockOp, LockValue>): Verdict | undefined {
+function checkTokens(history: History<LockOp, LockValue>): Verdict | undefined {
   const bookings = bookingsOf(history).filter(({ token }) => token !== noToken)
   for (const show of shows) {
     const own = bookings.filter((one) => one.show === show)

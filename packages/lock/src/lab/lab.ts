@@ -44,8 +44,8 @@ import {
 
 type RedisContext = Context<never, readonly KeyState[], readonly KeyState[]>
 
-/** A world in which nothing waits for the disk. */
-const hasty = (context: RedisContext): RedisContext =>
+/** A context whose sends do not wait for the disk. */
+const withoutSyncWait = (context: RedisContext): RedisContext =>
   brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
 
 /** The servers that have the locks. */
@@ -55,7 +55,7 @@ function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDef
     return memberIds(config.store).map((id) => ({ id, is: 'service', build }))
   }
   const redis: Build<never, readonly KeyState[], readonly KeyState[]> = (context) =>
-    new RedisServer(rules.answersEarly ? hasty(context) : context, {
+    new RedisServer(rules.answersEarly ? withoutSyncWait(context) : context, {
       scripts: rules.scripts,
       isDurable: config.masters === 1,
       replica: config.hasReplica ? replicaId : undefined,

@@ -2,7 +2,7 @@ import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
 import { wordsOf } from '../redis/scripts.ts'
 import { ensembleGlyph } from './ensemble/labels.ts'
-import type { Eval, Evaled, LabMessage } from './messages.ts'
+import type { Eval, EvalReply, LabMessage } from './messages.ts'
 import { tokenNumber } from './short-token.ts'
 import { textbookGlyph } from './textbook/views.ts'
 
@@ -24,7 +24,7 @@ const glyphs: Glyphs = {
   NotBooked: () => drawn('chevron', { say: 'refused' }),
   InDoubt: () => drawn('chevron', { say: 'in-doubt' }),
   Eval: scriptGlyph,
-  Evaled: answerGlyph,
+  Evaled: replyGlyph,
   Subscribe: () => quiet('triangle', 'SUBSCRIBE'),
   Subscribed: () => quiet('triangle', 'OK'),
   Published: ({ text }) => {
@@ -45,7 +45,7 @@ const glyphs: Glyphs = {
 
 /** How a message is drawn. It takes the colour of its application. */
 export function glyph(message: Message): Glyph {
-  // The function stands under the type of this message.
+  // The table is keyed by message type, so the cast is safe.
   const own = glyphs[message.type as LabMessage['type']] as ((m: Message) => Glyph) | undefined
   return own?.(message) ?? textbookGlyph(message) ?? ensembleGlyph(message)
 }
@@ -58,7 +58,7 @@ function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {
     : quiet('triangle', { say: 'return-vote' })
 }
 
-function answerGlyph({ answer }: Evaled): Glyph {
+function replyGlyph({ answer }: EvalReply): Glyph {
   const [said] = wordsOf(answer)
   if (said === 'granted') return drawn('triangle', 'OK')
   return said === 'taken'

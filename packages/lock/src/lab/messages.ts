@@ -2,41 +2,41 @@ import type { Message } from '@lockstep/process'
 import type { LockScripts } from '../redis/scripts.ts'
 import type { KeyState } from './redis/redis-data.ts'
 
-/** What people can book seats for. Each show has a lock of its own. */
+/** The shows on sale. Each has its own lock. */
 export const shows = ['opera', 'ballet'] as const
 export type Show = (typeof shows)[number]
 
 /** Why a box office sold no seat. The database was not changed. */
 export type Refusal = 'timeout' | 'unavailable' | 'lost' | 'database-silent' | 'token-refused'
 
-/** The port of the asker numbers its questions, and an answer repeats the number as `re`. */
-type Answer<Type extends string, Fields = object> = Message & {
+/** A response. `re` is its request's ID. */
+type Response<Type extends string, Fields = object> = Message & {
   readonly type: Type
   readonly re: number
 } & Readonly<Fields>
 
-/** A question, which the port of the asker numbers. */
-type Question<Type extends string, Fields = object> = Message & {
+/** A request. The caller's port assigns the ID. */
+type Request<Type extends string, Fields = object> = Message & {
   readonly type: Type
   readonly id: number
 } & Readonly<Fields>
 
-export type Book = Question<'Book', { show: Show }>
+export type Book = Request<'Book', { show: Show }>
 /** Runs one of the scripts of the locks. */
-export type Eval = Question<
+export type Eval = Request<
   'Eval',
   { script: keyof LockScripts; keys: readonly string[]; values: readonly string[] }
 >
-export type Subscribe = Question<'Subscribe', { channel: string }>
-/** Asks for an answer once the replica has everything (`WAIT`). */
-export type Wait = Question<'Wait'>
-export type Read = Question<'Read', { show: Show; token: number }>
-export type Write = Question<'Write', { show: Show; token: number; sold: number }>
+export type Subscribe = Request<'Subscribe', { channel: string }>
+/** Redis's `WAIT`: returns once the replica has caught up. */
+export type Wait = Request<'Wait'>
+export type Read = Request<'Read', { show: Show; token: number }>
+export type Write = Request<'Write', { show: Show; token: number; sold: number }>
 
-/** The answer of a script. `run` tells the server processes of Redis apart. */
-export type Evaled = Answer<'Evaled', { answer: readonly string[]; run: number }>
-export type Subscribed = Answer<'Subscribed', { run: number }>
-export type Waited = Answer<'Waited'>
+/** A script's result. `run` identifies the server's incarnation. */
+export type EvalReply = Response<'Evaled', { answer: readonly string[]; run: number }>
+export type Subscribed = Response<'Subscribed', { run: number }>
+export type Waited = Response<'Waited'>
 
 /** All data of a Redis, for its replica. The copies of one `run` of the server are numbered. */
 export interface Copy extends Message {
@@ -60,27 +60,27 @@ export interface Published extends Message {
 }
 
 /** How many seats of a show are sold. */
-export type Sold = Answer<'Sold', { sold: number }>
-export type Written = Answer<'Written'>
+export type Sold = Response<'Sold', { sold: number }>
+export type Written = Response<'Written'>
 /** The database has seen a higher token. */
-export type TokenRefused = Answer<'TokenRefused', { highest: number }>
+export type TokenRefused = Response<'TokenRefused', { highest: number }>
 
-/** Stands in a sale for the fencing token that the textbook's lock does not have. */
+/** The placeholder token of the textbook lock, which has no fencing. */
 export const noToken = -1
 
-export type Booked = Answer<'Booked', { seat: number; token: number }>
-export type NotBooked = Answer<'NotBooked', { why: Refusal }>
-/** The database has not answered the write, so the seat may be sold or not. */
-export type InDoubt = Answer<'InDoubt'>
+export type Booked = Response<'Booked', { seat: number; token: number }>
+export type NotBooked = Response<'NotBooked', { why: Refusal }>
+/** The write timed out, so the seat may or may not be sold. */
+export type InDoubt = Response<'InDoubt'>
 
-/** Every message of the lab, beside those of ZAB and Raft. */
+/** Every message of the lab, except those of ZAB and Raft. */
 export type LabMessage =
   | Book
   | Booked
   | NotBooked
   | InDoubt
   | Eval
-  | Evaled
+  | EvalReply
   | Subscribe
   | Subscribed
   | Published

@@ -3,12 +3,12 @@ import type { NodeId } from '@lockstep/process'
 /** The database whose seats the locks protect. */
 export const databaseId: NodeId = 'db'
 
-/** The servers of ZooKeeper, or those of the store of Raft. */
+/** The servers of ZooKeeper or the Raft store. */
 export function memberIds(store: 'zookeeper' | 'raft'): readonly NodeId[] {
   return store === 'zookeeper' ? ['z1', 'z2', 'z3'] : ['s1', 's2', 's3']
 }
 
-/** The copy of a single Redis. */
+/** The replica of a single Redis. */
 export const replicaId: NodeId = 'replica'
 
 /** The Redis servers: one, or the masters of Redlock. */

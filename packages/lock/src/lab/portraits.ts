@@ -5,14 +5,14 @@ import type { LockLabConfig } from './config.ts'
 import { type MemberView, queuesPath } from './ensemble/members.ts'
 import { colourOf, databaseId, replicaId } from './participants.ts'
 import type { RedisView } from './redis/redis-server.ts'
-import type { ShownLock } from './redis/shown-locks.ts'
+import type { LockView } from './redis/lock-views.ts'
 import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './short-token.ts'
 import { sentinelId } from './textbook/commands.ts'
 import { textbookPortrait } from './textbook/views.ts'
 import type { View } from './views.ts'
 
-/** Who believes to hold a lock, what the store says of it, and what the database has. */
+/** Draws the applications' view of the locks, the store's view, and the database's contents. */
 export function portrait(view: unknown): Portrait {
   const one = view as View
   if (one.is === 'office') return ofOffice(one)
@@ -23,7 +23,7 @@ export function portrait(view: unknown): Portrait {
 
 const prefixes: Readonly<Record<string, string>> = { r: 'Redis', z: 'ZooKeeper', s: 'Raft' }
 
-/** What people call a participant. */
+/** A participant's display name. */
 export function name(id: NodeId, { config }: ResolvedScenario): Label | undefined {
   if (id === databaseId) return { say: 'database' }
   if (id === sentinelId) return { say: 'sentinel' }
@@ -116,7 +116,7 @@ function ofMember({ of, locks }: MemberView): Portrait {
 
 /** The holder of a lock and its queue, as the store has them. */
 function storeSpans(
-  { resource, holders, waiting, endsInMs }: ShownLock,
+  { resource, holders, waiting, endsInMs }: LockView,
   ttl: number | undefined,
 ): readonly Span[] {
   const held = holders.map(

@@ -4,10 +4,10 @@ import { tokenNumber } from './short-token.ts'
 import { textbookCodes } from './textbook/views.ts'
 import { sentences } from './words/en/sentences.ts'
 
-/** Gives verdicts and violations their English. */
+/** Formats the lab's facts in English. */
 export const english: Speaker = new Speaker({ sentences })
 
-/** By mark. The labs of ZAB and Raft tell all other marks of their servers. */
+/** The sentence code of each mark. The other marks of ZAB and Raft are reported in their own labs. */
 const codes: ReadonlyMap<string, string> = new Map([
   ['waits for the lock', 'queued'],
   ['was woken', 'woken'],
@@ -19,7 +19,7 @@ const codes: ReadonlyMap<string, string> = new Map([
   ...textbookCodes,
 ])
 
-/** What happened; `undefined` for what is not worth a sentence. */
+/** Describes an event; `undefined` omits it from the event list. */
 export function report(event: TraceEvent): Fact | undefined {
   const { kind, node = '', name, data } = event
   if (kind !== 'mark') return commonReport(event)

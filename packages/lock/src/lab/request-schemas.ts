@@ -1,4 +1,4 @@
-/** How the servers of the lab read what others ask. They ignore everything else. */
+/** Validates requests to the lab's servers, which ignore everything else. */
 import type { Message } from '@lockstep/process'
 import * as v from 'valibot'
 import {
@@ -22,7 +22,7 @@ const text = v.pipe(v.string(), v.maxLength(textLengthMax))
 const show = v.picklist(shows)
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 
-/** Every script comes with two such lists, and a schema for each of their texts would be slow. */
+/** Every script comes with two such lists, and a schema for each of their strings would be slow. */
 function texts(least: number, most: number): v.GenericSchema<readonly string[]> {
   const isText = (one: unknown): boolean => typeof one === 'string' && one.length <= textLengthMax
   return v.custom(

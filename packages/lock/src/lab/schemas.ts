@@ -5,7 +5,7 @@ import { shows } from './messages.ts'
 const span = (least: number) =>
   v.pipe(v.number(), v.finite(), v.minValue(least), v.maxValue(60_000))
 
-/** Reads the lab's settings from data of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.partial(
   v.strictObject({
     ttlMs: span(100),
@@ -21,7 +21,7 @@ export const configSchema: v.GenericSchema = v.partial(
   } satisfies Readonly<Record<keyof LockLabConfig, unknown>>),
 )
 
-/** Reads an operation of a client from data of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.strictObject({
   type: v.literal('book'),
   show: v.picklist(shows),

@@ -3,7 +3,7 @@ import { mayPass } from '../core/rules.ts'
 import type { Read, Show, Sold, TokenRefused, Write, Written } from './messages.ts'
 import { isSeatRequest } from './request-schemas.ts'
 
-/** What the database knows of a show. */
+/** A show's row in the database. */
 export interface SeatRow {
   readonly show: Show
   readonly sold: number
@@ -11,7 +11,7 @@ export interface SeatRow {
   readonly highest: number
 }
 
-/** The decisions of the database on which it rests that no seat is sold twice. */
+/** The database's fencing rules, which keep a seat from being sold twice. */
 export interface SeatRules {
   /** Whether a request with this token may read or write. */
   mayPass(highest: number, token: number): boolean
@@ -24,10 +24,10 @@ export const soundSeats: SeatRules = {
   highestAfterRead: (highest, token) => Math.max(highest, token),
 }
 
-/** The log is replaced by a snapshot after as many entries. */
+/** The log is replaced by a snapshot after this many entries. */
 const entriesMax = 1_000
 
-/** A database that counts the sold seats of each show. It lets nobody in who has an old token. */
+/** A database that counts the sold seats of each show. It rejects stale fencing tokens. */
 export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[]> {
   readonly #context: Context<Message, SeatRow, readonly SeatRow[]>
   readonly #rules: SeatRules
@@ -46,11 +46,11 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
 
   receive(from: NodeId, message: Message): void {
     if (!isSeatRequest(message)) return
-    this.#context.sendOnceSynced(from, this.#answer(from, message))
+    this.#context.sendOnceSynced(from, this.#handle(from, message))
   }
 
   timeout(): void {
-    // It sets none.
+    // No timers.
   }
 
   view(): SeatView {
@@ -62,7 +62,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
     }
   }
 
-  #answer(node: NodeId, request: Read | Write): Sold | Written | TokenRefused {
+  #handle(node: NodeId, request: Read | Write): Sold | Written | TokenRefused {
     const { id: re, show, token } = request
     const { sold, highest } = this.#rows.get(show) ?? { sold: 0, highest: 0 }
     if (!this.#rules.mayPass(highest, token)) {
@@ -70,18 +70,18 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
       return { type: 'TokenRefused', re, highest }
     }
     if (request.type === 'Read') {
-      this.#keep({ show, sold, highest: this.#rules.highestAfterRead(highest, token) })
+      this.#persist({ show, sold, highest: this.#rules.highestAfterRead(highest, token) })
       return { type: 'Sold', re, sold }
     }
     // A duplicate of a message is no second sale.
     const last = this.#lastSales.get(show)
     const isRepeated = request.sold <= sold && (last?.token !== token || last.node !== node)
     this.#lastSales.set(show, { show, seat: request.sold, token, node, isRepeated })
-    this.#keep({ show, sold: request.sold, highest: Math.max(highest, token) })
+    this.#persist({ show, sold: request.sold, highest: Math.max(highest, token) })
     return { type: 'Written', re }
   }
 
-  #keep(row: SeatRow): void {
+  #persist(row: SeatRow): void {
     this.#rows.set(row.show, row)
     const position = this.#context.append(row)
     if (++this.#entries < entriesMax) return
@@ -99,7 +99,7 @@ interface LastSale {
   readonly isRepeated: boolean
 }
 
-/** How the database stands, for people. */
+/** The database's displayed state. */
 export interface SeatView {
   readonly is: 'database'
   readonly rows: readonly SeatRow[]

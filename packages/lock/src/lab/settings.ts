@@ -2,10 +2,13 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { LockLabConfig } from './config.ts'
 
-/** Whoever gives one of these has chosen the store. */
+/** If any of these is given, no store is drawn. */
 const storeSettings = ['store', 'masters', 'hasReplica', 'waitsForReplica'] as const
 
-/** The stores that promise one holder. A single Redis is the fastest to simulate, so it has half of the runs. */
+/**
+ * The stores that guarantee mutual exclusion. A single Redis is the fastest to simulate, so it has half of
+ * the runs.
+ */
 function storeOf(drawn: number): Partial<LockLabConfig> {
   if (drawn < 0.5) return {}
   if (drawn < 0.7) return { masters: 3 }

@@ -1,5 +1,5 @@
 /**
- * A token in few digits, for people.
+ * Shortens a fencing token for display.
  *
  * | store | token | shown |
  * |---|---|---|

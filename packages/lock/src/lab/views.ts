@@ -8,10 +8,10 @@ import type { SeatView } from './seat-database.ts'
 import { tokenNumber } from './short-token.ts'
 import { textbookSummary, type TextbookView } from './textbook/views.ts'
 
-/** What the processes of this lab tell people of themselves. */
+/** The displayed state of any of the lab's processes. */
 export type View = BoxOfficeView | RedisView | MemberView | SeatView | TextbookView
 
-/** What the pictures of this lab mean. */
+/** The legend of the lab's pictures. */
 export const legend: Legend = {
   epoch: 'token',
   shapes: {
@@ -29,7 +29,7 @@ export const legend: Legend = {
   },
 }
 
-/** What the stage shows. */
+/** A participant's summary for the cluster view. */
 export function summary(view: unknown): Summary {
   const one = view as View
   switch (one.is) {

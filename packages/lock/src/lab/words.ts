@@ -17,7 +17,7 @@ import { translations } from './words/zh/translations.ts'
 import { queues as queuesZh } from './words/zh/queues.ts'
 import { redlock as redlockZh } from './words/zh/redlock.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = {
   en: {
     experiments: { ...queues, ...fences, ...failover, ...redlock, ...sessions, ...kinds },

@@ -21,7 +21,7 @@ import {
 } from './messages.ts'
 import { english } from './reports.ts'
 
-/** What the lab's clients ask of a box office: a seat. */
+/** A client operation: books a seat at a box office. */
 export interface LockOp {
   readonly type: 'book'
   readonly show: Show
@@ -34,7 +34,7 @@ export interface LockValue {
   readonly token: number
 }
 
-/** What `generateWork` reads beside the common fields. */
+/** The lab-specific workload parameters. */
 export const knobs = {
   /** The share of the operations that want a seat of the first show: more of them wait for one lock. */
   firstShare: 0.8,
@@ -64,7 +64,7 @@ export function finalReads(work: readonly LockOp[]): readonly LockOp[] {
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValue>): Promise<void> {
   const { nodes, operations, port } = seat
-  // Work that was written for more nodes fails where it asks them. The final reader must not.
+  // A workload written for more nodes fails on the missing ones. The final reader must skip those.
   const known = operations.filter(
     ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
   )
@@ -76,8 +76,10 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
     if (!nodes.includes(op.node))
       return english.failure('fail', { say: 'no-such-node', node: op.node })
     const { timeoutMs } = scenario.work
-    const isPatient = port.id === finalReaderId
-    const reply = await (isPatient ? askUntil(port, op, 2 * timeoutMs) : ask(port, op, timeoutMs))
+    const retries = port.id === finalReaderId
+    const reply = await (retries
+      ? callWithRetries(port, op, 2 * timeoutMs)
+      : ask(port, op, timeoutMs))
     if (reply === undefined) return english.failure('info', { say: 'no-response' })
     if (reply.type === 'InDoubt') return english.failure('info', { say: 'why-database-silent' })
     if (reply.type === 'NotBooked') return english.failure('fail', { say: `why-${reply.why}` })
@@ -86,10 +88,10 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
 )
 
 /**
- * Asks again until there is a seat, or the time is over. Other clients can still have a backlog, and a sale
- * that loses its lock to a slow message queues again. So the final reader needs time for two rounds of the queue.
+ * Retries until it gets a seat or times out. Other clients can still have a backlog, and a sale that loses
+ * its lock to a slow message queues again. So the final reader needs time for two rounds of the queue.
  */
-async function askUntil(
+async function callWithRetries(
   port: Port,
   op: LockOp,
   timeoutMs: Milliseconds,
@@ -115,9 +117,9 @@ async function ask(
 export const consoleExamples: readonly string[] = ['book opera n1', 'book ballet n1']
 
 /**
- * Reads a line such as `book opera n1`. The node must be one of `nodes`.
+ * Parses a line such as `book opera n1`. The node must be one of `nodes`.
  *
- * @throws {Error} when the line cannot be read, with a sentence that says how to mend it.
+ * @throws {Error} when the line cannot be read, with a sentence that says how to fix it.
  */
 export function parseOperation(line: string, nodes: readonly NodeId[]): LockOp {
   const [verb, wanted, node = '', ...more] = consoleWords(line).map(plainWord)
@@ -129,7 +131,7 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): LockOp {
   throw english.error({ say: 'choose-node', node, nodes })
 }
 
-/** An operation and what it gave: 'book opera n1 → 7'. */
+/** An operation and its result: 'book opera n1 → 7'. */
 export function operationText({ show, node }: LockOp, value?: LockValue): string {
   const asked = `book ${show} ${node}`
   return value === undefined ? asked : `${asked} → ${value.seat}`

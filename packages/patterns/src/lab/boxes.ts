@@ -24,13 +24,13 @@ export interface StateGraph {
   readonly title: string
   /** The id of the title's translation. */
   readonly id?: string
-  /** Each box stands here once, because most states differ in few of them. */
+  /** The distinct boxes, shared because most states differ in only a few. */
   readonly boxes: readonly TracedBox[]
   readonly states: readonly {
     /** Positions in `boxes`. */
     readonly boxes: readonly number[]
     readonly moves: readonly { readonly label: string; readonly to: number }[]
-    /** What the reader has brought about, in English. */
+    /** The outcome of the reader's moves, in English. */
     readonly outcome?: { readonly id?: string; readonly text: string; readonly isWrong: boolean }
   }[]
 }

@@ -1,8 +1,8 @@
 /**
- * The class picture of a traced run: the types that took part, and their relations.
+ * The class diagram of a traced run: the types that took part, and their relations.
  *
- * The experiment declares `extends`, `implements`, `has`, and uses of an interface. The run adds
- * `creates`, and `uses` between types that call each other directly.
+ * The experiment declares `extends`, `implements`, `has`, and uses of an interface. The run adds `creates`,
+ * and `uses` between types that call each other directly.
  */
 import type { Moment } from './tracer.ts'
 

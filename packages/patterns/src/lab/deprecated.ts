@@ -1,4 +1,4 @@
-/** What the sub-paths below `lab/` exported. `package.json` leads all of them here. */
+/** The former exports of the sub-paths below `lab/`, which `package.json` all maps here. */
 export {
   /** @deprecated Import it from `@lockstep/patterns/lab`. */
   type Activation,

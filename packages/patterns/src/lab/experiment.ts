@@ -3,12 +3,12 @@ import { type ClassPicture, classPictureOf, type Design } from './class-picture.
 import { lineOf, type SequenceDiagram, sequenceOf } from './sequence.ts'
 import { type Moment, Tracer } from './tracer.ts'
 
-/** One step of a guide through the calls, without its words. */
+/** One step of a guide through the calls, without its texts. */
 export interface TracedStep {
   readonly id: string
   /**
-   * How the line of the call begins: `guard -> remote.pages`. It is the first such line from that of
-   * the step before on. Without it the step stays there.
+   * A prefix of the call's line, such as `guard -> remote.pages`, searched from the previous step's line on.
+   * By default the step stays on that line.
    */
   readonly when?: string
   readonly ask?: TracedQuestion
@@ -32,7 +32,7 @@ export interface TracedExperiment {
   readonly minutes: number
   /** The ids of the lessons that a reader should know before. */
   readonly after?: readonly string[]
-  /** The guide through the calls. Its words are in `words`. */
+  /** The guide through the calls. Its texts are in `words`. */
   readonly steps: readonly TracedStep[]
   /** The participants from left to right, each with the name of its type. */
   readonly participants: Readonly<Record<string, string>>
@@ -47,7 +47,7 @@ export interface TracedExperiment {
   readonly before?: Design
   /** Systems in which the reader chooses the moves, such as the steps of two threads. */
   readonly graphs?: () => readonly StateGraph[]
-  /** Runs the components through the stand-ins of the tracer. */
+  /** Runs the components through the tracer's proxies. */
   readonly run: (trace: Tracer) => void | Promise<void>
   /**
    * The expected calls, one on each line, in the format of `lineOf`. The whole text may be
@@ -142,7 +142,7 @@ function differenceOf(
   return undefined
 }
 
-/** The lines of a text without their common indentation and without empty lines. */
+/** The lines of a string without their common indentation and without empty lines. */
 function expectedLines(text: string): readonly string[] {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const indent = Math.min(...lines.map((line) => line.search(/\S/)))

@@ -25,7 +25,7 @@ export interface SourceExcerpt {
   readonly output?: readonly { readonly text: string; readonly row: number }[]
 }
 
-/** A line of code that was busy during a call. */
+/** A line of code that runs during a call. */
 export interface CodePlace {
   /** The path of the source file. */
   readonly path: string
@@ -33,9 +33,9 @@ export interface CodePlace {
 }
 
 /**
- * The words and the code of a traced experiment.
+ * The texts and the code of a traced experiment.
  *
- * The generator of the documents makes it from the sources, so no text and no code exists twice.
+ * The site generator extracts it from the sources, so no text and no code exists twice.
  */
 export interface Explanation {
   /** One sentence. */

@@ -1,7 +1,7 @@
 /**
  * The lab of the patterns: it runs the real components of each pattern and records their calls.
  *
- * Each run gives a sequence diagram and a class picture as plain data.
+ * Each run gives a sequence diagram and a class diagram as plain data.
  */
 export type { StateGraph, TracedBox } from './boxes.ts'
 export {

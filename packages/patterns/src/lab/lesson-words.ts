@@ -1,6 +1,6 @@
-/** The words of lessons. They have the shapes of those in `@lockstep/sim`, which this package does not import. */
+/** The texts of lessons. They have the shapes of those in `@lockstep/sim`, which this package does not import. */
 
-/** The words of one step, and those of its question. */
+/** The texts of one step and its question. */
 interface StepWords {
   readonly text: string
   readonly ask?: string
@@ -21,7 +21,7 @@ interface Topic {
   readonly isOnMap?: boolean
 }
 
-/** The words of a traced experiment: a title, a short sentence for the catalogue, and its steps. */
+/** The texts of a traced experiment: a title, a short sentence for the catalogue, and its steps. */
 interface ExperimentWords {
   readonly title: string
   readonly summary: string
@@ -34,5 +34,5 @@ interface ExperimentWords {
   readonly topics?: readonly Topic[]
 }
 
-/** The words of traced experiments in one language, by their ids. */
+/** The texts of traced experiments in one language, by their ids. */
 export type LessonWords = Readonly<Record<string, ExperimentWords>>

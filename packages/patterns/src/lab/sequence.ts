@@ -77,7 +77,7 @@ export function sequenceOf(
   /** Activations of running calls, by the index of the moment when the call began. */
   const open = new Map<
     number,
-    { readonly begun: Begun; readonly from: number; readonly level: number }
+    { readonly begun: CallStart; readonly from: number; readonly level: number }
   >()
   const close = (call: number, to: number): void => {
     const known = open.get(call)
@@ -91,11 +91,11 @@ export function sequenceOf(
     else if ('method' in moment) {
       const busy = [...open.values()].filter(({ begun }) => begun.callee === moment.callee)
       open.set(moment.call, { begun: moment, from: steps.length, level: busy.length })
-      const answer = answerAt(moments[index + 1], moment.call)
+      const answer = resultAt(moments[index + 1], moment.call)
       steps.push(stepOf(moment, answer))
     } else {
       const begun = open.get(moment.call)?.begun
-      if (begun !== undefined && moment.call !== index - 1) steps.push(backOf(begun, moment))
+      if (begun !== undefined && moment.call !== index - 1) steps.push(returnStepOf(begun, moment))
       close(moment.call, steps.length - 1)
     }
   }
@@ -103,19 +103,19 @@ export function sequenceOf(
   return { participants, steps, activations: activations.toSorted((a, b) => a.from - b.from) }
 }
 
-type Begun = Extract<Moment, { readonly type: 'call' | 'create' }>
-type Over = Extract<Moment, { readonly type: 'return' | 'throw' }>
+type CallStart = Extract<Moment, { readonly type: 'call' | 'create' }>
+type CallEnd = Extract<Moment, { readonly type: 'return' | 'throw' }>
 
-function stepOf({ type, caller, callee, method, args, depth }: Begun, answer?: Answer): Step {
+function stepOf({ type, caller, callee, method, args, depth }: CallStart, answer?: Answer): Step {
   const text = `${method}(${args})`
   return { type, caller, callee, text, depth, ...(answer === undefined ? {} : { answer }) }
 }
 
-function backOf({ caller, callee, depth }: Begun, { type, value }: Over): Step {
+function returnStepOf({ caller, callee, depth }: CallStart, { type, value }: CallEnd): Step {
   return { type, caller, callee, text: value, depth }
 }
 
-function answerAt(moment: Moment | undefined, call: number): Answer | undefined {
+function resultAt(moment: Moment | undefined, call: number): Answer | undefined {
   if (moment?.type !== 'return' && moment?.type !== 'throw') return undefined
   return moment.call === call ? { threw: moment.type === 'throw', text: moment.value } : undefined
 }
@@ -149,10 +149,10 @@ export function lineOf(step: Step): string {
   }
   const dot = text.startsWith('(') ? '' : '.'
   const called = step.type === 'create' ? `new ${callee}${text}` : `${callee}${dot}${text}`
-  return `${indent}${caller} -> ${called}${answered(step.answer)}`
+  return `${indent}${caller} -> ${called}${resultText(step.answer)}`
 }
 
-function answered(answer: Answer | undefined): string {
+function resultText(answer: Answer | undefined): string {
   if (answer?.threw === true) return ` ! ${answer.text}`
   return answer === undefined || answer.text === '' ? '' : `: ${answer.text}`
 }

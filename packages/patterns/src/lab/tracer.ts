@@ -1,9 +1,9 @@
 /**
  * The tracer records the calls between the participants of a real run, in order.
  *
- * The components are not changed. Each holder of a component gets a stand-in, made by the proxy and
- * the decorator of this package. A stand-in knows its holder and its component. So the tracer knows
- * the caller even after an `await`, and every engine gives the same moments.
+ * The components are not changed. Each holder of a component gets a wrapper, built with this package's proxy
+ * and decorator. A wrapper knows its holder and its component. So the tracer knows the caller even after an
+ * `await`, and every engine gives the same events.
  */
 import { decorate } from '../structural/decorator.ts'
 import { proxied, virtual } from '../structural/proxy.ts'
@@ -33,7 +33,7 @@ export type Moment =
     }
 
 type AnyFunction = (...parameters: never[]) => unknown
-type Begun = Extract<Moment, { readonly type: 'call' | 'create' }>
+type CallStart = Extract<Moment, { readonly type: 'call' | 'create' }>
 
 /**
  * Records the calls between named participants. A call that returns a promise ends when the promise
@@ -57,11 +57,11 @@ export class Tracer {
   readonly #participants: ReadonlySet<string>
   readonly #moments: Moment[] = []
   /** The running calls of each participant, the latest last. */
-  readonly #open = new Map<string, Begun[]>()
+  readonly #open = new Map<string, CallStart[]>()
   readonly #names = new WeakMap<object, string>()
   readonly #onCall: () => void
   readonly #boxes: (readonly TracedBox[])[] = []
-  #look: () => readonly TracedBox[] = () => []
+  #readBoxes: () => readonly TracedBox[] = () => []
 
   /** `onCall` runs at the beginning of each call, while the caller is still on the stack. */
   constructor(participants: Iterable<string>, onCall: () => void = () => undefined) {
@@ -80,7 +80,7 @@ export class Tracer {
 
   /** From now on, `look` says at each moment what the components hold. It must make no traced call. */
   showing(look: () => readonly TracedBox[]): void {
-    this.#look = look
+    this.#readBoxes = look
   }
 
   /** Begins a part of the run, such as 'before' and 'after'. The translation of the title is `caption.ID`. */
@@ -88,9 +88,7 @@ export class Tracer {
     this.#add({ type: 'scene', title, ...(id !== undefined && { id }) })
   }
 
-  /**
-   * Returns a stand-in of `object` for `caller`. The tracer records every method call through it.
-   */
+  /** Returns a proxy of `object` for `caller`. The tracer records every method call through it. */
   between<T extends object>(caller: string, callee: string, object: T): T {
     this.called(callee, object)
     // A proxy must return the fixed methods of its target unchanged. A virtual proxy has no such
@@ -142,11 +140,11 @@ export class Tracer {
 
   #add(moment: Moment): void {
     this.#moments.push(moment)
-    this.#boxes.push(this.#look())
+    this.#boxes.push(this.#readBoxes())
   }
 
   #around<F extends AnyFunction>(
-    type: Begun['type'],
+    type: CallStart['type'],
     caller: string,
     callee: string,
     inner: F,
@@ -159,7 +157,7 @@ export class Tracer {
   }
 
   #record(
-    type: Begun['type'],
+    type: CallStart['type'],
     caller: string,
     callee: string,
     method: string,
@@ -182,12 +180,12 @@ export class Tracer {
   }
 
   #begin(
-    type: Begun['type'],
+    type: CallStart['type'],
     caller: string,
     callee: string,
     method: string,
     parameters: readonly unknown[],
-  ): Begun {
+  ): CallStart {
     for (const name of [caller, callee])
       if (!this.#participants.has(name)) throw new RangeError(`${name} is not a participant`)
     const within = this.#open.get(caller)?.at(-1)
@@ -196,13 +194,13 @@ export class Tracer {
     const args = given.map((parameter) => this.#textOf(parameter)).join(', ')
     this.#onCall()
     const call = this.#moments.length
-    const begun: Begun = { type, call, caller, callee, method, args, depth }
+    const begun: CallStart = { type, call, caller, callee, method, args, depth }
     this.#add(begun)
     this.#open.set(callee, [...(this.#open.get(callee) ?? []), begun])
     return begun
   }
 
-  #end<R>(begun: Begun, type: 'return' | 'throw', result: R): R {
+  #end<R>(begun: CallStart, type: 'return' | 'throw', result: R): R {
     const open = this.#open.get(begun.callee) ?? []
     this.#open.set(
       begun.callee,

@@ -18,7 +18,7 @@ import { states as statesZh } from './words/zh/states.ts'
 import { talking as talkingZh } from './words/zh/talking.ts'
 import { wrapping as wrappingZh } from './words/zh/wrapping.ts'
 
-/** The words of all experiments in one language, and the translations of their captions. */
+/** The texts of all experiments in one language, and the translations of their captions. */
 interface PatternWords {
   readonly experiments: LessonWords
   readonly translations?: Readonly<Record<string, string>>
@@ -26,7 +26,7 @@ interface PatternWords {
 }
 
 /**
- * What the experiments say to people, by language.
+ * The experiments' texts, by language.
  *
  * @example
  * ```ts

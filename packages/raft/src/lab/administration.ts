@@ -8,10 +8,10 @@ import { missingWithout } from './majority.ts'
 import { reportFailure } from './operation-reports.ts'
 
 const timeoutMs: Milliseconds = 5_000
-/** How long a change may wait for an obstacle that goes away by itself. */
-const patienceMs: Milliseconds = 60_000
+/** How long a change may wait out a transient obstacle. */
+const changeTimeoutMs: Milliseconds = 60_000
 
-/** Lets people change the members of a running cluster. */
+/** The admin commands for a live cluster's membership. */
 export function administer(fleet: Fleet): Administration {
   const members = new Members(fleet)
   return {
@@ -33,7 +33,7 @@ export function administer(fleet: Fleet): Administration {
   }
 }
 
-/** A verb that takes one node and answers with one sentence. */
+/** A command that takes one node and returns one sentence. */
 function ofNode(usage: string, text: string, run: (id: NodeId) => Promise<string>): Verb {
   return { usage, text, arity: [1, 1], run: async ([id = '']) => [[await run(id)]] }
 }
@@ -138,7 +138,10 @@ class Members {
   }
 
   async #step(step: MembershipStep, stateCode: string): Promise<void> {
-    const outcome = await this.#store.try.changeMembership({ steps: [step] }, { patienceMs })
+    const outcome = await this.#store.try.changeMembership(
+      { steps: [step] },
+      { patienceMs: changeTimeoutMs },
+    )
     if (outcome.type === 'ok') return
     const text = `${outcome.text.charAt(0).toUpperCase()}${outcome.text.slice(1)}.`
     if (outcome.type === 'unknown')

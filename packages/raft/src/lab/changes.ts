@@ -9,7 +9,7 @@ export interface ChangeOp {
   readonly change: MembershipChange
 }
 
-/** The answer to an administrator. */
+/** The response to a membership change. */
 export interface MembersValue {
   readonly type: 'members'
   readonly configuration: Configuration

@@ -12,7 +12,7 @@ export const consoleExamples: readonly string[] = [
   'grant 7 2000',
 ]
 
-/** What the verbs of the examples do. */
+/** The help text of each command. */
 export const consoleVerbs: Readonly<Record<string, string>> = {
   get: 'reads a key',
   put: 'writes a key; put a value with spaces in quotes',

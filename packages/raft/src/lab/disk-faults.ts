@@ -1,9 +1,9 @@
 /**
- * What the README promises about disks, by the true state of a run and not by what its nodes know.
+ * The README's guarantees on disk loss, evaluated on a run's global state.
  *
  * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
  *   Unless the run `losesQuorum`, at most a minority of the nodes is without its disk at a time.
- * - Founders that may bootstrap again are safe as long as one of them keeps its log.
+ * - Initial members that may bootstrap again are safe as long as one of them keeps its log.
  * - Progress needs a majority of the voters that have caught up and kept their disks.
  * - A node with a wrong disk does no harm, unless the disks of another cluster are a quorum there.
  */
@@ -16,7 +16,7 @@ import type { RaftLabConfig } from './work.ts'
 
 /** The disks that the nodes of one run have lost or swapped. */
 export class DiskFaults {
-  readonly #founders: readonly NodeId[]
+  readonly #initialMembers: readonly NodeId[]
   readonly #bootstrapsAgain: boolean
   readonly #losesQuorum: boolean
   /** Each node as of its last step; `undefined` from the loss of its disk until its restart. */
@@ -25,12 +25,12 @@ export class DiskFaults {
   readonly #swapped = new Set<NodeId>()
 
   constructor(
-    founders: readonly NodeId[],
+    initialMembers: readonly NodeId[],
     config: Pick<RaftLabConfig, 'bootstrapMode' | 'losesQuorum'>,
   ) {
     this.#bootstrapsAgain = config.bootstrapMode === 'always'
     this.#losesQuorum = config.losesQuorum === true
-    this.#founders = founders
+    this.#initialMembers = initialMembers
   }
 
   stepped(id: NodeId, raft: Raft): void {
@@ -43,17 +43,17 @@ export class DiskFaults {
     this.#nodes.set(id, undefined)
   }
 
-  /** Whether the promise covers a drawn fault of a disk. */
+  /** Whether the guarantees cover a generated disk fault. */
   survives(fault: Fault): boolean {
     if (fault.do === 'lose-disk') return this.#mayLose(fault.node)
     if (fault.do !== 'swap-disk') return true
     const { node, from } = fault
     // A copy of an empty disk names no owner. The node would use it, and later get an outdated disk back.
     if (from !== undefined) return this.#keepsLog(from)
-    // The other cluster has only its founders, so all its other disks are empty too.
-    if (!this.#founders.includes(node)) return false
-    const { length } = this.#founders
-    const foreign = this.#founders.filter((id) => id === node || this.#swapped.has(id))
+    // The other cluster has only its initial members, so all its other disks are empty too.
+    if (!this.#initialMembers.includes(node)) return false
+    const { length } = this.#initialMembers
+    const foreign = this.#initialMembers.filter((id) => id === node || this.#swapped.has(id))
     // One of two voters can heal the other, and so needs no majority.
     return length > 2 && foreign.length < majority(length)
   }
@@ -77,7 +77,9 @@ export class DiskFaults {
       return false
     const withLogs = [...this.#nodes].flatMap(([id, raft]) => (hasLog(raft) ? [id] : []))
     if (!this.#bootstrapsAgain) return withLogs.some((id) => id !== node)
-    return withLogs.length === 0 || this.#founders.some((id) => id !== node && this.#keepsLog(id))
+    return (
+      withLogs.length === 0 || this.#initialMembers.some((id) => id !== node && this.#keepsLog(id))
+    )
   }
 
   #keepsLog(id: NodeId): boolean {
@@ -86,8 +88,8 @@ export class DiskFaults {
   }
 
   #isBlank(id: NodeId): boolean {
-    const isWaitingFounder = this.#founders.includes(id) && !this.#lost.has(id)
-    return !isWaitingFounder && this.#nodes.get(id)?.hasCaughtUp !== true
+    const awaitsBootstrap = this.#initialMembers.includes(id) && !this.#lost.has(id)
+    return !awaitsBootstrap && this.#nodes.get(id)?.hasCaughtUp !== true
   }
 }
 

@@ -9,15 +9,15 @@ import { get, put } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 import type { RaftLabConfig } from './work.ts'
 
-type Place = NonNullable<Flaw['where']>
+type FlawScenario = NonNullable<Flaw['where']>
 
-function place(parts: {
+function flawScenario(parts: {
   readonly nodes?: number
   readonly config?: Partial<RaftLabConfig>
   readonly script: readonly ScriptedOperation<LabOp>[]
   readonly faults: readonly TimedFault[]
   readonly healMs: Milliseconds
-}): Place {
+}): FlawScenario {
   const { script, ...rest } = parts
   return {
     net: { delayMinMs: 2, delaySpreadMs: 0, tailShare: 0, fifo: true },
@@ -46,7 +46,7 @@ function apart(
 }
 
 /** n1 begins to remove n3, and is paused before any follower has the entry. Later it meets only the blank n2. */
-const uncommittedRemoval = place({
+const uncommittedRemoval = flawScenario({
   script: [
     [0, 400, put('x', '1')],
     [1, 500, get('x')],
@@ -77,7 +77,7 @@ function growth(at: Milliseconds, ids: readonly string[]): ScriptedOperation<Lab
 }
 
 /** The scenarios, by the names of their flaws. */
-export const diskPlaces: Readonly<Record<string, Place>> = {
+export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
   'admit-without-commit': uncommittedRemoval,
   'blank-vote-after-removing': {
     ...uncommittedRemoval,
@@ -88,7 +88,7 @@ export const diskPlaces: Readonly<Record<string, Place>> = {
     ],
   },
   // n2 misses the promotion of n3, and then meets only the blank n1.
-  'blank-vote-after-adding': place({
+  'blank-vote-after-adding': flawScenario({
     config: { voters: 2 },
     script: [
       [0, 600, change('add-learner', 'n3')],
@@ -104,7 +104,7 @@ export const diskPlaces: Readonly<Record<string, Place>> = {
     healMs: 3000,
   }),
   // n2 and n3 miss the end of the joint configuration that removes them, and later meet the blank n1.
-  'blank-vote-in-joint': place({
+  'blank-vote-in-joint': flawScenario({
     nodes: 5,
     config: { voters: 3 },
     script: [
@@ -122,7 +122,7 @@ export const diskPlaces: Readonly<Record<string, Place>> = {
     healMs: 5500,
   }),
   // n1 removes n2, which is cut off, and grows again. Then n2 meets the blank n1.
-  'heal-as-follower': place({
+  'heal-as-follower': flawScenario({
     nodes: 4,
     config: { voters: 2 },
     script: [
@@ -139,8 +139,8 @@ export const diskPlaces: Readonly<Record<string, Place>> = {
     ],
     healMs: 4500,
   }),
-  // n1 admits the blank n2, and never hears that it has caught up. n2 elects n3, and loses its disk again.
-  'admit-any-disk': place({
+  // n1 admits the blank n2, and never learns that it has caught up. n2 elects n3, and loses its disk again.
+  'admit-any-disk': flawScenario({
     config: { checkQuorum: false },
     script: [
       [0, 400, put('x', '1')],
@@ -157,15 +157,15 @@ export const diskPlaces: Readonly<Record<string, Place>> = {
     ],
     healMs: 3500,
   }),
-  // The only founder loses its disk, and the others do not reach it for a while.
-  'bootstrap-again': place({
+  // The only initial member loses its disk, and the others do not reach it for a while.
+  'bootstrap-again': flawScenario({
     config: { voters: 1 },
     script: [...growth(400, ['n2', 'n3']), [0, 1400, put('x', '1')], [1, 2400, get('x')]],
     faults: [lose('n1', 1800), apart(['n1', 'c2'], ['n2', 'n3'], 1800, 3000)],
     healMs: 3000,
   }),
   // n3 cannot reach the leader. n2 confirms the lease, restarts, and is asked by n3.
-  'vote-after-restart': place({
+  'vote-after-restart': flawScenario({
     config: {
       reads: 'lease',
       clockDriftMax: 0.01,

@@ -1,4 +1,4 @@
-/** The flaws that let a node forget: its disk, or a promise in its memory. */
+/** Flaws in handling lost state: a lost disk, or a lease forgotten in a restart. */
 import type { Message } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
 import { changed } from '../core/configuration.ts'
@@ -12,12 +12,12 @@ import { replace } from './replace.ts'
 const longAgoMs = 3_600_000
 
 /** Lets blank disks vote in these configurations if every voter agrees, and they are no quorum alone. */
-function unanimousIn(isMeant: (sizes: readonly number[]) => boolean): Rules['isElected'] {
+function unanimousIn(matches: (sizes: readonly number[]) => boolean): Rules['isElected'] {
   return (groups, disks, isIrreplaceable) => {
     if (paper.isElected(groups, disks, isIrreplaceable)) return true
     const isUnanimous = groups.flat().every((id) => disks.get(id) !== undefined)
     const isMostlyBlank = hasQuorum(groups, (id) => disks.get(id) === 'blank')
-    return isMeant(groups.map(({ length }) => length)) && isUnanimous && !isMostlyBlank
+    return matches(groups.map(({ length }) => length)) && isUnanimous && !isMostlyBlank
   }
 }
 
@@ -56,13 +56,13 @@ export const diskFlaws: readonly RaftFlaw[] = [
     name: 'blank-vote-after-adding',
     text: 'One of two voters leads with the vote of a blank disk, although it may have missed that a third voter was added (§5.2, thesis §4.1).',
     rules: { isElected: unanimousOfTwo },
-    spoils: jointExcept(2, 3),
+    patch: jointExcept(2, 3),
   },
   {
     name: 'blank-vote-after-removing',
     text: 'One of two voters leads with the vote of a blank disk, although the removal of the third voter may not be committed (§5.2, thesis §4.1).',
     rules: { isElected: unanimousOfTwo },
-    spoils: jointExcept(3, 2),
+    patch: jointExcept(3, 2),
   },
   {
     name: 'blank-vote-in-joint',
@@ -98,7 +98,7 @@ export const diskFlaws: readonly RaftFlaw[] = [
   {
     name: 'admit-any-disk',
     text: 'A blank disk takes the admission that a leader gave to an earlier disk of the node (§5.2, which assumes that no vote is forgotten).',
-    spoils: (node) =>
+    patch: (node) =>
       replace(
         node,
         'receive',
@@ -118,6 +118,7 @@ export const diskFlaws: readonly RaftFlaw[] = [
   {
     name: 'vote-after-restart',
     text: 'A follower votes right after a restart, although it confirmed a lease just before it (thesis §6.4.1).',
-    spoils: (_node, world) => replace(world, 'elapsed', (elapsed) => () => elapsed() + longAgoMs),
+    patch: (_node, runtime) =>
+      replace(runtime, 'elapsed', (elapsed) => () => elapsed() + longAgoMs),
   },
 ]

@@ -54,7 +54,7 @@ function needsAllEntries({ id, chapter }: RaftExperiment): boolean {
   )
 }
 
-/** The experiments as a course: each one needs only experiments above it. */
+/** The lessons in teaching order: each builds only on earlier ones. */
 export const experiments: readonly RaftExperiment[] = lessons.map((lesson) =>
   needsAllEntries(lesson) ? lesson : { ...lesson, hidesRoutine: true },
 )

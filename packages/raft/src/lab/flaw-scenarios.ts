@@ -1,12 +1,12 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import { type Flaw, nodeIds, type ScriptedOperation } from '@lockstep/sim'
-import { diskPlaces } from './disk-flaw-scenarios.ts'
+import { diskFlawScenarios } from './disk-flaw-scenarios.ts'
 import { figure2 as ofLessons } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 
-type Place = NonNullable<Flaw['where']>
+type FlawScenario = NonNullable<Flaw['where']>
 
-/** The settings of the paper, in a cluster that is founded as a real one is. */
+/** The settings of the paper, in a cluster that bootstraps like a real one. */
 const figure2 = { ...ofLessons, foundedBy: 'all' } as const
 
 const healMs: Milliseconds = 5000
@@ -40,7 +40,7 @@ function leadersCutOff(
 const singleKeys = { clients: 8, timeoutMs: 3500, severalShare: 0 }
 
 /** Three voters, two empty nodes, and an administrator who changes the members all the time. */
-const comingAndGoing = {
+const membershipChurn = {
   nodes: 5,
   work: {
     clients: 6,
@@ -65,18 +65,18 @@ const comingAndGoing = {
  * with the first leader it is a majority of the members that this leader knows. The two others are
  * a majority of the members that they know. Between the rounds all nodes become members again.
  */
-const rivalLeaders: Place = rivalry({ aloneMs: 350, apartMs: 500, togetherMs: 700 })
+const rivalLeaders: FlawScenario = rivalry({ aloneMs: 350, apartMs: 500, togetherMs: 700 })
 
 function rivalry(span: {
   readonly aloneMs: Milliseconds
   readonly apartMs: Milliseconds
   readonly togetherMs: Milliseconds
-}): Place {
+}): FlawScenario {
   const { aloneMs, apartMs, togetherMs } = span
   const ids = nodeIds(4)
   const faults: TimedFault[] = []
   const script: ScriptedOperation<LabOp>[] = []
-  // Each request has its own client, so no request waits for the answer to another one.
+  // Each request has its own client, so no request waits for another's response.
   const askFor = (at: Milliseconds, type: 'remove' | 'add-voter'): void => {
     for (const id of ids) {
       script.push([script.length, at, { type: 'change', change: { steps: [{ type, id }] } }])
@@ -119,7 +119,7 @@ function rivalry(span: {
  * Each leader appends entries that no other node receives, and stays cut off until the next leader
  * is cut off (figure 8).
  */
-const leaderAfterLeader: Place = {
+const leaderAfterLeader: FlawScenario = {
   work: { ...singleKeys, operations: 120, thinkMs: 50, keys: 2 },
   config: {
     ...figure2,
@@ -139,14 +139,14 @@ const leaderAfterLeader: Place = {
  * One leader after another crashes. Each new leader has to find out which entries the last one
  * committed.
  */
-const leadersCrash: Place = {
+const leadersCrash: FlawScenario = {
   ...leaderAfterLeader,
   config: { ...leaderAfterLeader.config, reads: 'index' },
   faults: inTurn(300, (turn) => ({ do: 'crash', node: '@leader', at: 300 * (turn + 1), for: 100 })),
 }
 
 /** Two nodes at a time lose power, and with it all writes that their disks had not finished. */
-const powerFails: Place = {
+const powerFails: FlawScenario = {
   work: { ...singleKeys, operations: 80, thinkMs: 50, keys: 2 },
   config: figure2,
   disk: { syncMinMs: 20, syncSpreadMs: 60, loseAll: 1 },
@@ -165,7 +165,7 @@ const powerFails: Place = {
  * the first two may elect a leader that lacks entries. Before the next disk is lost, the node has time to
  * learn the log again.
  */
-const lostDisks: Place = {
+const lostDisks: FlawScenario = {
   work: { ...singleKeys, operations: 120, thinkMs: 40, keys: 2 },
   config: { ...figure2, preVote: true, electionTimeoutMaxMs: 200 },
   disk: { syncMinMs: 1, syncSpreadMs: 4 },
@@ -186,7 +186,7 @@ const lostDisks: Place = {
  * In some runs n1 leads when it is cut off. The others elect a new leader. Then n2 loses its disk, and
  * with it that vote, and meets only n1.
  */
-const forgottenVote: Place = {
+const forgottenVote: FlawScenario = {
   work: { ...singleKeys, operations: 160, thinkMs: 120, keys: 1 },
   config: { ...figure2, reads: 'index' },
   disk: { syncMinMs: 1, syncSpreadMs: 4 },
@@ -198,7 +198,7 @@ const forgottenVote: Place = {
 }
 
 /** A node starts from the disk of another cluster, and then the leader crashes. */
-const foreignDisk: Place = {
+const foreignDisk: FlawScenario = {
   work: { ...singleKeys, operations: 60, thinkMs: 200, keys: 2 },
   config: figure2,
   faults: [
@@ -207,8 +207,8 @@ const foreignDisk: Place = {
   ],
 }
 
-/** A stranger speaks in the name of a member, to one node after the other. */
-const liar: Place = {
+/** An outsider forges a member's messages, to each node in turn. */
+const forger: FlawScenario = {
   work: { ...singleKeys, operations: 20, thinkMs: 40, keys: 2 },
   faults: inTurn(500, (turn) => ({
     do: 'intrude' as const,
@@ -220,14 +220,14 @@ const liar: Place = {
 }
 
 /** Scenarios for the flaws that show very rarely in other scenarios, by the names of the flaws. */
-export const places: Readonly<Record<string, Place>> = {
-  ...diskPlaces,
+export const flawScenarios: Readonly<Record<string, FlawScenario>> = {
+  ...diskFlawScenarios,
   'count-lost-disks': lostDisks,
   'forget-lost-disk': lostDisks,
   'trust-any-cluster': foreignDisk,
   'teach-before-commit': forgottenVote,
   'confirm-without-log': forgottenVote,
-  'believe-any-term': liar,
+  'believe-any-term': forger,
   // Nodes crash so soon after each other that disks rarely finish a vote between the crashes. The first
   // leader needs all votes, so it gets some time.
   'vote-without-sync': {
@@ -315,10 +315,10 @@ export const places: Readonly<Record<string, Place>> = {
   },
   // Changes follow each other quickly, and the leader has at most two other nodes to commit them.
   'change-before-settled': {
-    ...comingAndGoing,
-    work: { ...comingAndGoing.work, operations: 40, thinkMs: 20, changes: 80, setShare: 0.1 },
+    ...membershipChurn,
+    work: { ...membershipChurn.work, operations: 40, thinkMs: 20, changes: 80, setShare: 0.1 },
     config: {
-      ...comingAndGoing.config,
+      ...membershipChurn.config,
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 225,
       attemptTimeoutMs: 50,
@@ -340,10 +340,10 @@ export const places: Readonly<Record<string, Place>> = {
   },
   // Each change replaces a whole set of members, and the leader is cut off during the change.
   'one-majority-of-two': {
-    ...comingAndGoing,
-    work: { ...comingAndGoing.work, thinkMs: 60, changes: 80, setShare: 1 },
+    ...membershipChurn,
+    work: { ...membershipChurn.work, thinkMs: 60, changes: 80, setShare: 1 },
     config: {
-      ...comingAndGoing.config,
+      ...membershipChurn.config,
       electionTimeoutMinMs: 100,
       electionTimeoutMaxMs: 150,
       attemptTimeoutMs: 50,
@@ -352,8 +352,8 @@ export const places: Readonly<Record<string, Place>> = {
     faults: leadersCutOff(5, 200, 160),
   },
   'snapshot-without-configuration': {
-    ...comingAndGoing,
-    config: { ...comingAndGoing.config, snapshotEntries: 4, keepEntries: 0 },
+    ...membershipChurn,
+    config: { ...membershipChurn.config, snapshotEntries: 4, keepEntries: 0 },
     disk: { syncMinMs: 5, syncSpreadMs: 30 },
     faults: {
       everyMs: 200,

@@ -3,18 +3,17 @@ import type { StoreOptions } from '../store/config.ts'
 import type { StoreContext, StoreNode } from '../store/node.ts'
 
 /**
- * A deliberate mistake, which shows that the judges find such a mistake. A flaw replaces a rule of
- * the paper, or it breaks a promise on which the node relies. It breaks that promise from outside,
- * so no protocol code knows of flaws.
+ * A deliberate bug, which proves that the checkers can find it. It replaces a rule of the paper, or breaks a
+ * guarantee of the runtime from outside, so protocol code is unaware of flaws.
  */
 export interface RaftFlaw {
   readonly name: string
   /** One sentence: which rule is broken, and where that rule is written. */
   readonly text: string
-  /** Replaces these decisions. All others stay. */
+  /** The rules to override. */
   readonly rules?: Partial<Rules>
-  /** Breaks a node that was just built, or the world of that node. */
-  readonly spoils?: (node: StoreNode, world: StoreContext) => void
+  /** Patches a newly built node or its context. */
+  readonly patch?: (node: StoreNode, runtime: StoreContext) => void
   /** Starts every node with these options. */
   readonly options?: Partial<StoreOptions>
 }

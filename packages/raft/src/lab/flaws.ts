@@ -13,7 +13,7 @@ import { diskFlaws } from './disk-flaws.ts'
 import type { RaftFlaw } from './flaw.ts'
 import { replace } from './replace.ts'
 
-/** The flaws. Each of them is a mistake that real implementations have made. */
+/** The flaws. Each is a bug that real implementations have had. */
 export const flaws: readonly RaftFlaw[] = [
   {
     name: 'vote-twice',
@@ -39,10 +39,10 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'vote-without-sync',
     text: 'A node sends its vote before the term and the vote are on disk (figure 2, persistent state).',
-    spoils: (node, world) => {
-      sendsAtOnce(world, ['Vote', 'RequestVote'])
+    patch: (node, runtime) => {
+      sendsAtOnce(runtime, ['Vote', 'RequestVote'])
       let vote = -1
-      replace(world, 'append', (append) => (record) => {
+      replace(runtime, 'append', (append) => (record) => {
         const position = append(record)
         if (record.type === 'vote') vote = position
         return position
@@ -56,12 +56,12 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'ack-before-sync',
     text: 'A follower acknowledges entries before they are on disk (figure 2, persistent state).',
-    spoils: (_node, world) => sendsAtOnce(world, ['AppendResult', 'SnapshotResult']),
+    patch: (_node, runtime) => sendsAtOnce(runtime, ['AppendResult', 'SnapshotResult']),
   },
   {
     name: 'count-own-before-sync',
     text: 'A leader counts itself for entries that are not on its own disk yet (thesis §10.2.1).',
-    spoils: (node) =>
+    patch: (node) =>
       replace(node, 'flush', (flush) => () => {
         if (node.raft.role === 'leader') node.synced(Number.POSITIVE_INFINITY)
         flush()
@@ -93,7 +93,7 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'stale-read',
     text: 'A node that believes that it leads answers reads from its own state (§8).',
-    spoils: (node) =>
+    patch: (node) =>
       replace(node, 'receive', (receive) => (from, message) => {
         const op = operationIn(message)
         const isRead = op !== undefined && readIn(op) !== undefined
@@ -146,7 +146,7 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'snapshot-without-configuration',
     text: 'A snapshot holds the members that the node started with, instead of the members at its last entry (§7).',
-    spoils: ({ raft: { log } }) => {
+    patch: ({ raft: { log } }) => {
       const { configuration } = log
       replace(log, 'configurationAt', () => () => configuration)
     },
@@ -159,54 +159,54 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'install-beside-log',
     text: 'A follower acknowledges a snapshot, and the entries after it, before the snapshot is on disk (§7, figure 13).',
-    spoils: (_node, world) =>
+    patch: (_node, runtime) =>
       replace(
-        world,
+        runtime,
         'saveSnapshot',
-        () => (snapshot, keepFrom) => world.compact(snapshot, keepFrom),
+        () => (snapshot, keepFrom) => runtime.compact(snapshot, keepFrom),
       ),
   },
   {
     name: 'forget-vote',
     text: 'A node that removes old entries from its disk removes its term and its vote too (figure 2, persistent state).',
-    spoils: (_node, world) => replace(world, 'append', votesOnce),
+    patch: (_node, runtime) => replace(runtime, 'append', votesOnce),
   },
   {
     name: 'expire-by-own-clock',
     text: 'A node ends idle sessions by its own clock, so it refuses operations that the others apply (thesis §6.3).',
-    spoils: ({ node: { replica } }, context) =>
+    patch: ({ node: { replica } }, context) =>
       replace(replica.sessions, 'expire', (expire) => () => expire(context.elapsed())),
   },
   {
     name: 'lease-expires-by-local-clock',
     text: 'A node ends leases by its own clock, so it removes keys that the others still have (etcd, lease API; thesis §6.3).',
-    spoils: ({ store }, context) =>
+    patch: ({ store }, context) =>
       replace(store, 'advance', (advance) => () => advance(context.elapsed())),
   },
   {
     name: 'snapshot-without-leases',
     text: 'A snapshot holds the keys but not the leases, so a node that starts from it never ends them (§7).',
-    spoils: ({ store }) =>
+    patch: ({ store }) =>
       replace(store, 'save', (save) => () => ({ ...save(), leases: new Leases().save() })),
   },
   {
     name: 'lease-never-ends',
     text: 'No node ends a lease, so keys with leases stay for ever (etcd, lease API).',
-    spoils: ({ store }) => replace(store, 'advance', () => () => undefined),
+    patch: ({ store }) => replace(store, 'advance', () => () => undefined),
   },
   {
     name: 'watch-never-ends',
     text: 'A node does not answer a watcher as long as there are no events, so the watcher cannot tell whether it still watches (etcd, watch API: progress).',
-    spoils: (_node, world) =>
-      replace(world, 'setTimer', (set) => (timer, afterMs) => {
+    patch: (_node, runtime) =>
+      replace(runtime, 'setTimer', (set) => (timer, afterMs) => {
         if (timer !== watchTimer) set(timer, afterMs)
       }),
   },
   {
     name: 'watch-skips-a-revision',
     text: 'A watcher that gets its events in parts is told to continue after the newest revision (etcd, watch API: no gap).',
-    spoils: ({ store }, world) =>
-      replace(world, 'send', (send) => (to, message) => {
+    patch: ({ store }, runtime) =>
+      replace(runtime, 'send', (send) => (to, message) => {
         const isWatched = message.type === 'ClientReply' && message.result.type === 'watched'
         if (!isWatched) return send(to, message)
         const result = { ...message.result, next: store.revision + 1 }
@@ -216,7 +216,7 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'txn-not-atomic',
     text: 'A leader compares when it receives a transaction and writes when the transaction is committed, so other writes can come between (etcd, transactions; §8).',
-    spoils: (node) =>
+    patch: (node) =>
       replace(node, 'receive', (receive) => (from, message) => {
         const op = operationIn(message)
         if (op?.type !== 'txn' || node.raft.role !== 'leader') return receive(from, message)
@@ -227,13 +227,13 @@ export const flaws: readonly RaftFlaw[] = [
   {
     name: 'snapshot-without-sessions',
     text: 'A snapshot holds the keys but not the sessions, so a node that starts from it refuses operations that the others apply (thesis §6.3).',
-    spoils: ({ node: { replica } }) =>
+    patch: ({ node: { replica } }) =>
       replace(replica, 'save', (save) => () => ({ ...save(), sessions: noSessions })),
   },
   {
     name: 'limits-from-settings',
     text: 'A node applies entries under the limits of its own settings instead of those in the log, so a restart with other settings changes the past (§2: state machines are deterministic).',
-    spoils: ({ store, node: { replica } }) => {
+    patch: ({ store, node: { replica } }) => {
       replace(store, 'useLimits', (use) => () => use(replica.settings))
       replace(replica.sessions, 'useLimits', (use) => () => use(replica.settings))
     },
@@ -256,9 +256,9 @@ export function storeWith(
     )
     const rules = broken.reduce((all, flaw) => ({ ...all, ...flaw.rules }), sound)
     return (context) => {
-      const world = broken.length === 0 ? context : brokenContext(context, {})
-      const node = new StoreNode(world, config, rules)
-      for (const flaw of broken) flaw.spoils?.(node, world)
+      const runtime = broken.length === 0 ? context : brokenContext(context, {})
+      const node = new StoreNode(runtime, config, rules)
+      for (const flaw of broken) flaw.patch?.(node, runtime)
       return node
     }
   }
@@ -272,9 +272,9 @@ function flawNamed(name: string): RaftFlaw {
 }
 
 /** Sends these messages at once instead of after the sync of the disk. */
-function sendsAtOnce(world: StoreContext, types: readonly RaftMessage['type'][]): void {
-  replace(world, 'sendOnceSynced', (sendOnceSynced) => (to, message) => {
-    if (types.includes(message.type)) world.send(to, message)
+function sendsAtOnce(runtime: StoreContext, types: readonly RaftMessage['type'][]): void {
+  replace(runtime, 'sendOnceSynced', (sendOnceSynced) => (to, message) => {
+    if (types.includes(message.type)) runtime.send(to, message)
     else sendOnceSynced(to, message)
   })
 }

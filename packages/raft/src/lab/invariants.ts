@@ -33,14 +33,14 @@ import { english } from './english.ts'
 import { digestOf } from './state-digest.ts'
 
 /** The state of a node at the last check. */
-interface Glance {
-  life: number
+interface LastCheck {
+  incarnation: number
   role: Raft['role']
   term: Term
   commit: LogIndex
   applied: LogIndex
   /** The index at which the state was compared last. */
-  looked: LogIndex
+  compared: LogIndex
   base: LogIndex
   /** The entries of the node after its base. They are compared by identity, from the end. */
   log: Entry[]
@@ -52,7 +52,7 @@ interface Leader {
 }
 
 /** An entry and the term of its predecessor. */
-interface Known {
+interface LinkedEntry {
   readonly entry: Entry
   readonly before: Term
 }
@@ -73,13 +73,13 @@ const STATES_EVERY = 64
 
 /** Checks the processes of one run. Each invariant is reported once. */
 export class RaftInvariants implements Invariants {
-  readonly #glances = new Map<NodeId, Glance>()
+  readonly #lastChecks = new Map<NodeId, LastCheck>()
   readonly #leaders = new Map<Term, Leader>()
   readonly #committed = new Map<Term, Committed>()
   /** By index: the first entry that was seen there. */
-  readonly #first: Known[] = []
+  readonly #first: LinkedEntry[] = []
   /** Entries of other terms at the same indexes, by index and term. */
-  readonly #others = new Map<string, Known>()
+  readonly #others = new Map<string, LinkedEntry>()
   readonly #applied: Entry[] = []
   /** By index: the digest of the state after that entry. */
   readonly #states: number[] = []
@@ -94,22 +94,22 @@ export class RaftInvariants implements Invariants {
     this.#diskFaults = diskFaults
   }
 
-  stepped(process: Process, id: NodeId, life: number): InvariantViolation | undefined {
+  stepped(process: Process, id: NodeId, incarnation: number): InvariantViolation | undefined {
     if (!(process instanceof StoreNode) || this.#isOutsider(id)) return undefined
     const { raft } = process
     this.#diskFaults.stepped(id, raft)
-    const glance = this.#glanceAt(id, life)
+    const lastCheck = this.#lastCheckOf(id, incarnation)
     const text =
-      this.#terms(glance, raft, id) ??
-      this.#leadership(glance, raft, id) ??
-      this.#log(glance, raft, id) ??
-      this.#commitment(glance, raft, id) ??
-      this.#machine(glance, raft, id) ??
-      this.#state(glance, process)
-    glance.role = raft.role
-    glance.term = raft.term
-    glance.commit = raft.commit
-    glance.looked = raft.applied
+      this.#terms(lastCheck, raft, id) ??
+      this.#leadership(lastCheck, raft, id) ??
+      this.#log(lastCheck, raft, id) ??
+      this.#commitment(lastCheck, raft, id) ??
+      this.#machine(lastCheck, raft, id) ??
+      this.#state(lastCheck, process)
+    lastCheck.role = raft.role
+    lastCheck.term = raft.term
+    lastCheck.commit = raft.commit
+    lastCheck.compared = raft.applied
     return this.#once(text)
   }
 
@@ -154,38 +154,38 @@ export class RaftInvariants implements Invariants {
     return this.#swapped.get(id) === 'foreign'
   }
 
-  #glanceAt(id: NodeId, life: number): Glance {
-    let glance = this.#glances.get(id)
-    if (glance === undefined || glance.life !== life) {
-      glance = {
-        life,
+  #lastCheckOf(id: NodeId, incarnation: number): LastCheck {
+    let lastCheck = this.#lastChecks.get(id)
+    if (lastCheck === undefined || lastCheck.incarnation !== incarnation) {
+      lastCheck = {
+        incarnation,
         role: 'follower',
         term: noTerm,
         commit: noIndex,
         applied: noIndex,
-        looked: noIndex,
+        compared: noIndex,
         base: noIndex,
         log: [],
       }
-      this.#glances.set(id, glance)
+      this.#lastChecks.set(id, lastCheck)
     }
-    return glance
+    return lastCheck
   }
 
-  #terms(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
-    if (raft.term >= glance.term) return undefined
+  #terms(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+    if (raft.term >= lastCheck.term) return undefined
     return broken('a term never goes back', {
       say: 'term-went-back',
       node: id,
-      before: glance.term,
+      before: lastCheck.term,
       term: raft.term,
     })
   }
 
-  #leadership(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #leadership(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     if (raft.role !== 'leader') return undefined
     const { term } = raft
-    if (glance.role === 'leader' && glance.term === term) return undefined
+    if (lastCheck.role === 'leader' && lastCheck.term === term) return undefined
     const other = this.#leaders.get(term)
     if (other !== undefined && (other.id !== id || other.raft !== raft)) {
       const say = other.id === id ? 'led-twice' : 'two-leaders'
@@ -199,11 +199,11 @@ export class RaftInvariants implements Invariants {
     return undefined
   }
 
-  #log(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #log(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     const { log } = raft
-    const wrongBase = this.#base(glance, raft, id)
+    const wrongBase = this.#base(lastCheck, raft, id)
     if (wrongBase !== undefined) return wrongBase
-    const { base, log: seen } = glance
+    const { base, log: seen } = lastCheck
     const before = seen.length
     let needless: InvariantViolation | undefined
     while (seen.length > 0 && log.at(asIndex(base + seen.length)) !== seen.at(-1)) {
@@ -212,8 +212,8 @@ export class RaftInvariants implements Invariants {
     if (
       seen.length < before &&
       raft.role === 'leader' &&
-      glance.role === 'leader' &&
-      glance.term === raft.term
+      lastCheck.role === 'leader' &&
+      lastCheck.term === raft.term
     ) {
       return broken('leader append-only', { say: 'leader-truncated', node: id, term: raft.term })
     }
@@ -246,11 +246,11 @@ export class RaftInvariants implements Invariants {
   }
 
   /** Drops the entries that the log has dropped. */
-  #base(glance: Glance, { log }: Raft, id: NodeId): InvariantViolation | undefined {
+  #base(lastCheck: LastCheck, { log }: Raft, id: NodeId): InvariantViolation | undefined {
     const { base, baseTerm } = log
-    if (base === glance.base) return undefined
-    glance.log = base < glance.base ? [] : glance.log.slice(base - glance.base)
-    glance.base = base
+    if (base === lastCheck.base) return undefined
+    lastCheck.log = base < lastCheck.base ? [] : lastCheck.log.slice(base - lastCheck.base)
+    lastCheck.base = base
     const applied = this.#applied[base - 1]
     if (applied === undefined || applied.term === baseTerm) return undefined
     const fact = { say: 'compacted-another', node: id, index: base, term: baseTerm }
@@ -265,7 +265,7 @@ export class RaftInvariants implements Invariants {
     return { say: 'predecessor-differs', before, other: first.before }
   }
 
-  #firstLike(entry: Entry, before: Term): Known {
+  #firstLike(entry: Entry, before: Term): LinkedEntry {
     const { index, term } = entry
     const first = (this.#first[index] ??= { entry, before })
     if (first.entry.term === term) return first
@@ -275,10 +275,10 @@ export class RaftInvariants implements Invariants {
     return other
   }
 
-  #commitment(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #commitment(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     const { commit, term, log } = raft
-    if (commit === glance.commit) return undefined
-    if (commit < glance.commit) {
+    if (commit === lastCheck.commit) return undefined
+    if (commit < lastCheck.commit) {
       return broken('a commit index never goes back', {
         say: 'commit-went-back',
         node: id,
@@ -298,24 +298,32 @@ export class RaftInvariants implements Invariants {
     return undefined
   }
 
-  #machine(glance: Glance, raft: Raft, id: NodeId): InvariantViolation | undefined {
-    while (glance.applied < raft.applied) {
-      glance.applied = asIndex(glance.applied + 1)
-      const entry = raft.log.at(glance.applied)
-      const first = this.#applied[glance.applied - 1]
+  #machine(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+    while (lastCheck.applied < raft.applied) {
+      lastCheck.applied = asIndex(lastCheck.applied + 1)
+      const entry = raft.log.at(lastCheck.applied)
+      const first = this.#applied[lastCheck.applied - 1]
       if (entry === undefined || entry === first) continue
-      if (first === undefined) this.#applied[glance.applied - 1] = entry
+      if (first === undefined) this.#applied[lastCheck.applied - 1] = entry
       else if (!isSame(first, entry)) {
-        const fact = { say: 'applied-another', node: id, index: glance.applied, term: entry.term }
+        const fact = {
+          say: 'applied-another',
+          node: id,
+          index: lastCheck.applied,
+          term: entry.term,
+        }
         return broken('state-machine safety', { ...fact, other: first.term })
       }
     }
     return undefined
   }
 
-  #state(glance: Glance, { id, raft, store, node }: StoreNode): InvariantViolation | undefined {
+  #state(
+    lastCheck: LastCheck,
+    { id, raft, store, node }: StoreNode,
+  ): InvariantViolation | undefined {
     const { applied } = raft
-    if (applied === glance.looked || applied === noIndex) return undefined
+    if (applied === lastCheck.compared || applied === noIndex) return undefined
     if (applied > STATES_MAX && applied % STATES_EVERY !== 0) return undefined
     const state = digestOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)

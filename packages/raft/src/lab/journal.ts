@@ -47,10 +47,7 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'refused a message': 'warn',
 }
 
-/**
- * The lines about Raft in the log of a live node. A leader needs no line here, because a mark says
- * that it leads.
- */
+/** Raft's log output in a live node. A leader needs no status line, because a mark reports its election. */
 export const journal: Journal = {
   levels,
   standing: (seen) => {

@@ -20,7 +20,7 @@ interface WatchOp extends KeyRange {
   readonly type: 'watch'
 }
 
-/** A client waits until every lease is over. Leases that never end would fill a store in silence. */
+/** A client waits until every lease is over. Leases that never end would fill a store unnoticed. */
 interface LeasesEndOp {
   readonly type: 'leases-end'
 }
@@ -28,9 +28,7 @@ interface LeasesEndOp {
 /** An operation of a client in the lab. */
 export type LabOp = StoreOp | WatchOp | LeasesEndOp | ChangeOp
 
-/**
- * An answer to a watcher: all events of the revisions from `from` up to, but not including, `next`.
- */
+/** A watch response: all events of the revisions from `from` up to, but not including, `next`. */
 interface Watched {
   readonly type: 'watched'
   readonly from: Revision
@@ -46,22 +44,22 @@ export type LabValue =
   | MembersValue
 
 /**
- * Each key with a lease begins with this letter. Nobody can predict the end of a lease exactly, so
- * only the watchers judge these keys.
+ * Each key with a lease begins with this letter. Nobody can predict the end of a lease exactly, so only the
+ * watch checker covers these keys.
  */
 export const leasedPrefix = 'l'
 
-/** The judges of the operations and answers. */
+/** The lab's history checkers. */
 export const judges: readonly Judge<LabOp, LabValue>[] = [
-  { name: 'linearizability', judge: judgeStore },
-  { name: 'watches', judge: judgeWatches },
+  { name: 'linearizability', judge: checkStore },
+  { name: 'watches', judge: checkWatches },
 ]
 
 /**
- * Judges whether the keys without leases behave like a single copy. If every operation has one key,
- * each key is judged alone, which is much quicker. Otherwise all keys are judged together.
+ * Checks the keys without leases for linearizability. If every operation has one key, the keys are checked
+ * separately, which is much faster.
  */
-function judgeStore(history: History<LabOp, LabValue>): Verdict | undefined {
+function checkStore(history: History<LabOp, LabValue>): Verdict | undefined {
   const ops = opsOf(history)
   const keys = new Set<string>()
   for (const event of history) for (const key of keysIn(event)) if (!isLeased(key)) keys.add(key)
@@ -73,22 +71,24 @@ function judgeStore(history: History<LabOp, LabValue>): Verdict | undefined {
       ...english.stated({ say: 'txn-not-judged', id: unclear }),
     }
   }
-  const judged = new Map<number, SeveralKeysOp>()
+  const modelOps = new Map<number, SeveralKeysOp>()
   for (const [id, op] of ops) {
-    const known = judgedOp(op, [...keys])
-    if (known !== undefined) judged.set(id, known)
+    const known = modelOp(op, [...keys])
+    if (known !== undefined) modelOps.set(id, known)
   }
-  // A cluster can lose its quorum before its first answer. Whether it owed one is for liveness to judge.
-  if (!history.some(({ type, id }) => type === 'ok' && judged.has(id))) return undefined
+  // A cluster can lose its quorum before its first response. That is a matter for the liveness check.
+  if (!history.some(({ type, id }) => type === 'ok' && modelOps.has(id))) return undefined
   const translated: HistoryEvent<SeveralKeysOp, SeveralKeysValue>[] = []
   for (const event of history) {
-    const op = judged.get(event.id)
+    const op = modelOps.get(event.id)
     if (op === undefined) continue
     if (event.type === 'invoke') translated.push({ ...event, op })
-    else if (event.type === 'ok') translated.push({ ...event, value: judgedValue(event.value, op) })
+    else if (event.type === 'ok') translated.push({ ...event, value: modelValue(event.value, op) })
     else translated.push(event)
   }
-  const isSimple = [...judged.values()].every(({ type }) => type !== 'read' && type !== 'write-if')
+  const isSimple = [...modelOps.values()].every(
+    ({ type }) => type !== 'read' && type !== 'write-if',
+  )
   return isSimple
     ? judgeLinearizable(keyValue, translated as History<KvOp, KvValue>)
     : judgeLinearizable(severalKeys, translated)
@@ -115,7 +115,7 @@ function keysIn(event: HistoryEvent<LabOp, LabValue>): readonly string[] {
   return isOfOneKey(op) ? [op.key] : []
 }
 
-/** Whether `judgedTxn` says all that a transaction does to the keys without leases. */
+/** Whether `modelTxn` captures all that a transaction does to the keys without leases. */
 function isUnderstood({ compare, success, failure }: TxnOp): boolean {
   if (failure.length > 0 || success.some(({ type }) => type !== 'put')) return false
   const writesNone = success.every((step) => step.type === 'put' && isLeased(step.key))
@@ -130,17 +130,17 @@ function isOfOneKey(op: LabOp): op is KvOp {
   return isSimple && 'key' in op && !isLeased(op.key)
 }
 
-function judgedOp(op: LabOp, keys: readonly string[]): SeveralKeysOp | undefined {
+function modelOp(op: LabOp, keys: readonly string[]): SeveralKeysOp | undefined {
   if (isOfOneKey(op)) return op
   if (op.type === 'range') return { type: 'read', keys: keys.filter((key) => isIn(key, op)) }
-  return op.type === 'txn' ? judgedTxn(op) : undefined
+  return op.type === 'txn' ? modelTxn(op) : undefined
 }
 
 /**
  * Translates a transaction that compares values, or the existence of keys, and writes keys without
  * leases.
  */
-function judgedTxn({ compare, success }: TxnOp): SeveralKeysOp | undefined {
+function modelTxn({ compare, success }: TxnOp): SeveralKeysOp | undefined {
   const writes = success.flatMap((step): readonly KeyContent[] =>
     step.type === 'put' && !isLeased(step.key) ? [{ key: step.key, value: step.value ?? '' }] : [],
   )
@@ -153,7 +153,7 @@ function judgedTxn({ compare, success }: TxnOp): SeveralKeysOp | undefined {
   return { type: 'write-if', holds, writes }
 }
 
-function judgedValue(value: LabValue, op: SeveralKeysOp): SeveralKeysValue {
+function modelValue(value: LabValue, op: SeveralKeysOp): SeveralKeysValue {
   if (value.type === 'txn') return { type: 'wrote', wrote: value.succeeded }
   if (value.type === 'range' && op.type === 'read') {
     const held = new Map(value.kvs.map((kv) => [kv.key, kv.value]))
@@ -163,20 +163,20 @@ function judgedValue(value: LabValue, op: SeveralKeysOp): SeveralKeysValue {
 }
 
 /** An event that a watcher saw, or should have seen. */
-interface Sighting {
+interface ObservedEvent {
   readonly id: number
   readonly text: string
 }
 
 /**
- * Judges the watchers, which watch all keys. They must see every revision completely, in order, and
- * all in the same way. They must also see each write that was answered. A watcher that names a span
- * of revisions claims that nothing else happened in this span.
+ * Checks the watchers, which watch all keys. They must see every revision completely, in order, and all in
+ * the same way. They must also see each acknowledged write. A watcher that names a span of revisions claims
+ * that nothing else happened in this span.
  */
-function judgeWatches(history: History<LabOp, LabValue>): Verdict | undefined {
+function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
   const ops = opsOf(history)
-  const seen = new Map<Revision, Sighting>()
-  const written = new Map<Revision, Sighting[]>()
+  const seen = new Map<Revision, ObservedEvent>()
+  const written = new Map<Revision, ObservedEvent[]>()
   const spans: {
     readonly id: number
     readonly watched: Watched
@@ -236,7 +236,7 @@ function noteWrites(
   op: LabOp | undefined,
   value: LabValue & { readonly type: 'txn' },
   id: number,
-  written: Map<Revision, Sighting[]>,
+  written: Map<Revision, ObservedEvent[]>,
 ): void {
   if (op?.type !== 'txn') return
   const steps = value.succeeded ? op.success : op.failure
@@ -252,7 +252,7 @@ function eventText(event: WatchEvent): string {
   return event.type === 'put' ? `${event.kv.key} = ${event.kv.value}` : `${event.key} removed`
 }
 
-function listOf({ text }: Sighting): readonly string[] {
+function listOf({ text }: ObservedEvent): readonly string[] {
   return text.split(';').slice(0, -1)
 }
 

@@ -1,4 +1,4 @@
-/** The fields that `generateWork` reads beside the common ones. */
+/** The lab-specific workload parameters. */
 export const knobs = {
   keys: 3,
   /** The share of runs with operations on several keys, leases and watchers. */

@@ -22,12 +22,12 @@ import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
 import { knobs } from './knobs.ts'
 import { measuresOf } from './measures.ts'
-import { places } from './flaw-scenarios.ts'
+import { flawScenarios } from './flaw-scenarios.ts'
 import { reportOperation } from './operation-reports.ts'
 import { portrait } from './portraits.ts'
 import { report } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
-import { foundersOf, newcomer, servers } from './servers.ts'
+import { initialMembersOf, newcomer, servers } from './servers.ts'
 import { settings } from './settings.ts'
 import { followerLogs, legend, logRows, summary } from './views.ts'
 import { strangers } from './strangers.ts'
@@ -51,7 +51,7 @@ function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
   return leaders[0]?.[0]
 }
 
-/** Raft and its store as a lab, which every world can run, break, judge and show. */
+/** The lab for Raft and its key-value store. */
 export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   name: 'raft',
   title: 'Raft: a replicated key-value store, like etcd',
@@ -111,7 +111,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     quietMs: 2000,
   },
   flaws: flaws.map(({ name, text: said }) => {
-    const where = places[name]
+    const where = flawScenarios[name]
     return where === undefined ? { name, text: said } : { name, text: said, where }
   }),
   marks: [...marks, ...storeMarks, ...textbookMarks],
@@ -127,7 +127,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   roles: ['leader'],
   losableDisks: ({ nodes, config }) => nodeIds(nodes + (config.spares ?? 0)),
   invariants: (scenario) =>
-    new RaftInvariants(new DiskFaults(foundersOf(scenario), scenario.config)),
+    new RaftInvariants(new DiskFaults(initialMembersOf(scenario), scenario.config)),
   exploring,
   strangers,
   effort: (_, message) =>

@@ -21,7 +21,7 @@ export function commandLabel(command: Command<StoreOp>): Label {
   return put === undefined ? operationLabel(op) : `${put.key}=${put.value}`
 }
 
-/** The put of an etcd client is a transaction of one step, because it answers with its revision. */
+/** The put of an etcd client is a transaction of one step, because it returns its revision. */
 function plainPutIn(op: StoreOp): PutStep | undefined {
   if (op.type !== 'txn' || op.compare.length > 0 || op.success.length !== 1) return undefined
   const [step] = op.success
@@ -45,7 +45,7 @@ export function isRequest(message: { readonly type: string }): message is Client
   return type === 'ClientRequest' || type === 'ClientRead' || Object.hasOwn(requests, type)
 }
 
-/** What a client wants, in a few words. */
+/** A short label for a client request. */
 export function requestLabel(request: ClientMessage | Watch): Label {
   if (request.type !== 'ClientRequest' && request.type !== 'ClientRead')
     return { say: requests[request.type] }

@@ -4,7 +4,7 @@ import type { StoreView } from '../store/view.ts'
 
 const roles: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader']
 
-/** The state of a node in numbers. A node is ready once it knows the leader. */
+/** A node's metrics. It is ready once it knows the leader. */
 export function measuresOf(seen: unknown): Measures {
   const view = seen as StoreView
   return {

@@ -2,7 +2,7 @@ import type { Box, BoxRow, Label, LogPointer, Portrait, Span } from '@lockstep/s
 import type { StoreView } from '../store/view.ts'
 import type { TextbookView } from './textbook/view.ts'
 
-/** How many keys stand beside the log, and in the box of the state machine. */
+/** How many keys are shown beside the log, and in the box of the state machine. */
 const keysShown = { beside: 3, inBox: 8 } as const
 const textMax = 16
 
@@ -39,7 +39,7 @@ function roleSpans({ role, membership, term }: StoreView): readonly Span[] {
   return [role === 'candidate' ? { ...span, colour: term } : span]
 }
 
-/** Where a leader looks for the end of what it has in common with a follower. */
+/** The `nextIndex` of each follower whose log the leader is probing backwards. */
 function nextPointers({ role, followers, log, term }: StoreView): readonly LogPointer[] {
   const probed = role === 'leader' ? followers.filter(({ state }) => state === 'probe') : []
   const steppedBack = probed.filter(({ next }) =>

@@ -9,7 +9,7 @@ const reported: ReadonlySet<string> = new Set(
   [...marks, ...storeMarks, ...textbookMarks].filter((mark) => mark !== 'sent an append again'),
 )
 
-/** What an event means; `undefined` if it is not worth a sentence. The code of a mark is its name. */
+/** Describes an event; `undefined` omits it. The code of a mark is its name. */
 export function report(event: TraceEvent): Fact | undefined {
   const { kind, node = '', peer = '', name, data } = event
   if (kind === 'intrude') return { say: 'forged', node, peer, name: { say: name } }

@@ -6,7 +6,7 @@ const span = v.pipe(v.number(), v.finite(), v.minValue(1))
 const limit = v.pipe(v.number(), v.integer(), v.minValue(1))
 const text = v.pipe(v.string(), v.maxLength(256))
 
-/** The comparisons that the judge of the store understands. */
+/** The comparisons that the store's checker supports. */
 const compare = v.variant('target', [
   v.strictObject({ key: text, target: v.literal('value'), is: v.literal('equal'), than: text }),
   v.strictObject({
@@ -40,7 +40,7 @@ const textbook = v.partial(
   }),
 )
 
-/** Reads the lab's settings from data of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.pipe(
   v.partial(
     v.strictObject({
@@ -103,7 +103,7 @@ export const configSchema: v.GenericSchema = v.pipe(
   ),
 )
 
-/** Reads an operation of a client from data of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.literal('get'), key: text }),
   v.strictObject({ type: v.literal('put'), key: text, value: text }),

@@ -6,7 +6,7 @@ import type { StoreConfig, StoreOptions } from '../store/config.ts'
 import type { StoreContext, StoreNode } from '../store/node.ts'
 import { withChangedLimits } from './changing-limits.ts'
 import { storeWith } from './flaws.ts'
-import { foundedByMajority } from './founding.ts'
+import { majorityBootstrap } from './majority-bootstrap.ts'
 import type { LabOp } from './judges.ts'
 import { TextbookNode } from './textbook/node.ts'
 import type { RaftLabConfig } from './work.ts'
@@ -33,7 +33,7 @@ function nodeConfig(config: RaftLabConfig): RaftConfig & StoreConfig {
 }
 
 /** The nodes that bootstrap the cluster. All others wait until it adds them. */
-export function foundersOf({ nodes, config: { voters } }: Scenario): readonly NodeId[] {
+export function initialMembersOf({ nodes, config: { voters } }: Scenario): readonly NodeId[] {
   return nodeIds(voters === 0 ? nodes : Math.min(voters, nodes))
 }
 
@@ -51,16 +51,19 @@ export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDef
     )
   }
   if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
-  const founders = foundersOf(scenario)
+  const initialMembers = initialMembersOf(scenario)
   const store = storeWith(broken)
-  const rules = { ...(config.foundedBy === 'majority' ? foundedByMajority : paper), ...own }
+  const rules = { ...(config.foundedBy === 'majority' ? majorityBootstrap : paper), ...own }
   const buildOf = (options: StoreOptions): Build =>
     config.limitsChange
       ? (context) => store(withChangedLimits(options, context), rules)(context)
       : store(options, rules)
   const later = config.bootstrapMode === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
   return nodeIds(nodes + (config.spares ?? 0)).map((id) => {
-    const options = { ...nodeConfig(config), nodes: founders.includes(id) ? founders : [] }
+    const options = {
+      ...nodeConfig(config),
+      nodes: initialMembers.includes(id) ? initialMembers : [],
+    }
     return { id, build: buildOf(options), replacement: buildOf({ ...options, ...later }) }
   })
 }
@@ -71,7 +74,7 @@ function textbookServers(nodes: readonly NodeId[], config: RaftLabConfig): Serve
   return nodes.map((id) => ({ id, build }))
 }
 
-/** Builds a node that is none of the founders, and waits until the cluster adds it. */
+/** Builds a node that is not an initial member, and waits until the cluster adds it. */
 export function newcomer({ config, flaws: broken }: Scenario): Build {
   return storeWith(broken)({ ...nodeConfig(config), nodes: [] })
 }

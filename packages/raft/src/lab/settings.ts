@@ -3,21 +3,18 @@ import { raftDefaults } from '../core/config.ts'
 import type { RaftLabConfig } from './work.ts'
 
 /**
- * Draws settings that are harsh, but under which a cluster still works. An election timeout is
- * longer than a round of votes takes. The span of these timeouts is wide enough that one candidate
- * usually is first (§5.6).
+ * Draws settings that are harsh, but under which a cluster still works. An election timeout is longer than a
+ * round of votes takes. The span of these timeouts is wide enough that one candidate usually is first (§5.6).
  *
  * Each line is here because some flaw is not found without it:
  *
- * - Slow disks that lose all unsynced writes find a node that promises something before its sync.
- * - Batches of one or two entries and plain elections find the mistake of figure 8.
- * - Lost and doubled messages find mistakes with repeated requests.
- * - Many operations at once find mistakes with sessions, and sessions that end soon find a wrong
- *   clock.
- * - A snapshot after every few entries, in pieces of a few items, reaches the followers that are
- *   late.
+ * - Slow disks that lose all unsynced writes find a node that acknowledges something before its sync.
+ * - Batches of one or two entries and plain elections find the bug of figure 8.
+ * - Lost and duplicated messages find bugs with repeated requests.
+ * - Many operations at once find bugs with sessions, and sessions that end soon find a wrong clock.
+ * - A snapshot after every few entries, in pieces of a few items, reaches the followers that are late.
  * - Limits that change at a restart find a node that applies entries by its own settings.
- * - Few founders and spare nodes find a node that trusts outdated members after a disk was lost.
+ * - Few initial members and spare nodes find a node that trusts outdated members after a disk was lost.
  */
 export function settings(
   draw: Draw,
@@ -78,7 +75,7 @@ export function settings(
   }
 }
 
-/** Founders may bootstrap at every start only if all nodes are founders, so that some keep their disks. */
+/** Bootstrapping at every start is safe only if all nodes are initial members, so that some keep their disks. */
 function members(draw: Draw, isChanging: boolean): Partial<RaftLabConfig> {
   if (draw('all are founders') < (isChanging ? 0.3 : 0.9))
     return { bootstrapMode: draw('bootstraps') < 0.5 ? 'once' : 'always' }

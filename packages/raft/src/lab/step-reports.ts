@@ -5,7 +5,7 @@ import { report } from './reports.ts'
 import { clientFacts } from './step-reports/clients.ts'
 import { receivedFacts } from './step-reports/received.ts'
 import { sentFact } from './step-reports/sent.ts'
-import { type LabMessage, type Said, Step } from './step-reports/step.ts'
+import { type LabMessage, type StepFacts, Step } from './step-reports/step.ts'
 import { wokenFacts } from './step-reports/timers.ts'
 
 /**
@@ -22,8 +22,8 @@ export function reportStep(events: readonly TraceEvent[]): readonly Fact[] {
   return violation === undefined ? said : [...said.slice(0, 1), violation]
 }
 
-/** Nothing for a step that is like that of any protocol. */
-function factsOf(step: Step): Said {
+/** Empty for a step with nothing specific to Raft. */
+function factsOf(step: Step): StepFacts {
   const { first, events } = step
   const message = first.data as LabMessage | undefined
   const isClient = events.some(({ kind }) => ['invoke', 'ok', 'fail', 'info'].includes(kind))

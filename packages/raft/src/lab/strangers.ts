@@ -2,10 +2,10 @@ import type { Stranger } from '@lockstep/sim'
 import type { AppendEntries, RequestVote } from '../core/messages.ts'
 import { asIndex, asTerm, noIndex, noTerm } from '../core/term.ts'
 
-/** The last term that a node believes. */
+/** The highest term that a node accepts. */
 const farTerm = asTerm(2 ** 52 - 1)
 
-/** A term and a length of the log that an older cluster may well have. */
+/** A plausible term and log length for an older cluster. */
 const olderTerm = asTerm(500)
 const longerLog = asIndex(10_000)
 
@@ -20,7 +20,7 @@ function heartbeat(term: AppendEntries['term']): AppendEntries {
   }
 }
 
-/** The strangers that can send messages to a cluster of Raft. Every message is well-formed. */
+/** Forged but well-formed messages from outside the cluster. */
 export const strangers: readonly Stranger[] = [
   {
     name: 'leader-of-a-far-term',

@@ -57,7 +57,7 @@ export function logRows(view: unknown): readonly LogRow[] {
   }))
 }
 
-/** What a leader knows of the logs of its followers (figure 2: nextIndex, matchIndex). */
+/** The followers' replication progress (figure 2: nextIndex, matchIndex). */
 export function followerLogs(view: unknown): readonly FollowerLog[] {
   const { role, followers } = view as StoreView
   return role === 'leader' ? followers.map(({ id, match, next }) => ({ id, match, next })) : []

@@ -2,5 +2,5 @@ import type { Words } from '@lockstep/sim'
 import { en } from './words/en.ts'
 import { zh } from './words/zh.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = { en, zh }

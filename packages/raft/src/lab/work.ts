@@ -40,7 +40,7 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   readonly voters: number
   /** How many more nodes start empty beside those of the scenario, and can be added. */
   readonly spares?: number
-  /** Whether a founder that lost its disk may bootstrap again, as it does in a program that says nothing. */
+  /** Whether an initial member that lost its disk may bootstrap again, as it does by default in an application. */
   readonly bootstrapMode?: 'once' | 'always'
   /** Whether drawn faults may take the disks of a majority at a time. */
   readonly losesQuorum?: boolean
@@ -71,9 +71,9 @@ export function generateWork(
   const mayChange = config === undefined || survivesChanges(config)
   const at = new Map<number, number>()
   const written = new Map<string, string>()
-  const isWider = draw('several keys') < severalShare
-  // Then all keys are judged together, which takes long if the outcome of many operations is unknown.
-  const operations = isWider ? Math.ceil(work.operations / 2) : work.operations
+  const isMultiKey = draw('several keys') < severalShare
+  // All keys are then checked together, which is slow if many outcomes are unknown.
+  const operations = isMultiKey ? Math.ceil(work.operations / 2) : work.operations
   const leases = new Map<number, number>()
   const script = Array.from({ length: operations }, (_, index): ScriptedOperation<LabOp> => {
     const client = index % clients
@@ -81,8 +81,10 @@ export function generateWork(
     at.set(client, notBefore)
     const key = String.fromCharCode(120 + Math.floor(draw('key') * keys))
     const value = String(index + 1)
-    const wider = isWider ? drawWider({ index, client, keys, written, leases }, draw) : undefined
-    if (wider !== undefined) return [client, Math.round(notBefore), wider]
+    const multiKeyOp = isMultiKey
+      ? drawMultiKeyOp({ index, client, keys, written, leases }, draw)
+      : undefined
+    if (multiKeyOp !== undefined) return [client, Math.round(notBefore), multiKeyOp]
     if (draw('read') < (client % 2 === 0 ? 0.15 : 0.85)) {
       return [client, Math.round(notBefore), { type: 'get', key }]
     }
@@ -94,8 +96,8 @@ export function generateWork(
       kind > 0.7 ? { type: 'cas', key, from, to: value } : { type: 'put', key, value }
     return [client, Math.round(notBefore), op]
   })
-  // A removed member leaves many outcomes unknown, which slows the judge of several keys down.
-  if (isWider || !mayChange) return { script, timeoutMs }
+  // Removing a member leaves many outcomes unknown, which slows down the multi-key checker.
+  if (isMultiKey || !mayChange) return { script, timeoutMs }
   const voters = work.voters || config?.voters || nodes.length - (config?.spares ?? 0)
   const changes = drawChanges({ ...work, voters }, nodes, draw)
   return { script: [...script, ...changes], timeoutMs }
@@ -134,16 +136,16 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     const watcher = connection.watcher(everyKey, {}, from)
     // One slow message is no sign of a dead watch, so the final reader asks again.
     const until = port.elapsed() + (port.id === finalReaderId ? scenario.work.timeoutMs : 0)
-    let answer = await watcher.ask()
-    while (answer === undefined && port.elapsed() < until) answer = await watcher.ask()
-    if (answer === undefined) return fail(id, { say: 'no-response' })
-    if (answer.type === 'refused') return fail(id, { say: 'failed.watch', text: answer.text })
-    if (answer.type === 'compacted') {
-      next = Math.max(next, answer.compacted)
-      return record.ok(id, { type: 'watch-compacted', compacted: answer.compacted })
+    let response = await watcher.ask()
+    while (response === undefined && port.elapsed() < until) response = await watcher.ask()
+    if (response === undefined) return fail(id, { say: 'no-response' })
+    if (response.type === 'refused') return fail(id, { say: 'failed.watch', text: response.text })
+    if (response.type === 'compacted') {
+      next = Math.max(next, response.compacted)
+      return record.ok(id, { type: 'watch-compacted', compacted: response.compacted })
     }
     next = Math.max(next, watcher.next)
-    const events = answer.type === 'events' ? answer.events : []
+    const events = response.type === 'events' ? response.events : []
     record.ok(id, { type: 'watched', from, next: watcher.next, events })
   }
   const change = async (op: ChangeOp): Promise<void> => {
@@ -164,7 +166,7 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     const id = record.invoke(op)
     const outcome = await client.operate(op, reading)
     if (outcome.type === 'ok') record.ok(id, outcome.value)
-    // If the network doubles messages, a node may accept a copy of a write that it refused before.
+    // If the network duplicates messages, a node may accept a copy of a write that it refused before.
     else if (
       outcome.type === 'failed' &&
       (readIn(op) !== undefined || scenario.net.duplicate === 0)
@@ -191,7 +193,7 @@ async function awaitEndOfLeases(
   const until = port.elapsed() + scenario.work.timeoutMs + drawnTtlMsMax
   while (port.elapsed() < until) {
     const outcome = await client.operate({ type: 'leases' })
-    // Where this question is too large, so is every request for a lease.
+    // If this request is too large, so is every lease grant.
     const areNone =
       outcome.type === 'ok'
         ? outcome.value.leases.length === 0
@@ -203,14 +205,14 @@ async function awaitEndOfLeases(
   record.fail(id, english.say(fact), fact)
 }
 
-/** The longest lease of drawn work. A person may grant one that outlives the run. */
+/** The longest TTL in a generated workload. A user may grant a lease that outlives the run. */
 const drawnTtlMsMax = 1500
-/** How long a node holds the question of a watcher. */
+/** How long a node holds a watcher's long poll. */
 const watchWaitMs = 200
 /** The pause before a client asks again whether there are leases. */
 const leasesPauseMs = 200
 
-interface Drawing {
+interface GeneratorState {
   readonly index: number
   readonly client: number
   readonly keys: number
@@ -220,16 +222,16 @@ interface Drawing {
 }
 
 /** An operation on several keys, a lease or a watcher. `undefined` for an operation on one key. */
-function drawWider(drawing: Drawing, draw: Draw): LabOp | undefined {
+function drawMultiKeyOp(state: GeneratorState, draw: Draw): LabOp | undefined {
   const kind = draw('wider')
   if (kind < 0.1) return { type: 'range', ...everyKey }
-  if (kind < 0.25) return drawTxn(drawing, draw)
+  if (kind < 0.25) return drawTxn(state, draw)
   if (kind < 0.4) return { type: 'watch', ...everyKey }
-  return kind < 0.5 ? drawLease(drawing, draw) : undefined
+  return kind < 0.5 ? drawLease(state, draw) : undefined
 }
 
 /** Writes new values to all keys, if one of them still has the value that this client expects. */
-function drawTxn({ index, keys, written }: Drawing, draw: Draw): StoreOp {
+function drawTxn({ index, keys, written }: GeneratorState, draw: Draw): StoreOp {
   const names = Array.from({ length: keys }, (_, i) => String.fromCharCode(120 + i))
   const key = names[Math.floor(draw('compared') * keys)] as string
   const value = written.get(key)
@@ -245,7 +247,7 @@ function drawTxn({ index, keys, written }: Drawing, draw: Draw): StoreOp {
 }
 
 /** Grants a lease on the first call, and uses it on the next calls. */
-function drawLease({ index, client, leases }: Drawing, draw: Draw): StoreOp {
+function drawLease({ index, client, leases }: GeneratorState, draw: Draw): StoreOp {
   const lease = leases.get(client)
   if (lease === undefined) {
     leases.set(client, index + 1)
@@ -269,8 +271,8 @@ function drawLease({ index, client, leases }: Drawing, draw: Draw): StoreOp {
 }
 
 /**
- * Reads every key that an operation on one key, or the comparison of a transaction, has named. If there
- * were watchers or leases, a watcher must still get an answer, and short leases must end.
+ * Reads every key that an operation on one key, or the comparison of a transaction, has named. If there were
+ * watchers or leases, a watcher must still get a response, and short leases must end.
  */
 export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   const keys = new Set<string>()
@@ -280,7 +282,7 @@ export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   }
   const reads: LabOp[] = Array.from(keys, (key) => ({ type: 'get', key }))
   if (work.some(({ type }) => type === 'watch')) {
-    // The first answer has events. The second one says that there are no others.
+    // The first response has events. The second one says that there are no others.
     reads.push({ type: 'watch', ...everyKey }, { type: 'watch', ...everyKey })
   }
   const grants = work.filter((op) => op.type === 'grant')

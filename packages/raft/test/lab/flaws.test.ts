@@ -5,7 +5,7 @@ import { flaws, storeWith } from '../../src/lab/flaws.ts'
 describe('a flaw', () => {
   it.each(flaws)('$name breaks at most one rule, and changes something', (flaw) => {
     const rules = Object.keys(flaw.rules ?? {})
-    const others = [flaw.spoils, flaw.options].filter((part) => part !== undefined)
+    const others = [flaw.patch, flaw.options].filter((part) => part !== undefined)
     expect(rules.length).toBeLessThanOrEqual(1)
     expect(rules.length + others.length).toBeGreaterThan(0)
   })

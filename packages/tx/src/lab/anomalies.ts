@@ -1,4 +1,4 @@
-/** Judges what readers saw, by the anomalies that each mode allows. */
+/** Checks reads against the anomalies that each mode allows. */
 import {
   type Anomaly,
   checkIsolation,
@@ -16,8 +16,8 @@ export const anomalyNames = ['write-cycle', 'dirty-read', 'read-skew'] as const
 export type AnomalyName = (typeof anomalyNames)[number]
 
 /**
- * What a plain read may see in each mode. No mode has a snapshot of all banks. XA and AT keep the order of
- * writes by their locks, and XA and TCC change no balance before the decision.
+ * The anomalies that a plain read may see in each mode. No mode has a snapshot of all banks. XA and AT keep
+ * the order of writes by their locks, and XA and TCC change no balance before the decision.
  */
 export const allowedAnomalies: Readonly<Record<LabMode, readonly AnomalyName[]>> = {
   xa: ['read-skew'],
@@ -27,8 +27,8 @@ export const allowedAnomalies: Readonly<Record<LabMode, readonly AnomalyName[]>>
 }
 
 /**
- * Two reads of one account can only disagree on its past if one saw a change that was undone. No transfer reads,
- * so a G1c is a cycle of writes through a transfer whose client never heard the outcome.
+ * Two reads of one account can only disagree on its past if one saw a change that was undone. No transfer
+ * reads, so a G1c is a cycle of writes through a transfer whose client never learned the outcome.
  */
 const names: Readonly<Partial<Record<Anomaly['kind'], AnomalyName>>> = {
   G0: 'write-cycle',
@@ -39,15 +39,15 @@ const names: Readonly<Partial<Record<Anomaly['kind'], AnomalyName>>> = {
   'G-nonadjacent': 'read-skew',
 }
 
-/** What the reads of a history showed. */
-export interface Sighting {
+/** The result of checking a history's reads. */
+export interface AnomalyReport {
   readonly fact: Fact
-  /** The operations of an anomaly that must not be; `undefined` if there is none. */
+  /** The operations of a forbidden anomaly, if any. */
   readonly culprits?: readonly number[]
 }
 
 /** Returns `undefined` if no read succeeded. */
-export function anomaliesIn(history: TxHistory): Sighting | undefined {
+export function anomaliesIn(history: TxHistory): AnomalyReport | undefined {
   const reads = history.flatMap((event) =>
     event.type === 'ok' && event.value.type === 'read' ? [event.value] : [],
   )
@@ -77,7 +77,7 @@ export function anomaliesIn(history: TxHistory): Sighting | undefined {
 
 /**
  * Each account is a list, a transfer appends its name to two of them, and a read sees two. A transfer whose
- * client never heard its name gets a negative id, with the appends that somebody saw.
+ * client never learned its name gets a negative id, with the appends that somebody saw.
  */
 function asLists(history: TxHistory): TransactionHistory {
   const invokes = new Map(
@@ -85,13 +85,13 @@ function asLists(history: TxHistory): TransactionHistory {
   )
   const lists: TransactionHistory[number][] = []
   const unclaimed = new Map<string, Set<string>>()
-  const told = new Set<string>()
+  const reported = new Set<string>()
   for (const event of history) {
     const invoke = invokes.get(event.id)
     if (event.type !== 'ok' || invoke === undefined) continue
     const [{ op }, { value }] = [invoke, event]
     if (op.type === 'transfer' && value.type === 'Transferred' && value.transaction !== '') {
-      told.add(value.transaction)
+      reported.add(value.transaction)
       const steps = [...new Set([op.from, op.to])].map(
         (bank): Step => ['append', `${bank} ${op.account}`, value.transaction],
       )
@@ -110,7 +110,7 @@ function asLists(history: TxHistory): TransactionHistory {
     }
   }
   for (const [name, keys] of unclaimed) {
-    if (told.has(name)) continue
+    if (reported.has(name)) continue
     const op = Array.from(keys, (key): Step => ['append', key, name])
     lists.push({ type: 'invoke', at: 0, client: name, id: -lists.length, op })
   }

@@ -6,9 +6,9 @@ import type { Booking } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { Statements, transactionOf } from './statements.ts'
 
-/** What stands on the disk of a bank that can undo its changes. */
-export type NotedEntry =
-  /** A part was committed here. Its notes wait for the decision, unless the bank decides alone. */
+/** A log record of an AT bank. */
+export type AtEntry =
+  /** A branch committed locally. Its undo records await the decision, unless it was a one-phase commit. */
   | {
       readonly type: 'changed'
       readonly branch: string
@@ -16,7 +16,7 @@ export type NotedEntry =
       readonly isFinal: boolean
       readonly xid?: number
     }
-  /** The transaction has committed, so the notes are not needed any more. */
+  /** The global transaction committed, so the undo records can be dropped. */
   | { readonly type: 'kept'; readonly branch: string }
   | {
       readonly type: 'undone'
@@ -25,10 +25,10 @@ export type NotedEntry =
     }
   | { readonly type: 'deposited'; readonly account: string; readonly amount: number }
 
-/** The accounts of a bank, and the notes of all changes that may be undone. */
-export class NotedBook {
+/** An AT bank's accounts and undo log. */
+export class AtLedger {
   readonly statements: Statements = new Statements('at')
-  readonly #context: Context<Message, NotedEntry>
+  readonly #context: Context<Message, AtEntry>
   readonly #others: OtherModes
   readonly #balances = new Map(
     Array.from({ length: accounts }, (_, index): [string, Image] => [
@@ -41,11 +41,7 @@ export class NotedBook {
   readonly #bookings: Booking[] = []
   readonly #deposits = new Map<string, number>()
 
-  constructor(
-    context: Context<Message, NotedEntry>,
-    saved: readonly NotedEntry[],
-    others: OtherModes,
-  ) {
+  constructor(context: Context<Message, AtEntry>, saved: readonly AtEntry[], others: OtherModes) {
     this.#others = others
     this.#context = context
     for (const entry of saved) this.#apply(entry)
@@ -56,7 +52,7 @@ export class NotedBook {
     return this.#balances
   }
 
-  /** The changes of all parts that wait for the decision. */
+  /** The undo records of all undecided branches. */
   get notes(): ReadonlyMap<string, readonly RowChange[]> {
     return this.#notes
   }
@@ -79,7 +75,7 @@ export class NotedBook {
     return this.#ends.get(branch) ?? (this.#notes.has(branch) ? 'open' : undefined)
   }
 
-  write(entry: NotedEntry): void {
+  write(entry: AtEntry): void {
     this.#apply(entry)
     this.#context.append(entry)
   }
@@ -104,7 +100,7 @@ export class NotedBook {
     }
   }
 
-  #apply(entry: NotedEntry): void {
+  #apply(entry: AtEntry): void {
     switch (entry.type) {
       case 'changed':
         for (const change of entry.changes)
@@ -150,7 +146,7 @@ function shifted(balance: Image, amount: number): Image {
   return balance === null ? null : `${Number(balance) + amount}`
 }
 
-/** The money that changes bring, all accounts together. */
+/** The net amount of the changes, over all accounts. */
 export function amountOf(changes: readonly RowChange[]): number {
   return changes.reduce((sum, { before, after }) => sum + Number(after) - Number(before), 0)
 }

@@ -24,7 +24,7 @@ export const openingBalance = 100
 /** An account, and how its balance changes. */
 type Entry = readonly [account: number, amount: number]
 
-/** What stands on the disk of a bank. */
+/** A log record of an XA bank. */
 export type BankEntry =
   | {
       readonly type: 'promised' | 'committed'
@@ -43,33 +43,33 @@ export interface UndoRecord extends RowChange {
 
 /** The decisions of a participant on which atomicity rests. */
 export interface BankRules {
-  /** When it gives its promise: once the promise would survive a crash, or at once. */
-  whenToPromise(): 'synced' | 'now'
-  /** Whether it may roll back without the coordinator. After its promise it may not. */
-  mayGiveUp(isPromised: boolean): boolean
+  /** When it votes yes: after the prepare record is durable, or immediately. */
+  whenToVote(): 'synced' | 'now'
+  /** Whether it may roll back unilaterally. A prepared branch must not. */
+  mayGiveUp(isPrepared: boolean): boolean
   /** Whether a read sees changes that have not committed. */
   showsUncommitted(): boolean
 }
 
 export const soundBank: BankRules = {
-  whenToPromise: () => 'synced',
-  mayGiveUp: (isPromised) => !isPromised,
+  whenToVote: () => 'synced',
+  mayGiveUp: (isPrepared) => !isPrepared,
   showsUncommitted: () => false,
 }
 
 /** Changes that are not visible yet. Their accounts are locked. */
 interface Branch {
   readonly changes: readonly Entry[]
-  readonly isPromised: boolean
+  readonly isPrepared: boolean
 }
 
-/** What a bank has committed, and what it has prepared. */
+/** A bank's committed and prepared branches. */
 export interface Outcomes {
   readonly committed: readonly Booking[]
   readonly prepared: readonly Booking[]
 }
 
-/** A database with accounts: it locks what a transaction changes, promises, commits and rolls back. */
+/** An XA database of accounts: it locks changed rows, prepares, commits and rolls back. */
 export class BankServer implements Process<Message, BankEntry> {
   readonly #context: Context<Message, BankEntry>
   readonly #idleMs: Milliseconds
@@ -102,22 +102,22 @@ export class BankServer implements Process<Message, BankEntry> {
 
   receive(from: NodeId, message: Message): void {
     const request = message as BankRequest
-    const answer = this.#answer(request)
-    if (answer === undefined) return
-    const isHasty = answer.type === 'Promised' && this.#rules.whenToPromise() === 'now'
-    if (isHasty) this.#context.send(from, answer)
-    else this.#context.sendOnceSynced(from, answer)
+    const response = this.#handle(request)
+    if (response === undefined) return
+    const skipsSync = response.type === 'Promised' && this.#rules.whenToVote() === 'now'
+    if (skipsSync) this.#context.send(from, response)
+    else this.#context.sendOnceSynced(from, response)
   }
 
   timeout(branch: string): void {
     const open = this.#open.get(branch)
-    if (open === undefined || !this.#rules.mayGiveUp(open.isPromised)) return
+    if (open === undefined || !this.#rules.mayGiveUp(open.isPrepared)) return
     this.#context.mark('gave up', { branch })
     this.#rollBack(branch)
   }
 
   get outcomes(): Outcomes {
-    const prepared = [...this.#open].filter(([, { isPromised }]) => isPromised)
+    const prepared = [...this.#open].filter(([, { isPrepared }]) => isPrepared)
     return {
       committed: [...this.#bookings.values()],
       prepared: prepared.map(([branch, { changes }]) => bookingOf(branch, changes)),
@@ -132,12 +132,12 @@ export class BankServer implements Process<Message, BankEntry> {
         const { changes = [] } = this.#open.get(lockedBy ?? '') ?? {}
         return { balance, pending: pendingIn(changes, index + 1), lockedBy }
       }),
-      promised: [...this.#open].flatMap(([branch, { isPromised }]) => (isPromised ? [branch] : [])),
+      promised: [...this.#open].flatMap(([branch, { isPrepared }]) => (isPrepared ? [branch] : [])),
       bookings: this.#bookings.size,
     }
   }
 
-  #answer(request: BankRequest): BankReply | undefined {
+  #handle(request: BankRequest): BankReply | undefined {
     const { id: re } = request
     switch (request.type) {
       case 'Change': {
@@ -164,7 +164,7 @@ export class BankServer implements Process<Message, BankEntry> {
       case 'CommitAlone':
       case 'Commit':
       case 'Rollback':
-        return this.#answerOf(request)
+        return this.#handleBranch(request)
       case 'EndOf':
         return this.#xids.status(request, (branch) => this.#endOf(branch))
       default:
@@ -172,12 +172,12 @@ export class BankServer implements Process<Message, BankEntry> {
     }
   }
 
-  #answerOf({ id: re, type, branch, xid }: BranchRequest): BankReply {
+  #handleBranch({ id: re, type, branch, xid }: BranchRequest): BankReply {
     const open = this.#open.get(branch)
     switch (type) {
       case 'Prepare':
       case 'CommitAlone': {
-        if (open === undefined || open.isPromised || !this.#xids.isCurrent(branch, xid)) {
+        if (open === undefined || open.isPrepared || !this.#xids.isCurrent(branch, xid)) {
           return { type: 'Refused', re, ...english.stated({ say: 'why-rolled-back' }) }
         }
         const { changes } = open
@@ -191,7 +191,7 @@ export class BankServer implements Process<Message, BankEntry> {
         return { type: type === 'Prepare' ? 'Promised' : 'Committed', re }
       }
       case 'Commit':
-        if (open?.isPromised === true) {
+        if (open?.isPrepared === true) {
           this.#write({ type: 'committed', branch, changes: open.changes })
           this.#context.mark('committed', { branch })
         }
@@ -215,11 +215,11 @@ export class BankServer implements Process<Message, BankEntry> {
     return this.#statements.answer(request, balance, holder === undefined ? [] : [holder])
   }
 
-  /** Carries out a statement. Returns why not, if it cannot. */
+  /** Executes a statement. Returns the reason if it fails. */
   #change({ branch, statement, account, amount }: Change): Fact | undefined {
-    const open = this.#open.get(branch) ?? { changes: [], isPromised: false }
+    const open = this.#open.get(branch) ?? { changes: [], isPrepared: false }
     const isNext = open.changes.length === statement - 1
-    if (!isNext || open.isPromised || this.#bookings.has(branch)) return { say: 'why-rolled-back' }
+    if (!isNext || open.isPrepared || this.#bookings.has(branch)) return { say: 'why-rolled-back' }
     const holder = this.#holderOf(account)
     if ((holder !== undefined && holder !== branch) || this.#others.lock(account))
       return { say: 'why-locked', n: account }
@@ -229,7 +229,7 @@ export class BankServer implements Process<Message, BankEntry> {
     if (balance + this.#others.movedIn(account) + pending + amount < 0)
       return { say: 'why-no-money', n: account }
     if (statement === 1) this.#xids.assign(branch)
-    this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPromised: false })
+    this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPrepared: false })
     this.#waitFor(branch)
     return undefined
   }
@@ -251,7 +251,7 @@ export class BankServer implements Process<Message, BankEntry> {
   }
 
   #rollBack(branch: string): void {
-    if (this.#open.get(branch)?.isPromised === true) this.#write({ type: 'rolled back', branch })
+    if (this.#open.get(branch)?.isPrepared === true) this.#write({ type: 'rolled back', branch })
     else this.#open.delete(branch)
   }
 
@@ -263,7 +263,7 @@ export class BankServer implements Process<Message, BankEntry> {
   #apply(entry: BankEntry): void {
     const { type, branch } = entry
     if (type === 'promised') {
-      this.#open.set(branch, { changes: entry.changes, isPromised: true })
+      this.#open.set(branch, { changes: entry.changes, isPrepared: true })
       return
     }
     this.#open.delete(branch)

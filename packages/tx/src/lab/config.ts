@@ -6,10 +6,10 @@ import * as v from 'valibot'
  *
  * | mode | what a bank does before the decision |
  * |---|---|
- * | `xa` | locks accounts and promises to commit |
+ * | `xa` | locks accounts and prepares |
  * | `tcc` | reserves money |
- * | `at` | commits, and notes how the accounts were |
- | `saga` | moves the money at once, and moves it back if the other bank cannot |
+ * | `at` | commits, and keeps an undo log |
+ * | `saga` | moves the money at once, and moves it back if the other bank cannot |
  */
 export const modes = ['xa', 'at', 'tcc', 'saga'] as const
 export type LabMode = (typeof modes)[number]
@@ -18,15 +18,7 @@ export type LabMode = (typeof modes)[number]
 export const mixedModes = ['at+xa', 'at+tcc', 'at+saga'] as const
 type MixedMode = (typeof mixedModes)[number]
 
-/**
- * Who calls whom, if a service stands before each bank.
- *
- * | layout | calls |
- * |---|---|
- * | `direct` | the coordinator calls each service |
- * | `chain` | coordinator → east → west → north |
- * | `tree` | coordinator → north, which calls east and west |
- */
+/** The call graph, when each bank is behind a service. */
 export const layouts = ['direct', 'chain', 'tree'] as const
 export type Layout = (typeof layouts)[number]
 
@@ -43,11 +35,11 @@ export interface TxLabConfig {
   readonly services: Layout | 'none'
   /** A transaction without a decision is rolled back after this time. */
   readonly timeoutMs: Milliseconds
-  /** The time between two searches of a node for what was left behind. */
+  /** The interval between a node's recovery scans. */
   readonly recoverEveryMs: Milliseconds
   /** With the log in Raft, a node takes over if the coordinator was silent for this time. */
   readonly leaseMs: Milliseconds
-  /** A bank rolls back changes without a promise if it hears nothing for this time. */
+  /** A bank rolls back an unprepared branch that is idle for this long. */
   readonly idleMs: Milliseconds
   /**
    * Runs a textbook's protocol in place of the library's: Seata's TM, TC and RM in the given mode, an outbox, or
@@ -58,7 +50,7 @@ export interface TxLabConfig {
   readonly closed?: NodeId
 }
 
-/** Short enough that everything happens while a person looks. */
+/** The defaults, with timeouts short enough to watch. */
 export const txLabConfig: TxLabConfig = {
   mode: 'xa',
   log: 'disk',
@@ -71,7 +63,7 @@ export const txLabConfig: TxLabConfig = {
 
 const ms = v.pipe(v.number(), v.minValue(1), v.maxValue(60_000))
 
-/** Reads settings of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.strictObject({
   mode: v.optional(v.picklist([...modes, ...mixedModes, 'all'])),
   log: v.optional(v.picklist(['disk', 'raft'])),
@@ -96,6 +88,6 @@ export function modeOf(node: NodeId, mode: TxLabConfig['mode']): LabMode {
 }
 
 /** Whether a run has one kind of coordinator, which can share a log or call services. */
-export function hasLikeCoordinators(mode: TxLabConfig['mode']): boolean {
+export function hasUniformCoordinators(mode: TxLabConfig['mode']): boolean {
   return mode !== 'saga' && modesIn(mode).length === 1
 }

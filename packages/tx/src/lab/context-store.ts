@@ -1,10 +1,7 @@
 import type { Context, Message, ProcessPort, RecoveredState } from '@lockstep/process'
 import type { RecordStore } from '../log/recorded-decisions.ts'
 
-/**
- * The disk of a process as the store of a log. A record counts once the disk holds it, or at once if a
- * flaw says so.
- */
+/** A record store on a process's disk. An append resolves once it is durable, or immediately under a flaw. */
 export function contextStore<One, All>(
   context: Context<Message, One, All>,
   port: ProcessPort,

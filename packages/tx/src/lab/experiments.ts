@@ -7,7 +7,7 @@ import type { TxExperiment } from './experiments/steady.ts'
 import { tccExperiments } from './experiments/tcc.ts'
 import { xaExperiments } from './experiments/xa.ts'
 
-/** Runs that are worth watching. */
+/** The lab's lessons. */
 export const experiments: readonly TxExperiment[] = [
   ...xaExperiments,
   ...atExperiments,

@@ -1,4 +1,4 @@
-/** What `lockstep explore tx` needs to search two-phase commit: bounds, stimuli, and pure invariants. */
+/** The setup of `lockstep explore tx` for two-phase commit: bounds, stimuli, and pure invariants. */
 import type { Fact, Process } from '@lockstep/process'
 import type {
   Exploring,
@@ -15,10 +15,10 @@ import type { Booking, Read, Statement, Transfer, Transferred } from './messages
 import { TxNode } from './tx-node.ts'
 import { banks } from './work.ts'
 
-/** The judge looks only at the banks. Of a coordinator it knows what the client was told. */
+/** The checker inspects only the banks. It sees a coordinator only through its responses to the client. */
 export type TxLook = Outcomes | null
 
-type Past = Map<string, unknown>
+type CheckerState = Map<string, unknown>
 
 function violated(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
@@ -26,13 +26,13 @@ function violated(invariant: string, fact: Fact): InvariantViolation {
 
 function judge(
   { node, look, replies }: Observation<TxLook>,
-  past: Past,
+  past: CheckerState,
 ): InvariantViolation | undefined {
   if (look !== null) past.set(node, look)
   for (const reply of replies) {
     if (reply.type === 'Transferred') {
       const { transaction, isCommitted } = reply as Transferred
-      past.set('told', { ...toldIn(past), [transaction]: isCommitted })
+      past.set('told', { ...reportedIn(past), [transaction]: isCommitted })
     }
     if (reply.type !== 'Statement') continue
     // A read changes no bank. Without this trace, a search would report that it never read.
@@ -44,11 +44,11 @@ function judge(
   const all = banks.flatMap((bank) => (past.get(bank) as Outcomes | undefined) ?? [])
   const committed = all.flatMap((one) => one.committed)
   const kept = [...committed, ...all.flatMap((one) => one.prepared)]
-  return atomicity(committed, kept) ?? truth(committed, kept, toldIn(past))
+  return atomicity(committed, kept) ?? truth(committed, kept, reportedIn(past))
 }
 
-/** By transaction: whether its client heard that it committed. */
-function toldIn(past: Past): Readonly<Record<string, boolean>> {
+/** The outcomes reported to the client, by transaction: true for committed. */
+function reportedIn(past: CheckerState): Readonly<Record<string, boolean>> {
   return (past.get('told') ?? {}) as Readonly<Record<string, boolean>>
 }
 
@@ -77,9 +77,9 @@ function atomicity(
 function truth(
   committed: readonly Booking[],
   kept: readonly Booking[],
-  told: Readonly<Record<string, boolean>>,
+  reported: Readonly<Record<string, boolean>>,
 ): InvariantViolation | undefined {
-  for (const [transaction, isCommitted] of Object.entries(told)) {
+  for (const [transaction, isCommitted] of Object.entries(reported)) {
     if (isCommitted ? has(kept, transaction) : !has(committed, transaction)) continue
     return violated('truth', { say: isCommitted ? 'false-commit' : 'false-rollback' })
   }
@@ -99,7 +99,7 @@ function requests(process: Process): readonly PossibleRequest[] {
   return [transfer('west', 'transfers'), transfer('east', 'onePhase')]
 }
 
-/** Where a flaw shows, or shows sooner than within the default bounds. */
+/** The bounds that expose each flaw, or do so sooner than the defaults. */
 const flawBounds: Readonly<Record<string, Bounds>> = {
   'no-vote-ignored': { timeouts: 2, crashes: 0, stalls: 0 },
   'running-rolled-back': { crashes: 0, cuts: 0 },

@@ -9,9 +9,9 @@ import { TxError } from '../core/tx-error.ts'
 import { english, reasonOf } from './english.ts'
 import type { BankReply, Booking, FencedRequest } from './messages.ts'
 import {
-  type BookEntry,
+  type LedgerEntry,
   checkMoney,
-  FencedBook,
+  FencedLedger,
   move,
   type Move,
   moveNow,
@@ -29,21 +29,18 @@ const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
 /** The view has only the newest fences. */
 const fencesShown = 3
 
-/**
- * A bank that locks no account: it reserves money, and later moves it or gives it back. The
- * participant is the one of this package.
- */
-export class FencedBank implements Process<Message, BookEntry> {
+/** A TCC or saga bank without row locks. It runs the library's `TccParticipant` and `Barrier`. */
+export class FencedBank implements Process<Message, LedgerEntry> {
   readonly leavesPromises = true
-  readonly #context: Context<Message, BookEntry>
+  readonly #context: Context<Message, LedgerEntry>
   readonly #mode: FencedBankView['mode']
   readonly #rules: TccRules
   readonly #others: OtherModes
-  #book: FencedBook
+  #ledger: FencedLedger
   #participant: TccParticipant<Parameters<typeof move.try>[0]>
 
   constructor(
-    context: Context<Message, BookEntry>,
+    context: Context<Message, LedgerEntry>,
     mode: FencedBankView['mode'],
     rules: TccRules,
     others: OtherModes,
@@ -52,13 +49,13 @@ export class FencedBank implements Process<Message, BookEntry> {
     this.#context = context
     this.#mode = mode
     this.#rules = rules
-    this.#book = new FencedBook(context, mode, [], others)
-    this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: rules })
+    this.#ledger = new FencedLedger(context, mode, [], others)
+    this.#participant = new TccParticipant(this.#ledger, { move }, { [labRules]: rules })
   }
 
-  start({ entries }: RecoveredState<BookEntry, unknown>): void {
-    this.#book = new FencedBook(this.#context, this.#mode, entries, this.#others)
-    this.#participant = new TccParticipant(this.#book, { move }, { [labRules]: this.#rules })
+  start({ entries }: RecoveredState<LedgerEntry, unknown>): void {
+    this.#ledger = new FencedLedger(this.#context, this.#mode, entries, this.#others)
+    this.#participant = new TccParticipant(this.#ledger, { move }, { [labRules]: this.#rules })
   }
 
   receive(from: NodeId, message: Message): void {
@@ -68,8 +65,8 @@ export class FencedBank implements Process<Message, BookEntry> {
   timeout(): void {}
 
   view(): FencedBankView {
-    const { accounts } = this.#book
-    const fences = [...this.#book.fences]
+    const { accounts } = this.#ledger
+    const fences = [...this.#ledger.fences]
     const trying = fences.filter(([, { state }]) => state === 'trying')
     return {
       is: 'fenced bank',
@@ -93,17 +90,17 @@ export class FencedBank implements Process<Message, BookEntry> {
 
   async #reply(from: NodeId, request: FencedRequest): Promise<void> {
     const { id: re } = request
-    const answer = await this.#answer(request).catch((error: unknown): BankReply => {
+    const response = await this.#handle(request).catch((error: unknown): BankReply => {
       const isLate = error instanceof TxError && error.code === 'suspended'
       if (isLate && 'branch' in request)
         this.#context.mark('refused a late try', { branch: request.branch })
       const reason = isLate ? english.stated({ say: 'why-over' }) : reasonOf(error)
       return { type: 'Refused', re, ...reason }
     })
-    this.#context.sendOnceSynced(from, answer)
+    this.#context.sendOnceSynced(from, response)
   }
 
-  async #answer(request: FencedRequest): Promise<BankReply> {
+  async #handle(request: FencedRequest): Promise<BankReply> {
     const { id: re } = request
     switch (request.type) {
       case 'Try': {
@@ -114,7 +111,7 @@ export class FencedBank implements Process<Message, BookEntry> {
       }
       case 'Move': {
         const { branch, account, amount } = request
-        await new Barrier(this.#book).run(branch, async (accounts): Promise<Move> => {
+        await new Barrier(this.#ledger).run(branch, async (accounts): Promise<Move> => {
           checkMoney(accounts, { account, amount })
           moveNow(accounts, { account, amount })
           return { account, amount }
@@ -122,8 +119,8 @@ export class FencedBank implements Process<Message, BookEntry> {
         return { type: 'Moved', re }
       }
       case 'MoveBack':
-        // An undoing must succeed. If the money is spent already, the account has a debt.
-        await new Barrier(this.#book).undo(
+        // A compensation must succeed. If the money is already spent, the account is overdrawn.
+        await new Barrier(this.#ledger).undo(
           request.branch,
           async (accounts, { account, amount }: Move) =>
             moveNow(accounts, { account, amount: -amount }),
@@ -134,13 +131,13 @@ export class FencedBank implements Process<Message, BookEntry> {
       case 'Cancel':
         return { type: 'Ended', re, end: ends[await this.#participant.cancel(request.branch)] }
       case 'EndOf': {
-        const fence = await this.#book.read(request.branch)
+        const fence = await this.#ledger.read(request.branch)
         return { type: 'Ended', re, end: fence === undefined ? 'unknown' : ends[fence.state] }
       }
       case 'FindPrepared':
-        return { type: 'Found', re, branches: await this.#book.trying(request.prefix) }
+        return { type: 'Found', re, branches: await this.#ledger.trying(request.prefix) }
       case 'Read': {
-        const { statements, accounts } = this.#book
+        const { statements, accounts } = this.#ledger
         return statements.answer(request, accounts[request.account - 1]?.balance ?? 0)
       }
       case 'Count':
@@ -152,7 +149,7 @@ export class FencedBank implements Process<Message, BookEntry> {
 
   #count(re: number): BankReply {
     const { accounts, tried } = this.view()
-    const bookings = [...this.#book.fences].flatMap(([branch, { state, calls }]): Booking[] => {
+    const bookings = [...this.#ledger.fences].flatMap(([branch, { state, calls }]): Booking[] => {
       if (state !== 'confirmed') return []
       return [{ transaction: transactionOf(branch), amount: amountOf(calls) }]
     })
@@ -175,7 +172,7 @@ function takesFrom({ account, amount }: Move, number: number): boolean {
   return account === number && amount < 0
 }
 
-/** How a bank that reserves stands, for people. */
+/** The displayed state of a TCC or saga bank. */
 export interface FencedBankView {
   readonly is: 'fenced bank'
   readonly mode: 'tcc' | 'saga'

@@ -16,14 +16,14 @@ export interface Account {
 /** The accounts as a local transaction sees them, counted from 1. */
 export type Accounts = Map<number, Account>
 
-/** What an account gets, or gives if the amount is negative. */
+/** A credit, or a debit if the amount is negative. */
 export interface Move {
   readonly account: number
   readonly amount: number
 }
 
-/** What one local transaction changes on the disk: all of it or nothing. */
-export interface BookEntry {
+/** The atomic log record of one local transaction. */
+export interface LedgerEntry {
   readonly branch: string
   readonly fence: Fence
   readonly accounts: readonly (readonly [number, Account])[]
@@ -40,7 +40,7 @@ export function moveOf({ input, result }: TriedCall): Move {
   return (input ?? result) as Move
 }
 
-/** What a move takes from its account. */
+/** The amount that a move debits. */
 function taken({ amount }: Move): number {
   return Math.max(0, -amount)
 }
@@ -75,10 +75,10 @@ export const move: TccAction<Accounts, Move, null> = {
   cancel: async (book, input) => release(book, input, 0),
 }
 
-/** The accounts and the fences of a bank, on the disk of its world. */
-export class FencedBook implements Fences<Accounts> {
+/** A bank's accounts and TCC fence records, on the process's disk. */
+export class FencedLedger implements Fences<Accounts> {
   readonly statements: Statements
-  readonly #context: Context<Message, BookEntry>
+  readonly #context: Context<Message, LedgerEntry>
   readonly #accounts: Accounts = new Map(
     Array.from({ length: accounts }, (_, index) => [
       index + 1,
@@ -90,9 +90,9 @@ export class FencedBook implements Fences<Accounts> {
   #last: Promise<unknown> = Promise.resolve()
 
   constructor(
-    context: Context<Message, BookEntry>,
+    context: Context<Message, LedgerEntry>,
     mode: 'tcc' | 'saga',
-    saved: readonly BookEntry[],
+    saved: readonly LedgerEntry[],
     others: OtherModes,
   ) {
     this.#others = others
@@ -109,7 +109,7 @@ export class FencedBook implements Fences<Accounts> {
     return this.#fences
   }
 
-  /** An answer that follows by `sendOnceSynced` tells nobody of changes that a crash could undo. */
+  /** Does not wait for the disk: responses go through `sendOnceSynced`, so they reveal only durable changes. */
   change<Value>(
     branch: string,
     _timeoutMs: number,
@@ -148,14 +148,14 @@ export class FencedBook implements Fences<Accounts> {
   }
 
   /** Adds the changes of other modes to the balances, or takes them away. */
-  #shifted(book: Accounts, sign: 1 | -1): BookEntry['accounts'] {
+  #shifted(book: Accounts, sign: 1 | -1): LedgerEntry['accounts'] {
     return Array.from(book, ([number, { balance, reserved }]) => [
       number,
       { balance: balance + sign * this.#others.movedIn(number), reserved },
     ])
   }
 
-  #apply({ branch, fence, accounts: changed }: BookEntry): void {
+  #apply({ branch, fence, accounts: changed }: LedgerEntry): void {
     this.#fences.set(branch, fence)
     if (fence.state !== 'confirmed') this.statements.remove(branch)
     else

@@ -7,22 +7,22 @@ import { soundTccRules, type TccRules } from '../tcc/rules.ts'
 import { soundXidRules, type XidRules } from '../local/xid-rules.ts'
 import { type BankRules, soundBank } from './bank.ts'
 import type { TxLabConfig } from './config.ts'
-import type { NotingRules } from './at-bank.ts'
+import type { AtBankRules } from './at-bank.ts'
 import type { TxOp } from './work.ts'
 
-/** What a program must do for its coordinator. */
-export interface ProgramRules {
-  /** When a decision counts: once the disk holds it, or at once. */
+/** The application's obligations to its coordinator. */
+export interface ApplicationRules {
+  /** When a decision takes effect: once it is durable, or immediately. */
   readonly whenToCommit: 'synced' | 'now'
   /** The name of the coordinator. It must not depend on the incarnation. */
   nameOf(node: string, incarnation: number): string
   /** Whether a shared log refuses the decisions of a coordinator that was replaced. */
   readonly isFenced: boolean
-  /** Whether a service waits until its bank has prepared, before it answers. */
+  /** Whether a service waits for its bank to prepare before it responds. */
   readonly awaitsPrepare: boolean
 }
 
-const soundProgram: ProgramRules = {
+const soundApplication: ApplicationRules = {
   whenToCommit: 'synced',
   nameOf: (node) => node,
   isFenced: true,
@@ -31,19 +31,19 @@ const soundProgram: ProgramRules = {
 
 interface LabFlaw extends Flaw {
   readonly coordinator?: Partial<TxRules>
-  readonly program?: Partial<ProgramRules>
+  readonly application?: Partial<ApplicationRules>
   readonly bank?: Partial<BankRules>
   readonly xid?: Partial<XidRules>
   readonly tcc?: Partial<TccRules>
-  readonly at?: Partial<NotingRules>
+  readonly at?: Partial<AtBankRules>
   readonly saga?: Partial<SagaRules>
   readonly service?: Partial<ServiceRules>
 }
 
-/** Decisions that replace the sound ones. */
+/** Overrides of the correct rules. */
 export type ReplacedRules = Pick<LabFlaw, 'coordinator' | 'tcc' | 'at' | 'saga'>
 
-/** The flaw shows only if the banks take part in this way. */
+/** Restricts a flaw to the mode and service layout that expose it. */
 const only = (
   mode: TxLabConfig['mode'],
   services: TxLabConfig['services'] = 'none',
@@ -60,13 +60,13 @@ function withinEast(client: number, atMs: number, account: number): ScriptedOper
   ]
 }
 
-/** Rules broken on purpose. Each one makes a half transaction, a false answer or a dirty read possible. */
+/** Deliberate bugs. Each allows a partial commit, a wrong response or a dirty read. */
 export const flaws: readonly LabFlaw[] = [
   {
     name: 'commit-before-log',
     text: 'The coordinator sends COMMIT before its decision is on disk.',
-    program: { whenToCommit: 'now' },
-    // The node must crash while its disk writes, and after some of the banks have heard.
+    application: { whenToCommit: 'now' },
+    // The node must crash during the sync, after some banks have received COMMIT.
     where: {
       ...only('xa'),
       disk: { syncMinMs: 40, syncSpreadMs: 40, loseAll: 1 },
@@ -105,7 +105,7 @@ export const flaws: readonly LabFlaw[] = [
     name: 'recovery-under-another-name',
     text: 'The coordinator has another name after each restart, and does not find its prepared branches.',
     where: only('xa'),
-    program: { nameOf: (node, incarnation) => `${node}.${incarnation}` },
+    application: { nameOf: (node, incarnation) => `${node}.${incarnation}` },
   },
   {
     name: 'log-without-fence',
@@ -115,13 +115,13 @@ export const flaws: readonly LabFlaw[] = [
       work: { clients: 8, operations: 240, thinkMs: 60, timeoutMs: 1_200 },
       faults: { everyMs: 250, kinds: { isolate: 1 }, settings: false },
     },
-    program: { isFenced: false },
+    application: { isFenced: false },
   },
   {
     name: 'promise-before-sync',
     text: 'A participant votes yes before its prepare record is on disk.',
     where: only('xa'),
-    bank: { whenToPromise: () => 'now' },
+    bank: { whenToVote: () => 'now' },
   },
   {
     name: 'promise-given-up',
@@ -132,7 +132,7 @@ export const flaws: readonly LabFlaw[] = [
   {
     name: 'reused-xid-trusted',
     text: 'A coordinator trusts the status of a transaction id that the bank has reused after a crash.',
-    // The bank loses a commit in a crash. It is back, and commits for somebody else, before it is asked.
+    // The bank loses a commit in a crash, restarts, and reuses its xid before the status query arrives.
     where: {
       ...only('xa'),
       net: { delayMinMs: 10, delaySpreadMs: 1, tailShare: 0 },
@@ -226,7 +226,7 @@ export const flaws: readonly LabFlaw[] = [
     name: 'answer-before-prepare',
     text: 'A service answers before its database has prepared.',
     where: only('xa', 'direct'),
-    program: { awaitsPrepare: false },
+    application: { awaitsPrepare: false },
   },
   {
     name: 'scan-not-passed-on',
@@ -251,19 +251,19 @@ export function xidRules(broken: readonly string[]): XidRules {
   return Object.assign({}, soundXidRules, ...chosen(broken).map((flaw) => flaw.xid)) as XidRules
 }
 
-/** The rules of banks that reserve money, with some of them broken. */
+/** The rules of TCC banks, with some of them broken. */
 export function tccRules(broken: readonly string[]): TccRules {
   return Object.assign({}, soundTccRules, ...chosen(broken).map((flaw) => flaw.tcc)) as TccRules
 }
 
-/** The rules of banks that undo their changes, with some of them broken. */
-export function notingRules(broken: readonly string[]): NotingRules {
-  const sound: NotingRules = {
+/** The rules of AT banks, with some of them broken. */
+export function atBankRules(broken: readonly string[]): AtBankRules {
+  const sound: AtBankRules = {
     ...soundAtRules,
     mayOverwrite: () => false,
     mayOtherModesOverwrite: () => false,
   }
-  return Object.assign({}, sound, ...chosen(broken).map((flaw) => flaw.at)) as NotingRules
+  return Object.assign({}, sound, ...chosen(broken).map((flaw) => flaw.at)) as AtBankRules
 }
 
 /** The rules of sagas, with some of them broken. */
@@ -277,13 +277,13 @@ export function serviceRules(broken: readonly string[]): ServiceRules {
   return Object.assign({}, soundServiceRules, ...flawed) as ServiceRules
 }
 
-/** The rules of the programs, with some of them broken. */
-export function programRules(broken: readonly string[]): ProgramRules {
+/** The rules of the applications, with some of them broken. */
+export function applicationRules(broken: readonly string[]): ApplicationRules {
   return Object.assign(
     {},
-    soundProgram,
-    ...chosen(broken).map((flaw) => flaw.program),
-  ) as ProgramRules
+    soundApplication,
+    ...chosen(broken).map((flaw) => flaw.application),
+  ) as ApplicationRules
 }
 
 function chosen(broken: readonly string[]): readonly LabFlaw[] {

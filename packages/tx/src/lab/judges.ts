@@ -8,7 +8,7 @@ import { banks, type TxOp, type TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
 
-/** What the banks held at the end, and the operation that counted it. */
+/** The final audit and its operation. */
 interface LastAudit {
   readonly operation: number
   /** When the audit began. */
@@ -16,8 +16,8 @@ interface LastAudit {
   readonly audit: Audit
 }
 
-/** The end of a transfer that a client was told. */
-interface Told extends Pick<Transferred, 'transaction' | 'isCommitted'> {
+/** A transfer's outcome as reported to its client. */
+interface ReportedOutcome extends Pick<Transferred, 'transaction' | 'isCommitted'> {
   readonly operation: number
   readonly at: number
 }
@@ -29,7 +29,7 @@ function lastAuditOf(history: TxHistory): LastAudit | undefined {
   return { operation: event.id, from, audit: event.value }
 }
 
-function toldIn(history: TxHistory): readonly Told[] {
+function reportedIn(history: TxHistory): readonly ReportedOutcome[] {
   return history.flatMap((event) =>
     event.type === 'ok' && event.value.type === 'Transferred'
       ? [{ ...event.value, operation: event.id, at: event.at }]
@@ -54,46 +54,48 @@ function violated(by: string, fact: Fact, operations: readonly number[]): Verdic
 }
 
 /** A transfer takes as much from one bank as it gives to the other, or it does nothing. */
-function judgeAtomicity(history: TxHistory): Verdict | undefined {
+function checkAtomicity(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const sums = sumsOf(last.audit.bookings)
   const half = [...sums].find(([, sum]) => sum !== 0)
   if (half === undefined) return holds({ say: 'atomic', count: sums.size })
   const [transaction, sum] = half
-  const told = toldIn(history).find((one) => one.transaction === transaction)
+  const reported = reportedIn(history).find((one) => one.transaction === transaction)
   const fact = { say: sum < 0 ? 'only-debited' : 'only-credited', amount: Math.abs(sum) }
-  const operations = [...(told === undefined ? [] : [told.operation]), last.operation]
+  const operations = [...(reported === undefined ? [] : [reported.operation]), last.operation]
   return violated('atomicity', fact, operations)
 }
 
-/** A client that heard 'committed' finds its transfer in the banks. After 'rolled back' no bank has it. */
-function judgeTruth(history: TxHistory): Verdict | undefined {
+/** A transfer reported as committed is in the banks, and one reported as rolled back is in none. */
+function checkReportedOutcomes(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const booked = sumsOf(last.audit.bookings)
-  const told = toldIn(history)
-  if (told.length === 0) return undefined
-  const lie = told.find(({ transaction, isCommitted, at }) =>
+  const reported = reportedIn(history)
+  if (reported.length === 0) return undefined
+  const wrong = reported.find(({ transaction, isCommitted, at }) =>
     isCommitted ? at < last.from && !booked.has(transaction) : booked.has(transaction),
   )
-  if (lie === undefined) return holds({ say: 'truthful', count: told.length })
-  const say = lie.isCommitted ? 'false-commit' : 'false-rollback'
-  return violated('truth', { say }, [lie.operation, last.operation])
+  if (wrong === undefined) return holds({ say: 'truthful', count: reported.length })
+  const say = wrong.isCommitted ? 'false-commit' : 'false-rollback'
+  return violated('truth', { say }, [wrong.operation, last.operation])
 }
 
 /** No money appears or disappears. */
-function judgeMoney(history: TxHistory): Verdict | undefined {
+function checkTotalMoney(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const { money, deposited } = last.audit
-  const founded = banks.length * accounts * openingBalance + deposited
-  if (money === founded) return holds({ say: 'money-kept', money })
-  return violated('money', { say: 'money-changed', expected: founded, money }, [last.operation])
+  const expectedMoney = banks.length * accounts * openingBalance + deposited
+  if (money === expectedMoney) return holds({ say: 'money-kept', money })
+  return violated('money', { say: 'money-changed', expected: expectedMoney, money }, [
+    last.operation,
+  ])
 }
 
 /** Nothing stays reserved for a transaction that has ended. */
-function judgeReservations(history: TxHistory): Verdict | undefined {
+function checkReservations(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   const reserved = last?.audit.reserved
   if (last === undefined || reserved === undefined) return undefined
@@ -102,7 +104,7 @@ function judgeReservations(history: TxHistory): Verdict | undefined {
 }
 
 /** No transaction changes what another one may still undo. */
-function judgeIsolation(history: TxHistory): Verdict | undefined {
+function checkDirtyWrites(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   const overwritten = last?.audit.overwritten
   if (last === undefined || overwritten === undefined) return undefined
@@ -111,7 +113,7 @@ function judgeIsolation(history: TxHistory): Verdict | undefined {
 }
 
 /** Readers see only the anomalies that the mode allows. */
-function judgeAnomalies(history: TxHistory): Verdict | undefined {
+function checkAnomalies(history: TxHistory): Verdict | undefined {
   const seen = anomaliesIn(history)
   if (seen === undefined) return undefined
   return seen.culprits === undefined
@@ -120,7 +122,7 @@ function judgeAnomalies(history: TxHistory): Verdict | undefined {
 }
 
 /** After recovery no bank waits for a decision. */
-function judgeDecisions(history: TxHistory): Verdict | undefined {
+function checkDecisions(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const { length } = last.audit.prepared
@@ -128,13 +130,13 @@ function judgeDecisions(history: TxHistory): Verdict | undefined {
   return violated('decisions', { say: 'left-in-doubt', count: length }, [last.operation])
 }
 
-/** The judges of the lab. The most important one comes first. */
+/** The lab's checkers, most important first. */
 export const judges: readonly Judge<TxOp, TxValue>[] = [
-  { name: 'atomicity', judge: judgeAtomicity },
-  { name: 'truth', judge: judgeTruth },
-  { name: 'money', judge: judgeMoney },
-  { name: 'reservations', judge: judgeReservations },
-  { name: 'isolation', judge: judgeIsolation },
-  { name: 'decisions', judge: judgeDecisions },
-  { name: 'anomalies', judge: judgeAnomalies },
+  { name: 'atomicity', judge: checkAtomicity },
+  { name: 'truth', judge: checkReportedOutcomes },
+  { name: 'money', judge: checkTotalMoney },
+  { name: 'reservations', judge: checkReservations },
+  { name: 'isolation', judge: checkDirtyWrites },
+  { name: 'decisions', judge: checkDecisions },
+  { name: 'anomalies', judge: checkAnomalies },
 ]

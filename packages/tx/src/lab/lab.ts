@@ -87,7 +87,10 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })
 
-/** Programs that move money between banks. A swarm tries every mode, AT beside each other mode, both logs, and services. */
+/**
+ * Applications that move money between banks. A swarm tries every mode, AT beside each other mode, both logs,
+ * and services.
+ */
 export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
   ...lab,
   settings: (draw) => {

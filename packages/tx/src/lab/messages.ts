@@ -2,13 +2,13 @@ import type { Fact, Message, NodeId, Reply } from '@lockstep/process'
 import type { BranchEnd } from '../core/resource.ts'
 import type { LabMode } from './config.ts'
 
-/** A question. The port that asks adds the number. */
-interface Question extends Message {
+/** A request. The caller's port assigns the ID. */
+interface Request extends Message {
   readonly id: number
 }
 
 /** A client asks a node to move money. */
-export interface Transfer extends Question {
+export interface Transfer extends Request {
   readonly type: 'Transfer'
   readonly from: NodeId
   readonly to: NodeId
@@ -16,7 +16,7 @@ export interface Transfer extends Question {
   readonly amount: number
 }
 
-/** The end of a transfer, as the node knows it. */
+/** A transfer's outcome, as the node knows it. */
 export interface Transferred extends Reply {
   readonly type: 'Transferred'
   readonly transaction: string
@@ -25,7 +25,7 @@ export interface Transferred extends Reply {
   readonly why: string
 }
 
-/** Nobody knows how the transfer ended. */
+/** The transfer's outcome is unknown. */
 export interface Doubtful extends Reply {
   readonly type: 'Doubtful'
   readonly why: string
@@ -33,17 +33,17 @@ export interface Doubtful extends Reply {
 }
 
 /** A statement of a transaction: change one account. */
-export interface Change extends Question {
+export interface Change extends Request {
   readonly type: 'Change'
   readonly branch: string
-  /** Counts the statements of this branch from 1. A bank carries out none without those before it. */
+  /** The statement's number in its branch, from 1. A bank executes them only in order. */
   readonly statement: number
   readonly account: number
   readonly amount: number
 }
 
-/** A program that knows nothing of transactions brings money. */
-export interface Deposit extends Question {
+/** A credit from outside any global transaction. */
+export interface Deposit extends Request {
   readonly type: 'Deposit'
   readonly account: number
   readonly amount: number
@@ -55,22 +55,22 @@ export interface Xid {
   readonly incarnation: number
 }
 
-/** Asks a bank to do something with a whole branch. */
-export interface BranchRequest extends Question {
+/** Prepares, commits or rolls back a branch. */
+export interface BranchRequest extends Request {
   readonly type: 'Prepare' | 'CommitAlone' | 'Commit' | 'Rollback'
   readonly branch: string
   readonly xid?: Xid
 }
 
-/** Asks how a branch ended. With an xid, the bank looks only at that. */
-export interface EndOf extends Question {
+/** Queries a branch's outcome, by xid if one is given. */
+export interface EndOf extends Request {
   readonly type: 'EndOf'
   readonly branch: string
   readonly xid?: Xid
 }
 
 /** Asks a bank to reserve what a transaction takes from an account. */
-interface Try extends Question {
+interface Try extends Request {
   readonly type: 'Try'
   readonly branch: string
   /** Counts the tries of this branch from 1. */
@@ -79,14 +79,14 @@ interface Try extends Question {
   readonly amount: number
 }
 
-/** Asks a bank to use what was reserved, or to give it back. */
-interface EndTries extends Question {
+/** TCC's phase two: consumes or releases the reservation. */
+interface ConfirmOrCancel extends Request {
   readonly type: 'Confirm' | 'Cancel'
   readonly branch: string
 }
 
 /** Asks a bank to change an account at once, as a step of a saga. */
-interface Move extends Question {
+interface Move extends Request {
   readonly type: 'Move'
   /** The key of the step. */
   readonly branch: string
@@ -95,24 +95,24 @@ interface Move extends Question {
 }
 
 /** Asks a bank to undo a step of a saga. */
-interface MoveBack extends Question {
+interface MoveBack extends Request {
   readonly type: 'MoveBack'
   readonly branch: string
 }
 
 /** Asks which branches are prepared. */
-interface FindPrepared extends Question {
+interface FindPrepared extends Request {
   readonly type: 'FindPrepared'
   readonly prefix: string
 }
 
 /** A plain read of one account, which takes no lock and waits for none. */
-export interface Read extends Question {
+export interface Read extends Request {
   readonly type: 'Read'
   readonly account: number
 }
 
-/** What a read finds. */
+/** The response to a read. */
 export interface Statement extends Reply {
   readonly type: 'Statement'
   readonly mode: LabMode
@@ -121,19 +121,19 @@ export interface Statement extends Reply {
   readonly transactions: readonly string[]
 }
 
-/** Asks a bank for everything that it holds. */
-interface Count extends Question {
+/** An audit request. */
+interface Count extends Request {
   readonly type: 'Count'
 }
 
-/** The statement, the promise or the commit was carried out. */
+/** The request succeeded. */
 interface Done extends Reply {
   readonly type: 'Changed' | 'Promised' | 'Committed' | 'Tried' | 'Moved' | 'MovedBack'
   /** After a statement of a branch. */
   readonly xid?: Xid
 }
 
-/** The bank did not do it. */
+/** The bank rejected the request. */
 interface Refused extends Reply {
   readonly type: 'Refused'
   readonly text: string
@@ -146,7 +146,7 @@ interface Refused extends Reply {
 interface Ended extends Reply {
   readonly type: 'Ended'
   readonly end: BranchEnd
-  /** Of the bank, where it looked at an xid. */
+  /** The bank's incarnation, in the response to a query by xid. */
   readonly incarnation?: number
 }
 
@@ -156,29 +156,29 @@ export interface Found extends Reply {
   readonly branches: readonly string[]
 }
 
-/** What one transaction changed in a bank, all accounts together. */
+/** A transaction's net change in one bank. */
 export interface Booking {
   readonly transaction: string
   readonly amount: number
 }
 
-/** Everything that a bank holds. */
+/** The response to an audit request. */
 export interface Counted extends Reply {
   readonly type: 'Counted'
   /** The money of all accounts. */
   readonly money: number
-  /** The part of the money that is reserved. A bank that locks accounts has no such part. */
+  /** The reserved amount. Absent in XA and AT banks. */
   readonly reserved?: number
-  /** The money that came from outside. Only banks that undo their changes take any. */
+  /** The sum of external deposits, which only AT banks accept. */
   readonly deposited?: number
-  /** The parts that cannot be undone because another transaction has overwritten them. */
+  /** The number of branches that cannot be undone because another transaction has overwritten them. */
   readonly overwritten?: number
   readonly bookings: readonly Booking[]
   /** The branches that wait for a decision. */
   readonly prepared: readonly string[]
 }
 
-/** What all banks hold at one moment. */
+/** A consistent snapshot of all banks' totals. */
 export interface Audit {
   readonly type: 'audited'
   readonly money: number
@@ -198,45 +198,53 @@ export interface Posting {
 }
 
 /** A request to a service, with the token of its transaction. */
-export interface Call extends Question {
+export interface Call extends Request {
   readonly type: 'Call'
   readonly token: string
   readonly postings: readonly Posting[]
 }
 
-/** The answer of a service, with its vote. */
-export interface Answered extends Reply {
+/** A service's response, with its vote. */
+export interface CallReply extends Reply {
   readonly type: 'Answered'
   readonly vote: string
   readonly refusal: string | null
-  /** The number of parts in the vote, for the pictures. */
+  /** The number of branches in the vote, for the pictures. */
   readonly parts: number
 }
 
-/** What the token of an order asks for, for the pictures. */
-export type OrderKind = 'commit' | 'rollback' | 'list' | 'sweep'
+/** The kind of a phase-two request, for the pictures. */
+export type PhaseTwoKind = 'commit' | 'rollback' | 'list' | 'sweep'
 
-/** An order to a service. */
-export interface Order extends Question {
+/** A phase-two request to a service. */
+export interface PhaseTwoCall extends Request {
   readonly type: 'Order'
   readonly token: string
-  readonly kind: OrderKind
+  readonly kind: PhaseTwoKind
 }
 
-/** The answer to an order. */
-export interface Obeyed extends Reply {
+/** The response to a phase-two request. */
+export interface PhaseTwoReply extends Reply {
   readonly type: 'Obeyed'
   readonly token: string
-  readonly kind: OrderKind
+  readonly kind: PhaseTwoKind
 }
 
-/** What passes between a service and its caller. */
-export type ServiceMessage = Call | Answered | Order | Obeyed
-/** What a bank is asked that locks accounts, or undoes changes. */
+/** A message between a service and its caller. */
+export type ServiceMessage = Call | CallReply | PhaseTwoCall | PhaseTwoReply
+/** A request to an XA or AT bank. */
 export type BankRequest = Change | Deposit | BranchRequest | EndOf | FindPrepared | Read | Count
-/** What a bank is asked that reserves money. */
-export type FencedRequest = Move | MoveBack | Try | EndTries | EndOf | FindPrepared | Read | Count
-/** What a bank answers. */
+/** A request to a TCC or saga bank. */
+export type FencedRequest =
+  | Move
+  | MoveBack
+  | Try
+  | ConfirmOrCancel
+  | EndOf
+  | FindPrepared
+  | Read
+  | Count
+/** A bank's response. */
 export type BankReply = Done | Refused | Ended | Found | Statement | Counted
 /** Every message of this lab. */
 export type LabMessage =

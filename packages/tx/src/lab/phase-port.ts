@@ -6,7 +6,7 @@ import {
   type Reply,
 } from '@lockstep/process'
 
-/** How far a transaction has come. */
+/** A transaction's phase. */
 export type Phase = 'work' | 'prepare' | 'commit' | 'rollback'
 
 const phases: Readonly<Record<string, Phase>> = {

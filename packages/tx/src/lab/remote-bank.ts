@@ -12,15 +12,15 @@ import { provenEnd, type XidRules, type XidSource } from '../local/xid-rules.ts'
 import { bankLabel, english } from './english.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 
-/** How long an answer of a bank is waited for. */
-const answerMs: Milliseconds = 200
+/** The timeout of a request to a bank. */
+const requestTimeoutMs: Milliseconds = 200
 
-/** A question without the number that the port adds. */
+/** A request without the ID that the port adds. */
 type Unnumbered<One> = One extends Message ? Omit<One, 'id'> : never
 
-/** What a transaction does in a bank. */
+/** A transaction's session with one bank. */
 export interface BankSession {
-  /** Changes the balance of one account. Rejects if the bank refuses or does not answer. */
+  /** Changes the balance of one account. Rejects if the bank refuses or does not respond. */
   change(account: number, amount: number): Promise<void>
 }
 
@@ -43,7 +43,7 @@ export class RemoteBank implements Resource<BankSession> {
     let statements = 0
     let xid: Xid = { number: 0, incarnation: 0 }
     const ask = async (type: 'Prepare' | 'CommitAlone'): Promise<void> => {
-      await askBank(this.#port, this.#bank, { type, branch, xid })
+      await callBank(this.#port, this.#bank, { type, branch, xid })
     }
     return Promise.resolve({
       session: {
@@ -51,7 +51,7 @@ export class RemoteBank implements Resource<BankSession> {
           const statement = ++statements
           const request = { type: 'Change', branch, statement, account, amount } as const
           const change = {
-            run: () => askBank(this.#port, this.#bank, request),
+            run: () => callBank(this.#port, this.#bank, request),
             isLocked: (error: unknown) => error instanceof BankRefusal && error.isLocked,
           }
           const reply = await whenUnlocked(change, {
@@ -72,21 +72,21 @@ export class RemoteBank implements Resource<BankSession> {
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
-    const reply = await askBank(this.#port, this.#bank, { type: 'FindPrepared', prefix })
+    const reply = await callBank(this.#port, this.#bank, { type: 'FindPrepared', prefix })
     return reply.type === 'Found' ? reply.branches : []
   }
 
   async finish({ id: branch }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     const type = decision === 'commit' ? 'Commit' : 'Rollback'
-    const reply = await askBank(this.#port, this.#bank, { type, branch })
+    const reply = await callBank(this.#port, this.#bank, { type, branch })
     return reply.type === 'Ended' ? reply.end : 'unknown'
   }
 
-  /** After a one-phase commit the bank is asked by the xid, and the answer is weighed as for PostgreSQL. */
+  /** After a one-phase commit, queries the outcome by xid, and validates it as for PostgreSQL. */
   async endOf({ id: branch, evidence }: BranchKey): Promise<BranchEnd> {
     const [number = 0, incarnation = 0] = evidence.split('/').map(Number)
     const xid = { number, incarnation }
-    const reply = await askBank(this.#port, this.#bank, { type: 'EndOf', branch, xid })
+    const reply = await callBank(this.#port, this.#bank, { type: 'EndOf', branch, xid })
     if (reply.type !== 'Ended') return 'unknown'
     return provenEnd(reply.end, this.#rules.isOwn(sourceOf(xid), sourceOf(reply), 'unprepared'))
   }
@@ -97,7 +97,7 @@ function sourceOf({ incarnation }: { readonly incarnation?: number }): XidSource
   return { incarnation: String(incarnation ?? ''), timeline: '1' }
 }
 
-/** The answer of a bank that did not do what it was asked. */
+/** A bank's rejection of a request. */
 class BankRefusal extends Error {
   /** Whether the same request can succeed once another transaction has ended. */
   readonly isLocked: boolean
@@ -108,13 +108,15 @@ class BankRefusal extends Error {
   }
 }
 
-/** Asks a bank. Rejects if it refuses or does not answer. */
-export async function askBank(
+/** Sends a request to a bank. Rejects if the bank refuses or times out. */
+export async function callBank(
   port: Port,
   bank: NodeId,
   request: Unnumbered<BankRequest | FencedRequest>,
 ): Promise<BankReply> {
-  const reply = (await port.call(bank, request, answerMs)) as (BankReply & Reply) | undefined
+  const reply = (await port.call(bank, request, requestTimeoutMs)) as
+    | (BankReply & Reply)
+    | undefined
   if (reply === undefined) throw english.error({ say: 'why-silent', bank: bankLabel(bank) })
   if (reply.type !== 'Refused') return reply
   const fact = { say: 'why-refuses', bank: bankLabel(bank), why: reply.fact ?? reply.text }

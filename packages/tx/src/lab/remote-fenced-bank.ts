@@ -1,8 +1,8 @@
 import type { NodeId, Port } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { askBank, type BankSession } from './remote-bank.ts'
+import { callBank, type BankSession } from './remote-bank.ts'
 
-/** A bank that reserves money, as a resource of the coordinator. Each change is a try. */
+/** A TCC bank as a resource of the coordinator. Each change is a Try. */
 export class RemoteFencedBank implements Resource<BankSession> {
   readonly #port: Port
   readonly #bank: NodeId
@@ -18,11 +18,11 @@ export class RemoteFencedBank implements Resource<BankSession> {
       session: {
         change: async (account, amount) => {
           const request = { type: 'Try', branch, number: ++tries, account, amount } as const
-          await askBank(this.#port, this.#bank, request)
+          await callBank(this.#port, this.#bank, request)
         },
       },
       changes: () => Promise.resolve(tries === 0 ? undefined : ''),
-      // What was tried stays reserved until the coordinator decides.
+      // A Try's reservation already lasts until the coordinator decides.
       prepare: () => Promise.resolve(),
       commit: async () => {
         if (tries > 0) await this.#confirmAlone(branch)
@@ -34,7 +34,7 @@ export class RemoteFencedBank implements Resource<BankSession> {
   }
 
   async prepared(prefix: string): Promise<readonly string[]> {
-    const reply = await askBank(this.#port, this.#bank, { type: 'FindPrepared', prefix })
+    const reply = await callBank(this.#port, this.#bank, { type: 'FindPrepared', prefix })
     return reply.type === 'Found' ? reply.branches : []
   }
 
@@ -52,7 +52,7 @@ export class RemoteFencedBank implements Resource<BankSession> {
   }
 
   async #end(type: 'Confirm' | 'Cancel' | 'EndOf', branch: string): Promise<BranchEnd> {
-    const reply = await askBank(this.#port, this.#bank, { type, branch })
+    const reply = await callBank(this.#port, this.#bank, { type, branch })
     return reply.type === 'Ended' ? reply.end : 'unknown'
   }
 }

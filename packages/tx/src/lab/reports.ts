@@ -35,7 +35,7 @@ const codes: ReadonlyMap<string, string> = new Map([
 /** Every mark of the lab's processes. */
 export const marks: readonly string[] = [...codes.keys(), ...textbookMarks]
 
-/** No run finds damage while all rules hold. Experiments have the others. */
+/** Marks that a swarm may miss. Correct code never finds damage, and the lessons reach the others. */
 export const rareMarks: readonly string[] = [
   'found damage',
   'refused a late try',
@@ -43,19 +43,19 @@ export const rareMarks: readonly string[] = [
   ...textbookMarks,
 ]
 
-/** What a mark says of a transaction or of one of its branches. */
-interface Marked {
+/** The data of a mark. */
+interface MarkData {
   readonly branch?: string
   readonly transaction?: string
   readonly bank?: string
 }
 
-/** What an event means; `undefined` if it is not worth a sentence. */
+/** Describes an event; `undefined` omits it from the event list. */
 export function report(event: TraceEvent): Fact | undefined {
   const { kind, node = '', name, data } = event
   if (kind !== 'mark') return commonReport(event)
   const say = codes.get(name)
   if (say === undefined) return textbookReport(event)
-  const { branch = '', transaction = branch, bank = '' } = (data ?? {}) as Marked
+  const { branch = '', transaction = branch, bank = '' } = (data ?? {}) as MarkData
   return { say, node, bank, transaction: shortName(transaction) }
 }

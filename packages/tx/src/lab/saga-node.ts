@@ -18,27 +18,25 @@ import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import { doubtOf } from './english.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'
-import { askBank } from './remote-bank.ts'
-
-/** What a node needs besides its world. */
+import { callBank } from './remote-bank.ts'
 export interface SagaNodeOptions {
   readonly config: TxLabConfig
   readonly rules: SagaRules
 }
 
-/** A pause of up to a minute, as in a real program, would outlast the quiet end of a run. */
+/** The production backoff of up to a minute would outlast a run's quiet phase. */
 const backoff: BackoffOptions = { ...retryBackoff, longestMs: 1_200 }
 
 type NodeContext = Context<Message, SagaRecord, readonly UnfinishedSaga[]>
-type Order = Pick<Transfer, 'from' | 'to' | 'account' | 'amount'>
+type TransferInput = Pick<Transfer, 'from' | 'to' | 'account' | 'amount'>
 
 /** Takes money from one bank and gives it to the other, at the same time. */
-function transferBy(port: ProcessPort): Saga<Order> {
+function transferBy(port: ProcessPort): Saga<TransferInput> {
   const move = (bank: NodeId, key: string, account: number, amount: number): Promise<unknown> =>
-    askBank(port, bank, { type: 'Move', branch: key, account, amount })
+    callBank(port, bank, { type: 'Move', branch: key, account, amount })
   const moveBack = (bank: NodeId, key: string): Promise<unknown> =>
-    askBank(port, bank, { type: 'MoveBack', branch: key })
-  return Saga.named<Order>('transfer')
+    callBank(port, bank, { type: 'MoveBack', branch: key })
+  return Saga.named<TransferInput>('transfer')
     .step('take', {
       run: ({ key, input }) => move(input.from, key, input.account, -input.amount),
       undo: ({ key, input }) => moveBack(input.from, key),
@@ -50,13 +48,13 @@ function transferBy(port: ProcessPort): Saga<Order> {
     })
 }
 
-/** A program that moves money between banks by sagas. The engine is the one of this package. */
+/** An application that transfers money between banks with the library's saga engine. */
 export class SagaNode implements Process<Message, SagaRecord, readonly UnfinishedSaga[]> {
   readonly leavesPromises = true
   readonly #context: NodeContext
   readonly #options: SagaNodeOptions
   readonly #port: ProcessPort
-  readonly #transfer: Saga<Order>
+  readonly #transfer: Saga<TransferInput>
   #sagas: Sagas | undefined
   #done = 0
   #undone = 0
@@ -125,10 +123,10 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
   }
 
   async #reply(from: NodeId, request: Transfer): Promise<void> {
-    this.#context.send(from, await this.#answer(request))
+    this.#context.send(from, await this.#handle(request))
   }
 
-  async #answer({ id: re, from, to, account, amount }: Transfer): Promise<Transferred | Doubtful> {
+  async #handle({ id: re, from, to, account, amount }: Transfer): Promise<Transferred | Doubtful> {
     const { timeoutMs } = this.#options.config
     try {
       if (this.#sagas === undefined) throw new Error('the node has not started')
@@ -144,10 +142,10 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
   }
 }
 
-/** How a node stands, for people. */
+/** The orchestrator's displayed state. */
 export interface SagaNodeView {
   readonly is: 'saga node'
-  /** What the log holds of the sagas that have not ended. */
+  /** The unfinished sagas in the log. */
   readonly sagas: readonly {
     readonly id: string
     /** The steps that have succeeded. */
@@ -155,7 +153,7 @@ export interface SagaNodeView {
     /** The steps that still need their compensation, once the saga has failed. */
     readonly toUndo: readonly string[] | null
   }[]
-  /** The sagas of this life, by their end. */
+  /** This incarnation's sagas, counted by outcome. */
   readonly done: number
   readonly undone: number
 }

@@ -9,16 +9,16 @@ import { FencedBank } from './fenced-bank.ts'
 import {
   bankRules,
   coordinatorRules,
-  notingRules,
-  programRules,
+  atBankRules,
+  applicationRules,
   type ReplacedRules,
   sagaRules,
   serviceRules,
   tccRules,
   xidRules,
 } from './flaws.ts'
-import { type BookBuild, FourBooks } from './four-mode-bank.ts'
-import { NotingBank } from './at-bank.ts'
+import { type BookBuild, MultiModeBank } from './multi-mode-bank.ts'
+import { AtBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
 import { SagaNode } from './saga-node.ts'
@@ -30,7 +30,7 @@ import { isLogShared, logNodes } from './shared-log.ts'
 import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
 
-/** Programs that run transactions, the banks and services that take part, and the nodes of a shared log. */
+/** Applications that run transactions, the banks and services that take part, and the nodes of a shared log. */
 export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
@@ -54,7 +54,7 @@ export function servers(
         : new RemoteBank(port, bank, timeoutMs, xidRules(flaws)),
     config,
     rules: { ...coordinatorRules(flaws), ...replaced.coordinator },
-    program: programRules(flaws),
+    application: applicationRules(flaws),
     serviceRules: serviceRules(flaws),
     isShared,
   }
@@ -68,13 +68,13 @@ export function servers(
   const books: Readonly<Record<LabMode, BookBuild>> = {
     xa: (context, others) => new BankServer(context, idleMs, bankRules(flaws), others),
     at: (context, others) =>
-      new NotingBank(context, idleMs, { ...notingRules(flaws), ...replaced.at }, others),
+      new AtBank(context, idleMs, { ...atBankRules(flaws), ...replaced.at }, others),
     tcc: fenced('tcc'),
     saga: fenced('saga'),
   }
   const bank: Build = (context) =>
     modesIn(mode).length > 1
-      ? new FourBooks(context, mode, books)
+      ? new MultiModeBank(context, mode, books)
       : books[modeOf('n1', mode)](context, noOtherModes)
   const log = replicatedStore({ nodes: logNodes })
   return [

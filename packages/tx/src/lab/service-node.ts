@@ -14,28 +14,26 @@ import { Service } from '../services/service.ts'
 import { messageIn } from '../services/token.ts'
 import { transactionHeader, voteSchema } from '../services/wire.ts'
 import type { Layout, TxLabConfig } from './config.ts'
-import type { ProgramRules } from './flaws.ts'
-import type { Answered, Call, Obeyed, Order } from './messages.ts'
+import type { ApplicationRules } from './flaws.ts'
+import type { CallReply, Call, PhaseTwoReply, PhaseTwoCall } from './messages.ts'
 import type { BankSession } from './remote-bank.ts'
 import { bankOf, Callees, labSecret } from './services.ts'
-
-/** What a service of this lab needs besides its world. */
 export interface ServiceNodeOptions {
   readonly resource: (port: Port, bank: NodeId) => Resource<BankSession>
   readonly config: TxLabConfig
   readonly layout: Layout
   readonly serviceRules: ServiceRules
-  readonly program: ProgramRules
+  readonly application: ApplicationRules
 }
 
-/** How a service stands, for people. */
+/** The service's displayed state. */
 export interface ServiceNodeView {
   readonly is: 'service'
   /** The transactions of the requests that it works on. */
   readonly working: readonly string[]
 }
 
-/** A service with one bank as its database. It has no disk, so a restart is like a change of the replica. */
+/** A service with one bank as its database. It has no disk, so a restart is like switching to another replica. */
 export class ServiceNode implements Process {
   readonly leavesPromises = true
   readonly #context: Context
@@ -46,7 +44,7 @@ export class ServiceNode implements Process {
   readonly #working = new Map<Call, string>()
 
   constructor(context: Context, options: ServiceNodeOptions) {
-    const { resource, config, layout, serviceRules, program } = options
+    const { resource, config, layout, serviceRules, application } = options
     this.#context = context
     this.#port = new ProcessPort(context)
     this.#bank = bankOf.get(context.id) ?? ''
@@ -54,7 +52,10 @@ export class ServiceNode implements Process {
     const bank = resource(this.#port, this.#bank)
     this.#service = new Service({
       name: context.id,
-      resources: { db: program.awaitsPrepare ? bank : hasty(bank), ...this.#callees.resources },
+      resources: {
+        db: application.awaitsPrepare ? bank : withoutAwaitingPrepare(bank),
+        ...this.#callees.resources,
+      },
       secrets: { '*': labSecret },
       clock: this.#port,
       [labRules]: serviceRules,
@@ -66,7 +67,7 @@ export class ServiceNode implements Process {
   receive(from: NodeId, message: Message): void {
     if (this.#port.received(from, message)) return
     if (message.type === 'Call') void this.#work(from, message as Call)
-    if (message.type === 'Order') void this.#obey(from, message as Order)
+    if (message.type === 'Order') void this.#onPhaseTwo(from, message as PhaseTwoCall)
   }
 
   timeout(timer: string): void {
@@ -93,18 +94,23 @@ export class ServiceNode implements Process {
     const parts = messageIn(vote, voteSchema).parts.length
     if (parts > 0) this.#context.mark('voted', { transaction: this.#working.get(call) })
     this.#working.delete(call)
-    const answer: Answered = { type: 'Answered', re: call.id, vote, refusal, parts }
-    this.#context.send(from, answer)
+    const reply: CallReply = { type: 'Answered', re: call.id, vote, refusal, parts }
+    this.#context.send(from, reply)
   }
 
-  async #obey(from: NodeId, { id: re, token, kind }: Order): Promise<void> {
-    const answer: Obeyed = { type: 'Obeyed', re, kind, ...(await this.#service.answer({ token })) }
-    this.#context.send(from, answer)
+  async #onPhaseTwo(from: NodeId, { id: re, token, kind }: PhaseTwoCall): Promise<void> {
+    const response: PhaseTwoReply = {
+      type: 'Obeyed',
+      re,
+      kind,
+      ...(await this.#service.answer({ token })),
+    }
+    this.#context.send(from, response)
   }
 }
 
-/** A bank whose vote nobody waits for. */
-function hasty(bank: Resource): Resource {
+/** Wraps a bank so that `prepare` returns without waiting for its vote. */
+function withoutAwaitingPrepare(bank: Resource): Resource {
   return {
     begin: async (options) => {
       const branch = await bank.begin(options)

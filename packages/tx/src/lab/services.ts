@@ -1,4 +1,4 @@
-/** The services of the lab. Each stands before one bank, and runs the `Service` of this package. */
+/** The lab's services. Each fronts one bank, and runs the library's `Service`. */
 import { type NodeId, type ProcessPort, withFact } from '@lockstep/process'
 import { labRules } from '../core/lab-rules.ts'
 import type { Resource } from '../core/resource.ts'
@@ -6,8 +6,8 @@ import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from '../services/rules.ts'
 import { type Link, ServiceResource } from '../services/service-resource.ts'
 import type { PhaseTwoRequest } from '../services/wire.ts'
-import { hasLikeCoordinators, type Layout, type TxLabConfig } from './config.ts'
-import type { Answered, Obeyed, OrderKind, Posting } from './messages.ts'
+import { hasUniformCoordinators, type Layout, type TxLabConfig } from './config.ts'
+import type { CallReply, PhaseTwoReply, PhaseTwoKind, Posting } from './messages.ts'
 
 /** The bank of each service. */
 export const bankOf: ReadonlyMap<NodeId, NodeId> = new Map([
@@ -27,10 +27,10 @@ const callees: Readonly<Record<Layout, Readonly<Record<string, readonly NodeId[]
 
 /** How the services of a run call each other, if it has any. Sagas call their banks directly. */
 export function layoutOf({ services, mode }: TxLabConfig): Layout | undefined {
-  return services === 'none' || !hasLikeCoordinators(mode) ? undefined : services
+  return services === 'none' || !hasUniformCoordinators(mode) ? undefined : services
 }
 
-/** What a transaction does in a service. */
+/** A transaction's session with one service. */
 export interface ServiceSession {
   /** Rejects if the service refuses. */
   post(postings: readonly Posting[]): Promise<void>
@@ -71,35 +71,38 @@ export class Callees {
 }
 
 function linkTo(port: ProcessPort, to: NodeId, { timeoutMs }: TxLabConfig): Link<ServiceSession> {
-  const ask = async <Answer>(request: { readonly type: string }, ms: number): Promise<Answer> => {
+  const ask = async <Response>(
+    request: { readonly type: string },
+    ms: number,
+  ): Promise<Response> => {
     const reply = await port.call(to, request, ms)
     if (reply === undefined) throw withFact(new Error('no answer'), { say: 'why-silent', bank: to })
-    return reply as Answer
+    return reply as Response
   }
   return {
     sessionOf: (call) => ({
       post: async (postings) => {
         const refusal = await call(async (token) => {
           const request = { type: 'Call', token, postings }
-          const { vote, refusal: value } = await ask<Answered>(request, timeoutMs * 0.75)
+          const { vote, refusal: value } = await ask<CallReply>(request, timeoutMs * 0.75)
           return { isOk: value === null, vote, value, describe: async () => 'no answer' }
-        }).catch(ignoringSilence)
+        }).catch(ignoreTimeout)
         if (refusal !== null) throw new Error(`${to} refuses: ${refusal}`)
       },
     }),
     deliver: async (token, order) => {
       const request = { type: 'Order', token, kind: kindOf(order) }
-      return (await ask<Obeyed>(request, order.ms)).token
+      return (await ask<PhaseTwoReply>(request, order.ms)).token
     },
   }
 }
 
-/** The programs of the lab are careless, and go on after a call without an answer. That must do no harm. */
-function ignoringSilence(error: unknown): null {
+/** The lab's applications deliberately ignore a call without a response. That must be safe. */
+function ignoreTimeout(error: unknown): null {
   if (error instanceof TxError && error.code === 'rolled-back') return null
   throw error
 }
 
-function kindOf(order: PhaseTwoRequest): OrderKind {
+function kindOf(order: PhaseTwoRequest): PhaseTwoKind {
   return order.do === 'end' ? (order.branches[0]?.decision ?? 'commit') : order.do
 }

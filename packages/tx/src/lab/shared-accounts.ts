@@ -1,4 +1,4 @@
-/** What one mode of a bank sees of the other modes, if they share its accounts. */
+/** One mode's view of the other modes that share its accounts. */
 export interface OtherModes {
   readonly exist: boolean
   /** The sum of their committed changes of an account. */

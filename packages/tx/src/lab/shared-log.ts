@@ -1,25 +1,25 @@
 import type { Milliseconds, NodeId, ProcessPort } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
 import { RaftLog, type RaftStore } from '../log/raft-log.ts'
-import { hasLikeCoordinators, type TxLabConfig } from './config.ts'
-import type { ProgramRules } from './flaws.ts'
+import { hasUniformCoordinators, type TxLabConfig } from './config.ts'
+import type { ApplicationRules } from './flaws.ts'
 
 /** The cluster of Raft that holds the shared decision log. */
 export const logNodes: readonly NodeId[] = ['r1', 'r2', 'r3']
 
 /** Whether a run has that cluster. Sagas, and runs of several modes, keep their logs on disk. */
 export function isLogShared({ log, mode }: TxLabConfig): boolean {
-  return log === 'raft' && hasLikeCoordinators(mode)
+  return log === 'raft' && hasUniformCoordinators(mode)
 }
 
 /** The name of the coordinator, whichever node has the lease. */
 export const sharedName = 'shop'
 
-/** The shared log as one life of a node sees it. */
+/** One incarnation's handle on the shared log. */
 export function sharedLog(
   port: ProcessPort,
   leaseMs: Milliseconds,
-  { isFenced }: ProgramRules,
+  { isFenced }: ApplicationRules,
 ): RaftLog {
   const store = new StoreClient(port, { nodes: logNodes, attemptTimeoutMs: 150, timeoutMs: 600 })
     .try
@@ -32,7 +32,7 @@ export function sharedLog(
   })
 }
 
-/** A store that takes every decision, from whichever life. */
+/** A store that accepts decisions from any incarnation, without fencing. */
 function unfenced(store: RaftStore): RaftStore {
   return {
     keyValue: (key) => store.keyValue(key),

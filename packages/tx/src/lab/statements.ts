@@ -24,7 +24,7 @@ export class Statements {
     for (const branches of this.#branches.values()) branches.delete(branch)
   }
 
-  /** The answer to a read. `more` are branches that it shows besides. */
+  /** The response to a read. `more` lists further branches to include. */
   answer({ id: re, account }: Read, balance: number, more: readonly string[] = []): Statement {
     const branches = [...(this.#branches.get(account) ?? []), ...more]
     const transactions = [...new Set(branches.map(transactionOf))]

@@ -3,7 +3,7 @@ import { modeOf, type TxLabConfig } from './config.ts'
 import { Broker } from './outbox/broker.ts'
 import { Gateway } from './outbox/gateway.ts'
 import { brokerId } from './outbox/messages.ts'
-import { OutboxBank, type Outboxed } from './outbox/outbox-bank.ts'
+import { OutboxBank, type OutboxState } from './outbox/outbox-bank.ts'
 import { opening } from './seata/accounts.ts'
 import { tcId } from './seata/messages.ts'
 import { type Database, ResourceManager } from './seata/rm.ts'
@@ -30,7 +30,11 @@ export function textbookServers(nodes: number, config: TxLabConfig): readonly Se
       ...nodeIds(nodes).map((id) => server(id, {}, (node) => new Gateway(node))),
       server(brokerId, {}, (node) => new Broker(node)),
       ...banks.map((id) =>
-        server<Outboxed>(id, { ...opening, outbox: [] }, (node) => new OutboxBank(node, hasOutbox)),
+        server<OutboxState>(
+          id,
+          { ...opening, outbox: [] },
+          (node) => new OutboxBank(node, hasOutbox),
+        ),
       ),
     ]
   }

@@ -20,21 +20,19 @@ import type { ServiceRules } from '../services/rules.ts'
 import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
 import { doubtOf } from './english.ts'
-import type { ProgramRules } from './flaws.ts'
+import type { ApplicationRules } from './flaws.ts'
 import type { Doubtful, Transfer, Transferred } from './messages.ts'
 import { type Phase, PhasePort } from './phase-port.ts'
 import type { BankSession } from './remote-bank.ts'
 import { Callees, layoutOf } from './services.ts'
 import { sharedLog, sharedName } from './shared-log.ts'
-
-/** What a node of this lab needs besides its world. */
 export interface TxNodeOptions {
   readonly banks: readonly NodeId[]
-  /** How a bank takes part. */
+  /** Creates the resource for a bank. */
   readonly resource: (port: Port, bank: NodeId) => Resource<BankSession>
   readonly config: TxLabConfig
   readonly rules: TxRules
-  readonly program: ProgramRules
+  readonly application: ApplicationRules
   readonly serviceRules: ServiceRules
   /** Whether all nodes share one log in a cluster of Raft. */
   readonly isShared: boolean
@@ -42,7 +40,7 @@ export interface TxNodeOptions {
 
 type NodeContext = Context<Message, LogRecord, LogSnapshot>
 
-/** A program that moves money between banks. The coordinator is the one of this package. */
+/** An application that transfers money between banks with the library's coordinator. */
 export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   readonly leavesPromises = true
   readonly #context: NodeContext
@@ -67,12 +65,12 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 
   start(saved: RecoveredState<LogRecord, LogSnapshot>): void {
-    const { isShared, program } = this.#options
+    const { isShared, application } = this.#options
     if (isShared) return void this.#standBy()
     const { id, incarnation } = this.#context
     this.#saved = decisionsIn(saved)
-    const store = contextStore(this.#context, this.#port, saved, program.whenToCommit)
-    this.#opening = this.#open(program.nameOf(id, incarnation), new RecordedDecisions(store))
+    const store = contextStore(this.#context, this.#port, saved, application.whenToCommit)
+    this.#opening = this.#open(application.nameOf(id, incarnation), new RecordedDecisions(store))
   }
 
   receive(from: NodeId, message: Message): void {
@@ -88,7 +86,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     this.#port.reached(position)
   }
 
-  /** Shuts down gracefully, as a program does at SIGTERM. */
+  /** Shuts down gracefully, as an application does on SIGTERM. */
   stop(done: () => void): void {
     this.#isStopping = true
     const closed = Promise.resolve(this.#opening).then(() => this.#coordinator?.close())
@@ -113,11 +111,11 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
 
   /** Stands by until the lease is free, coordinates until the lease is lost, and stands by again. */
   async #standBy(): Promise<void> {
-    const { config, program } = this.#options
+    const { config, application } = this.#options
     // The first node begins first.
     await this.#port.sleep((Number(this.#context.id.slice(1)) - 1) * config.leaseMs)
     while (!this.#isStopping) {
-      const log = sharedLog(this.#port, config.leaseMs, program)
+      const log = sharedLog(this.#port, config.leaseMs, application)
       // While Raft has no leader, the log cannot be opened.
       await this.#open(sharedName, log).catch(() => undefined)
       const coordinator = this.#coordinator
@@ -155,15 +153,15 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
   }
 
   async #transfer(from: NodeId, request: Transfer): Promise<void> {
-    const answer = await this.#answer(request)
-    if (answer.type === 'Transferred') {
-      if (answer.isCommitted) this.#committed++
+    const response = await this.#handle(request)
+    if (response.type === 'Transferred') {
+      if (response.isCommitted) this.#committed++
       else this.#rolledBack++
     }
-    this.#context.send(from, answer)
+    this.#context.send(from, response)
   }
 
-  async #answer({ id: re, from, to, account, amount }: Transfer): Promise<Transferred | Doubtful> {
+  async #handle({ id: re, from, to, account, amount }: Transfer): Promise<Transferred | Doubtful> {
     let transaction = ''
     try {
       await this.#opening
@@ -211,7 +209,7 @@ const recoveries = {
   'rolled-back': 'rolled back a part after a failure',
 } as const
 
-/** How a node stands, for people. */
+/** The coordinator's displayed state. */
 export interface TxNodeView {
   readonly is: 'node'
   readonly mode: LabMode
@@ -223,7 +221,7 @@ export interface TxNodeView {
   readonly active: readonly { readonly id: string; readonly phase: Phase }[]
   /** Committed transactions in which a bank must still commit. */
   readonly unfinished: readonly string[]
-  /** The transactions of this life, by their end. */
+  /** This incarnation's transactions, counted by outcome. */
   readonly committed: number
   readonly rolledBack: number
 }

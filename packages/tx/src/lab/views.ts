@@ -1,7 +1,7 @@
 import type { RaftView, StoreOp } from '@lockstep/raft'
 import type { BankView } from './bank.ts'
 import type { FencedBankView } from './fenced-bank.ts'
-import type { FourBooksView } from './four-mode-bank.ts'
+import type { MultiModeBankView } from './multi-mode-bank.ts'
 import type { SagaNodeView } from './saga-node.ts'
 import type { ServiceNodeView } from './service-node.ts'
 import type { TxNodeView } from './tx-node.ts'
@@ -9,14 +9,14 @@ import type { TxNodeView } from './tx-node.ts'
 /** A Raft node of the shared decision log. */
 export type LogNodeView = RaftView<StoreOp> & { readonly is?: undefined }
 
-/** What the processes of this lab show of themselves. */
+/** The displayed state of any of the lab's processes. */
 export type View =
   | TxNodeView
   | SagaNodeView
   | ServiceNodeView
   | BankView
   | FencedBankView
-  | FourBooksView
+  | MultiModeBankView
   | LogNodeView
 
 /** The phase gives the colour. Work before the first phase is grey. */

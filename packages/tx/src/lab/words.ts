@@ -19,7 +19,7 @@ import * as servicesZh from './words/zh/services.ts'
 import * as tccZh from './words/zh/tcc.ts'
 import * as xaZh from './words/zh/xa.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = {
   en: {
     experiments: {

@@ -31,7 +31,7 @@ import type {
 export const banks = ['east', 'west', 'north'] as const
 type Bank = (typeof banks)[number]
 
-/** What the clients of this lab ask. */
+/** A client operation. */
 export type TxOp =
   | {
       readonly type: 'transfer'
@@ -42,7 +42,7 @@ export type TxOp =
       /** The node that carries it out. */
       readonly node: NodeId
     }
-  /** A program that knows nothing of transactions brings money to a bank. */
+  /** A credit from outside any global transaction. */
   | {
       readonly type: 'deposit'
       readonly amount: number
@@ -54,13 +54,13 @@ export type TxOp =
       readonly type: 'read'
       readonly account: number
       readonly banks: readonly Bank[]
-      /** With this, the run is judged by serializability, and not by what its mode promises. */
+      /** Checks the run for serializability, instead of its mode's guarantees. */
       readonly level?: 'serializable'
     }
   /** Counts the money of all banks at one moment. */
   | { readonly type: 'audit' }
 
-/** What they are answered. */
+/** The result of a client operation. */
 export type TxValue =
   | Omit<Transferred, 're'>
   | Audit
@@ -72,7 +72,7 @@ const account = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(accoun
 const amount = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000))
 const node = v.pipe(v.string(), v.regex(/^n\d+$/, 'a node such as n1'))
 
-/** Reads an operation of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.literal('transfer'), amount, account, from: bank, to: bank, node }),
   v.strictObject({ type: v.literal('deposit'), amount, account, to: bank }),
@@ -119,17 +119,17 @@ export function finalReads(): readonly TxOp[] {
 
 const findAll: Message & { readonly prefix: string } = { type: 'FindPrepared', prefix: '' }
 
-/** How long one bank is waited for before it is asked again. */
+/** The timeout of one request to a bank. */
 const attemptMs: Milliseconds = 300
 
 const perform: Perform<TxLabConfig, TxOp, TxValue> = async (op, { port, nodes, scenario }) => {
   const { timeoutMs } = scenario.work
   if (op.type === 'audit') {
-    // Other clients may still work when the final reader begins.
-    // Only the programs know which sagas are half done.
-    const programs = nodes.filter((one) => modeOf(one, scenario.config.mode) === 'saga')
-    const patienceMs = port.id === finalReaderId ? 2 * timeoutMs : timeoutMs
-    const value = await audit(port, programs, patienceMs)
+    // Other clients may still work when the final reader begins. Only the orchestrators know which sagas are
+    // half done.
+    const orchestrators = nodes.filter((one) => modeOf(one, scenario.config.mode) === 'saga')
+    const auditTimeoutMs = port.id === finalReaderId ? 2 * timeoutMs : timeoutMs
+    const value = await audit(port, orchestrators, auditTimeoutMs)
     return value === undefined
       ? english.failure('info', { say: 'no-response' })
       : { type: 'ok', value }
@@ -179,7 +179,7 @@ export const client: ReturnType<typeof paced<TxLabConfig, TxOp, TxValue>> = pace
  */
 async function audit(
   port: Port,
-  programs: readonly NodeId[],
+  orchestrators: readonly NodeId[],
   timeoutMs: Milliseconds,
 ): Promise<Audit | undefined> {
   const isFinal = port.id === finalReaderId
@@ -187,7 +187,7 @@ async function audit(
   let before: Audit | undefined
   let bookingsMax: number | undefined
   for (;;) {
-    const now = await count(port, programs)
+    const now = await count(port, orchestrators)
     if (isFinal && now !== undefined && now.bookings.length > (bookingsMax ?? -1)) {
       if (bookingsMax !== undefined) deadline = port.elapsed() + timeoutMs
       bookingsMax = now.bookings.length
@@ -202,12 +202,12 @@ async function audit(
   }
 }
 
-async function count(port: Port, programs: readonly NodeId[]): Promise<Audit | undefined> {
-  const ask = <Answer>(one: NodeId, question: Message): Promise<Answer | undefined> =>
-    port.call(one, question, attemptMs) as Promise<Answer | undefined>
+async function count(port: Port, orchestrators: readonly NodeId[]): Promise<Audit | undefined> {
+  const ask = <Response>(one: NodeId, request: Message): Promise<Response | undefined> =>
+    port.call(one, request, attemptMs) as Promise<Response | undefined>
   const [replies, found] = await Promise.all([
     Promise.all(banks.map((one) => ask<Counted>(one, { type: 'Count' }))),
-    Promise.all(programs.map((one) => ask<Found>(one, findAll))),
+    Promise.all(orchestrators.map((one) => ask<Found>(one, findAll))),
   ])
   const sagas = found.flatMap((reply) => reply?.branches ?? [])
   if (found.includes(undefined)) return undefined
@@ -246,9 +246,9 @@ const wordsOf: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * Reads a line such as `transfer 10 1 east west n1`.
+ * Parses a line such as `transfer 10 1 east west n1`.
  *
- * @throws {Error} when the line cannot be read, with a sentence that says how to mend it.
+ * @throws {Error} when the line cannot be read, with a sentence that says how to fix it.
  */
 export function parseOperation(line: string, nodes: readonly NodeId[]): TxOp {
   const [type = '', ...words] = consoleWords(line).map(plainWord)
@@ -272,7 +272,7 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): TxOp {
   return op
 }
 
-/** An operation and its end: 'transfer 10 from east to west → rolled back'. */
+/** An operation and its result: 'transfer 10 from east to west → rolled back'. */
 export function reportOperation(op: TxOp, value?: TxValue): Fact {
   return value === undefined ? requestOf(op) : withResult(requestOf(op), resultOf(value))
 }

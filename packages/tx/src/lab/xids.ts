@@ -39,7 +39,7 @@ export class Xids {
     return xid === undefined || (xid.number === own.number && xid.incarnation === own.incarnation)
   }
 
-  /** Tells the end of whichever branch has the id now, like `pg_xact_status`. */
+  /** Returns the outcome of whichever branch has the id now, like `pg_xact_status`. */
   status({ id: re, branch, xid }: EndOf, endOf: (branch: string) => BranchEnd): BankReply {
     const owner = xid === undefined ? branch : this.#branches.get(xid.number)
     const end = owner === undefined ? 'rolled-back' : endOf(owner)

@@ -21,7 +21,7 @@ export const consoleExamples: readonly string[] = [
   'cas x 3 4',
 ]
 
-/** What the verbs of the examples do. */
+/** The help text of each command. */
 export const consoleVerbs: Readonly<Record<keyof typeof usages, string>> = {
   get: 'reads the newest value of a key (a linearizable read)',
   peek: 'reads from one server, which may lag',
@@ -31,7 +31,7 @@ export const consoleVerbs: Readonly<Record<keyof typeof usages, string>> = {
 }
 
 /**
- * Reads a line such as `put x 3`.
+ * Parses a line such as `put x 3`.
  *
  * @throws {Error} when the line cannot be read. Its text says how to correct the line.
  */
@@ -52,7 +52,7 @@ function isVerb(word: string): word is keyof typeof usages {
   return Object.hasOwn(usages, word)
 }
 
-/** An operation as text, with its answer once that is known: 'put x = 3', 'get x → 3'. */
+/** An operation as text, with its result once that is known: 'put x = 3', 'get x → 3'. */
 export function reportOperation(op: LabOp, value?: LabValue): Label {
   const result = value && resultOf(value.answer)
   return result === undefined ? requestOf(op) : withResult(requestOf(op), result)

@@ -4,7 +4,7 @@ import { recoveryExperiments } from './experiments/recovery.ts'
 import type { ZabExperiment } from './experiments/steady.ts'
 import { synchronizationExperiments } from './experiments/synchronization.ts'
 
-/** The experiments as a course. */
+/** The lab's lessons, in teaching order. */
 export const experiments: readonly ZabExperiment[] = [
   ...broadcastExperiments,
   ...recoveryExperiments,

@@ -1,4 +1,4 @@
-/** What `lockstep explore zab` needs: bounds, stimuli, and the paper's properties (§3) as pure functions. */
+/** The setup of `lockstep explore zab`: bounds, stimuli, and the paper's properties (§3) as pure functions. */
 import type { Process } from '@lockstep/process'
 import { majority } from '@lockstep/process/replication'
 import type {
@@ -15,7 +15,7 @@ import type { LabServer, Submit } from './lab-server.ts'
 import { english } from './reports.ts'
 import type { ZabLabConfig } from './work.ts'
 
-/** What the judge knows of a server. */
+/** The part of a server's state that the search's checker needs. */
 export interface ZabLook {
   readonly incarnation: number
   readonly voters: readonly string[]
@@ -34,8 +34,8 @@ export interface ZabLook {
   readonly state: string
 }
 
-type Seen = Observation<ZabLook>
-type Past = Map<string, unknown>
+type StepObservation = Observation<ZabLook>
+type CheckerState = Map<string, unknown>
 
 function look(process: Process): ZabLook {
   const { zab, replica, search } = process as LabServer
@@ -55,13 +55,16 @@ function look(process: Process): ZabLook {
   }
 }
 
-function judge(seen: Seen, past: Past): InvariantViolation | undefined {
-  if (!isPromised(seen, past)) return undefined
+function judge(seen: StepObservation, past: CheckerState): InvariantViolation | undefined {
+  if (!isWithinFaultModel(seen, past)) return undefined
   return leadership(seen, past) ?? delivery(seen, past) ?? durability(seen, past)
 }
 
-/** Nothing is promised once half of the voters are without their disks at the same time. */
-function isPromised({ node, look: now, before }: Seen, past: Past): boolean {
+/** Nothing is guaranteed once half of the voters are without their disks at the same time. */
+function isWithinFaultModel(
+  { node, look: now, before }: StepObservation,
+  past: CheckerState,
+): boolean {
   if (past.has('beyond')) return false
   const key = `has its disk ${node}`
   if (before === undefined && now.incarnation === 1) {
@@ -74,12 +77,15 @@ function isPromised({ node, look: now, before }: Seen, past: Past): boolean {
 }
 
 /** By index: the transaction that was delivered there, if a server has shown it. */
-function deliveredIn(past: Past): readonly (Zxid | null)[] {
+function deliveredIn(past: CheckerState): readonly (Zxid | null)[] {
   return (past.get('delivered') ?? []) as readonly (Zxid | null)[]
 }
 
 /** An epoch has one established leader, which has all that was delivered in earlier epochs. */
-function leadership({ node, look: now, before }: Seen, past: Past): InvariantViolation | undefined {
+function leadership(
+  { node, look: now, before }: StepObservation,
+  past: CheckerState,
+): InvariantViolation | undefined {
   const { leads: epoch, zxids, compacted } = now
   if (epoch === 0 || epoch === before?.leads) return undefined
   const other = past.get(`leader ${epoch}`)
@@ -97,7 +103,10 @@ function leadership({ node, look: now, before }: Seen, past: Past): InvariantVio
 }
 
 /** All servers deliver the same transactions in the same order, and have equal states after them. */
-function delivery({ node, look: now, before }: Seen, past: Past): InvariantViolation | undefined {
+function delivery(
+  { node, look: now, before }: StepObservation,
+  past: CheckerState,
+): InvariantViolation | undefined {
   const { index, zxid: last } = now.applied
   if (before !== undefined && index < before.applied.index) {
     const fact = { say: 'went-back', node, before: before.applied.index, applied: index }
@@ -119,7 +128,7 @@ function deliver(
   node: string,
   own: Zxid,
   index: number,
-  past: Past,
+  past: CheckerState,
 ): InvariantViolation | undefined {
   const delivered = deliveredIn(past)
   const zxid = zxidText(own)
@@ -146,14 +155,17 @@ function deliver(
   return { invariant: 'integrity', ...english.stated(fact) }
 }
 
-/** What the disk of a server has of the history. */
+/** The durable part of a server's history. */
 type Stored = Pick<ZabLook, 'compacted' | 'zxids'>
 
 /**
  * A transaction is on the disks of a majority when it is delivered (step l.3.2). Clients notice a breach only
  * after further crashes, which would take the search four more rounds. A lost disk may have had it.
  */
-function durability({ node, look: now, before }: Seen, past: Past): InvariantViolation | undefined {
+function durability(
+  { node, look: now, before }: StepObservation,
+  past: CheckerState,
+): InvariantViolation | undefined {
   const { compacted, durable, voters, applied } = now
   const own: Stored = { compacted, zxids: now.zxids.slice(0, Math.max(0, durable - compacted)) }
   past.set(`disk ${node}`, own)
@@ -180,18 +192,18 @@ function requests(process: Process): readonly PossibleRequest[] {
 /** After one tick that takes so long, a server gives up its leader or its followers. */
 const silenceMs = 1001
 
-/** One leader, and a disk that is late. */
+/** One leader, and a stalled disk. */
 const stalling: SearchSpace<ZabLabConfig> = {
   bounds: { epochs: 1, elections: 1, crashes: 0, hangUps: 0, stalls: 1 },
 }
 
-/** A leader that has forgotten the start of its history. */
-const forgetful = { snapshotTxns: 1, keepTxns: 0, logSizeFactor: 0 }
+/** A leader that has compacted the start of its history. */
+const compacting = { snapshotTxns: 1, keepTxns: 0, logSizeFactor: 0 }
 
 /** A follower comes late, and each transaction begins an epoch without an election. */
 const late: SearchSpace<ZabLabConfig> = {
   bounds: { epochs: 3, elections: 1, writes: 2, hangUps: 0 },
-  config: { ...forgetful, counterMax: 1 },
+  config: { ...compacting, counterMax: 1 },
 }
 
 const flaws: Readonly<Record<string, SearchSpace<ZabLabConfig>>> = {
@@ -208,10 +220,10 @@ const flaws: Readonly<Record<string, SearchSpace<ZabLabConfig>>> = {
   },
   'diff-for-empty': late,
   'diff-with-a-gap': late,
-  'enter-during-snapshot': { bounds: { ...late.bounds, epochs: 1 }, config: forgetful },
+  'enter-during-snapshot': { bounds: { ...late.bounds, epochs: 1 }, config: compacting },
   'snapshot-in-memory': {
     bounds: { epochs: 1, elections: 1, writes: 3, crashes: 2, hangUps: 0 },
-    config: { ...forgetful, snapshotTxns: 2 },
+    config: { ...compacting, snapshotTxns: 2 },
   },
   'snapshot-goes-back': { bounds: { hangUps: 0, stalls: 1 } },
   'lost-disk-counts': { bounds: { crashes: 0, lostDisks: 1 } },

@@ -7,15 +7,14 @@ import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
 import { labServer, type ShownMachine } from './lab-server.ts'
 
 /**
- * A deliberate mistake, which shows that the judges find such a mistake. Nearly all of them were in
- * ZooKeeper, and the ticket says more. A flaw replaces a rule, or breaks a promise from outside, so no
- * protocol code knows of flaws.
+ * A deliberate bug, which proves that the checkers can find it. Nearly all occurred in ZooKeeper; see their
+ * tickets. A flaw replaces a rule, or breaks a guarantee from outside, so protocol code is unaware of flaws.
  */
 export interface ZabFlaw extends Flaw {
-  /** Replaces these decisions. All others stay. */
+  /** The rules to override. */
   readonly rules?: Partial<Rules>
-  /** Breaks a server that was just built, or its world. */
-  readonly spoils?: (node: ZabNode, world: NodeContext) => void
+  /** Patches a newly built server or its context. */
+  readonly patch?: (node: ZabNode, runtime: NodeContext) => void
 }
 
 /** Sends what the leader still has, although the follower lacks more. */
@@ -41,7 +40,7 @@ export const flaws: readonly ZabFlaw[] = [
   {
     name: 'epoch-before-history',
     text: 'A follower writes down the new epoch before it has the history of that epoch (ZOOKEEPER-4643).',
-    spoils: ({ zab: { storage } }) => {
+    patch: ({ zab: { storage } }) => {
       const acceptEpoch = storage.acceptEpoch.bind(storage)
       storage.acceptEpoch = (epoch, founding) => {
         acceptEpoch(epoch, founding)
@@ -62,7 +61,7 @@ export const flaws: readonly ZabFlaw[] = [
   {
     name: 'truncate-too-much',
     text: 'A follower removes one transaction more than its leader said (ZOOKEEPER-1156).',
-    spoils: ({ zab: { storage } }) => {
+    patch: ({ zab: { storage } }) => {
       const truncate = storage.truncate.bind(storage)
       storage.truncate = ({ index }) =>
         truncate(storage.history.place(Math.max(storage.history.base.index, index - 1)))
@@ -83,9 +82,9 @@ export const flaws: readonly ZabFlaw[] = [
     name: 'enter-during-snapshot',
     text: 'A follower goes on after the first part of a snapshot, and does not wait for the rest (ZOOKEEPER-3104).',
     where: { config: { snapshotTxns: 1, keepTxns: 0 } },
-    spoils: (_node, world) => {
-      const send = world.send.bind(world)
-      world.send = (to, message) =>
+    patch: (_node, runtime) => {
+      const send = runtime.send.bind(runtime)
+      runtime.send = (to, message) =>
         send(to, message.type === 'Snap' ? { ...message, isLast: true } : message)
     },
   },
@@ -93,7 +92,7 @@ export const flaws: readonly ZabFlaw[] = [
     name: 'apply-before-commit',
     text: 'A server applies transactions that are not committed, and keeps their effect when they are removed (ZOOKEEPER-5010).',
     where: { config: { snapshotTxns: 1000 } },
-    spoils: ({ replica }) => {
+    patch: ({ replica }) => {
       const deliver = replica.deliver.bind(replica)
       replica.deliver = (history) => deliver(history, history.last.index)
     },
@@ -101,10 +100,10 @@ export const flaws: readonly ZabFlaw[] = [
   {
     name: 'truncate-in-memory',
     text: 'A server removes surplus transactions from its memory, but not from its disk (ZOOKEEPER-2845).',
-    spoils: (_node, world) => {
-      const append = world.append.bind(world)
+    patch: (_node, runtime) => {
+      const append = runtime.append.bind(runtime)
       let last = -1
-      world.append = (record) => {
+      runtime.append = (record) => {
         if (record.type !== 'truncate') last = append(record)
         return last
       }
@@ -114,8 +113,8 @@ export const flaws: readonly ZabFlaw[] = [
     name: 'snapshot-in-memory',
     text: 'A follower has the snapshot of its leader in memory, but not on its disk (ZOOKEEPER-3642).',
     where: { config: { snapshotTxns: 5, keepTxns: 0 } },
-    spoils: (_node, world) => {
-      world.saveSnapshot = () => {}
+    patch: (_node, runtime) => {
+      runtime.saveSnapshot = () => {}
     },
   },
   {
@@ -162,9 +161,9 @@ export const flaws: readonly ZabFlaw[] = [
       disk: { syncMinMs: 1, syncSpreadMs: 2, loseAll: 0 },
       faults: [400, 800, 1200, 1600].map((at) => ({ do: 'crash', node: '@leader', at, for: 1 })),
     },
-    spoils: (_node, world) => {
-      const send = world.send.bind(world)
-      world.send = (to, message) => {
+    patch: (_node, runtime) => {
+      const send = runtime.send.bind(runtime)
+      runtime.send = (to, message) => {
         const isForgotten =
           message.type === 'ClientReply' &&
           message.result.type === 'refused' &&
@@ -213,9 +212,9 @@ export function serversWith(
   let rules = { ...zab, ...replaced }
   for (const flaw of broken) rules = { ...rules, ...flaw.rules }
   return (context) => {
-    const world = broken.length === 0 ? context : brokenContext(context, {})
-    const node = new ZabNode(world, config, rules, machine())
-    for (const flaw of broken) flaw.spoils?.(node, world)
+    const runtime = broken.length === 0 ? context : brokenContext(context, {})
+    const node = new ZabNode(runtime, config, rules, machine())
+    for (const flaw of broken) flaw.patch?.(node, runtime)
     return labServer(node)
   }
 }

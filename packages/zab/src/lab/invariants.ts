@@ -22,11 +22,11 @@ import { follows, isSameZxid, noZxid, zxidText } from '../core/zxid.ts'
 import { english } from './reports.ts'
 
 /** A server at the last check. */
-interface Glance {
-  readonly life: number
+interface LastCheck {
+  readonly incarnation: number
   applied: number
   /** The index at which the state was compared last. */
-  looked: number
+  compared: number
 }
 
 /** Beyond this index, only every `statesEvery`-th state is compared. */
@@ -35,7 +35,7 @@ const statesEvery = 64
 
 /** Checks the servers of one run. Each invariant is reported once. */
 export class ZabInvariants implements Invariants {
-  readonly #glances = new Map<NodeId, Glance>()
+  readonly #lastChecks = new Map<NodeId, LastCheck>()
   /** By index: the transaction that was delivered there first, if a server has shown it. */
   readonly #delivered: (Txn | undefined)[] = []
   /** By epoch: the established leader, with its incarnation. */
@@ -44,29 +44,29 @@ export class ZabInvariants implements Invariants {
   readonly #states: string[] = []
   readonly #reported = new Set<string>()
 
-  stepped(process: Process, id: NodeId, life: number): InvariantViolation | undefined {
+  stepped(process: Process, id: NodeId, incarnation: number): InvariantViolation | undefined {
     if (!(process instanceof ZabNode)) return undefined
-    let glance = this.#glances.get(id)
-    if (glance?.life !== life) {
-      glance = { life, applied: 0, looked: 0 }
-      this.#glances.set(id, glance)
+    let lastCheck = this.#lastChecks.get(id)
+    if (lastCheck?.incarnation !== incarnation) {
+      lastCheck = { incarnation, applied: 0, compared: 0 }
+      this.#lastChecks.set(id, lastCheck)
     }
     const found =
-      this.#leadership(process, glance) ??
-      this.#delivery(process, glance) ??
-      this.#state(process, glance)
-    if (process.zab.isServing) glance.applied = process.replica.applied.index
-    glance.looked = process.replica.applied.index
+      this.#leadership(process, lastCheck) ??
+      this.#delivery(process, lastCheck) ??
+      this.#state(process, lastCheck)
+    if (process.zab.isServing) lastCheck.applied = process.replica.applied.index
+    lastCheck.compared = process.replica.applied.index
     if (found === undefined || this.#reported.has(found.invariant)) return undefined
     this.#reported.add(found.invariant)
     return found
   }
 
-  #leadership({ id, zab }: ZabNode, glance: Glance): InvariantViolation | undefined {
+  #leadership({ id, zab }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
     const { leading, storage } = zab
     if (leading?.phase !== 'broadcast') return undefined
     const { epoch } = leading
-    const own = `${id} ${glance.life}`
+    const own = `${id} ${lastCheck.incarnation}`
     const other = this.#leaders.get(epoch)
     if (other === undefined) {
       this.#leaders.set(epoch, own)
@@ -85,15 +85,15 @@ export class ZabInvariants implements Invariants {
     return undefined
   }
 
-  #delivery({ id, zab, replica }: ZabNode, glance: Glance): InvariantViolation | undefined {
+  #delivery({ id, zab, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
     const { history } = zab.storage
     const { index: applied, zxid } = replica.applied
-    if (applied < glance.looked) {
-      const fact = { say: 'went-back', node: id, before: glance.looked, applied }
+    if (applied < lastCheck.compared) {
+      const fact = { say: 'went-back', node: id, before: lastCheck.compared, applied }
       return { invariant: 'integrity', ...english.stated(fact) }
     }
-    if (!zab.isServing || applied === glance.applied) return undefined
-    const from = Math.max(glance.applied, history.base.index)
+    if (!zab.isServing || applied === lastCheck.applied) return undefined
+    const from = Math.max(lastCheck.applied, history.base.index)
     for (const [i, txn] of history.after(from, applied - from).entries()) {
       const found = this.#deliver(id, txn, from + i)
       if (found !== undefined) return found
@@ -127,9 +127,9 @@ export class ZabInvariants implements Invariants {
     return { invariant: 'integrity', ...english.stated(fact) }
   }
 
-  #state({ id, replica }: ZabNode, glance: Glance): InvariantViolation | undefined {
+  #state({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
     const { index } = replica.applied
-    if (index === glance.looked || index === 0) return undefined
+    if (index === lastCheck.compared || index === 0) return undefined
     if (index > statesMax && index % statesEvery !== 0) return undefined
     const state = JSON.stringify(replica.state.parts)
     const first = (this.#states[index] ??= state)

@@ -6,14 +6,14 @@ import { english } from './reports.ts'
 import { type Access, withStaleReads } from './stale-reads.ts'
 import type { LabOp, LabValue } from './work.ts'
 
-/** The judges of what the clients saw. */
+/** The lab's history checkers. */
 export const judges: readonly Judge<LabOp, LabValue>[] = [
-  { name: 'linearizability', judge: judgeWrites },
-  { name: 'client order', judge: judgeClientOrder },
+  { name: 'linearizability', judge: checkLinearizability },
+  { name: 'client order', judge: checkClientOrder },
 ]
 
-/** Everything that went through the broadcast behaves like one copy. */
-function judgeWrites(history: History<LabOp, LabValue>): Verdict | undefined {
+/** All operations that went through the broadcast are linearizable. */
+function checkLinearizability(history: History<LabOp, LabValue>): Verdict | undefined {
   const peeks = new Set<number>()
   const broadcast: HistoryEvent<KvOp, KvValue>[] = []
   for (const event of history) {
@@ -38,7 +38,7 @@ function accessOf(op: LabOp, { answer, zxid }: LabValue): Access | undefined {
 }
 
 /** A client never sees a state that is older than what it has seen before. */
-function judgeClientOrder(history: History<LabOp, LabValue>): Verdict | undefined {
+function checkClientOrder(history: History<LabOp, LabValue>): Verdict | undefined {
   const seen = new Map<NodeId, { readonly id: number; readonly zxid: Zxid }>()
   let answers = 0
   for (const event of history) {

@@ -15,11 +15,14 @@ export interface Submit extends Message {
 export type ShownMachine = StateMachine & { view?(): unknown }
 
 /** A server of the lab. */
-export type LabServer = ZabNode & { readonly search: SearchFront }
+export type LabServer = ZabNode & { readonly search: SearchProcessor }
 
 /** Adds what pictures and searches need to a server. It adds no closure, which would slow fingerprints down. */
 export function labServer(node: ZabNode): LabServer {
-  return Object.assign(node, { view, search: node.addFront((stage) => new SearchFront(stage)) })
+  return Object.assign(node, {
+    view,
+    search: node.addFront((server) => new SearchProcessor(server)),
+  })
 }
 
 function view(this: ZabNode): LabView {
@@ -27,8 +30,8 @@ function view(this: ZabNode): LabView {
   return labViewOf(this, ZabNode.prototype.view.call(this), machine.view?.())
 }
 
-/** Takes the writes of a search, and counts what its bounds limit. Nobody waits for an answer. */
-class SearchFront implements RequestProcessor {
+/** Submits a search's writes without responding, and counts elections for its bounds. */
+class SearchProcessor implements RequestProcessor {
   readonly open = 0
   readonly incarnation: number
   readonly #zab: Zab

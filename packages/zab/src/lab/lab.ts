@@ -49,7 +49,7 @@ function leaderOf(views: ReadonlyMap<NodeId, unknown>): NodeId | undefined {
   return leaders[0]?.id
 }
 
-/** ZAB with a small key-value store as a lab, which every world can run, break, judge and show. */
+/** The lab for ZAB with a small key-value store. */
 export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   name: 'zab',
   title: 'ZAB: atomic broadcast',
@@ -95,7 +95,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   words,
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
-  // Real disks stall sometimes, and a busy machine answers late.
+  // Real disks stall sometimes, and a busy machine responds late.
   live: {
     config: { ...zabDefaults, attemptTimeoutMs: 2000 },
     bootstrapping: (config, options) => ({ ...config, ...options }),

@@ -74,7 +74,7 @@ const glyphs: Glyphs = {
 /** How a message is drawn. */
 export function glyph(message: Message): Glyph {
   if (!Object.hasOwn(glyphs, message.type)) return { shape: 'disc', epoch: undefined }
-  // The function stands under the type of this message.
+  // The table is keyed by message type, so the cast is safe.
   return (glyphs[message.type as ZabMessage['type']] as (m: Message) => Glyph)(message)
 }
 

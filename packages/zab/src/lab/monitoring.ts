@@ -3,15 +3,15 @@ import type { Mark } from '../core/marks.ts'
 import type { ServerState } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
 
-const standings: readonly ServerState[] = ['looking', 'following', 'leading', 'observing']
+const serverStates: readonly ServerState[] = ['looking', 'following', 'leading', 'observing']
 
-/** The state of a server in numbers. A server is ready while it serves clients. */
+/** A server's metrics. It is ready while it serves clients. */
 export function measuresOf(seen: unknown): Measures {
   const view = seen as ZabView
   return {
     isReady: view.isServing,
     values: [
-      ...standings.map(
+      ...serverStates.map(
         (standing): Measure => ({
           name: 'zab_standing',
           text: '1 for what the server does now, 0 for the others.',
@@ -26,7 +26,7 @@ export function measuresOf(seen: unknown): Measures {
       gauge('zab_committed_index', 'Transactions known to be committed.', view.committed),
       gauge('zab_applied_index', 'Transactions that the machine has applied.', view.applied),
       gauge('zab_open_requests', 'Operations that wait for their answer.', view.openRequests),
-      // Only a leader knows how its followers are.
+      // Only a leader knows its followers' progress.
       ...(view.phase === null ? [] : leadership(view)),
       {
         name: 'zab_refused_messages_total',
@@ -38,7 +38,7 @@ export function measuresOf(seen: unknown): Measures {
   }
 }
 
-/** How many voters the leader can lose, and how late each follower is. */
+/** How many voters the leader can lose, and each follower's lag. */
 function leadership({ followers, voters, leader, last, spare }: ZabView): readonly Measure[] {
   const others = new Set([
     ...voters.filter((id) => id !== leader),
@@ -106,5 +106,5 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'found a lost disk': 'warn',
 }
 
-/** The lines about ZAB in the log of a live server. The marks say everything. */
+/** ZAB's log output in a live server. The marks suffice, so there is no status line. */
 export const journal: Journal = { levels, standing: () => undefined }

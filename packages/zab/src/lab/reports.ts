@@ -3,7 +3,7 @@ import { commonReport, Speaker } from '@lockstep/sim'
 import type { Mark } from '../core/marks.ts'
 import { sentences } from './words/en/sentences.ts'
 
-/** Gives verdicts and violations their English. */
+/** Formats the lab's facts in English. */
 export const english: Speaker = new Speaker({ sentences })
 
 const codes: Readonly<Record<Mark, string>> = {
@@ -37,7 +37,7 @@ const endings: ReadonlyMap<unknown, string> = new Map([
   ['it hears no majority', 'majority-lost'],
 ])
 
-/** What happened; `undefined` for what is not worth a sentence. */
+/** Describes an event; `undefined` omits it from the event list. */
 export function report(event: TraceEvent): Fact | undefined {
   const { kind, name, node = '', data } = event
   // A live node also has the marks of its host.

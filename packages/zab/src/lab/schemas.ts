@@ -39,10 +39,10 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   observers: count,
 }
 
-/** Reads the lab's settings from data of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.partial(v.strictObject(configEntries))
 
-/** Reads an operation of a client from data of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.picklist(['get', 'peek', 'delete']), key: text }),
   v.strictObject({ type: v.literal('put'), key: text, value: text }),

@@ -5,7 +5,7 @@ import { followerLogs, legend, summary } from './views.ts'
 
 type Shared = 'legend' | 'summary' | 'followers' | 'measures' | 'journal' | 'report'
 
-/** How people see a ZAB server, whichever state machine it runs. */
+/** The views of a ZAB server that do not depend on its state machine. */
 export const serverViews: Pick<Views<unknown, unknown>, Shared> = {
   legend,
   summary,

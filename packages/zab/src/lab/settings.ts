@@ -1,7 +1,7 @@
 import type { Draw, FaultProfile, GeneratedSettings } from '@lockstep/sim'
 import type { ZabLabConfig } from './work.ts'
 
-/** All that the README promises to survive. Swapped disks and liars are not among it. */
+/** The faults that the README guarantees to tolerate. Swapped disks and forged messages are not among them. */
 export const faults: FaultProfile = {
   everyMs: 150,
   kinds: {
@@ -27,11 +27,11 @@ export const faults: FaultProfile = {
 /**
  * Draws settings that are harsh, but under which an ensemble still works.
  *
- * - Slow disks that lose all unsynced writes find a server that promises something before its sync.
- * - Few transactions between snapshots, and few in the history, bring late followers to every way of
+ * - Slow disks that lose all unsynced writes find a server that acknowledges something before its sync.
+ * - Few transactions between snapshots, and few in the history, bring lagging followers to every kind of
  *   synchronization.
- * - Few numbers in an epoch make a leader begin a new one. That takes four syncs in a row, so a slow disk
- *   gets more numbers. With fewer, the ensemble could not commit as fast as its clients ask.
+ * - A low counter limit forces new epochs. That takes four syncs in a row, so a slow disk gets a higher
+ *   limit. Otherwise, the ensemble could not commit as fast as its clients ask.
  * - Small batches and few packets in flight stretch the synchronization, so that faults hit it.
  */
 export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {

@@ -35,12 +35,12 @@ export function labViewOf(node: ZabNode, own: ZabView, machine: unknown): LabVie
 }
 
 /** Makes a server's view a `LabView`. */
-export function showing(node: ZabNode, machine: () => unknown): ZabNode {
+export function withLabView(node: ZabNode, machine: () => unknown): ZabNode {
   const own = node.view.bind(node)
   return Object.assign(node, { view: () => labViewOf(node, own(), machine()) })
 }
 
-/** The first items, without a look at the rest. */
+/** The first `count` items of an iterable. */
 export function firstOf<Item>(items: Iterable<Item>, count: number): readonly Item[] {
   const first: Item[] = []
   for (const item of items) {

@@ -3,7 +3,7 @@ import { majority } from '@lockstep/process/replication'
 import { nodeIds } from '@lockstep/sim'
 import type { ZabView } from '../core/view.ts'
 
-/** What a scenario says of its ensemble. */
+/** The fields of a scenario that define its ensemble. */
 interface Ensemble {
   readonly nodes: number
   readonly config: { readonly observers: number }

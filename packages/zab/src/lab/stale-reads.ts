@@ -2,7 +2,7 @@ import type { History, Verdict } from '@lockstep/process'
 import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
 import { english } from './reports.ts'
 
-/** A write that changed a key, or a read that one server answered alone, with the zxid of its answer. */
+/** A write that changed a key, or a local read, with its response's zxid. */
 export interface Access {
   readonly is: 'read' | 'write'
   readonly key: string

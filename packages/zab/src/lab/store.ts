@@ -27,7 +27,7 @@ const shownMax = 4
 /** A key with its value. */
 export type Pair = readonly [key: string, value: string]
 
-/** A key-value store, as a machine to try ZAB with. */
+/** A minimal key-value state machine for testing ZAB. */
 export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
   readonly #values = new Map<string, string>()
 

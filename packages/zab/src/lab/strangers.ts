@@ -2,13 +2,13 @@ import { nodeIds, type Stranger } from '@lockstep/sim'
 import type { ChannelMessage, Notification } from '../core/messages.ts'
 import { halfMax } from '../core/zxid.ts'
 
-/** The first packet of a channel. A stranger knows the number of no other one. */
+/** A channel's first packet. An outsider cannot know the number of any other. */
 const first = { from: 2 ** 51, to: 0, number: 1, received: 0 }
 
-/** The last number that a message may have. */
+/** The highest round that a message may have. */
 const farRound = 2 ** 52 - 1
 
-/** The strangers that can send messages to an ensemble. Every message is well-formed. */
+/** Forged but well-formed messages from outside the ensemble. */
 export const strangers: readonly Stranger[] = [
   {
     name: 'voter-of-a-far-round',

@@ -70,7 +70,7 @@ export function logRows(view: unknown): readonly LogRow[] {
   }))
 }
 
-/** What a leader knows of the histories of its followers. */
+/** A leader's replication progress for each follower. */
 export function followerLogs(view: unknown): readonly FollowerLog[] {
   return (view as ZabView).followers.map(({ id, acked, sent }) => ({
     id,

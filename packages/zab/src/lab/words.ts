@@ -13,7 +13,7 @@ import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { synchronization as synchronizationZh } from './words/zh/synchronization.ts'
 import { translations } from './words/zh/translations.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = {
   en: {
     experiments: { ...broadcast, ...recovery, ...synchronization, ...availability },

@@ -16,7 +16,7 @@ import type { Peek } from './store.ts'
 
 /** The settings of the servers and of the clients. */
 export interface ZabLabConfig extends ZabConfig {
-  /** How long a client waits for one answer. */
+  /** The timeout of one attempt. */
   readonly attemptTimeoutMs: Milliseconds
   /** How many servers do not vote: the last ones. */
   readonly observers: number
@@ -25,19 +25,19 @@ export interface ZabLabConfig extends ZabConfig {
 /** An operation of a client. All but `peek` go through the broadcast. */
 export type LabOp = KvOp | Peek
 
-/** An answer, and the last transaction in the state that gave it. */
+/** A response, and the last zxid of the state that produced it. */
 export interface LabValue {
   readonly answer: KvValue
   readonly zxid: Zxid
 }
 
-/** What the lab draws beside the common work. */
+/** The lab-specific workload parameters. */
 export const knobs = {
   /** How many keys there are. */
   keys: 2,
 }
 
-/** Draws operations on few keys. Each value is written once, so an answer tells who wrote it. */
+/** Draws operations on few keys. Each value is written once, so a read identifies its writer. */
 export function generate(work: GeneratedWork, _nodes: unknown, draw: Draw): ScriptedWork<LabOp> {
   const { keys } = { ...knobs, ...work }
   const written = new Map<string, string>()

@@ -11,7 +11,7 @@ import {
 import { onResult, Probe } from '../probe.ts'
 import { springNames } from '../spring-names.ts'
 
-/** A factory that gives the advice of one aspect to its beans. */
+/** A factory that applies one aspect's advice to its beans. */
 function advising(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactory {
   const factory = new DefaultBeanFactory()
   factory.register(autoProxyCreator(options), existing(Aspect, aspect))

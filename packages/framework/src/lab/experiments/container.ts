@@ -210,7 +210,7 @@ const getBean: TracedExperiment = {
   `,
 }
 
-const circle: TracedExperiment = {
+const circularDependency: TracedExperiment = {
   id: 'framework-circle',
   minutes: 4,
   after: ['framework-get-bean'],
@@ -280,7 +280,7 @@ const circle: TracedExperiment = {
   `,
 }
 
-const life: TracedExperiment = {
+const lifecycle: TracedExperiment = {
   id: 'framework-bean-life',
   minutes: 4,
   after: ['framework-register'],
@@ -359,4 +359,9 @@ const life: TracedExperiment = {
 }
 
 /** How a container starts, and how it makes beans. */
-export const container: readonly TracedExperiment[] = [getBean, life, circle, refresh]
+export const container: readonly TracedExperiment[] = [
+  getBean,
+  lifecycle,
+  circularDependency,
+  refresh,
+]

@@ -154,7 +154,7 @@ const segmentBeforeSync: IdExperiment = {
   expect: { is: 'violated', by: 'uniqueness' },
 }
 
-/** A Redis that crashes, and has forgotten its last answers when it is back. */
+/** A Redis that loses its last increments in a crash. */
 const redisFailOver: IdScenario = {
   ...steady,
   nodes: 2,

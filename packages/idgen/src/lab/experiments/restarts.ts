@@ -15,7 +15,7 @@ const restartBehind: IdScenario = {
   ...steady,
   // The mark is near, so the node waits for a moment only.
   config: { ...standard, markAheadMs: 100 },
-  // A client whose node crashes waits for its answer, so another client asks after the restart.
+  // The first client is still waiting for the crashed node, so another one calls after the restart.
   work: work(caller(0, 'n1', { times: 5 }), caller(1, 'n1', { fromMs: 660, times: 10 })),
   faults: [
     { at: 600, do: 'crash', node: 'n1', for: 50 },

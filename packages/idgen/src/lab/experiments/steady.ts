@@ -19,7 +19,7 @@ export const steady: Omit<IdScenario, 'work' | 'faults'> = {
   quietMs: 500,
 }
 
-/** What a caller asks for, and when. */
+/** A client's request pattern. */
 export interface Calls {
   readonly kind?: IdKind
   readonly count?: number
@@ -28,7 +28,7 @@ export interface Calls {
   readonly fromMs?: number
 }
 
-/** A caller who asks one node again and again. */
+/** A client that calls one node repeatedly. */
 export function caller(client: number, node: string, calls: Calls = {}): ScriptedOperation<IdOp>[] {
   const { kind = 'snowflake', count = 1, everyMs = 20, times = 14, fromMs = 500 } = calls
   return Array.from({ length: times }, (_, index) => [
@@ -44,15 +44,15 @@ export function work(...callers: readonly ScriptedOperation<IdOp>[][]): IdScenar
 }
 
 /**
- * Each node has a worker id of its own, and the ids have no bits for turns. A mark far ahead is saved
- * seldom, so little happens beside what the experiment shows.
+ * Static worker ids and no turn bits. A high-water mark far ahead is rarely saved, which keeps the lesson
+ * free of noise.
  */
 export const own = { workerIds: 'own', turnBits: 0, markAheadMs: 800 } as const
 
 /** The same with Twitter's layout: 41 bits of time, 10 of worker id and 12 of sequence. */
 export const standard: Partial<IdLabConfig> = { ...own, workerBits: 10, sequenceBits: 12 }
 
-/** Breaks a rule, or keeps it. */
+/** A switch between a flaw and the correct rule. */
 export function ruleKnob(flaw: string): Knob {
   return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }

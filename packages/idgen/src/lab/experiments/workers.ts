@@ -9,7 +9,10 @@ import {
   source,
 } from './steady.ts'
 
-/** Three nodes and two worker ids. The lender keeps no marks, so only the lease keeps two nodes apart. */
+/**
+ * Three nodes and two worker ids. The lease store keeps no high-water marks, so only the lease keeps two
+ * nodes apart.
+ */
 const crowded: Omit<IdScenario, 'work' | 'faults'> = {
   ...steady,
   nodes: 3,
@@ -23,7 +26,7 @@ const crowded: Omit<IdScenario, 'work' | 'faults'> = {
   },
 }
 
-/** The node with the first worker id stands still for longer than its lease. */
+/** The node with the first worker id is paused for longer than its lease. */
 const longPause: IdScenario = {
   ...crowded,
   work: work(
@@ -31,7 +34,7 @@ const longPause: IdScenario = {
     caller(0, 'n1', { fromMs: 1500, everyMs: 50, times: 2 }),
     caller(1, 'n3', { fromMs: 900, everyMs: 50, times: 14 }),
   ),
-  // n1 goes on in the millisecond in which n3 is asked, so both make ids of the same time.
+  // n1 resumes in the millisecond in which n3 gets a request, so their ids have the same timestamp.
   faults: [{ at: 600, do: 'pause', node: 'n1', for: 805 }],
 }
 
@@ -42,7 +45,7 @@ const workerShared: IdExperiment = {
   chapter: 'workers',
   pictures: ['lanes', 'bits'],
   cast: ['lender', 'n1', 'n2', 'n3'],
-  code: source('lab/lender.ts##lend'),
+  code: source('lab/lease-store.ts##grant'),
   knobs: [ruleKnob('worker-id-shared')],
   minutes: 3,
   after: ['ids-snowflake'],

@@ -1,23 +1,23 @@
 import type { BitField, BitRow, ChartDot, Label } from '@lockstep/sim'
 import { SnowflakeLayout } from '../../snowflake/layout.ts'
 import { epochMs } from '../layout.ts'
-import type { Given } from '../messages.ts'
+import type { IssuedBatch } from '../messages.ts'
 
-/** A Snowflake id with the answer that gave it. */
+/** A Snowflake id and its batch. */
 interface Issued {
   readonly id: string
   readonly tick: number
-  readonly given: Given
+  readonly given: IssuedBatch
 }
 
 const shownMax = 3
 const colours = { time: 2, turn: 7, worker: 1, sequence: 3 } as const
 
 /**
- * The newest Snowflake ids: the last one of each millisecond if the answer has several. An earlier id stands
- * before them to be compared: one of the same millisecond if there is one.
+ * The newest Snowflake ids: the last one of each millisecond if the batch has several. An earlier id precedes
+ * them for comparison: one of the same millisecond if there is one.
  */
-export function snowflakeRows(answers: readonly Given[]): readonly BitRow[] {
+export function snowflakeRows(answers: readonly IssuedBatch[]): readonly BitRow[] {
   const all = answers.flatMap(issuedBy)
   const newest = all.filter(({ given }) => given === all.at(-1)?.given)
   const ends = newest.filter(({ tick }, i) => tick !== newest[i + 1]?.tick)
@@ -28,8 +28,8 @@ export function snowflakeRows(answers: readonly Given[]): readonly BitRow[] {
   return [...(before === undefined ? [] : [before]), ...shown].map(snowflakeRow)
 }
 
-/** The timestamp of each answer. */
-export function snowflakeDots(answers: readonly Given[]): readonly ChartDot[] {
+/** The timestamp of each batch. */
+export function snowflakeDots(answers: readonly IssuedBatch[]): readonly ChartDot[] {
   return answers.flatMap((given) =>
     issuedBy(given)
       .slice(-1)
@@ -42,7 +42,7 @@ export function snowflakeDots(answers: readonly Given[]): readonly ChartDot[] {
   )
 }
 
-function issuedBy(given: Given): readonly Issued[] {
+function issuedBy(given: IssuedBatch): readonly Issued[] {
   if (given.kind !== 'snowflake') return []
   const layout = new SnowflakeLayout(given.layout)
   return given.ids.map((id) => ({ id, given, tick: layout.fieldsOf(BigInt(id)).tick }))

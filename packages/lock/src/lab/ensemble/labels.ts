@@ -1,7 +1,7 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph } from '@lockstep/sim'
 
-/** What this lab reads of the requests that the clients of ZAB and Raft send. */
+/** The fields of ZAB's and Raft's client messages that the labels use. */
 interface Request extends Message {
   readonly asks?: readonly {
     readonly type: string

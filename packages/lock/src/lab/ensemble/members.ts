@@ -8,17 +8,17 @@ import { queueBelow } from '../../zookeeper/tree-queues.ts'
 import { type Show, shows } from '../messages.ts'
 import { memberIds } from '../participants.ts'
 import { clientOf } from '../../core/lock-store.ts'
-import type { ShownLock } from '../redis/shown-locks.ts'
+import type { LockView } from '../redis/lock-views.ts'
 
-/** The node, and the beginning of the keys, below which the lab keeps its queues. */
+/** The parent znode, or key prefix, of the lock queues. */
 export const queuesPath = '/locks'
 
-/** How a server of an ensemble stands, for people. */
+/** An ensemble member's displayed state. */
 export interface MemberView {
   readonly is: 'member'
   readonly of: 'ZooKeeper' | 'Raft'
   readonly isLeader: boolean
-  readonly locks: readonly ShownLock[]
+  readonly locks: readonly LockView[]
 }
 
 /** Builds the servers of our ZooKeeper. Their elections are about as quick as those of Raft. */
@@ -45,7 +45,7 @@ export function treeMember(sessionMinMs: Milliseconds): Build {
   }
 }
 
-/** Builds the nodes of our store of Raft. */
+/** Builds the nodes of the Raft store. */
 export function raftMember(leaseTtlMinMs: Milliseconds): Build {
   const build = replicatedStore({ nodes: memberIds('raft'), leaseTtlMinMs })
   return (context) => {
@@ -64,7 +64,7 @@ export function raftMember(leaseTtlMinMs: Milliseconds): Build {
   }
 }
 
-function inTree({ replica }: ZabNode, show: Show): readonly ShownLock[] {
+function inTree({ replica }: ZabNode, show: Show): readonly LockView[] {
   const path = `${queuesPath}/${show}`
   const { answer } = replica.query({
     query: { type: 'children', path },
@@ -73,14 +73,14 @@ function inTree({ replica }: ZabNode, show: Show): readonly ShownLock[] {
   return shown(show, queueBelow(path, answer.names ?? []))
 }
 
-function inStore({ store }: StoreNode, show: Show): readonly ShownLock[] {
+function inStore({ store }: StoreNode, show: Show): readonly LockView[] {
   const start = `${queuesPath}/${show}/`
   const found = store.query({ type: 'range', ...prefixOf(start) })
   const kvs = found.type === 'range' ? found.kvs : []
   return shown(show, queueOfKeys(start, kvs))
 }
 
-function shown(resource: Show, [first, ...others]: readonly QueueEntry[]): readonly ShownLock[] {
+function shown(resource: Show, [first, ...others]: readonly QueueEntry[]): readonly LockView[] {
   if (first === undefined) return []
   const waiting = others.map(({ holder }) => clientOf(holder))
   const entries = [first, ...others].map(({ id }) => id)

@@ -11,33 +11,36 @@ import type { LockLabConfig } from '../config.ts'
 import { memberIds } from '../participants.ts'
 import { queuesPath } from './members.ts'
 
-const patience = { attemptTimeoutMs: 200, timeoutMs: 2_000 }
+const timeouts = { attemptTimeoutMs: 200, timeoutMs: 2_000 }
 
-/** How a box office watches the entry before its own. */
-export type Watching = (
+/** A waiter's strategy for watching the queue. */
+export type WatchStrategy = (
   tree: TreeSession,
   path: string,
   changed: (path: string) => void,
   signal: AbortSignal,
 ) => Promise<string | undefined>
 
-/** As the recipe says. */
-export const watchPredecessor: Watching = (tree, path, changed, signal) =>
+/** Watches the predecessor, as in ZooKeeper's lock recipe. */
+export const watchPredecessor: WatchStrategy = (tree, path, changed, signal) =>
   tree.watch(path, () => changed(path), signal)
 
 /** Watches the first entry of the queue instead. */
-export const watchHolder: Watching = async (tree, path, changed, signal) => {
+export const watchHolder: WatchStrategy = async (tree, path, changed, signal) => {
   const parent = path.slice(0, path.lastIndexOf('/'))
   const queue = queueBelow(parent, (await tree.children(parent)) ?? [])
   const first = queue.some(({ id }) => id === path) ? queue[0] : undefined
   return first && watchPredecessor(tree, first.id, changed, signal)
 }
 
-/** The sessions of a box office with our ZooKeeper. `watched` hears each entry that it watches, and `woken` the one that ends a wait. */
+/**
+ * A box office's ZooKeeper sessions. `watched` is called with each watched znode, and `woken` with the one
+ * that ends a wait.
+ */
 export function treeSessions(
   port: Port,
   { ttlMs: sessionTimeoutMs, sharesServer }: LockLabConfig,
-  watching: Watching,
+  watching: WatchStrategy,
   { watched, woken }: Readonly<Record<'watched' | 'woken', (path: string) => void>>,
 ): OpenQueueSession {
   const all = memberIds('zookeeper')
@@ -45,7 +48,7 @@ export function treeSessions(
   const first = sharesServer === true ? 0 : (Number(port.id.slice(1)) - 1) % all.length
   const nodes = [...all.slice(first), ...all.slice(0, first)]
   const open = (): TreeSession => {
-    const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...patience }))
+    const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...timeouts }))
     const noted: TreeSession['watch'] = (path, ...rest) => {
       watched(path)
       return tree.watch(path, ...rest)
@@ -67,8 +70,8 @@ export function treeSessions(
   return treeQueues(open, { path: queuesPath })
 }
 
-/** The leases of a box office in our store of Raft. */
+/** A box office's leases in the Raft store. */
 export function raftSessions(port: Port, sessionMs: Milliseconds): OpenQueueSession {
-  const client = new StoreClient(port, { nodes: memberIds('raft'), ...patience })
+  const client = new StoreClient(port, { nodes: memberIds('raft'), ...timeouts })
   return leasedKeySessions(raftKeys(client.try), { prefix: queuesPath, sessionMs })
 }

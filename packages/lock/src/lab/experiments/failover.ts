@@ -1,6 +1,6 @@
 import { booking, type LockExperiment, type LockScenario, readable, source } from './steady.ts'
 
-/** The master's copy is lost on its way, and the master crashes. */
+/** The replication message is lost, and the master crashes. */
 const failover: LockScenario = {
   ...readable,
   config: {

@@ -237,5 +237,5 @@ const slowAnswer: LockExperiment = {
   expect: { is: 'violated', by: 'one holder' },
 }
 
-/** Locks that end before their holder does, and what a token helps. */
+/** Lessons on lock expiry and fencing tokens. */
 export const fenceExperiments: readonly LockExperiment[] = [pause, fenced, slowAnswer, forgets]

@@ -131,5 +131,5 @@ const watchdog: LockExperiment = {
   expect: { is: 'holds' },
 }
 
-/** How a lock goes from one program to the next. */
+/** Lessons on handing a lock to the next waiter. */
 export const queueExperiments: readonly LockExperiment[] = [turns, unfair, crash, watchdog]

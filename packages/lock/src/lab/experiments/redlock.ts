@@ -146,5 +146,5 @@ const clock: LockExperiment = {
   expect: { is: 'violated', by: 'one holder' },
 }
 
-/** Locks in several Redis servers, and the times that they rest on. */
+/** Lessons on Redlock and its timing assumptions. */
 export const redlockExperiments: readonly LockExperiment[] = [majority, early, late, clock]

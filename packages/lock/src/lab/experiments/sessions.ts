@@ -8,7 +8,7 @@ import {
   steady,
 } from './steady.ts'
 
-/** The servers elect their leader. Then three programs want the lock, one after the other. */
+/** The servers elect their leader. Then three applications want the lock, one after the other. */
 const queue: LockScenario = {
   ...steady,
   nodes: 3,

@@ -27,7 +27,7 @@ export function booking(client: number, atMs: number, node: string): ScriptedOpe
 /** Messages take 15 ms, so that their arrows can be read beside a time to live. */
 export const readable: typeof steady = { ...steady, net: { ...steady.net, delayMinMs: 15 } }
 
-/** Breaks a rule, or keeps it. */
+/** A switch between a flaw and the correct rule. */
 export function ruleKnob(flaw: string): Knob {
   return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }

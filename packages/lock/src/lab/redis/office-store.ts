@@ -30,7 +30,7 @@ export class OfficeStore {
           })
   }
 
-  /** Takes what a server has published. */
+  /** Dispatches a pub/sub message. */
   received(from: NodeId, message: Message): void {
     if (message.type === 'Published') this.#servers.get(from)?.published(message as Published)
   }

@@ -27,7 +27,7 @@ export class RedisData {
     this.#publish = publish
   }
 
-  /** Carries out a command. Throws an `Error` if this Redis does not know it. */
+  /** Executes a command. Throws an `Error` if this Redis does not know it. */
   call([name = '', key = '', text = '', option, forMs]: readonly string[]): RedisReply {
     const wallMs = this.#wall()
     switch (name) {
@@ -63,7 +63,7 @@ export class RedisData {
     return [...this.#states.values()]
   }
 
-  /** Takes keys as a log or a snapshot has them. */
+  /** Loads keys from a log or snapshot. */
   restore(states: readonly KeyState[]): void {
     for (const state of states) this.#states.set(state.key, state)
   }

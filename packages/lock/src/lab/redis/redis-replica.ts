@@ -3,7 +3,7 @@ import type { Copied, Copy } from '../messages.ts'
 import { isCopy } from '../request-schemas.ts'
 import type { KeyState } from './redis-data.ts'
 import type { RedisView } from './redis-server.ts'
-import { shownLocks } from './shown-locks.ts'
+import { lockViews } from './lock-views.ts'
 
 type States = readonly KeyState[]
 
@@ -38,10 +38,10 @@ export class RedisReplica implements Process<Message, States, States> {
   }
 
   timeout(): void {
-    // It sets none.
+    // No timers.
   }
 
   view(): RedisView {
-    return { is: 'redis', locks: shownLocks(this.#states, this.#context.wall()), isDurable: true }
+    return { is: 'redis', locks: lockViews(this.#states, this.#context.wall()), isDurable: true }
   }
 }

@@ -7,30 +7,30 @@ import type {
   RecoveredState,
 } from '@lockstep/process'
 import type { LockScripts } from '../../redis/scripts.ts'
-import type { Copy, Eval, Evaled, Published, Subscribed, Waited } from '../messages.ts'
+import type { Copy, Eval, EvalReply, Published, Subscribed, Waited } from '../messages.ts'
 import { isRedisRequest } from '../request-schemas.ts'
-import { Copies } from './copies.ts'
+import { ReplicationTracker } from './replication-tracker.ts'
 import type { KeyState } from './redis-data.ts'
-import { type ShownLock, shownLocks } from './shown-locks.ts'
+import { type LockView, lockViews } from './lock-views.ts'
 import { SimRedis } from './sim-redis.ts'
 
-/** The log is replaced by a snapshot after as many entries. */
+/** The log is replaced by a snapshot after this many entries. */
 const entriesMax = 1_000
 
-/** What a server was started with, and how it follows the rules. */
+/** A server's configuration and scripts. */
 export interface RedisSettings {
   readonly scripts: LockScripts
   /**
-   * Whether the disk has the changed keys of every script. The server then answers once they are
-   * durable, as with `appendfsync always`. Otherwise it forgets everything in a crash.
+   * Whether the disk has the changed keys of every script. The server then responds once they are durable, as
+   * with `appendfsync always`. Otherwise it forgets everything in a crash.
    */
   readonly isDurable: boolean
   /** Gets a copy of all data after each change. The server does not wait for it. */
   readonly replica: NodeId | undefined
 }
 
-/** What an operator sets on a new master of Redlock: there are no locks from before. */
-const founded: KeyState = {
+/** The key that an operator sets on a new Redlock master, to declare that it has no earlier locks. */
+const bootstrapKey: KeyState = {
   key: 'lock:since',
   text: '0',
   untilMs: null,
@@ -45,7 +45,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   readonly #channels = new Map<NodeId, string>()
   #entries = 0
   #ttlMs: Milliseconds | undefined
-  readonly #copies = new Copies()
+  readonly #replication = new ReplicationTracker()
 
   constructor(
     context: Context<Message, readonly KeyState[], readonly KeyState[]>,
@@ -57,7 +57,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   }
 
   start({ snapshot, entries }: RecoveredState<readonly KeyState[], readonly KeyState[]>): void {
-    if (this.#context.incarnation === 1) this.#redis.restore([founded])
+    if (this.#context.incarnation === 1) this.#redis.restore([bootstrapKey])
     this.#redis.restore(snapshot ?? [])
     for (const changes of entries) this.#redis.restore(changes)
   }
@@ -65,9 +65,10 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   receive(from: NodeId, message: Message): void {
     if (!isRedisRequest(message)) return
     if (message.type === 'Eval') return this.#eval(from, message)
-    if (message.type === 'Wait') this.#copies.wait(from, message.id)
-    if (message.type === 'Copied' && message.run === this.#run) this.#copies.copied(message.number)
-    for (const { client, id: re } of this.#copies.takeDone()) {
+    if (message.type === 'Wait') this.#replication.wait(from, message.id)
+    if (message.type === 'Copied' && message.run === this.#run)
+      this.#replication.copied(message.number)
+    for (const { client, id: re } of this.#replication.takeDone()) {
       const waited: Waited = { type: 'Waited', re }
       this.#context.send(client, waited)
     }
@@ -78,15 +79,15 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   }
 
   timeout(): void {
-    // It sets none: a key ends when somebody asks for it and its time is over.
+    // No timers: keys expire lazily.
   }
 
   view(): RedisView {
-    const locks = shownLocks(this.#redis.all(), this.#context.wall())
+    const locks = lockViews(this.#redis.all(), this.#context.wall())
     return { is: 'redis', locks, isDurable: this.#settings.isDurable, ttlMs: this.#ttlMs }
   }
 
-  /** Each server process has another number. */
+  /** The server's `run_id`, which changes at each restart. */
   get #run(): number {
     return this.#context.incarnation
   }
@@ -97,7 +98,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     if (script === 'ask') this.#ttlMs = Number(values[1])
     if (isDurable && changes.length > 0) this.#keep(changes)
     if (replica !== undefined && changes.length > 0) {
-      const number = this.#copies.next()
+      const number = this.#replication.next()
       const copy: Copy = { type: 'Copy', run: this.#run, number, states: this.#redis.all() }
       this.#context.send(replica, copy)
     }
@@ -107,8 +108,8 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
         if (own === channel) this.#context.sendOnceSynced(client, message)
       }
     }
-    const evaled: Evaled = { type: 'Evaled', re: id, answer, run: this.#run }
-    this.#context.sendOnceSynced(from, evaled)
+    const evalReply: EvalReply = { type: 'Evaled', re: id, answer, run: this.#run }
+    this.#context.sendOnceSynced(from, evalReply)
   }
 
   #keep(changes: readonly KeyState[]): void {
@@ -119,10 +120,10 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
   }
 }
 
-/** How Redis stands, for people. */
+/** Redis's displayed state. */
 export interface RedisView {
   readonly is: 'redis'
-  readonly locks: readonly ShownLock[]
+  readonly locks: readonly LockView[]
   readonly isDurable: boolean
   /** The time to live of the latest request. */
   readonly ttlMs?: Milliseconds | undefined

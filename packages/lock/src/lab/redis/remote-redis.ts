@@ -8,20 +8,20 @@ import {
   type Reply,
 } from '@lockstep/process'
 import { type LockScripts, soundScripts } from '../../redis/scripts.ts'
-import type { Evaled, Published, Subscribed } from '../messages.ts'
+import type { EvalReply, Published, Subscribed } from '../messages.ts'
 
-/** How long an answer is waited for. */
-const answerMs: Milliseconds = 250
+/** The request timeout. */
+const requestTimeoutMs: Milliseconds = 250
 
-/** Faults make this error common, and the stack of a new one takes longer than a request. */
-const silence = new Error(`no answer came within ${answerMs} ms`)
+/** Shared, because timeouts are common under faults, and capturing a stack costs more than a request. */
+const timeoutError = new Error(`no answer came within ${requestTimeoutMs} ms`)
 
-/** A connection to a Redis of the lab over the network, as a client library has one. */
+/** A Redis client over the lab's network. */
 export class RemoteRedis implements RedisDriver {
   readonly #port: Port
   readonly #server: NodeId
   #subscription:
-    | { readonly channel: string; readonly heard: (text: string) => void; run: number }
+    | { readonly channel: string; readonly onMessage: (text: string) => void; run: number }
     | undefined
 
   constructor(port: Port, server: NodeId) {
@@ -37,9 +37,9 @@ export class RemoteRedis implements RedisDriver {
     const names = Object.keys(soundScripts) as (keyof LockScripts)[]
     const script = names.find((name) => soundScripts[name] === text)
     assert(script !== undefined, 'the server has this script')
-    const { answer, run } = (await this.#call({ type: 'Eval', script, keys, values })) as Evaled
+    const { answer, run } = (await this.#call({ type: 'Eval', script, keys, values })) as EvalReply
     const subscription = this.#subscription
-    // Another server process does not know of the channel. A client library subscribes again.
+    // A restarted server has lost the subscription, so resubscribe as a client library would.
     if (subscription !== undefined && subscription.run !== run) {
       subscription.run = run
       void this.#subscribe(subscription.channel).catch(() => undefined)
@@ -47,9 +47,9 @@ export class RemoteRedis implements RedisDriver {
     return answer
   }
 
-  async subscribe(channel: string, heard: (text: string) => void): Promise<void> {
+  async subscribe(channel: string, onMessage: (text: string) => void): Promise<void> {
     const run = await this.#subscribe(channel)
-    this.#subscription = { channel, heard, run }
+    this.#subscription = { channel, onMessage, run }
   }
 
   async wait(replicas: number, forMs: Milliseconds): Promise<number> {
@@ -61,9 +61,9 @@ export class RemoteRedis implements RedisDriver {
     this.#subscription = undefined
   }
 
-  /** Takes a message of the channel. */
+  /** Dispatches a pub/sub message. */
   published({ channel, text }: Published): void {
-    if (this.#subscription?.channel === channel) this.#subscription.heard(text)
+    if (this.#subscription?.channel === channel) this.#subscription.onMessage(text)
   }
 
   async #subscribe(channel: string): Promise<number> {
@@ -72,8 +72,8 @@ export class RemoteRedis implements RedisDriver {
   }
 
   async #call(request: Message & Readonly<Record<string, unknown>>): Promise<Reply> {
-    const reply = await this.#port.call(this.#server, request, answerMs)
-    if (reply === undefined) throw silence
+    const reply = await this.#port.call(this.#server, request, requestTimeoutMs)
+    if (reply === undefined) throw timeoutError
     return reply
   }
 }

@@ -8,8 +8,8 @@ export interface PublishedText {
   readonly text: string
 }
 
-/** What one script did. */
-export interface ScriptEnd {
+/** A script's reply and effects. */
+export interface ScriptResult {
   readonly answer: readonly string[]
   readonly changes: readonly KeyState[]
   readonly published: readonly PublishedText[]
@@ -20,21 +20,21 @@ export class SimRedis {
   readonly #data: RedisData
   #published: PublishedText[] = []
 
-  /** `run` tells one start of a server from the next. */
+  /** `run` identifies the server's incarnation. */
   constructor(wall: () => Milliseconds, run = 1) {
     this.#data = new RedisData(wall, run, (channel, text) =>
       this.#published.push({ channel, text }),
     )
   }
 
-  eval(script: string, keys: readonly string[], values: readonly string[]): ScriptEnd {
+  eval(script: string, keys: readonly string[], values: readonly string[]): ScriptResult {
     const answer = runScript(script, keys, values, (command) => this.#data.call(command))
     const published = this.#published
     this.#published = []
     return { answer: texts(answer), changes: this.#data.takeChanges(), published }
   }
 
-  /** Reads one key, for people. */
+  /** Runs one command directly, for inspection. */
   call(...command: readonly string[]): RedisReply {
     return this.#data.call(command)
   }

@@ -12,7 +12,7 @@ export interface PlainKey {
   readonly ttlMs: number
 }
 
-/** What a server is asked. `Del` with a value is the script that compares first. */
+/** A Redis or Sentinel command. `Del` with a value is the script that compares first. */
 export type Command =
   | ({ readonly type: 'SetNxPx' } & PlainKey)
   | { readonly type: 'Del'; readonly key: string; readonly value?: string }
@@ -39,7 +39,7 @@ export function replyTo(command: Command, text: string): CommandReply {
   return { type: 'CommandReply', re: id, to: command.type, text }
 }
 
-/** Who has set a key. */
+/** The node that set a key. */
 export function holderOf({ value }: Pick<PlainKey, 'value'>): NodeId {
   return value.split(' ')[0] ?? ''
 }

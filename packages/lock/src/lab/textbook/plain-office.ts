@@ -12,7 +12,7 @@ import { databaseId } from '../participants.ts'
 import { isBook } from '../request-schemas.ts'
 import { type Command, type CommandReply, replyMs, sentinelId } from './commands.ts'
 
-/** A lock that an application believes to hold until its TTL has passed. */
+/** A lock that an application considers held until its TTL has passed. */
 interface PlainLock {
   readonly resource: Show
   readonly value: string
@@ -20,7 +20,7 @@ interface PlainLock {
   isHeld(): boolean
 }
 
-/** What an application with the textbook's lock shows of itself. */
+/** The application's displayed state. */
 export interface PlainOfficeView {
   readonly is: 'plain office'
   readonly id: NodeId
@@ -49,7 +49,7 @@ export class PlainOffice implements Process {
   }
 
   start(): void {
-    // It keeps nothing.
+    // No durable state.
   }
 
   receive(from: NodeId, message: Message): void {
@@ -85,14 +85,14 @@ export class PlainOffice implements Process {
   async #tryLock(show: Show): Promise<PlainLock | undefined> {
     const { ttlMs, hasReplica, waitsForReplica } = this.#config
     if (hasReplica)
-      this.#master = (await this.#ask(sentinelId, { type: 'GetMaster' })) ?? this.#master
+      this.#master = (await this.#call(sentinelId, { type: 'GetMaster' })) ?? this.#master
     const value = `${this.#context.id} ${this.#context.incarnation}.${++this.#attempts}`
     const untilMs = this.#port.elapsed() + ttlMs
     const lock = { resource: show, value, untilMs, isHeld: () => this.#port.elapsed() < untilMs }
-    const reply = await this.#ask(this.#master, { type: 'SetNxPx', key: show, value, ttlMs })
+    const reply = await this.#call(this.#master, { type: 'SetNxPx', key: show, value, ttlMs })
     if (reply === 'nil') this.#context.mark('found the key taken')
     if (reply !== 'OK') return undefined
-    if (!waitsForReplica || (await this.#ask(this.#master, { type: 'WaitForReplica' })) === '1')
+    if (!waitsForReplica || (await this.#call(this.#master, { type: 'WaitForReplica' })) === '1')
       return lock
     this.#context.mark('found no replica')
     await this.#unlock(lock)
@@ -119,14 +119,14 @@ export class PlainOffice implements Process {
   }
 
   async #unlock({ resource: key, value }: PlainLock): Promise<void> {
-    await this.#ask(this.#master, {
+    await this.#call(this.#master, {
       type: 'Del',
       key,
       ...(this.#config.textbook !== 'del' && { value }),
     })
   }
 
-  async #ask(server: NodeId, command: Command): Promise<string | undefined> {
+  async #call(server: NodeId, command: Command): Promise<string | undefined> {
     return ((await this.#port.call(server, command, replyMs)) as CommandReply | undefined)?.text
   }
 }

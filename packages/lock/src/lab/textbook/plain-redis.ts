@@ -7,7 +7,7 @@ import {
 } from '@lockstep/process'
 import { type Command, holderOf, type PlainKey, replyMs, replyTo } from './commands.ts'
 
-/** What a plain Redis shows of itself. */
+/** The server's displayed state. */
 export interface PlainRedisView {
   readonly is: 'plain redis'
   readonly keys: readonly PlainKey[]
@@ -58,7 +58,7 @@ export class PlainRedis implements Process {
     const role = this.#isMaster ? 'master' : 'replica'
     return {
       is: 'plain redis',
-      keys: this.#living(),
+      keys: this.#liveKeys(),
       newRole: this.#isMaster === this.#beganAsMaster ? undefined : role,
     }
   }
@@ -93,14 +93,14 @@ export class PlainRedis implements Process {
   }
 
   #setNxPx(wanted: PlainKey): string {
-    if (this.#living().some(({ key }) => key === wanted.key)) return 'nil'
+    if (this.#liveKeys().some(({ key }) => key === wanted.key)) return 'nil'
     this.#store(wanted)
     void this.#replicate()
     return 'OK'
   }
 
   #del(name: string, expected: string | undefined): string {
-    const found = this.#living().find(({ key }) => key === name)
+    const found = this.#liveKeys().find(({ key }) => key === name)
     if (found === undefined) return '0'
     const isKept = expected !== undefined && found.value !== expected
     this.#context.mark(isKept ? 'kept a key' : 'deleted a key', { holder: holderOf(found) })
@@ -114,7 +114,7 @@ export class PlainRedis implements Process {
     this.#keys.set(key, { value, untilMs: this.#context.wall() + ttlMs })
   }
 
-  #living(): readonly PlainKey[] {
+  #liveKeys(): readonly PlainKey[] {
     const now = this.#context.wall()
     return [...this.#keys].flatMap(([key, { value, untilMs }]) =>
       untilMs > now ? [{ key, value, ttlMs: untilMs - now }] : [],
@@ -124,7 +124,7 @@ export class PlainRedis implements Process {
   /** Resolves to whether the replica has confirmed the keys as they are now. */
   async #replicate(): Promise<boolean> {
     if (this.#peer === undefined || !this.#hasReplica) return false
-    const copy: Command = { type: 'Replicate', keys: this.#living() }
+    const copy: Command = { type: 'Replicate', keys: this.#liveKeys() }
     const reply = await this.#port.call(this.#peer, copy, replyMs / 2)
     return reply !== undefined && 'text' in reply && reply.text === 'OK'
   }

@@ -9,7 +9,7 @@ import {
 } from '@lockstep/process'
 import { type Command, type CommandReply, replyTo } from './commands.ts'
 
-/** What Sentinel shows of itself. */
+/** Sentinel's displayed state. */
 export interface SentinelView {
   readonly is: 'sentinel'
   /** Whether the master has missed a `PING`. */
@@ -56,7 +56,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
 
   async #monitor(): Promise<void> {
     for (;;) {
-      const ping = (server: NodeId) => this.#ask(server, { type: 'Ping' })
+      const ping = (server: NodeId) => this.#call(server, { type: 'Ping' })
       const [master, replica] = await Promise.all([
         ping(this.#master),
         ping(this.#replica),
@@ -65,15 +65,15 @@ export class Sentinel implements Process<Message, NodeId, never> {
       this.#missed = master === undefined ? this.#missed + 1 : 0
       if (this.#missed * pingMs >= downAfterMs && replica !== undefined) await this.#failOver()
       // A server that restarts has its first role again.
-      else if (master === 'replica') await this.#ask(this.#master, { type: 'ReplicaOf' })
+      else if (master === 'replica') await this.#call(this.#master, { type: 'ReplicaOf' })
       else if (master === 'master' && replica === 'master')
-        await this.#ask(this.#replica, { type: 'ReplicaOf', master: this.#master })
+        await this.#call(this.#replica, { type: 'ReplicaOf', master: this.#master })
     }
   }
 
   async #failOver(): Promise<void> {
     this.#context.mark('found the master down')
-    if ((await this.#ask(this.#replica, { type: 'ReplicaOf' })) === undefined) return
+    if ((await this.#call(this.#replica, { type: 'ReplicaOf' })) === undefined) return
     this.#swap()
     this.#missed = 0
     this.#context.append(this.#master)
@@ -85,7 +85,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
     this.#replica = old
   }
 
-  async #ask(server: NodeId, command: Command): Promise<string | undefined> {
+  async #call(server: NodeId, command: Command): Promise<string | undefined> {
     return ((await this.#port.call(server, command, pingMs)) as CommandReply | undefined)?.text
   }
 }

@@ -229,7 +229,7 @@ const objectPool: TracedExperiment = {
 }
 
 /**
- * Experiments on structural patterns for many objects: trees, shared objects, lent objects.
+ * Experiments on structural patterns for many objects: trees, shared objects, pooled objects.
  *
  * @example
  * ```ts

@@ -77,7 +77,7 @@ export const figure7: RaftExperiment = {
   scenario: {
     ...steady,
     nodes: ids.length,
-    // A client without an answer asks the other nodes only after the last election.
+    // A client without a response tries the other nodes only after the last election.
     config: { ...figure2, attemptTimeoutMs: 1400 },
     work: {
       script: asked.map(([, atMs], client) => [client, atMs, put('x', String(client + 1))]),

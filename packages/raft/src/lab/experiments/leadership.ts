@@ -88,7 +88,7 @@ const oneWay: RaftScenario = {
   healMs: 3000,
 }
 
-/** A leader that nobody can answer steps down (thesis §6.2). */
+/** A leader that receives no responses steps down (thesis §6.2). */
 export const checkQuorum: RaftExperiment = {
   id: 'raft-check-quorum',
   chapter: 'leadership',

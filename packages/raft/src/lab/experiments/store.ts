@@ -14,7 +14,7 @@ const leased: LabOp = {
   failure: [],
 }
 
-/** A client that asks its watcher again and again. */
+/** A client that polls its watcher. */
 function watcher(client: number, fromMs: number, everyMs: number, count: number) {
   return Array.from(
     { length: count },

@@ -10,7 +10,7 @@ import { look, type RaftLook } from './look.ts'
 import { requests } from './requests.ts'
 
 /**
- * The attempts to bootstrap have bounds of their own, for n1 and for the other founders. Founders differ
+ * The attempts to bootstrap have bounds of their own, for n1 and for the other initial members. These differ
  * only in their names, and each failed attempt multiplies all later states.
  */
 function timer(name: string, process: Process): TimerRule {

@@ -1,5 +1,6 @@
 /**
- * The invariants of `../invariants.ts` and linearizable reads, as a function of one step and a past.
+ * The invariants of `../invariants.ts` and linearizable reads, as a function of one step and the checker's
+ * state (`past`).
  *
  * | key of the past | value |
  * |---|---|
@@ -19,9 +20,9 @@ import { english } from '../english.ts'
 import type { RaftLook } from './look.ts'
 import { plainId } from './requests.ts'
 
-type Seen = Observation<RaftLook>
-type Past = Map<string, unknown>
-type Found = InvariantViolation | undefined
+type StepObservation = Observation<RaftLook>
+type CheckerState = Map<string, unknown>
+type MaybeViolation = InvariantViolation | undefined
 
 interface Leader {
   readonly node: NodeId
@@ -35,9 +36,9 @@ interface Committed {
   readonly entryTerm: number
 }
 
-export function judge(seen: Seen, past: Past): Found {
+export function judge(seen: StepObservation, past: CheckerState): MaybeViolation {
   return (
-    monotony(seen) ??
+    monotonicity(seen) ??
     leadership(seen, past) ??
     logMatching(seen, past) ??
     commitment(seen, past) ??
@@ -50,8 +51,8 @@ function broken(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
 }
 
-/** The value that the past has under a key. The first value stays. */
-function first<Value>(past: Past, key: string, value: Value): Value {
+/** Stores a value unless the key has one, and returns the stored value. */
+function first<Value>(past: CheckerState, key: string, value: Value): Value {
   if (!past.has(key)) past.set(key, value)
   return past.get(key) as Value
 }
@@ -64,7 +65,7 @@ function leads(look: RaftLook | undefined, term: number): boolean {
   return look?.role === 'leader' && look.term === term
 }
 
-function monotony({ node, look, before }: Seen): Found {
+function monotonicity({ node, look, before }: StepObservation): MaybeViolation {
   if (before === undefined) return undefined
   const { term, commit } = look
   if (term < before.term) {
@@ -84,7 +85,7 @@ function monotony({ node, look, before }: Seen): Found {
   return broken('leader append-only', { say: 'leader-truncated', node, term })
 }
 
-function leadership({ node, look, before }: Seen, past: Past): Found {
+function leadership({ node, look, before }: StepObservation, past: CheckerState): MaybeViolation {
   const { term, base, baseTerm, entries } = look
   if (!leads(look, term) || leads(before, term)) return undefined
   const other = past.get(`leader ${term}`) as Leader | undefined
@@ -96,7 +97,7 @@ function leadership({ node, look, before }: Seen, past: Past): Found {
   return completeness(past)
 }
 
-function commitment({ look, before }: Seen, past: Past): Found {
+function commitment({ look, before }: StepObservation, past: CheckerState): MaybeViolation {
   const { term, commit } = look
   if (!leads(look, term) || commit === before?.commit) return undefined
   past.set(`commit ${term}`, { index: commit, entryTerm: termAt(look, commit) })
@@ -104,7 +105,7 @@ function commitment({ look, before }: Seen, past: Past): Found {
 }
 
 /** Each leader had all entries that earlier terms commit, whichever of the two happens first. */
-function completeness(past: Past): Found {
+function completeness(past: CheckerState): MaybeViolation {
   for (const [term, leader] of byTerm(past, 'leader ')) {
     const { node, base, terms } = leader as Leader
     for (const [since, committed] of byTerm(past, 'commit ')) {
@@ -116,13 +117,13 @@ function completeness(past: Past): Found {
   return undefined
 }
 
-function byTerm(past: Past, prefix: string): readonly (readonly [number, unknown])[] {
+function byTerm(past: CheckerState, prefix: string): readonly (readonly [number, unknown])[] {
   return [...past]
     .filter(([key]) => key.startsWith(prefix))
     .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
-function logMatching({ node, look }: Seen, past: Past): Found {
+function logMatching({ node, look }: StepObservation, past: CheckerState): MaybeViolation {
   for (const { index, term, command } of look.entries) {
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
     const known = first(past, `entry ${index} ${term}`, own)
@@ -137,7 +138,7 @@ function logMatching({ node, look }: Seen, past: Past): Found {
   return undefined
 }
 
-function machine({ node, look }: Seen, past: Past): Found {
+function machine({ node, look }: StepObservation, past: CheckerState): MaybeViolation {
   const { applied, base, state } = look
   for (let index = Math.max(1, base); index <= applied; index++) {
     const term = termAt(look, index) ?? 0
@@ -150,7 +151,7 @@ function machine({ node, look }: Seen, past: Past): Found {
 }
 
 /** A read returns no value that is older than a put which was acknowledged before the read began. */
-function reads({ node, request, replies }: Seen, past: Past): Found {
+function reads({ node, request, replies }: StepObservation, past: CheckerState): MaybeViolation {
   const written = (past.get('written') as number | undefined) ?? 0
   const op = (request as Partial<ClientRequest<StoreOp>> | undefined)?.op
   if (op?.type === 'get') first(past, `read ${node}`, written)

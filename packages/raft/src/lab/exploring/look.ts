@@ -4,7 +4,7 @@ import type { Role } from '../../core/node-state.ts'
 import type { StoreNode } from '../../store/node.ts'
 import { digestOf } from '../state-digest.ts'
 
-/** What the judge of a search knows of a node. */
+/** The part of a node's state that the search's checker needs. */
 export interface RaftLook {
   readonly role: Role
   readonly term: number

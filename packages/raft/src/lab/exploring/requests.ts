@@ -10,7 +10,7 @@ export const plainId = 0
 
 const get = { type: 'get', key: 'x' }
 
-/** What a client may ask of a node now. Requests that a node would only refuse are left out. */
+/** The requests that a client can send now, without those that the node would only reject. */
 export function requests(process: Process, nodes: readonly NodeId[]): readonly PossibleRequest[] {
   const node = process as StoreNode
   const { role, leader, log } = node.raft

@@ -3,12 +3,12 @@ import { commonStep } from '@lockstep/sim'
 import type { LabValue } from '../judges.ts'
 import { isRequest, requestLabel } from '../labels.ts'
 import { redirection } from './sent.ts'
-import type { LabMessage, Said, Step } from './step.ts'
+import type { LabMessage, StepFacts, Step } from './step.ts'
 
-/** What a client does: it asks, gets an answer, or gives up. */
-export function clientFacts(step: Step): Said {
+/** Describes a client's step: a request, a response or a timeout. */
+export function clientFacts(step: Step): StepFacts {
   const { first, events, node } = step
-  const asks = askingFact(step)
+  const asks = requestFact(step)
   if (first.kind === 'invoke' || first.kind === 'send') return [asks]
   const ended = events.find(({ kind }) => kind === 'ok' || kind === 'fail' || kind === 'info')
   if (ended === undefined) return [replyFact(step), asks]
@@ -18,15 +18,15 @@ export function clientFacts(step: Step): Said {
   ]
 }
 
-/** What the client asks next, and whom. */
-function askingFact({ events, node }: Step): Fact | undefined {
+/** The client's next request and its target. */
+function requestFact({ events, node }: Step): Fact | undefined {
   const { data, peer = '' } = events.find(({ kind }) => kind === 'send') ?? {}
   const message = data as LabMessage | undefined
   if (message === undefined || !isRequest(message)) return undefined
   return { say: 'client-asks', node, peer, request: requestLabel(message) }
 }
 
-/** An answer that does not end the operation. */
+/** A response that does not end the operation. */
 function replyFact({ first: { peer = '', data }, node }: Step): Fact | undefined {
   const message = data as LabMessage | undefined
   const result = message?.type === 'ClientReply' ? message.result : undefined

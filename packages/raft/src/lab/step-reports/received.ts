@@ -2,10 +2,10 @@ import type { NodeId } from '@lockstep/process'
 import type { AppendEntries, AppendResult, PreVote, Vote } from '../../core/messages.ts'
 import { isRequest, requestLabel } from '../labels.ts'
 import { entriesFact, sentFact } from './sent.ts'
-import type { LabMessage, Said, Step } from './step.ts'
+import type { LabMessage, StepFacts, Step } from './step.ts'
 
-/** What a message says to the node that receives it, and what the node does. */
-export function receivedFacts(step: Step, m: LabMessage): Said {
+/** Describes a received message and the node's reaction. */
+export function receivedFacts(step: Step, m: LabMessage): StepFacts {
   const refused = step.marked('refused a message')
   if (refused !== undefined) return [refused]
   const { node, lastMark } = step
@@ -64,7 +64,7 @@ function confirmation(round: number | undefined): string {
   return round === 0 ? 'denies-leader' : 'confirms-leader'
 }
 
-function voteFacts(step: Step, { type, granted, term }: PreVote | Vote, peer: NodeId): Said {
+function voteFacts(step: Step, { type, granted, term }: PreVote | Vote, peer: NodeId): StepFacts {
   const { node, lastMark } = step
   if (type === 'PreVote') {
     if (!granted) return [{ say: 'would-not-vote', node: peer, peer: node }, lastMark]
@@ -78,19 +78,19 @@ function voteFacts(step: Step, { type, granted, term }: PreVote | Vote, peer: No
   ]
 }
 
-function appendFacts(step: Step, m: AppendEntries, peer: NodeId): Said {
+function appendFacts(step: Step, m: AppendEntries, peer: NodeId): StepFacts {
   const { node } = step
   const rejected = step.marked('rejected an append')
   if (rejected !== undefined) return [rejected]
-  const news = step.lastMark ?? (step.sent('ClientReply') && sentFact(step))
-  if (m.entries.length === 0) return [{ say: 'gets-heartbeat', node, peer }, news]
+  const update = step.lastMark ?? (step.sent('ClientReply') && sentFact(step))
+  if (m.entries.length === 0) return [{ say: 'gets-heartbeat', node, peer }, update]
   const say = hasWritten(step) ? 'appends-entries' : 'gets-entries'
   const appended = { say, node, peer, entries: entriesFact(m) }
   const truncated = step.marked('truncated its log')
-  return truncated === undefined ? [appended, news] : [truncated, appended]
+  return truncated === undefined ? [appended, update] : [truncated, appended]
 }
 
-function resultFacts(step: Step, m: AppendResult, peer: NodeId): Said {
+function resultFacts(step: Step, m: AppendResult, peer: NodeId): StepFacts {
   const done = step.commit ?? step.lastMark ?? sentFact(step)
   if (!m.success) return [{ say: 'log-differs', node: peer, index: m.rejected }, done]
   if (m.match === 0) return [{ say: 'log-is-empty', node: peer }, done]

@@ -20,9 +20,9 @@ export function redirection(node: NodeId, peers: readonly NodeId[], leader: Node
     : { say: 'redirects', node, peers, leader }
 }
 
-/** What a node sends in a step. If it sends several things, the most important one counts. */
+/** Describes the most important message that a node sends in a step. */
 export function sentFact(step: Step): Fact | undefined {
-  return votesFact(step) ?? answerFact(step) ?? leadingFact(step) ?? readingFact(step)
+  return votesFact(step) ?? responseFact(step) ?? replicationFact(step) ?? readingFact(step)
 }
 
 function votesFact(step: Step): Fact | undefined {
@@ -40,8 +40,8 @@ function votesFact(step: Step): Fact | undefined {
   return { say: granted ? 'votes-for' : 'denies-vote', node, peers: vote.peers, term }
 }
 
-/** The answer to a client. */
-function answerFact(step: Step): Fact | undefined {
+/** The response to a client. */
+function responseFact(step: Step): Fact | undefined {
   const { node } = step
   const reply = step.sent('ClientReply')
   if (reply === undefined) return undefined
@@ -50,8 +50,8 @@ function answerFact(step: Step): Fact | undefined {
   return redirection(node, peers, message.result.leader)
 }
 
-/** What a leader sends to its followers, and what they answer. */
-function leadingFact(step: Step): Fact | undefined {
+/** Replication messages and their responses. */
+function replicationFact(step: Step): Fact | undefined {
   const { node } = step
   const chunk = step.sent('InstallSnapshot')
   if (chunk !== undefined) {

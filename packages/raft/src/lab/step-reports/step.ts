@@ -7,10 +7,10 @@ import { report } from '../reports.ts'
 /** A message of this lab. */
 export type LabMessage = RaftMessage | Watch
 
-/** What is said of a step. Parts that do not apply are `undefined`. */
-export type Said = readonly (Fact | undefined)[]
+/** The facts of a step. Those that do not apply are `undefined`. */
+export type StepFacts = readonly (Fact | undefined)[]
 
-/** The events of one step, by what a sentence asks for. */
+/** Queries over the events of one step. */
 export class Step {
   readonly events: readonly TraceEvent[]
   readonly first: TraceEvent
@@ -23,7 +23,7 @@ export class Step {
     this.node = String(this.first.node)
   }
 
-  /** What the event list says about a mark of this step. */
+  /** The report of this step's first mark with one of these names. */
   marked(...names: readonly Mark[]): Fact | undefined {
     const mark = this.events.find(
       ({ kind, name }) => kind === 'mark' && names.includes(name as Mark),
@@ -31,20 +31,20 @@ export class Step {
     return mark && report(mark)
   }
 
-  /** The last mark that the event list tells. */
+  /** The last mark that has a report. */
   get lastMark(): Fact | undefined {
     const marks = this.events.filter(({ kind }) => kind === 'mark')
     return marks.map(report).findLast((fact) => fact !== undefined)
   }
 
-  /** What the node sent, and to whom. Of several messages, the last that `isMeant`. */
+  /** The last matching message that the node sent, and the recipients of all matching ones. */
   sent<Type extends LabMessage['type']>(
     type: Type,
-    isMeant: (message: Sent<Type>['message']) => boolean = () => true,
+    matches: (message: Sent<Type>['message']) => boolean = () => true,
   ): Sent<Type> | undefined {
     const sent = this.events.flatMap(({ kind, name, peer, data }) => {
       const message = data as Sent<Type>['message']
-      return kind === 'send' && name === type && isMeant(message)
+      return kind === 'send' && name === type && matches(message)
         ? [{ message, to: `${peer}` }]
         : []
     })

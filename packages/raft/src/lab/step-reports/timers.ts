@@ -1,8 +1,8 @@
 import { sentFact } from './sent.ts'
-import type { Said, Step } from './step.ts'
+import type { StepFacts, Step } from './step.ts'
 
-/** What a node does because one of its timers has fired, or because its disk has synced a write. */
-export function wokenFacts(step: Step): Said {
+/** Describes a node's reaction to a timer or a completed sync. */
+export function wokenFacts(step: Step): StepFacts {
   const { node, first, commit } = step
   if (first.kind === 'sync')
     return commit === undefined ? [sentFact(step)] : [{ say: 'synced', node }, commit]
@@ -14,9 +14,14 @@ export function wokenFacts(step: Step): Said {
       if (step.marked('heard no majority') !== undefined) return [{ say: 'loses-quorum', node }]
       return [step.marked('found its disk stalled'), sentFact(step)]
     case 'commit': {
-      const news = step.sent('AppendEntries')
+      const update = step.sent('AppendEntries')
       return [
-        news && { say: 'announces-commit', node, peers: news.peers, index: news.message.commit },
+        update && {
+          say: 'announces-commit',
+          node,
+          peers: update.peers,
+          index: update.message.commit,
+        },
       ]
     }
     default:
@@ -24,7 +29,7 @@ export function wokenFacts(step: Step): Said {
   }
 }
 
-function electionFacts({ node, first, lastMark }: Step): Said {
+function electionFacts({ node, first, lastMark }: Step): StepFacts {
   if (lastMark !== undefined) return [{ say: 'election-timeout', node }, lastMark]
   return [{ say: first.name === 'election' ? 'is-no-voter' : 'hears-leader-again', node }]
 }

@@ -14,13 +14,13 @@ import type { StoreOp } from '../../store/operation.ts'
 import type { TextbookSettings } from './settings.ts'
 
 /** A record on disk. An entry replaces the one at its index, and all later ones. */
-export type Saved =
+export type DiskRecord =
   | Entry<StoreOp>
   | { readonly type: 'vote'; readonly term: Term; readonly votedFor: NodeId | null }
 
-export type TextbookContext = Context<RaftMessage, Saved, never>
+export type TextbookContext = Context<RaftMessage, DiskRecord, never>
 
-/** What a leader knows of a follower. */
+/** A follower's replication progress. */
 export interface Follower {
   next: number
   match: number
@@ -60,18 +60,18 @@ export class Figure2 {
     this.majority = Math.floor(nodes.length / 2) + 1
   }
 
-  start({ entries }: RecoveredState<Saved, never>): void {
+  start({ entries }: RecoveredState<DiskRecord, never>): void {
     const { logs = [] } = this.#config
     this.term = asTerm(Math.max(0, ...logs.flat()))
     this.log = (logs[Number(this.#context.id.slice(1)) - 1] ?? []).map(givenEntry)
-    for (const saved of entries) this.#take(saved)
+    for (const saved of entries) this.#applyRecord(saved)
     this.durable = this.log.length
-    this.#awaitLeader()
+    this.#resetElectionTimer()
   }
 
   receive(from: NodeId, message: PeerMessage): void {
     if (message.term > this.term) {
-      if (this.role === 'leader') this.#awaitLeader()
+      if (this.role === 'leader') this.#resetElectionTimer()
       this.role = 'follower'
       this.leader = null
       this.followers.clear()
@@ -85,7 +85,7 @@ export class Figure2 {
   }
 
   timeout(timer: string): void {
-    if (timer === 'election' && this.role !== 'leader') this.#stand()
+    if (timer === 'election' && this.role !== 'leader') this.#startElection()
     if (timer === 'heartbeat' && this.role === 'leader') this.#replicate()
   }
 
@@ -112,7 +112,7 @@ export class Figure2 {
     return this.log[index - 1]?.term ?? noTerm
   }
 
-  #stand(): void {
+  #startElection(): void {
     this.role = 'candidate'
     this.leader = null
     this.votes.clear()
@@ -126,7 +126,7 @@ export class Figure2 {
       lastTerm: this.termAt(log.length),
     } as const
     for (const peer of this.peers) this.#context.sendOnceSynced(peer, request)
-    this.#awaitLeader()
+    this.#resetElectionTimer()
     this.#onVote(this.#context.id)
   }
 
@@ -135,7 +135,7 @@ export class Figure2 {
     const granted = term === this.term && (this.votedFor ?? from) === from && isUpToDate
     if (granted) {
       this.#save({ type: 'vote', term, votedFor: from })
-      this.#awaitLeader()
+      this.#resetElectionTimer()
     }
     this.#context.sendOnceSynced(from, { type: 'Vote', term: this.term, granted })
   }
@@ -174,7 +174,7 @@ export class Figure2 {
     if (term === this.term) {
       this.role = 'follower'
       this.leader = from
-      this.#awaitLeader()
+      this.#resetElectionTimer()
     }
     const hintTerm = this.termAt(prevIndex)
     if (term < this.term || hintTerm !== prevTerm) {
@@ -230,17 +230,17 @@ export class Figure2 {
     this.#context.mark('advanced its commit index', { index })
   }
 
-  #awaitLeader(): void {
+  #resetElectionTimer(): void {
     const { electionTimeoutMinMs: least, electionTimeoutMaxMs: most } = this.#config
     this.#context.setTimer('election', least + this.#context.random('election') * (most - least))
   }
 
-  #save(saved: Saved): void {
-    this.#take(saved)
+  #save(saved: DiskRecord): void {
+    this.#applyRecord(saved)
     this.#written = this.#context.append(saved)
   }
 
-  #take(saved: Saved): void {
+  #applyRecord(saved: DiskRecord): void {
     if (saved.type === 'entry') {
       this.log = [...this.log.slice(0, saved.index - 1), saved]
       this.durable = Math.min(this.durable, saved.index - 1)

@@ -3,7 +3,7 @@ import type { Entry } from '../../core/command.ts'
 import type { KvValue, StoreOp } from '../../store/operation.ts'
 import type { TextbookSettings } from './settings.ts'
 
-/** A state machine that applies entries beside Raft, as etcd's does, so that it lags behind the commit index. */
+/** A state machine that applies entries asynchronously, as etcd's does, so that it lags behind the commit index. */
 export class SlowMachine {
   readonly store: Map<string, string> = new Map()
   applied = 0

@@ -3,18 +3,18 @@ import type { RaftConfig } from '../../core/config.ts'
 import type { ClientRequest, ClientResult, ToNode } from '../../core/messages.ts'
 import { asIndex } from '../../core/term.ts'
 import type { StoreOp } from '../../store/operation.ts'
-import { Figure2, type Saved, type TextbookContext } from './figure-2.ts'
+import { Figure2, type DiskRecord, type TextbookContext } from './figure-2.ts'
 import { SlowMachine } from './machine.ts'
 import type { TextbookSettings } from './settings.ts'
 import { textbookView, type TextbookView } from './view.ts'
 
-interface Asker {
+interface Caller {
   readonly client: NodeId
   readonly id: number
 }
 
 /** A read by ReadIndex (thesis §6.4). */
-export interface PendingRead extends Asker {
+export interface PendingRead extends Caller {
   readonly key: string
   readonly round: number
   readonly readIndex: number
@@ -23,13 +23,13 @@ export interface PendingRead extends Asker {
 }
 
 /** A key-value server on the textbook's Raft, whose reads follow one of etcd's versions. */
-export class TextbookNode implements Process<ToNode, Saved, never> {
+export class TextbookNode implements Process<ToNode, DiskRecord, never> {
   readonly #context: TextbookContext
   readonly #settings: TextbookSettings
   readonly #raft: Figure2
   readonly #machine: SlowMachine
   /** The clients that wait for an entry, by its index. */
-  readonly #proposed = new Map<number, Asker>()
+  readonly #proposed = new Map<number, Caller>()
   #reads: readonly PendingRead[] = []
   #round = 0
 
@@ -44,7 +44,7 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
     this.#machine = new SlowMachine(context, config)
   }
 
-  start(recovered: RecoveredState<Saved, never>): void {
+  start(recovered: RecoveredState<DiskRecord, never>): void {
     this.#raft.start(recovered)
   }
 
@@ -68,9 +68,9 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
     const entry = this.#raft.log[this.#machine.applied]
     if (timer === 'apply' && entry !== undefined) {
       const value = this.#machine.apply(entry)
-      const asker = this.#proposed.get(entry.index)
+      const caller = this.#proposed.get(entry.index)
       this.#proposed.delete(entry.index)
-      if (asker !== undefined) this.#reply(asker, { type: 'applied', value })
+      if (caller !== undefined) this.#reply(caller, { type: 'applied', value })
     }
     if (timer === 'write') this.#machine.isWriting = false
     this.#raft.timeout(timer)
@@ -87,12 +87,12 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
   }
 
   #onClient(client: NodeId, request: Extract<ToNode, { readonly id: number }>): void {
-    const asker = { client, id: request.id }
+    const caller = { client, id: request.id }
     const { role, leader } = this.#raft
-    if (role !== 'leader') return this.#reply(asker, { type: 'not-leader', leader })
+    if (role !== 'leader') return this.#reply(caller, { type: 'not-leader', leader })
     // A session is only a name here, so it needs no entry.
     if (request.type === 'OpenSession') {
-      return this.#reply(asker, {
+      return this.#reply(caller, {
         type: 'opened',
         session: asIndex(1 + Math.floor(this.#context.random('session') * 2 ** 31)),
       })
@@ -100,20 +100,21 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
     const { op, session = { client: asIndex(0), seq: 0, received: 0 } } = request as Partial<
       ClientRequest<StoreOp>
     >
-    if (op?.type === 'get' && this.#settings.etcd !== '3.0') return this.#readByIndex(asker, op.key)
+    if (op?.type === 'get' && this.#settings.etcd !== '3.0')
+      return this.#readByIndex(caller, op.key)
     if (op?.type !== 'get' && op?.type !== 'put')
-      return this.#reply(asker, { type: 'malformed', text: 'this Raft knows only get and put' })
-    this.#proposed.set(this.#raft.propose({ type: 'operate', op, session }), asker)
+      return this.#reply(caller, { type: 'malformed', text: 'this Raft knows only get and put' })
+    this.#proposed.set(this.#raft.propose({ type: 'operate', op, session }), caller)
   }
 
-  #readByIndex(asker: Asker, key: string): void {
+  #readByIndex(caller: Caller, key: string): void {
     const { commit, term, log, peers } = this.#raft
     // A new leader knows what is committed only once its own first entry is.
     const readIndex = Math.max(commit, log.findIndex((entry) => entry.term === term) + 1)
     const round = ++this.#round
     this.#reads = [
       ...this.#reads,
-      { ...asker, key, round, readIndex, confirmed: new Set([this.#context.id]) },
+      { ...caller, key, round, readIndex, confirmed: new Set([this.#context.id]) },
     ]
     this.#context.mark('noted a read index', { index: readIndex })
     for (const peer of peers) this.#context.send(peer, { type: 'ConfirmLeader', term, round })
@@ -121,12 +122,12 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
 
   #onConfirmed(from: NodeId, round: number): void {
     for (const { confirmed, readIndex } of this.#reads.filter((read) => read.round <= round)) {
-      const isNews = !confirmed.has(from) && confirmed.add(from).size === this.#raft.majority
-      if (isNews) this.#context.mark('confirmed a read', { index: readIndex })
+      const reachesQuorum = !confirmed.has(from) && confirmed.add(from).size === this.#raft.majority
+      if (reachesQuorum) this.#context.mark('confirmed a read', { index: readIndex })
     }
   }
 
-  /** Serves the reads that wait for nothing more, and goes on applying. */
+  /** Serves the reads that are ready, and applies the next entry. */
   #proceed(): void {
     const { role, commit, log, majority } = this.#raft
     const machine = this.#machine
@@ -146,7 +147,7 @@ export class TextbookNode implements Process<ToNode, Saved, never> {
     if (machine.applied < commit) machine.begin(log[machine.applied])
   }
 
-  #reply({ client, id }: Asker, result: ClientResult): void {
+  #reply({ client, id }: Caller, result: ClientResult): void {
     this.#context.send(client, { type: 'ClientReply', re: id, result })
   }
 }

@@ -12,7 +12,7 @@ import {
   type TxExperiment,
 } from './steady.ts'
 
-const noting: typeof steady = { ...steady, config: { ...steady.config, mode: 'at' } }
+const atScenario: typeof steady = { ...steady, config: { ...steady.config, mode: 'at' } }
 
 const deposit: ScriptedOperation<TxOp> = [
   1,
@@ -20,9 +20,9 @@ const deposit: ScriptedOperation<TxOp> = [
   { type: 'deposit', amount: 5, account: 1, to: 'east' },
 ]
 
-/** Both banks have committed their parts, and n1 is gone. Then money comes to one of the accounts. */
+/** Both branches have committed locally, and n1 is down. Then one of the accounts gets a deposit. */
 const disturbed: Scenario<TxLabConfig, TxOp> = {
-  ...noting,
+  ...atScenario,
   work: { script: [transfer(0, 0, 'n1'), deposit], timeoutMs: 800 },
   faults: [{ do: 'crash', node: 'n1', at: 130, for: 220 }],
 }

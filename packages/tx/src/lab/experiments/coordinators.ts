@@ -41,7 +41,7 @@ const failover: TxExperiment = {
     nodes: 2,
     config: { recoverEveryMs: 1_000, log: 'raft' },
     work: { script: [transfer(0, 1_200, 'n1')], timeoutMs: 800 },
-    // A majority holds the decision, and n1 has not heard that yet.
+    // A majority holds the decision, and n1 does not know that yet.
     faults: [
       { do: 'crash', node: 'n1', at: 1_425, for: 2_575 },
       { do: 'crash', node: 'r1', at: 1_430, for: 2_570 },
@@ -53,5 +53,5 @@ const failover: TxExperiment = {
   marks: ['took the lease', 'committed a part after a failure'],
 }
 
-/** Several coordinators: one in the place of another, and four side by side. */
+/** Lessons with several coordinators: a failover, and the four modes side by side. */
 export const coordinatorExperiments: readonly TxExperiment[] = [fourModes, failover]

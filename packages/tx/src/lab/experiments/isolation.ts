@@ -20,7 +20,7 @@ function read(
 const shown = { ...staged, chapter: 'isolation', knobs: [modeSwitch], minutes: 3 } as const
 const caught = { is: 'violated', by: 'anomalies' } as const
 
-/** The west crashes before anything of the transfer is on its disk. */
+/** The west bank crashes before any of the transfer is durable there. */
 const dirtyRead: TxExperiment = {
   ...shown,
   id: 'tx-dirty-read',
@@ -204,5 +204,5 @@ const writeCycle: TxExperiment = {
   expect: caught,
 }
 
-/** What a reader can see in each of the four modes. */
+/** Lessons on the read anomalies of the four modes. */
 export const isolationExperiments: readonly TxExperiment[] = [dirtyRead, readSkew, writeCycle]

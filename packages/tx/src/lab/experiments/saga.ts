@@ -14,7 +14,7 @@ import {
 
 const bySaga: typeof steady = { ...steady, config: { ...steady.config, mode: 'saga' } }
 
-/** The program crashes when both banks have moved the money, and their answers are on the way. */
+/** The orchestrator crashes after both banks have moved the money, while their responses are in flight. */
 const forward: TxExperiment = {
   ...staged,
   id: 'tx-saga-forward',
@@ -50,8 +50,8 @@ const forward: TxExperiment = {
   marks: ['done after a crash'],
 }
 
-/** The west has moved the money, and its answer is lost. */
-const unheard: Scenario<TxLabConfig, TxOp> = {
+/** The west bank has moved the money, but its response is lost. */
+const lostResponse: Scenario<TxLabConfig, TxOp> = {
   ...bySaga,
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 1_200 },
   faults: [{ do: 'cut', from: 'west', to: 'n1', at: 45, for: 100 }],
@@ -83,11 +83,11 @@ const lostAnswer: TxExperiment = {
       expect: { is: 'holds' },
     },
   ],
-  scenario: { ...unheard, healMs: 380, flaws: ['lost-answer-forgotten'] },
+  scenario: { ...lostResponse, healMs: 380, flaws: ['lost-answer-forgotten'] },
   expect: { is: 'violated', by: 'atomicity' },
 }
 
-/** Programs that move money at once, and move it back if something fails. */
+/** Lessons on sagas: steps commit at once, and are compensated after a failure. */
 export const sagaExperiments: readonly TxExperiment[] = [
   steps,
   forward,

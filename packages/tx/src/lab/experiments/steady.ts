@@ -19,14 +19,14 @@ export const steady: Omit<Scenario<TxLabConfig, TxOp>, 'work' | 'faults'> = {
   quietMs: 20,
 }
 
-/** The usual picture: lanes for the client, the coordinator and two banks, beside what they hold. */
+/** The default picture: lanes for the client, the coordinator and two banks, next to their state. */
 export const staged: Pick<TxExperiment, 'pictures' | 'cast' | 'windowMs'> = {
   pictures: ['lanes', 'boxes'],
   cast: ['c1', 'n1', 'east', 'west'],
   windowMs: [0, 750],
 }
 
-/** The first step of most lessons: the client has asked. */
+/** The first step of most lessons: the client's request. */
 export const start: Step = { id: 'start', when: { kind: 'invoke', node: 'c1' } }
 
 /** The last step of many lessons. */

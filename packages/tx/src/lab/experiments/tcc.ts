@@ -152,14 +152,14 @@ const confirmTwice: TxExperiment = {
   scenario: {
     ...reserving,
     work: { script: [transfer(0, 0, 'n1')], timeoutMs: 1_200 },
-    // The answer to the first confirm is lost.
+    // The response to the first Confirm is lost.
     faults: [{ do: 'cut', from: 'east', to: 'n1', at: 155, for: 100 }],
   },
   expect: { is: 'holds' },
   marks: ['confirmed', 'committed a part after a failure'],
 }
 
-/** Banks that reserve money, and then confirm or cancel. */
+/** Lessons on TCC: banks reserve money, and then confirm or cancel. */
 export const tccExperiments: readonly TxExperiment[] = [
   tryConfirm,
   lateTry,

@@ -26,7 +26,7 @@ const twoPhases: TxExperiment = {
       id: 'prepare',
       when: { mark: 'promised', node: 'west' },
       look: ['east', 'west'],
-      code: 'packages/tx/src/lab/bank.ts##answerOf',
+      code: 'packages/tx/src/lab/bank.ts##handleBranch',
       ask: { choices: ['votes', 'log', 'acks'], right: 'log' },
     },
     { id: 'decision', when: { mark: 'decided' }, look: ['n1'] },
@@ -73,7 +73,7 @@ const blocked: TxExperiment = {
 }
 
 /** The COMMIT for the west is lost, and the coordinator crashes before it can retry. */
-const halfTold: Scenario<TxLabConfig, TxOp> = {
+const partialCommit: Scenario<TxLabConfig, TxOp> = {
   ...steady,
   config: { ...steady.config, idleMs: 240 },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
@@ -128,7 +128,7 @@ const completed: TxExperiment = {
       expect: { is: 'violated', by: 'atomicity' },
     },
   ],
-  scenario: halfTold,
+  scenario: partialCommit,
   expect: { is: 'holds' },
   marks: ['decided', 'committed a part after a failure'],
 }
@@ -174,7 +174,7 @@ const givenUp: TxExperiment = {
       expect: { is: 'holds' },
     },
   ],
-  scenario: { ...halfTold, flaws: ['promise-given-up'] },
+  scenario: { ...partialCommit, flaws: ['promise-given-up'] },
   expect: { is: 'violated', by: 'atomicity' },
 }
 

@@ -3,7 +3,7 @@ import type { Transfer } from '../messages.ts'
 import type { Role, StoredNode } from '../seata/stored-node.ts'
 import { doubtful } from '../seata/tm.ts'
 
-const answerMs: Milliseconds = 300
+const requestTimeoutMs: Milliseconds = 300
 
 /** Passes a client's transfer to the bank that pays. With an outbox, nobody coordinates. */
 export class Gateway implements Role {
@@ -20,6 +20,9 @@ export class Gateway implements Role {
     const nothing = { type: 'Found', branches: [] }
     if (request.type === 'FindPrepared') return nothing
     if (request.type !== 'Transfer') return undefined
-    return (await this.#node.port.call((request as Transfer).from, request, answerMs)) ?? doubtful
+    return (
+      (await this.#node.port.call((request as Transfer).from, request, requestTimeoutMs)) ??
+      doubtful
+    )
   }
 }

@@ -1,19 +1,19 @@
 import type { Message, Milliseconds } from '@lockstep/process'
 import type { Transfer } from '../messages.ts'
-import { type Accounts, balanceOf, booking, inspected } from '../seata/accounts.ts'
+import { type Accounts, balanceOf, booking, handleInspection } from '../seata/accounts.ts'
 import { type Branch, keyOf } from '../seata/messages.ts'
 import type { Role, StoredNode } from '../seata/stored-node.ts'
-import { ended, type Ending } from '../seata/tm.ts'
+import { ended, type TransferReply } from '../seata/tm.ts'
 import { brokerId, confirmMs, type Consumed, type Credit } from './messages.ts'
 
-/** What is on its disk. */
-export interface Outboxed extends Accounts {
+/** The bank's durable state. */
+export interface OutboxState extends Accounts {
   /** The credits that their consumer has not confirmed. */
   readonly outbox: readonly Branch[]
 }
 
-/** What a bank with an outbox shows of itself. */
-export interface OutboxBankView extends Outboxed {
+/** The bank's displayed state. */
+export interface OutboxBankView extends OutboxState {
   readonly is: 'outbox bank'
 }
 
@@ -22,12 +22,12 @@ const relayMs: Milliseconds = 40
 
 /** A bank that commits a debit together with the message that asks another bank for the credit. */
 export class OutboxBank implements Role {
-  readonly #node: StoredNode<Outboxed>
+  readonly #node: StoredNode<OutboxState>
   readonly #hasOutbox: boolean
   #count = 0
 
   /** Without an outbox, the message exists only in memory. */
-  constructor(node: StoredNode<Outboxed>, hasOutbox: boolean) {
+  constructor(node: StoredNode<OutboxState>, hasOutbox: boolean) {
     this.#node = node
     this.#hasOutbox = hasOutbox
   }
@@ -43,12 +43,12 @@ export class OutboxBank implements Role {
   async handle(request: Message): Promise<Message | undefined> {
     if (request.type === 'Transfer') return this.#debit(request as Transfer)
     if (request.type === 'Deliver') return this.#consume((request as Credit).credit)
-    return inspected(request, this.#node.state, 'saga', {
+    return handleInspection(request, this.#node.state, 'saga', {
       prepared: this.#node.state.outbox.map(keyOf),
     })
   }
 
-  async #debit({ from, to, account, amount }: Transfer): Promise<Ending> {
+  async #debit({ from, to, account, amount }: Transfer): Promise<TransferReply> {
     const xid = `${from}.${this.#node.context.incarnation}.${++this.#count}`
     if (balanceOf(this.#node.state, account) < amount) return ended(xid, false)
     const debit: Branch = { xid, step: 1, mode: 'saga', bank: from, account, amount: -amount }

@@ -7,7 +7,7 @@ import { shortName } from '../transaction-text.ts'
 import type { TxNodeView } from '../tx-node.ts'
 import { colours, type LogNodeView, shownMax } from '../views.ts'
 
-/** Where a mode has its own word for a phase. */
+/** Mode-specific names of the phases. */
 const phaseWords: Readonly<Partial<Record<LabMode | 'services', Partial<Record<Phase, string>>>>> =
   {
     services: { work: 'calls' },

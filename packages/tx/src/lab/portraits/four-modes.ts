@@ -1,6 +1,6 @@
 import type { BoxRow, Portrait } from '@lockstep/sim'
 import type { LabMode } from '../config.ts'
-import type { FourBooksView, Hold } from '../four-mode-bank.ts'
+import type { MultiModeBankView, Hold } from '../multi-mode-bank.ts'
 import { colours } from '../views.ts'
 
 /** The modes as Seata spells them. */
@@ -21,7 +21,7 @@ const holds: readonly (readonly [say: string, mode: LabMode, hold: Hold])[] = [
 ]
 
 /** What each mode holds of its first account, and for how long it has done so. */
-export function fourModesPortrait({ books }: FourBooksView): Portrait {
+export function fourModesPortrait({ books }: MultiModeBankView): Portrait {
   const measured = holds.flatMap(([say, mode, hold]) =>
     books
       .filter((book) => book.mode === mode)

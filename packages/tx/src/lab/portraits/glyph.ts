@@ -34,11 +34,11 @@ function serviceGlyph(message: ServiceMessage): Glyph {
     if (message.refusal !== null) return drawn('disc', { say: 'refusal' })
     return drawn('triangle', message.parts > 0 ? 'YES' : 'OK', first)
   }
-  const isOrder = message.type === 'Order'
+  const isRequest = message.type === 'Order'
   if (message.kind === 'list')
-    return { ...drawn('dot', { say: isOrder ? 'recovery-scan' : 'scan-result' }), isQuiet: true }
+    return { ...drawn('dot', { say: isRequest ? 'recovery-scan' : 'scan-result' }), isQuiet: true }
   const decision = message.kind === 'commit' ? 'COMMIT' : 'ROLLBACK'
-  return drawn('diamond', isOrder ? decision : 'ACK', second)
+  return drawn('diamond', isRequest ? decision : 'ACK', second)
 }
 
 function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {

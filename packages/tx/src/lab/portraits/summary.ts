@@ -10,7 +10,7 @@ import { modeNames } from './four-modes.ts'
 import { portrait } from '../portraits.ts'
 import type { View } from '../views.ts'
 
-/** What the pictures of this lab mean. */
+/** The legend of the lab's pictures. */
 export const legend: Legend = {
   epoch: 'phase',
   shapes: {
@@ -28,7 +28,7 @@ export const legend: Legend = {
   },
 }
 
-/** The telling name of a server. Coordinators have numbers only if there are several. */
+/** The display name of a server. Coordinators have numbers only if there are several. */
 export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label | undefined {
   const textbook = textbookName(id, nodes, config as TxLabConfig)
   if (textbook !== undefined) return textbook
@@ -43,15 +43,15 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
   return nodes === 1 ? { say } : { say: `${say}-n`, number }
 }
 
-/** What the ring shows of a participant. It has the colour of its oldest transaction's phase. */
+/** A participant's summary for the cluster view. It has the colour of its oldest transaction's phase. */
 export function summary(view: unknown): Summary {
   const textbook = textbookSummary(view)
   if (textbook !== undefined) return textbook
-  const { note, ...standing } = standingOf(view as View)
-  return { ...standing, ...english.noted(note), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
+  const { note, ...appearance } = appearanceOf(view as View)
+  return { ...appearance, ...english.noted(note), epoch: portrait(view).spans?.[0]?.colour ?? 0 }
 }
 
-function standingOf(view: View): Pick<Summary, 'shape' | 'role'> & { readonly note: Fact } {
+function appearanceOf(view: View): Pick<Summary, 'shape' | 'role'> & { readonly note: Fact } {
   const bank = { shape: 'drum', role: 'participant' } as const
   if (view.is === 'node') {
     const note = view.isStandby

@@ -88,7 +88,7 @@ export function textbookPortrait(any: unknown): Portrait | undefined {
     )
   if (view.is === 'tc')
     return { spans: view.locks.map((one) => span('global-lock-of', one, first)) }
-  return standings.has(view.is) ? {} : undefined
+  return appearances.has(view.is) ? {} : undefined
 }
 
 function span(say: string, branch: Branch, colour: number, fields: object = {}): Span {
@@ -121,7 +121,7 @@ function bankPortrait(table: Accounts, used: readonly Branch[], spans: readonly 
   }
 }
 
-const standings = new Map<string, Pick<Summary, 'shape' | 'role'>>([
+const appearances = new Map<string, Pick<Summary, 'shape' | 'role'>>([
   ['tm', { shape: 'circle', role: 'application' }],
   ['tc', { shape: 'circle', role: 'coordinator' }],
   ['rm', { shape: 'drum', role: 'participant' }],
@@ -132,8 +132,8 @@ const standings = new Map<string, Pick<Summary, 'shape' | 'role'>>([
 ])
 
 export function textbookSummary(view: unknown): Summary | undefined {
-  const standing = standings.get((view as TextbookView).is)
-  return standing && { ...standing, epoch: 0, note: '' }
+  const appearance = appearances.get((view as TextbookView).is)
+  return appearance && { ...appearance, epoch: 0, note: '' }
 }
 
 export function textbookName(

@@ -38,8 +38,8 @@ export function undoing(table: Accounts, branch: Branch, balance: number): Accou
   }
 }
 
-/** Answers the lab's readers and auditors as the library's banks do, so that the same judges apply. */
-export function inspected(
+/** Handles reads and audits as the other banks do, so that the same checkers apply. */
+export function handleInspection(
   request: Message,
   table: Accounts,
   mode: LabMode,

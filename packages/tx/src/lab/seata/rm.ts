@@ -1,6 +1,6 @@
 import type { Message } from '@lockstep/process'
 import { modeOf, type TxLabConfig } from '../config.ts'
-import { type Accounts, balanceOf, booking, inspected, undoing } from './accounts.ts'
+import { type Accounts, balanceOf, booking, handleInspection, undoing } from './accounts.ts'
 import { type Branch, keyOf, type Result, type SeataRequest, tcId } from './messages.ts'
 import { result, retryMs, type Role, type StoredNode } from './stored-node.ts'
 
@@ -11,12 +11,12 @@ export interface BranchRecord extends Branch {
   readonly before: number
 }
 
-/** What is on its disk. */
+/** The RM's durable state. */
 export interface Database extends Accounts {
   readonly records: readonly BranchRecord[]
 }
 
-/** What an RM shows of itself. */
+/** The RM's displayed state. */
 export interface RmView extends Database {
   readonly is: 'rm'
   /** The branches that hold a row lock. */
@@ -56,7 +56,7 @@ export class ResourceManager implements Role {
     if (request.type === 'BranchRollback') return this.#rollBack(request.branch)
     const prepared = this.#open().map(keyOf)
     const open = { prepared, reserved: this.#reserved() }
-    return inspected(message, this.#node.state, modeOf('n1', this.#config.mode), open)
+    return handleInspection(message, this.#node.state, modeOf('n1', this.#config.mode), open)
   }
 
   async #call(branch: Branch): Promise<Message | undefined> {
@@ -98,7 +98,7 @@ export class ResourceManager implements Role {
 
   async #register(branch: Branch): Promise<Result['is'] | undefined> {
     for (let attempt = 1; ; attempt++) {
-      const is = (await this.#node.ask(tcId, { type: 'BranchRegister', branch }))?.is
+      const is = (await this.#node.call(tcId, { type: 'BranchRegister', branch }))?.is
       if (is !== 'lock-conflict' || attempt === lockAttemptsMax) return is
       await this.#node.port.sleep(retryMs)
     }
@@ -162,7 +162,7 @@ export class ResourceManager implements Role {
     return this.#locking().some((one) => one.account === account)
   }
 
-  /** What TCC has frozen of one account, or of all. */
+  /** The amount that TCC has frozen in one account, or in all. */
   #reserved(account?: number): number {
     const frozen = this.#open().filter(
       (one) => one.mode === 'tcc' && one.account === (account ?? one.account),

@@ -2,15 +2,15 @@ import type { Message } from '@lockstep/process'
 import type { Found, Transfer } from '../messages.ts'
 import type { Branch } from './messages.ts'
 import type { Role, StoredNode } from './stored-node.ts'
-import { ended, type Ending } from './tm.ts'
+import { ended, type TransferReply } from './tm.ts'
 
-/** What is on its disk. */
+/** The engine's durable state. */
 export interface SagaLog {
   /** The steps of unfinished sagas that may have run. */
   readonly begun: readonly Branch[]
 }
 
-/** What the engine shows of itself. */
+/** The engine's displayed state. */
 export interface SagaEngineView extends SagaLog {
   readonly is: 'saga engine'
 }
@@ -41,7 +41,7 @@ export class SagaEngine implements Role {
     return request.type === 'FindPrepared' ? found : undefined
   }
 
-  async #transfer({ from, to, account, amount }: Transfer): Promise<Ending> {
+  async #transfer({ from, to, account, amount }: Transfer): Promise<TransferReply> {
     const xid = `${this.#node.context.id}.${this.#node.context.incarnation}.${++this.#count}`
     const changes = [
       [from, -amount],
@@ -59,7 +59,7 @@ export class SagaEngine implements Role {
         isFee: i === 1,
       }
       await this.#node.save({ begun: [...this.#node.state.begun, branch] })
-      const is = (await this.#node.ask(bank, { type: 'BusinessCall', branch }))?.is
+      const is = (await this.#node.call(bank, { type: 'BusinessCall', branch }))?.is
       if (is === 'ok') continue
       // A step that failed has rolled back by itself. One that timed out may have run.
       if (is === 'failed') await this.#forget((one) => one === branch)
@@ -72,7 +72,7 @@ export class SagaEngine implements Role {
 
   async #compensate(xid: string): Promise<void> {
     for (const branch of this.#node.state.begun.filter((one) => one.xid === xid).toReversed()) {
-      await this.#node.insist(branch.bank, { type: 'BranchRollback', branch })
+      await this.#node.retryUntilOk(branch.bank, { type: 'BranchRollback', branch })
       await this.#forget((one) => one === branch)
     }
   }

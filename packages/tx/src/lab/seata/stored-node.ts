@@ -14,11 +14,11 @@ const timeoutsMs = { usual: 150, long: 900 } as const
 /** The pause before a request is repeated. */
 export const retryMs: Milliseconds = 20
 
-/** What a participant of a textbook protocol does. */
+/** The behaviour of a participant in a textbook protocol. */
 export interface Role {
   /** The response to a request, without its number; `undefined` if there is none. */
   handle(request: Message): Promise<Message | undefined>
-  /** Takes up what was unfinished before a restart. */
+  /** Resumes unfinished work after a restart. */
   resume?(): void
   view(): unknown
 }
@@ -48,7 +48,7 @@ export class StoredNode<State> implements Process<Message, State, State> {
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!this.port.received(from, message)) void this.#answer(from, message as Numbered<Message>)
+    if (!this.port.received(from, message)) void this.#handle(from, message as Numbered<Message>)
   }
 
   timeout(timer: string): void {
@@ -72,18 +72,18 @@ export class StoredNode<State> implements Process<Message, State, State> {
   }
 
   /** Resolves to `undefined` after a timeout. */
-  ask(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
+  call(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
     const timeoutMs =
       request.type === 'BusinessCall' || 'xid' in request ? timeoutsMs.long : timeoutsMs.usual
     return this.port.call(to, request, timeoutMs) as Promise<Result | undefined>
   }
 
-  /** Repeats a request of phase two until it succeeds. */
-  async insist(to: NodeId, request: SeataRequest): Promise<void> {
-    while ((await this.ask(to, request))?.is !== 'ok') await this.port.sleep(retryMs)
+  /** Retries a phase-two request until it succeeds. */
+  async retryUntilOk(to: NodeId, request: SeataRequest): Promise<void> {
+    while ((await this.call(to, request))?.is !== 'ok') await this.port.sleep(retryMs)
   }
 
-  async #answer(from: NodeId, request: Numbered<Message>): Promise<void> {
+  async #handle(from: NodeId, request: Numbered<Message>): Promise<void> {
     const response = await this.#role.handle(request)
     if (response !== undefined)
       this.context.sendOnceSynced(from, { ...response, re: request.id } as Message)

@@ -9,12 +9,12 @@ interface GlobalSession {
   readonly branches: readonly Branch[]
 }
 
-/** What is on its disk. */
+/** The TC's durable state. */
 export interface Sessions {
   readonly sessions: readonly GlobalSession[]
 }
 
-/** What the TC shows of itself. */
+/** The TC's displayed state. */
 export interface TcView {
   readonly is: 'tc'
   /** The branches that have a global lock. */
@@ -87,26 +87,29 @@ export class TransactionCoordinator implements Role {
     return result('ok', xid)
   }
 
-  async #decide(xid: string, wish: 'committed' | 'rolled-back'): Promise<Message> {
+  async #decide(xid: string, decision: 'committed' | 'rolled-back'): Promise<Message> {
     const session = this.#session(xid)
     if (session?.status !== 'begun') return result(session?.status ?? 'rolled-back', xid)
-    this.#node.context.mark(wish === 'committed' ? 'committed globally' : 'rolled back globally', {
-      xid,
-    })
-    await this.#update(xid, { status: wish })
+    this.#node.context.mark(
+      decision === 'committed' ? 'committed globally' : 'rolled back globally',
+      {
+        xid,
+      },
+    )
+    await this.#update(xid, { status: decision })
     const phaseTwo = this.#phaseTwo(xid)
     // AT's data is in place already, so nobody waits for its cleanup.
     const isAsynchronous =
-      wish === 'committed' && session.branches.every(({ mode }) => mode === 'at')
+      decision === 'committed' && session.branches.every(({ mode }) => mode === 'at')
     if (!isAsynchronous) await phaseTwo
-    return result(wish, xid)
+    return result(decision, xid)
   }
 
   async #phaseTwo(xid: string): Promise<void> {
     const { status, branches = [] } = this.#session(xid) ?? {}
     const type = status === 'committed' ? 'BranchCommit' : 'BranchRollback'
     for (const branch of status === 'committed' ? branches : branches.toReversed()) {
-      await this.#node.insist(branch.bank, { type, branch })
+      await this.#node.retryUntilOk(branch.bank, { type, branch })
       void this.#update(xid, { branches: without(this.#session(xid)?.branches ?? [], branch) })
     }
   }

@@ -5,10 +5,10 @@ import { type Branch, tcId } from './messages.ts'
 import type { Role, StoredNode } from './stored-node.ts'
 
 /** The response to a transfer. */
-export type Ending = Omit<Transferred, 're'> | Omit<Doubtful, 're'>
+export type TransferReply = Omit<Transferred, 're'> | Omit<Doubtful, 're'>
 
 /** A transfer whose outcome is known. */
-export function ended(transaction: string, isCommitted: boolean): Ending {
+export function ended(transaction: string, isCommitted: boolean): TransferReply {
   return {
     type: 'Transferred',
     transaction,
@@ -18,7 +18,11 @@ export function ended(transaction: string, isCommitted: boolean): Ending {
 }
 
 /** A transfer whose outcome is not known. */
-export const doubtful: Ending = { type: 'Doubtful', why: 'no answer', fact: { say: 'no-response' } }
+export const doubtful: TransferReply = {
+  type: 'Doubtful',
+  why: 'no answer',
+  fact: { say: 'no-response' },
+}
 
 /** Seata's transaction manager: the method with `@GlobalTransactional`. It stores nothing: the TC rolls back what it leaves open. */
 export class TransactionManager implements Role {
@@ -38,15 +42,15 @@ export class TransactionManager implements Role {
     return request.type === 'Transfer' ? this.#transfer(request as Transfer) : undefined
   }
 
-  async #transfer({ from, to, account, amount }: Transfer): Promise<Ending> {
-    const xid = (await this.#node.ask(tcId, { type: 'GlobalBegin' }))?.xid
+  async #transfer({ from, to, account, amount }: Transfer): Promise<TransferReply> {
+    const xid = (await this.#node.call(tcId, { type: 'GlobalBegin' }))?.xid
     if (xid === undefined) return doubtful
     const call = async (step: number, bank: string, change: number): Promise<boolean> => {
       const branch: Branch = { xid, step, mode: this.#mode, bank, account, amount: change }
-      return (await this.#node.ask(bank, { type: 'BusinessCall', branch }))?.is === 'ok'
+      return (await this.#node.call(bank, { type: 'BusinessCall', branch }))?.is === 'ok'
     }
     const hasSucceeded = (await call(1, from, -amount)) && (await call(2, to, amount))
-    const end = await this.#node.ask(tcId, {
+    const end = await this.#node.call(tcId, {
       type: hasSucceeded ? 'GlobalCommit' : 'GlobalRollback',
       xid,
     })

@@ -65,7 +65,7 @@ const partition: ZabExperiment = {
   ],
 }
 
-/** A leader stands still, as in a long garbage collection, and wakes up in another epoch. */
+/** A leader is paused, as in a long garbage collection, and wakes up in another epoch. */
 const pausedLeader: ZabExperiment = {
   id: 'zab-paused-leader',
   chapter: 'availability',
@@ -120,5 +120,5 @@ const pausedLeader: ZabExperiment = {
   ],
 }
 
-/** What clients lose when the ensemble keeps its order. */
+/** Lessons on the availability that consistency costs. */
 export const availabilityExperiments: readonly ZabExperiment[] = [partition, pausedLeader]

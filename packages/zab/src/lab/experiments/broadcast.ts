@@ -162,7 +162,7 @@ const observer: ZabExperiment = {
   ],
 }
 
-/** The numbers of an epoch end, so the leader begins another one. */
+/** The zxid counter overflows, so the leader begins a new epoch. */
 const rollover: ZabExperiment = {
   id: 'zab-rollover',
   chapter: 'broadcast',

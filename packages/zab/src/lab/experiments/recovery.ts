@@ -49,7 +49,7 @@ const election: ZabExperiment = {
   ],
 }
 
-/** A leader commits with one follower, and crashes. The other follower has never heard of the write. */
+/** A leader commits with one follower, and crashes. The other follower never received the write. */
 const crashInBroadcast: ZabExperiment = {
   id: 'zab-crash-in-broadcast',
   chapter: 'recovery',

@@ -31,7 +31,7 @@ export function writes(
   )
 }
 
-/** Breaks a rule, or keeps it. */
+/** A switch between a flaw and the correct rule. */
 export function ruleKnob(flaw: string): Knob {
   return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }

@@ -2,7 +2,7 @@ import { put, ruleKnob, source, steady, writes, type ZabExperiment } from './ste
 
 const decision = source('core/rules.ts#chooseSynchronization')
 
-/** A follower misses two writes, and later so many that its leader has forgotten the first of them. */
+/** A follower misses two writes, and later so many that its leader has compacted the first of them. */
 const away: ZabExperiment = {
   id: 'zab-away',
   cast: ['n2', 'n3'],
@@ -55,7 +55,7 @@ const away: ZabExperiment = {
 /** The old leader is back. */
 const rejoining = { pictures: ['logs', 'lanes'], windowMs: [1446, 1498] } as const
 
-/** A leader alone with its proposal, and the new leader that never heard of it. */
+/** A leader alone with its proposal, and the new leader that never received it. */
 const surplus: ZabExperiment = {
   id: 'zab-surplus',
   cast: ['n2', 'n3'],

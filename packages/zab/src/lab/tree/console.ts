@@ -29,7 +29,7 @@ export const consoleExamples: readonly string[] = [
   'delete /a',
 ]
 
-/** What each verb does. */
+/** The help text of each command. */
 export const consoleVerbs: Readonly<Record<keyof typeof usages, string>> = {
   create: 'creates a persistent znode',
   alive: 'creates an ephemeral znode, which ends with this session',
@@ -43,7 +43,7 @@ export const consoleVerbs: Readonly<Record<keyof typeof usages, string>> = {
 }
 
 /**
- * Reads a line such as `set /a 2`.
+ * Parses a line such as `set /a 2`.
  *
  * @throws {Error} when the line cannot be read. Its text says how to correct the line.
  */
@@ -76,7 +76,7 @@ const commands: Readonly<Partial<Record<TreeLabOp['type'], string>>> = {
   synced: 'sync + get',
 }
 
-/** An operation as text, with its answer once that is known: 'set /a = 2', 'get /a → 2'. */
+/** An operation as text, with its result once that is known: 'set /a = 2', 'get /a → 2'. */
 export function reportOperation(op: TreeLabOp, value?: TreeLabValue): Label {
   if (op.type === 'sync') return op.type
   const verb = op.type === 'create' && op.ephemeral ? 'create -e' : (commands[op.type] ?? op.type)

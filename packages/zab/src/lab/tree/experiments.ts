@@ -91,7 +91,7 @@ const znodes: TreeExperiment = {
   ],
 }
 
-/** A server that is late answers with old data, until it is asked to catch up. */
+/** A lagging server returns stale data until the client calls `sync`. */
 const staleRead: TreeExperiment = {
   id: 'zk-stale-read',
   chapter: 'reads',
@@ -148,7 +148,7 @@ const staleRead: TreeExperiment = {
   ],
 }
 
-/** ZOOKEEPER-1675: a deposed leader answers a sync without asking anybody. No rule is broken here. */
+/** ZOOKEEPER-1675: a deposed leader answers a sync without consulting a quorum. No rule is broken here. */
 const syncHole: TreeExperiment = {
   id: 'zk-sync-hole',
   chapter: 'reads',
@@ -202,7 +202,7 @@ const syncHole: TreeExperiment = {
   ],
 }
 
-/** A session goes on at another server, and ends only when its client is silent. */
+/** A session moves to another server, and ends only when its client is silent. */
 const sessionMoves: TreeExperiment = {
   id: 'zk-session-moves',
   chapter: 'model',
@@ -261,7 +261,7 @@ const sessionMoves: TreeExperiment = {
   ],
 }
 
-/** A client sees a new state before it hears of the change, and trusts what it remembers. */
+/** A client sees a new state before the watch event, and trusts its cache. */
 const watchOrder: TreeExperiment = {
   id: 'zk-watch-order',
   chapter: 'model',
@@ -310,7 +310,7 @@ const watchOrder: TreeExperiment = {
   ],
 }
 
-/** The experiments as a course. */
+/** The lab's lessons, in teaching order. */
 export const experiments: readonly TreeExperiment[] = [
   znodes,
   sessionMoves,

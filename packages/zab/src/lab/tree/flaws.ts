@@ -8,12 +8,12 @@ import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
 import type { SessionRequest, TreeAsk } from '../../tree/messages.ts'
 import { TreeProcessor } from '../../tree/serving/processor.ts'
-import { showing } from '../shown-state.ts'
+import { withLabView } from '../shown-state.ts'
 import { shownTree } from './shown-tree.ts'
 
-/** A promise of the tree that is broken from outside. So no code of the tree knows of flaws. */
+/** Breaks one of the tree's guarantees from outside, so the tree's code is unaware of flaws. */
 export interface TreeFlaw extends Flaw {
-  readonly spoils?: (node: ZabNode, machine: TreeMachine) => void
+  readonly patch?: (node: ZabNode, machine: TreeMachine) => void
   /** Replaces these settings of the servers. */
   readonly config?: Partial<ZabConfig>
 }
@@ -27,12 +27,12 @@ const busy: NonNullable<Flaw['where']> = {
   healMs: 500,
 }
 
-/** The flaws, each for a judge that must find it. */
+/** The flaws, each for a checker that must find it. */
 export const flaws: readonly TreeFlaw[] = [
   {
     name: 'event-after-state',
     text: 'A server tells its clients of a change only after the next one (ZooKeeper guide, watches).',
-    spoils: (_node, machine) => {
+    patch: (_node, machine) => {
       const apply = machine.apply.bind(machine)
       let late: readonly GuardedEvent[] = []
       machine.apply = (change, zxid) => {
@@ -46,7 +46,7 @@ export const flaws: readonly TreeFlaw[] = [
   {
     name: 'latest-is-local',
     text: 'A server reads the newest state from its own memory, and asks nobody (ZOOKEEPER-1675).',
-    spoils: (node) => {
+    patch: (node) => {
       const receive = node.receive.bind(node)
       node.receive = (from, message) => {
         if (message.type !== 'TreeAsk') return receive(from, message)
@@ -62,7 +62,7 @@ export const flaws: readonly TreeFlaw[] = [
   {
     name: 'answer-of-yesterday',
     text: 'A server keeps its answers, and does not notice that the node has changed (ZooKeeper guide, sequential consistency).',
-    spoils: (_node, machine) => {
+    patch: (_node, machine) => {
       const query = machine.query.bind(machine)
       const kept = new Map<string, Applied>()
       machine.query = (asked) => {
@@ -77,7 +77,7 @@ export const flaws: readonly TreeFlaw[] = [
     name: 'heartbeat-waits',
     text: 'Heartbeats wait behind the writes at a busy leader, which then expires healthy sessions (ZooKeeper guide, sessions).',
     where: busy,
-    spoils: (_node, machine) => {
+    patch: (_node, machine) => {
       const isUrgent = machine.isUrgent.bind(machine)
       machine.isUrgent = (op) => op.type !== 'touch' && isUrgent(op)
     },
@@ -101,12 +101,14 @@ export function treeServersWith(
   const settings = completeTreeConfig(tree)
   return (context) => {
     const machine = new TreeMachine(settings)
-    let front: TreeProcessor | undefined
-    const node = new ZabNode(context, config, zab, machine, (stage) => {
-      front = new TreeProcessor(stage, settings)
-      return front
+    let processor: TreeProcessor | undefined
+    const node = new ZabNode(context, config, zab, machine, (server) => {
+      processor = new TreeProcessor(server, settings)
+      return processor
     })
-    for (const flaw of broken) flaw.spoils?.(node, machine)
-    return showing(node, () => shownTree(machine.tree, (session) => front?.connectionOf(session)))
+    for (const flaw of broken) flaw.patch?.(node, machine)
+    return withLabView(node, () =>
+      shownTree(machine.tree, (session) => processor?.connectionOf(session)),
+    )
   }
 }

@@ -8,25 +8,25 @@ import { english } from './english.ts'
 import { nodeModel, type OrderedOp } from './model.ts'
 import type { SeenNode, TreeLabOp, TreeLabValue } from './work.ts'
 
-/** The judges of what the clients saw: the guarantees of ZooKeeper, one by one. */
+/** The lab's history checkers, one for each of ZooKeeper's guarantees. */
 export const judges: readonly Judge<TreeLabOp, TreeLabValue>[] = [
-  { name: 'linearizability', judge: judgeOrdered },
-  { name: 'client order', judge: judgeClientOrder },
-  { name: 'one history', judge: judgeReads },
-  { name: 'watch order', judge: judgeWatches },
+  { name: 'linearizability', judge: checkLinearizability },
+  { name: 'client order', judge: checkClientOrder },
+  { name: 'one history', judge: checkReads },
+  { name: 'watch order', judge: checkWatches },
 ]
 
 type LabHistory = History<TreeLabOp, TreeLabValue>
 
-/** An operation with its answer. */
-interface Answered {
+/** A successful operation and its result. */
+interface CompletedOperation {
   readonly id: number
   readonly client: NodeId
   readonly op: TreeLabOp
   readonly value: TreeLabValue
 }
 
-function answeredIn(history: LabHistory): readonly Answered[] {
+function completedIn(history: LabHistory): readonly CompletedOperation[] {
   const ops = new Map(history.flatMap((one) => (one.type === 'invoke' ? [[one.id, one.op]] : [])))
   return history.flatMap((one) => {
     const op = ops.get(one.id)
@@ -35,10 +35,10 @@ function answeredIn(history: LabHistory): readonly Answered[] {
   })
 }
 
-/** Writes, and reads of the newest state, behave like one copy. */
-function judgeOrdered(history: LabHistory): Verdict | undefined {
-  // Nobody asks for the end of an ephemeral node.
-  const mortal = new Set(
+/** Writes and `latest` reads are linearizable. */
+function checkLinearizability(history: LabHistory): Verdict | undefined {
+  // Ephemeral znodes disappear without a client operation.
+  const ephemeralPaths = new Set(
     history.flatMap((one) =>
       one.type === 'invoke' && one.op.type === 'create' && one.op.ephemeral ? [one.op.path] : [],
     ),
@@ -52,7 +52,7 @@ function judgeOrdered(history: LabHistory): Verdict | undefined {
     }
     const { op } = event
     if (op.type === 'get' || op.type === 'watch' || op.type === 'sync') continue
-    if (mortal.has(op.path)) continue
+    if (ephemeralPaths.has(op.path)) continue
     ordered.add(event.id)
     events.push({ ...event, op: op.type === 'synced' ? { ...op, type: 'latest' } : op })
   }
@@ -60,7 +60,7 @@ function judgeOrdered(history: LabHistory): Verdict | undefined {
   const deleted = history.flatMap((one) =>
     one.type === 'invoke' && one.op.type === 'delete' ? [one.op.path] : [],
   )
-  const removable = new Set([...mortal, ...deleted])
+  const removable = new Set([...ephemeralPaths, ...deleted])
   return withStaleReads(judgeLinearizable(nodeModel, events), history, (op, value) =>
     accessOf(op, value, removable),
   )
@@ -81,11 +81,11 @@ function accessOf(
 }
 
 /** A client never sees an older state than before, and its writes take effect in their order. */
-function judgeClientOrder(history: LabHistory): Verdict | undefined {
+function checkClientOrder(history: LabHistory): Verdict | undefined {
   const by = 'client order'
-  const answered = answeredIn(history)
+  const completed = completedIn(history)
   const last = new Map<NodeId, { readonly id: number; readonly zxid: Zxid }>()
-  for (const { client, id, value } of answered) {
+  for (const { client, id, value } of completed) {
     const { zxid } = value
     if (zxid === null) continue
     const before = last.get(client)
@@ -95,9 +95,9 @@ function judgeClientOrder(history: LabHistory): Verdict | undefined {
     }
     last.set(client, { id, zxid })
   }
-  // Whoever reads a text that was written once tells when its write took effect.
+  // A read of a value that was written only once reveals that write's zxid.
   const effects = new Map(
-    answered.flatMap(({ value: { node } }) => (node === null ? [] : [[node.data, node.mzxid]])),
+    completed.flatMap(({ value: { node } }) => (node === null ? [] : [[node.data, node.mzxid]])),
   )
   const texts = history.flatMap((one) =>
     one.type === 'invoke' && 'data' in one.op ? [one.op.data] : [],
@@ -116,27 +116,27 @@ function judgeClientOrder(history: LabHistory): Verdict | undefined {
     }
     written.set(client, { id, zxid })
   }
-  if (answered.length === 0) return undefined
-  return { is: 'holds', ...english.stated({ say: 'in-order', answers: answered.length }) }
+  if (completed.length === 0) return undefined
+  return { is: 'holds', ...english.stated({ say: 'in-order', answers: completed.length }) }
 }
 
 interface KnownWrite extends SeenNode {
   readonly id: number
 }
 
-/** Every answer comes from a state that the ensemble had at that transaction, however old it is. */
-function judgeReads(history: LabHistory): Verdict | undefined {
+/** Every response reflects the ensemble's state at its zxid, however old. */
+function checkReads(history: LabHistory): Verdict | undefined {
   const by = 'one history'
-  const answered = answeredIn(history)
+  const completed = completedIn(history)
   const writes = new Map<string, KnownWrite[]>()
-  for (const { id, op, value } of answered) {
+  for (const { id, op, value } of completed) {
     if (!('data' in op) || value.refused !== null || value.zxid === null) continue
     const known = writes.get(op.path) ?? []
     writes.set(op.path, known)
     known.push({ id, data: op.data, mzxid: value.zxid })
   }
   let reads = 0
-  for (const { id, op, value } of answered) {
+  for (const { id, op, value } of completed) {
     const { node, zxid } = value
     if (node === null || zxid === null || !('path' in op)) continue
     reads++
@@ -157,13 +157,13 @@ function judgeReads(history: LabHistory): Verdict | undefined {
   return reads === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'one-history', reads }) }
 }
 
-/** A client hears of a change before it sees the new state. */
-function judgeWatches(history: LabHistory): Verdict | undefined {
+/** A client gets the watch event before it sees the new state. */
+function checkWatches(history: LabHistory): Verdict | undefined {
   /** By client and path: the read that set the watch, and what it saw. */
   const watching = new Map<string, { readonly id: number; readonly node: SeenNode }>()
   let watches = 0
-  for (const { id, client, op, value } of answeredIn(history)) {
-    // Some events may have come right behind the answer.
+  for (const { id, client, op, value } of completedIn(history)) {
+    // Some events may have arrived just after the response.
     const isLater = (event: TreeEvent): boolean =>
       value.zxid !== null && compareZxids(event.zxid, value.zxid) > 0
     const forget = ({ path }: TreeEvent): boolean => watching.delete(`${client} ${path}`)

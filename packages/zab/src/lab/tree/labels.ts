@@ -11,7 +11,7 @@ export function glyph(message: Message): Glyph {
   const m = message as TreeRequest | TreeReply | Request
   if (m.type === 'TreeConnect') return drawn('chevron', { say: 'connect' })
   if (m.type === 'TreeListen') return quiet('chevron', 'PING')
-  if (m.type === 'TreeAsk') return drawn('chevron', askLabel(m.asks[0]))
+  if (m.type === 'TreeAsk') return drawn('chevron', requestLabel(m.asks[0]))
   if (m.type === 'TreeReply') return replyGlyph(m)
   if (m.type !== 'Request') return glyphOfZab(message)
   const types = m.requests.map(({ op }) => (op as Partial<Message> | null)?.type)
@@ -19,7 +19,7 @@ export function glyph(message: Message): Glyph {
   return drawn('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
 }
 
-function askLabel(ask: SessionRequest | undefined): Label {
+function requestLabel(ask: SessionRequest | undefined): Label {
   if (ask?.type === 'sync') return 'sync()'
   if (ask?.type === 'close') return 'close()'
   if (ask?.type === 'read' || ask?.type === 'read-latest') {

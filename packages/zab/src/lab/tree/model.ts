@@ -7,11 +7,11 @@ export type OrderedOp = Extract<
   { readonly type: 'create' | 'set' | 'delete' | 'latest' }
 >
 
-/** One node of the tree: its data, or `null` if there is no node. */
+/** The model of one znode: its data, or `null` if it does not exist. */
 export const nodeModel: Model<OrderedOp, TreeLabValue, string | null> = {
   init: null,
   step(state, op, outcome) {
-    // A node is created where there is none, and everything else needs one.
+    // `create` needs the znode to be absent; all other operations need it to exist.
     const fits = (op.type === 'create') === (state === null)
     if (outcome.known && (outcome.value.refused === null) !== fits) return undefined
     if (!fits) return state
@@ -28,10 +28,10 @@ export const nodeModel: Model<OrderedOp, TreeLabValue, string | null> = {
     if (op.type === 'latest' || isRefused) return undefined
     return op.type === 'delete' ? op.type : `${op.type} ${op.data}`
   },
-  ...describing(asked, endingOf),
+  ...describing(requestOf, endingOf),
 }
 
-function asked(op: OrderedOp): string {
+function requestOf(op: OrderedOp): string {
   if (op.type === 'latest') return 'get'
   return op.type === 'delete' ? op.type : `${op.type} ${op.data}`
 }

@@ -9,12 +9,12 @@ const path = v.pipe(
   v.check((value) => problemOfPath(value) === undefined, 'this is not a path, such as /a/b'),
 )
 
-/** Reads the lab's settings from data of unknown origin. */
+/** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.partial(
   v.strictObject({ ...configEntries, sessionTimeoutMs: span }),
 )
 
-/** Reads an operation of a client from data of unknown origin. */
+/** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.literal('create'), path, data: text, ephemeral: v.boolean() }),
   v.strictObject({ type: v.literal('set'), path, data: text }),

@@ -7,7 +7,7 @@ import { clipped, firstOf } from '../shown-state.ts'
 
 /** The part of a server's tree that the pictures show. Its size does not depend on the tree. */
 export interface ShownTree {
-  /** Each parent stands before its children. */
+  /** Parents precede their children. */
   readonly znodes: readonly ShownZnode[]
   /** How many znodes are left out. */
   readonly hidden: number

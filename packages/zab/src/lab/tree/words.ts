@@ -9,7 +9,7 @@ import { reads as readsZh } from './words/zh/reads.ts'
 import { sentences as sentencesZh } from './words/zh/sentences.ts'
 import { translations } from './words/zh/translations.ts'
 
-/** What the lab says to people. */
+/** The lab's texts, by language. */
 export const words: Words = {
   en: {
     experiments: { ...model, ...reads },

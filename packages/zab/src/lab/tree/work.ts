@@ -18,7 +18,7 @@ import { failureOf, type ZabLabConfig } from '../work.ts'
 
 /** The settings of the servers and of the clients. */
 export interface TreeLabConfig extends ZabLabConfig {
-  /** A session ends when no server hears of its client for so long. */
+  /** A session expires after this long without contact from its client. */
   readonly sessionTimeoutMs: Milliseconds
 }
 
@@ -28,14 +28,14 @@ export type TreeLabOp =
       readonly type: 'create'
       readonly path: string
       readonly data: string
-      /** The node disappears with the session of the client. */
+      /** The znode is deleted when the client's session ends. */
       readonly ephemeral: boolean
     }
   | { readonly type: 'set'; readonly path: string; readonly data: string }
   | { readonly type: 'delete'; readonly path: string }
   /** Reads from the client's own server. */
   | { readonly type: 'get'; readonly path: string }
-  /** Reads from the client's own server, and asks to hear of the next change. */
+  /** Reads from the client's own server, and sets a watch. */
   | { readonly type: 'watch'; readonly path: string }
   /** Reads the newest state. */
   | { readonly type: 'latest'; readonly path: string }
@@ -43,31 +43,31 @@ export type TreeLabOp =
   | { readonly type: 'synced'; readonly path: string }
   | { readonly type: 'sync' }
 
-/** A node as a client saw it. */
+/** A znode as a client saw it. */
 export interface SeenNode {
   readonly data: string
   readonly mzxid: Zxid
 }
 
-/** An answer, and what the client has heard. */
+/** An operation's result, with the watch events received. */
 export interface TreeLabValue {
   /** Why the leader did nothing; `null` if it carried out the operation. */
   readonly refused: TreeRefusal | null
-  /** The node after the operation; `null` if there is none, or if the answer does not tell. */
+  /** The znode after the operation; `null` if it is absent or not in the response. */
   readonly node: SeenNode | null
-  /** The last transaction in the state that gave the answer; `null` for a refusal. */
+  /** The last transaction in the state that produced the response; `null` for a refusal. */
   readonly zxid: Zxid | null
-  /** The events that came since the last answer. */
+  /** The watch events since the previous response. */
   readonly events: readonly TreeEvent[]
 }
 
-/** What the lab draws beside the common work. */
+/** The lab-specific workload parameters. */
 export const knobs = {
-  /** How many nodes there are. */
+  /** The number of znodes. */
   paths: 2,
 }
 
-/** Draws operations on few nodes. Each text is written once, so an answer tells who wrote it. */
+/** Generates operations on a few znodes. Values are unique, so a read identifies its writer. */
 export function generate(
   work: GeneratedWork,
   _nodes: unknown,
@@ -99,15 +99,15 @@ export async function client(seat: Seat): Promise<void> {
   const { attemptTimeoutMs, sessionTimeoutMs } = scenario.config
   // Each client begins at another server, as real ones do.
   const first = Number(/\d+/.exec(port.id)?.[0] ?? 1) - 1
-  const turned = nodes.map((_, i) => inTurn(nodes, first + i))
+  const rotated = nodes.map((_, i) => inTurn(nodes, first + i))
   const open = (): TreeClient =>
-    new TreeClient(port, { nodes: turned, timeoutMs, attemptTimeoutMs, sessionTimeoutMs })
+    new TreeClient(port, { nodes: rotated, timeoutMs, attemptTimeoutMs, sessionTimeoutMs })
   let tree = open()
   let events: TreeEvent[] = []
   const watched = new Set<string>()
   await paced<TreeLabConfig, TreeLabOp, TreeLabValue>(async (op) => {
     if (op.type === 'watch') watched.add(op.path)
-    const outcome = await carryOut(tree, op, (event) => events.push(event))
+    const outcome = await execute(tree, op, (event) => events.push(event))
     if (outcome.type === 'failed' && outcome.code === 'session-expired') {
       // The watches ended with the session.
       tree = open()
@@ -115,7 +115,7 @@ export async function client(seat: Seat): Promise<void> {
       watched.clear()
     }
     const result = recorded(outcome, events)
-    // Only an answer can tell of events, so the next one does if this operation failed.
+    // Only a successful result carries events, so keep them for the next one after a failure.
     if (result.type === 'ok') events = []
     return result
   })(seat)
@@ -124,10 +124,10 @@ export async function client(seat: Seat): Promise<void> {
 
 type Content = NodeContent | Written | undefined
 
-function carryOut(
+function execute(
   tree: TreeClient,
   op: TreeLabOp,
-  hear: (event: TreeEvent) => void,
+  onEvent: (event: TreeEvent) => void,
 ): Promise<TreeOutcome<Content>> {
   switch (op.type) {
     case 'create':
@@ -139,7 +139,7 @@ function carryOut(
     case 'get':
       return tree.get(op.path)
     case 'watch':
-      return tree.get(op.path, hear)
+      return tree.get(op.path, onEvent)
     case 'latest':
       return tree.getLatest(op.path)
     case 'synced':
@@ -154,7 +154,11 @@ function carryOut(
 }
 
 /** The refusals that say something about the tree. All others are about servers and sessions. */
-const said: ReadonlySet<string> = new Set<TreeRefusal>(['no-node', 'node-exists', 'not-empty'])
+const znodeErrors: ReadonlySet<string> = new Set<TreeRefusal>([
+  'no-node',
+  'node-exists',
+  'not-empty',
+])
 
 function recorded(
   outcome: TreeOutcome<Content>,
@@ -163,7 +167,7 @@ function recorded(
   if (outcome.type === 'unknown') return failureOf(outcome)
   if (outcome.type === 'failed') {
     const { code } = outcome
-    if (!said.has(code)) return failureOf(outcome)
+    if (!znodeErrors.has(code)) return failureOf(outcome)
     return { type: 'ok', value: { refused: code as TreeRefusal, node: null, zxid: null, events } }
   }
   const { value, zxid } = outcome
@@ -172,7 +176,7 @@ function recorded(
   return { type: 'ok', value: { refused: null, node, zxid, events } }
 }
 
-/** Reads every node once more. */
+/** Reads every znode once more. */
 export function finalReads(work: readonly TreeLabOp[]): readonly TreeLabOp[] {
   const paths = new Set(work.flatMap((op) => ('path' in op ? [op.path] : [])))
   return Array.from(paths, (path) => ({ type: 'latest', path }))

@@ -76,17 +76,17 @@ function operand(source: Source): Expression {
 /** Compiles the fields, calls and methods that follow an expression. */
 function suffixed(source: Source, base: Expression): Expression {
   const { first, library } = base
-  if (source.skips('.')) {
+  if (source.accept('.')) {
     if (library === undefined) throw source.error('expected a library')
     return suffixed(source, constant(library.get(source.next())))
   }
-  if (source.skips('[')) {
+  if (source.accept('[')) {
     const key = expression(source)
     source.expect(']')
     return suffixed(source, field(first, key.first))
   }
-  if (source.skips('(')) return suffixed(source, several(call(first, enclosed(source, ')'))))
-  if (!source.skips(':')) return base
+  if (source.accept('(')) return suffixed(source, several(call(first, enclosed(source, ')'))))
+  if (!source.accept(':')) return base
   const method = constant(strings.get(source.next()))
   source.expect('(')
   return suffixed(source, several(call(method.first, [{ first }, ...enclosed(source, ')')])))

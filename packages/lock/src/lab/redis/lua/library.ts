@@ -1,4 +1,4 @@
-/** The functions of Lua's library that the scripts use. Their texts are ASCII, so a character is a byte. */
+/** The functions of Lua's library that the scripts use. Their strings are ASCII, so a character is a byte. */
 import { messageOf } from '@lockstep/process/async'
 import { type Match, match } from './patterns.ts'
 import {
@@ -13,7 +13,7 @@ import {
   type Value,
 } from './values.ts'
 
-/** A position in a text counts from 1, and a negative one from the end. */
+/** A position in a string counts from 1, and a negative one from the end. */
 function positionIn(text: string, position: Value): number {
   const number = numberOf(position)
   return number < 0 ? text.length + number + 1 : number

@@ -3,7 +3,7 @@
  *
  * This is the part of Lua 5.1 that the scripts use, compiled to closures. Anything else is an error. A whole
  * Lua in JavaScript would take most of the time of a simulation. `test/services/scripts.test.ts` compares the
- * answers, the keys and the messages with those of a real Redis.
+ * replies, the keys and the messages with those of a real Redis.
  */
 import { messageOf } from '@lockstep/process/async'
 import { globals } from './library.ts'
@@ -11,10 +11,10 @@ import { Source, type Variable } from './source.ts'
 import { block, resultsOf } from './statements.ts'
 import { firstOf, type LuaFunction, Table, textOf, type Value } from './values.ts'
 
-/** What a command of Redis answers. `null` is what a key holds that is not there. */
+/** A Redis reply. `null` stands for a missing key. */
 export type RedisReply = string | number | null | readonly RedisReply[]
 
-/** Carries out one command. Throws an `Error` that the script sees as an error of Redis. */
+/** Executes one command. Throws an `Error` that the script sees as an error of Redis. */
 export type RedisCall = (command: readonly string[]) => RedisReply
 
 /** A compiled script. Its variables are its own, so one run must end before the next begins. */
@@ -23,7 +23,7 @@ type Script = (keys: readonly string[], values: readonly string[], redis: RedisC
 /** The scripts and their flawed versions are few. */
 const compiled = new Map<string, Script>()
 
-/** Runs a script, which is compiled once. Throws an `Error` if the script has a mistake. */
+/** Runs a script, which is compiled once. Throws an `Error` if the script fails. */
 export function runScript(
   script: string,
   keys: readonly string[],

@@ -1,8 +1,8 @@
 import type { Value } from './values.ts'
 
 /**
- * A variable has one place, which the compiled code knows. So a script runs without frames and looks up no
- * name. A function that calls itself sets its own variables aside.
+ * Each variable has one slot, bound at compile time, so scripts need no frames or name lookups. A recursive
+ * call saves and restores its function's variables.
  */
 export interface Variable {
   readonly name: string
@@ -11,7 +11,7 @@ export interface Variable {
 
 const token = /'[^'\n]*'|\w+|\.{2,3}|[=~<>]=|\S/g
 
-/** A script while it is compiled: its tokens, and the variables that are visible at the next one. */
+/** The parser's state: the tokens, and the variables in scope. */
 export class Source {
   readonly #tokens: readonly string[]
   readonly #visible: Variable[]
@@ -24,7 +24,7 @@ export class Source {
     this.#visible = [...globals]
   }
 
-  /** The next token, or an empty text at the end. */
+  /** The next token, or an empty string at the end. */
   peek(): string {
     return this.#tokens[this.#at] ?? ''
   }
@@ -33,21 +33,21 @@ export class Source {
     return this.#tokens[this.#at++] ?? ''
   }
 
-  /** Takes the next token if it is this one. */
-  skips(expected: string): boolean {
+  /** Consumes the next token if it matches. */
+  accept(expected: string): boolean {
     const isThere = this.peek() === expected
     if (isThere) this.#at++
     return isThere
   }
 
   expect(expected: string): void {
-    if (!this.skips(expected)) throw this.error(`expected '${expected}'`)
+    if (!this.accept(expected)) throw this.error(`expected '${expected}'`)
   }
 
-  /** Reads one or more things with commas between them. */
+  /** Parses a non-empty comma-separated list. */
   list<Item>(read: () => Item): Item[] {
     const items = [read()]
-    while (this.skips(',')) items.push(read())
+    while (this.accept(',')) items.push(read())
     return items
   }
 
@@ -66,7 +66,7 @@ export class Source {
     return variable
   }
 
-  /** Compiles something whose variables end with it. */
+  /** Compiles in a new scope. */
   scoped<Code>(read: () => Code): Code {
     const { length } = this.#visible
     const code = read()

@@ -11,11 +11,11 @@ import {
   type Value,
 } from './values.ts'
 
-/** A compiled statement. It returns the results of a `return`, `broken`, or `undefined` to go on. */
+/** A compiled statement. It returns the results of a `return`, `breakSignal`, or `undefined` to go on. */
 type Statement = () => Outcome
-type Outcome = Results | typeof broken
+type Outcome = Results | typeof breakSignal
 
-const broken: unique symbol = Symbol('break')
+const breakSignal: unique symbol = Symbol('break')
 const blockEnds = new Set(['', 'end', 'else', 'elseif'])
 
 /** Compiles statements up to the word that ends their block. */
@@ -35,19 +35,19 @@ export function block(source: Source): Statement {
   }
 }
 
-/** What a function returns whose body has ended in this way. */
+/** Converts a body's outcome to the function's results. */
 export function resultsOf(outcome: Outcome): Results {
-  return outcome === undefined || outcome === broken ? [] : outcome
+  return outcome === undefined || outcome === breakSignal ? [] : outcome
 }
 
 function statement(source: Source): Statement {
-  if (source.skips('local'))
-    return source.skips('function') ? localFunction(source) : locals(source)
-  if (source.skips('if')) return conditional(source)
-  if (source.skips('while')) return source.repeated(() => whileLoop(source))
-  if (source.skips('for')) return source.repeated(() => forLoop(source))
-  if (source.skips('break')) return () => broken
-  if (source.skips('return')) return returning(source)
+  if (source.accept('local'))
+    return source.accept('function') ? localFunction(source) : locals(source)
+  if (source.accept('if')) return conditional(source)
+  if (source.accept('while')) return source.repeated(() => whileLoop(source))
+  if (source.accept('for')) return source.repeated(() => forLoop(source))
+  if (source.accept('break')) return () => breakSignal
+  if (source.accept('return')) return returning(source)
   const targets = expressions(source)
   const called = targets[0]?.all
   if (called !== undefined) return () => void called()
@@ -81,7 +81,7 @@ function bind(variables: readonly Variable[], values: readonly Value[]): undefin
 
 function locals(source: Source): Statement {
   const names = source.list(() => source.next())
-  const items = source.skips('=') ? expressions(source) : []
+  const items = source.accept('=') ? expressions(source) : []
   const variables = names.map((name) => source.declare(name))
   const [variable, first] = [variables[0], items[0]?.first]
   if (variable && first && variables.length === 1 && items.length === 1)
@@ -123,8 +123,8 @@ function conditional(source: Source): Statement {
   const { first: condition } = expression(source)
   source.expect('then')
   const taken = block(source)
-  if (source.skips('end')) return () => (isTrue(condition()) ? taken() : undefined)
-  const isChained = source.skips('elseif')
+  if (source.accept('end')) return () => (isTrue(condition()) ? taken() : undefined)
+  const isChained = source.accept('elseif')
   if (!isChained) source.expect('else')
   const otherwise = isChained ? conditional(source) : ended(source)
   return () => (isTrue(condition()) ? taken() : otherwise())
@@ -137,10 +137,10 @@ function whileLoop(source: Source): Statement {
   return () => repeat(body, () => isTrue(condition()))
 }
 
-/** Both kinds of `for` take the values of each turn from a function, which gives none at the end. */
+/** Both kinds of `for` take the values of each iteration from a function, which gives none at the end. */
 function forLoop(source: Source): Statement {
   const names = source.list(() => source.next())
-  const isCounting = source.skips('=')
+  const isCounting = source.accept('=')
   if (!isCounting) source.expect('in')
   const header = valuesOf(expressions(source))
   source.expect('do')
@@ -165,7 +165,7 @@ function counter([from, to, step]: readonly Value[]): LuaFunction {
 function repeat(body: Statement, goesOn: () => boolean): Outcome {
   while (goesOn()) {
     const outcome = body()
-    if (outcome !== undefined) return outcome === broken ? undefined : outcome
+    if (outcome !== undefined) return outcome === breakSignal ? undefined : outcome
   }
   return undefined
 }

@@ -1,14 +1,14 @@
 import type { NodeId } from '@lockstep/process'
 
-/** Somebody who waits until the replica has a copy. */
+/** A client blocked in `WAIT`. */
 interface Waiter {
   readonly client: NodeId
   readonly id: number
   readonly copy: number
 }
 
-/** Which copies of its data a server has sent to its replica, and who waits for them. */
-export class Copies {
+/** Tracks the snapshots sent to the replica, and the clients that wait for them. */
+export class ReplicationTracker {
   #sent = 0
   #arrived = 0
   #waiters: readonly Waiter[] = []
@@ -23,12 +23,12 @@ export class Copies {
     this.#arrived = Math.max(this.#arrived, number)
   }
 
-  /** A client asks for an answer once the replica has everything that was sent so far. */
+  /** Blocks a client until the replica has everything sent so far. */
   wait(client: NodeId, id: number): void {
     this.#waiters = [...this.#waiters, { client, id, copy: this.#sent }]
   }
 
-  /** The clients that have waited for long enough. */
+  /** Removes and returns the clients whose wait is over. */
   takeDone(): readonly Waiter[] {
     const done = this.#waiters.filter(({ copy }) => copy <= this.#arrived)
     this.#waiters = this.#waiters.filter(({ copy }) => copy > this.#arrived)

@@ -3,18 +3,17 @@ import { leafMax } from './index-pages.ts'
 import { english } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
-/** What the inserts of one version of UUID cost together. */
+/** The total insert cost of one UUID version. */
 interface Cost {
   inserts: number
   touched: number
 }
 
 /**
- * Judges what inserts of UUIDs cost. UUIDs of version 7 that are made together stand side by side in
- * the index, so an insert touches few pages. Random UUIDs of version 4 promise nothing, so alone
- * they get no verdict.
+ * Checks the index cost of UUID inserts. UUIDs of version 7 that are made together are adjacent in the index,
+ * so an insert touches few pages. Random UUIDs of version 4 guarantee nothing, so alone they get no verdict.
  */
-export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined {
+export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined {
   const asked = new Map<number, IdOp>()
   const costs = new Map<number, Cost>()
   for (const event of history) {
@@ -43,8 +42,8 @@ export function judgePages(history: History<IdOp, IdValue>): Verdict | undefined
 }
 
 /**
- * The most pages for neighbours. The pages that they fill can be half empty after a split, and two
- * more are touched in part.
+ * The most pages that adjacent keys can touch. The pages that they fill can be half empty after a split, and
+ * two more are touched in part.
  */
 function pagesMax(count: number): number {
   return Math.ceil(count / (leafMax / 2)) + 2

@@ -3,22 +3,22 @@ import type { LockAnswer, LockClaim, LockStore } from '../core/lock-store.ts'
 import type { Holder } from '../core/locks.ts'
 import { soundLock } from '../core/rules.ts'
 
-/** One call of `acquire`, as its store has answered it. */
+/** The state of one `acquire` call, according to the store's responses. */
 export interface Attempt {
   readonly node: NodeId
   readonly resource: string
   isGranted: boolean
-  /** Whether the attempt certainly stands in the queue, at the place that it got first. */
-  hasPlace(): boolean
+  /** Whether the attempt certainly still has its original queue position. */
+  isQueued(): boolean
 }
 
 interface OpenAttempt extends Attempt {
-  /** `undefined` before the first answer. */
-  placeUntilMs: Milliseconds | undefined
+  /** `undefined` before the first response. */
+  queuedUntilMs: Milliseconds | undefined
 }
 
-/** Stands between a box office and its store, and notes who waits. The invariants read the notes. */
-export class Witness implements LockStore {
+/** Wraps a box office's store and records its waiters, for the invariants. */
+export class ObservedStore implements LockStore {
   readonly hasSessions: boolean
   readonly #store: LockStore
   readonly #context: Context
@@ -40,10 +40,10 @@ export class Witness implements LockStore {
     const answer = await this.#store.ask(claim, waits)
     attempt.isGranted ||= answer.is === 'granted'
     if (attempt.isGranted || !waits) return answer
-    const isFirst = attempt.placeUntilMs === undefined
+    const isFirst = attempt.queuedUntilMs === undefined
     if (isFirst) this.#context.mark('waits for the lock', { show: claim.resource })
-    if (isFirst || attempt.hasPlace()) {
-      attempt.placeUntilMs = soundLock.heldUntil(askedAtMs, this.#context.elapsed(), claim.ttlMs)
+    if (isFirst || attempt.isQueued()) {
+      attempt.queuedUntilMs = soundLock.heldUntil(askedAtMs, this.#context.elapsed(), claim.ttlMs)
     }
     return answer
   }
@@ -81,11 +81,11 @@ export class Witness implements LockStore {
       node: this.#context.id,
       resource,
       isGranted: false,
-      placeUntilMs: undefined,
-      hasPlace: () =>
+      queuedUntilMs: undefined,
+      isQueued: () =>
         this.#attempts.has(holder) &&
         !attempt.isGranted &&
-        this.#context.elapsed() < (attempt.placeUntilMs ?? Number.NEGATIVE_INFINITY),
+        this.#context.elapsed() < (attempt.queuedUntilMs ?? Number.NEGATIVE_INFINITY),
     }
     this.#attempts.set(holder, attempt)
     return attempt

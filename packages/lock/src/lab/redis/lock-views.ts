@@ -2,8 +2,8 @@ import type { Milliseconds, NodeId } from '@lockstep/process'
 import { clientOf } from '../../core/lock-store.ts'
 import type { KeyState } from './redis-data.ts'
 
-/** A lock as its server keeps it, for people. */
-export interface ShownLock {
+/** A lock's state in its store, for display. */
+export interface LockView {
   readonly resource: string
   readonly holders: readonly NodeId[]
   readonly waiting: readonly NodeId[]
@@ -16,10 +16,7 @@ export interface ShownLock {
 const keyOfLock = /^lock:\{(.+)\}$/
 
 /** Reads the locks from the keys of a server. */
-export function shownLocks(
-  states: readonly KeyState[],
-  wallMs: Milliseconds,
-): readonly ShownLock[] {
+export function lockViews(states: readonly KeyState[], wallMs: Milliseconds): readonly LockView[] {
   const nodesIn = (lines = ''): readonly NodeId[] =>
     [...lines.matchAll(/\n(\S+) (\d+)/g)]
       .filter(([, , untilMs]) => Number(untilMs) > wallMs)

@@ -6,20 +6,20 @@ import type {
   Process,
   RecoveredState,
 } from '@lockstep/process'
-import { NotingBank } from './at-bank.ts'
+import { AtBank } from './at-bank.ts'
 import { accounts, type BankView, openingBalance } from './bank.ts'
 import { type LabMode, modeOf, modesIn, type TxLabConfig } from './config.ts'
 import type { FencedBankView } from './fenced-bank.ts'
 import type { Counted } from './messages.ts'
 import { noOtherModes, type OtherModes } from './shared-accounts.ts'
 
-/** How a book can keep something from other transactions. */
+/** The ways in which a mode can hold an account against other transactions. */
 export type Hold = 'row lock' | 'global lock' | 'reservation'
 
-/** What one of the books wrote to the disk of the bank. */
+/** A log record, tagged with the mode that wrote it. */
 export type ModeEntry = readonly [mode: LabMode, entry: unknown]
 
-/** How the first account of one book stands, and how long it was held in this incarnation. */
+/** The state of one mode's first account, and how long it was held in this incarnation. */
 interface BookView {
   readonly mode: LabMode
   readonly balance: number
@@ -27,8 +27,8 @@ interface BookView {
   readonly heldMs: Readonly<Record<Hold, Milliseconds>>
 }
 
-/** The books that a transaction has used, for people. */
-export interface FourBooksView {
+/** The displayed state of each mode's book. It is empty until a transaction uses one. */
+export interface MultiModeBankView {
   readonly is: 'four books'
   readonly books: readonly BookView[]
 }
@@ -37,16 +37,17 @@ export interface FourBooksView {
 export type BookBuild = (context: Context, others: OtherModes) => Process
 
 /**
- * A bank with a book for each mode of the run. Each book is the bank of its mode, and all share one disk. With `all`,
- * each book has accounts of its own. With two modes they share the accounts, and a book holds its mode's changes.
+ * A bank with a book (a ledger) for each mode of the run. Each book is the bank of its mode, and all share
+ * one disk. With `all`, each book has accounts of its own. With two modes they share the accounts, and a book
+ * holds its mode's changes.
  */
-export class FourBooks implements Process<Message, ModeEntry> {
+export class MultiModeBank implements Process<Message, ModeEntry> {
   readonly leavesPromises = true
   readonly #context: Context<Message, ModeEntry>
   readonly #mode: TxLabConfig['mode']
   readonly #books: ReadonlyMap<LabMode, Process>
   readonly #seen = new Map<LabMode, { readonly view: BookView; readonly at: Milliseconds }>()
-  /** The answers to one audit. All books answer within one step. */
+  /** The partial results of one audit. All books respond within one step. */
   readonly #counts: Counted[] = []
 
   constructor(
@@ -65,7 +66,7 @@ export class FourBooks implements Process<Message, ModeEntry> {
     for (const [mode, book] of this.#books) {
       const entries = saved.entries.flatMap(([own, entry]) => (own === mode ? [entry] : []))
       book.start({ ...saved, entries })
-      this.#look(mode)
+      this.#sample(mode)
     }
   }
 
@@ -79,11 +80,11 @@ export class FourBooks implements Process<Message, ModeEntry> {
   timeout(timer: string): void {
     for (const [mode, book] of this.#books) {
       book.timeout(timer)
-      this.#look(mode)
+      this.#sample(mode)
     }
   }
 
-  view(): FourBooksView {
+  view(): MultiModeBankView {
     const books = Array.from(this.#seen.values(), ({ view }) => view)
     const isUsed = books.some(({ balance, hold }) => balance !== openingBalance || hold !== null)
     return { is: 'four books', books: isUsed ? books : [] }
@@ -111,10 +112,10 @@ export class FourBooks implements Process<Message, ModeEntry> {
     const own: Partial<Context> = {
       append: (entry) => this.#context.append([mode, entry]),
       sendOnceSynced: (to, message) => {
-        this.#look(mode)
+        this.#sample(mode)
         if (message.type !== 'Counted') this.#context.sendOnceSynced(to, message)
         else if (this.#counts.push(message as Counted) === this.#books.size)
-          this.#context.sendOnceSynced(to, this.#counts.splice(0).reduce(together))
+          this.#context.sendOnceSynced(to, this.#counts.splice(0).reduce(mergeCounts))
       },
     }
     return new Proxy(this.#context, {
@@ -125,8 +126,8 @@ export class FourBooks implements Process<Message, ModeEntry> {
     })
   }
 
-  /** Notes how a book stands now, and adds the time since the last look to what it held. */
-  #look(mode: LabMode): void {
+  /** Samples a book's state, and adds the time since the last sample to its hold time. */
+  #sample(mode: LabMode): void {
     const book = this.#books.get(mode)?.view() as BankView | FencedBankView
     const at = this.#context.elapsed()
     const last = this.#seen.get(mode)
@@ -142,7 +143,7 @@ function balanceIn(book: Process, account: number): number {
 }
 
 function locks(book: Process, account: number): boolean {
-  if (book instanceof NotingBank) return book.locks(account)
+  if (book instanceof AtBank) return book.locks(account)
   const view = book.view() as BankView | FencedBankView
   return view.is === 'bank' && (view.accounts[account - 1]?.lockedBy ?? null) !== null
 }
@@ -154,8 +155,8 @@ function holdIn(mode: LabMode, book: BankView | FencedBankView): Hold | null {
   return mode === 'at' && book.promised.includes(holder) ? 'global lock' : 'row lock'
 }
 
-/** The judges know one book for each bank. So the first money of each further book counts as a deposit. */
-function together(sum: Counted, book: Counted): Counted {
+/** The checkers assume one book per bank, so each further book's opening balance counts as a deposit. */
+function mergeCounts(sum: Counted, book: Counted): Counted {
   return {
     ...sum,
     money: sum.money + book.money,
