@@ -17,6 +17,18 @@ interface TextDecoder {
   decode(bytes: Uint8Array, options?: { readonly stream: true }): string
 }
 
+interface NodeBuffer extends Uint8Array {
+  toString(encoding?: 'latin1' | 'utf8'): string
+}
+
+interface MessageChannel {
+  readonly port1: {
+    onmessage?: (() => void) | null
+    addEventListener?(type: 'message', listener: () => void): void
+  }
+  readonly port2: { postMessage(message: unknown): void }
+}
+
 interface Platform {
   readonly AbortController: new () => { readonly signal: unknown; abort(reason: unknown): void }
   readonly AbortSignal: { any<Signal>(signals: readonly Signal[]): Signal }
@@ -42,7 +54,14 @@ interface Platform {
   }
   readonly console: { warn(message: string): void }
   /** Absent in browsers. */
-  readonly Buffer?: { from(text: string): Uint8Array; byteLength(text: string): number }
+  readonly Buffer?: {
+    from(text: string, encoding?: 'latin1' | 'utf8'): NodeBuffer
+    concat(parts: readonly Uint8Array[]): NodeBuffer
+    byteLength(text: string): number
+  }
+  /** Absent in browsers. */
+  readonly setImmediate?: (done: () => void) => unknown
+  readonly MessageChannel?: new () => MessageChannel
   /** Absent in browsers. */
   readonly process?: {
     emitWarning?(message: string, type: string): void

@@ -1,18 +1,10 @@
+import { platform } from '@lockstep/process/internal'
+
 /** Waits for one macrotask, so that all pending microtasks have run. */
 export type Turn = () => Promise<void>
 
-interface Channel {
-  readonly port1: {
-    onmessage?: (() => void) | null
-    addEventListener?(type: 'message', listener: () => void): void
-  }
-  readonly port2: { postMessage(message: unknown): void }
-}
-
-interface Platform {
-  readonly setImmediate?: (done: () => void) => unknown
-  readonly MessageChannel?: new () => Channel
-}
+type Platform = Pick<typeof platform, 'setImmediate' | 'MessageChannel'>
+type Channel = InstanceType<NonNullable<Platform['MessageChannel']>>
 
 /** The number of turns scheduled at once, which is cheaper than one by one. */
 const BATCH = 64
@@ -21,8 +13,8 @@ const BATCH = 64
  * The macrotask of the platform: `setImmediate` where there is one (Node), else a message channel
  * (browsers). Guessing a number of microtasks instead gives runs that are plausible and wrong.
  */
-export function platformTurn(platform: Platform = globalThis as Platform): Turn {
-  const { setImmediate: immediate, MessageChannel: Channel } = platform
+export function platformTurn(globals: Platform = platform): Turn {
+  const { setImmediate: immediate, MessageChannel: Channel } = globals
   if (immediate !== undefined) return turnsInBatches(byImmediates(immediate))
   if (Channel === undefined) {
     throw new Error('this platform has neither setImmediate nor MessageChannel')

@@ -5,6 +5,7 @@
  * The parsers on npm need the whole input, report no line numbers, and round large integers, which makes
  * different writes equal.
  */
+import { platform } from '@lockstep/process/internal'
 import { Tape } from '../columns/tape.ts'
 import { shortened, type Value } from '../columns/value.ts'
 import { atomOf, stringOf } from './atoms.ts'
@@ -29,11 +30,7 @@ const exactDigitsMax = 15
 /** The length of an event is checked at least this often. */
 const runLengthMax = 1 << 16
 
-/** Node and browsers have it, but the types of plain ECMAScript do not. */
-declare const TextEncoder: new () => {
-  encodeInto(text: string, into: Uint8Array): { read: number }
-}
-const encoder = new TextEncoder()
+const encoder = new platform.TextEncoder()
 
 export class EventReader {
   readonly #tape: Tape

@@ -10,6 +10,7 @@
  *
  * The `value` of a packed key is a getter, so the rest of the store does not see the difference.
  */
+import { platform } from '@lockstep/process/internal'
 import { bytesOfText, textOfBytes } from './client/bytes.ts'
 import type { KeyValue } from './key-value.ts'
 
@@ -28,25 +29,8 @@ interface Packed {
 type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] }
 type StoredKeyValue = KeyValue & { readonly [packed]?: Packed }
 
-/** The string conversion APIs of Node and browsers. Only Node has `Buffer`, which is ten times as fast. */
-interface Platform {
-  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
-  readonly TextDecoder: new (
-    encoding: 'utf-8',
-    options: { readonly ignoreBOM: boolean },
-  ) => { decode(bytes: Uint8Array): string }
-  readonly Buffer?: {
-    from(text: string, encoding: 'latin1' | 'utf8'): NodeBuffer
-    concat(parts: readonly NodeBuffer[]): NodeBuffer
-  }
-}
-
-interface NodeBuffer {
-  readonly length: number
-  toString(encoding: 'latin1' | 'utf8'): string
-}
-
-const { Buffer, TextDecoder, TextEncoder } = globalThis as unknown as Platform
+/** Only Node has `Buffer`, which converts strings ten times as fast. */
+const { Buffer, TextDecoder, TextEncoder } = platform
 const packed: unique symbol = Symbol('packed')
 /** A shorter value would not save enough to pay for the getter. */
 const lengthMin = 256

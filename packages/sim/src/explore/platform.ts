@@ -1,4 +1,5 @@
 /** The Node APIs that a search uses. On other platforms it cannot read private fields or limit its memory. */
+import { platform } from '@lockstep/process/internal'
 import { type Captured, ClosureReader, type InspectorSession } from './closure-reader.ts'
 
 interface NodeProcess {
@@ -13,7 +14,7 @@ interface NodeProcess {
 }
 
 function nodeProcess(): NodeProcess | undefined {
-  const { process } = globalThis as { readonly process?: Partial<NodeProcess> }
+  const { process } = platform
   return process?.getBuiltinModule === undefined ? undefined : (process as NodeProcess)
 }
 
