@@ -1,4 +1,5 @@
 import type { ShownClient } from '@lockstep/host'
+import { clipped } from '@lockstep/process/internal'
 
 /** A request from an external client. */
 export interface OutsideRequest {
@@ -79,12 +80,12 @@ export class OutsideClients {
 
   #recordRequest(entry: Entry, text: string): (outcome: string) => void {
     const at = Math.floor((performance.timeOrigin + performance.now()) * 1000)
-    const request: Entry['requests'][number] = { at, text: clipped(text), outcome: null }
+    const request: Entry['requests'][number] = { at, text: printable(text), outcome: null }
     entry.asked++
     if (entry.requests.unshift(request) > shownMax.requests) entry.requests.pop()
     this.#touch(entry)
     return (outcome) => {
-      request.outcome = clipped(outcome)
+      request.outcome = printable(outcome)
     }
   }
 
@@ -103,13 +104,12 @@ function firstOf(all: Iterable<string>): readonly string[] {
   const first: string[] = []
   for (const one of all) {
     if (first.length === shownMax.held) return [...first, '…']
-    first.push(clipped(one))
+    first.push(printable(one))
   }
   return first
 }
 
 /** Truncates a client's string and replaces its control characters, because it is printed to terminals. */
-function clipped(text: string): string {
-  const start = text.slice(0, shownMax.characters).replaceAll(/[\p{Cc}\p{Cs}]/gu, '\ufffd')
-  return text.length > shownMax.characters ? `${start}…` : start
+function printable(text: string): string {
+  return clipped(text, shownMax.characters).replaceAll(/[\p{Cc}\p{Cs}]/gu, '\ufffd')
 }

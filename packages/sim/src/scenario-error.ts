@@ -1,5 +1,6 @@
 import { withFact, worded, type WordedFact } from '@lockstep/process'
 import { LockstepError } from '@lockstep/process/async'
+import { clipped } from '@lockstep/process/internal'
 
 /** A scenario that cannot run: which field, what was expected there, what was found. */
 export class ScenarioError extends LockstepError {
@@ -9,7 +10,7 @@ export class ScenarioError extends LockstepError {
 
   constructor(path: string, expected: string | WordedFact, found: unknown) {
     const json: string | undefined = JSON.stringify(found)
-    const shown = json !== undefined && json.length > 80 ? `${json.slice(0, 77)}…` : json
+    const shown = json && clipped(json, 80, 77)
     const fact = worded('scenario.invalid', '{path}: expected {expected}, found {found}', {
       path,
       expected,

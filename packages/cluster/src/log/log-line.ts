@@ -1,3 +1,5 @@
+import { clipped } from '@lockstep/process/internal'
+
 /** The log levels, from least to most severe. */
 export const logLevels = ['debug', 'info', 'warn', 'error'] as const
 
@@ -33,6 +35,6 @@ function factText(value: unknown): string {
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? JSON.stringify(value)
       : String(value)
-  const short = text.length > factCharactersMax ? `${text.slice(0, factCharactersMax)}…` : text
+  const short = clipped(text, factCharactersMax)
   return /^[\w.,:/@+-]+$/.test(short) ? short : JSON.stringify(short)
 }

@@ -1,3 +1,4 @@
+import { clipped } from '@lockstep/process/internal'
 import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 
@@ -89,6 +90,6 @@ function within(id: bigint, shown: string): bigint {
 }
 
 function notAnId(shown: string, expected: string): IdError {
-  const text = shown.length > 40 ? `${shown.slice(0, 40)}…` : shown
+  const text = clipped(shown, 40)
   return new IdError('not-an-id', `'${text}' is not an id: expected ${expected}`)
 }

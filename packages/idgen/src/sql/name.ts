@@ -1,3 +1,4 @@
+import { clipped } from '@lockstep/process/internal'
 import { IdError } from '../id-error.ts'
 
 /** The width of name columns, in characters rather than UTF-16 code units. */
@@ -17,7 +18,7 @@ const unwritable = /[\p{Cc}\p{Cs}]/u
 export function checkedName(what: string, name: string): string {
   const isStoredAsItIs = name !== '' && name === name.trim() && !unwritable.test(name)
   if (isStoredAsItIs && hasAtMost(charactersMax, name)) return name
-  const shown = JSON.stringify(name.length > 40 ? `${name.slice(0, 40)}…` : name)
+  const shown = JSON.stringify(clipped(name, 40))
   const rule = `use 1 to ${charactersMax} characters, no control characters, and no spaces at the ends`
   throw new IdError('invalid-option', `${shown} cannot be the name of ${what}: ${rule}`)
 }

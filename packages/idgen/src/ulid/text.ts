@@ -4,6 +4,7 @@
  * The strings sort numerically. A UUID of version 7 has the same parts. So the bytes of one kind can be
  * written as the other.
  */
+import { clipped } from '@lockstep/process/internal'
 import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 
@@ -72,7 +73,7 @@ function numberOf(text: string): bigint {
 
 function notAUlid(value: unknown): IdError {
   const shown = typeof value === 'string' ? value : `[${typeof value}]`
-  const text = shown.length > 40 ? `${shown.slice(0, 40)}…` : shown
+  const text = clipped(shown, 40)
   const expected = '26 digits of base 32 without I, L, O and U, where the first one is 0 to 7'
   return new IdError('not-an-id', `'${text}' is not a ULID: expected ${expected}`)
 }

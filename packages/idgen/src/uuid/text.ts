@@ -1,3 +1,4 @@
+import { clipped } from '@lockstep/process/internal'
 import { areBytes } from '../bytes.ts'
 import { IdError } from '../id-error.ts'
 import { hex } from './hex.ts'
@@ -81,7 +82,7 @@ export function uuidFields(text: string): UuidFields {
 
 function notAUuid(value: unknown): IdError {
   const shown = typeof value === 'string' ? value : `[${typeof value}]`
-  const text = shown.length > 40 ? `${shown.slice(0, 40)}…` : shown
+  const text = clipped(shown, 40)
   const expected = '8-4-4-4-12 hexadecimal digits with a version from 1 to 8'
   return new IdError('not-an-id', `'${text}' is not a UUID: expected ${expected}`)
 }

@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { ProgramError } from '../program-error.ts'
 import { type Command, startErrorOf } from './command.ts'
 import { LineSplitter } from './lines.ts'
@@ -52,7 +52,7 @@ export class Child {
     Child.#running.add(this)
     this.#stdout = new LineSplitter(lineLengthMax, (line, isCut) => {
       if (!isCut) return this.#listener?.printed(line)
-      const text = `${name} printed a line of more than ${lineLengthMax} characters: ${clipped(line)}`
+      const text = `${name} printed a line of more than ${lineLengthMax} characters: ${printable(line)}`
       this.#fail(new ProgramError('bad-output', text))
     })
     const stderr = new LineSplitter(logLengthMax, (line, isCut) => {
@@ -109,7 +109,7 @@ export class Child {
         ? 'its output came only when its stdin was closed, so handle each line as it comes, and flush stdout after each reply'
         : partial === ''
           ? 'check that it reads stdin line by line, prints its reply, and flushes stdout'
-          : `its output does not end with a newline: ${clipped(partial)}`
+          : `its output does not end with a newline: ${printable(partial)}`
     return new ProgramError('silent', `${this.#name} ${overdue}: ${reason}`, stderr)
   }
 

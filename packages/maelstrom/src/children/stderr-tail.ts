@@ -1,4 +1,4 @@
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 
 const keptMax = 100
 const shownMax = 12
@@ -20,7 +20,7 @@ export class StderrTail {
   }
 
   get shown(): readonly string[] {
-    return this.#lines.slice(-shownMax).map((line) => clipped(line))
+    return this.#lines.slice(-shownMax).map((line) => printable(line))
   }
 
   /** The error with its source location, or else the last line. */
@@ -28,11 +28,11 @@ export class StderrTail {
     const lines = this.#lines
     const at = lines.findIndex((line) => headline.test(line))
     const reason = lines.at(at)
-    if (reason === undefined || at < 0 || frame.test(reason)) return reason && clipped(reason)
+    if (reason === undefined || at < 0 || frame.test(reason)) return reason && printable(reason)
     // Python prints the innermost frame before the error, and the others after it.
     const near = [...lines.slice(at + 1), ...lines.slice(0, at).toReversed()]
     const [, file, line] = frame.exec(near.find(isOwnFrame) ?? '') ?? []
-    return clipped(reason) + (file === undefined ? '' : ` (${file}:${line})`)
+    return printable(reason) + (file === undefined ? '' : ` (${file}:${line})`)
   }
 }
 

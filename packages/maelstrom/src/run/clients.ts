@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import type { ClientSeat, OperationOutcome } from '@lockstep/sim'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { ProgramError } from '../program-error.ts'
 import { type Json, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, isDefinite, type LinePacket } from '../protocol/message.ts'
@@ -70,7 +70,7 @@ export class Clients {
   #outcomeOf({ node, request }: Operation, line: string): OperationOutcome<Json> {
     const { body } = exactEnvelope(line)
     const wrong = (name: string, expected: string): OperationOutcome<Json> => {
-      const text = `${node} answered ${clipped(jsonText(request))} with ${clipped(jsonText(body))}, but "${name}" must be ${expected}`
+      const text = `${node} answered ${printable(jsonText(request))} with ${printable(jsonText(body))}, but "${name}" must be ${expected}`
       this.#state.programError ??= new ProgramError('wrong-reply', text)
       return { type: 'info', why: 'a wrong reply' }
     }

@@ -1,5 +1,5 @@
 import type { Context, NodeId, Process } from '@lockstep/process'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { ProgramError } from '../program-error.ts'
 import {
   type Body,
@@ -63,7 +63,7 @@ export class NodeProcess implements Process<Packet> {
   /** Buffers a line of the program's stderr. */
   logged(line: string): void {
     const count = ++this.#state.logCount
-    if (count < tracedLogsMax) this.#logged.push(clipped(line, 300))
+    if (count < tracedLogsMax) this.#logged.push(printable(line, 300))
     if (count === tracedLogsMax)
       this.#logged.push('(The later lines of all nodes are not kept here.)')
   }
@@ -116,12 +116,12 @@ export class NodeProcess implements Process<Packet> {
       this.#refuse(line, 'has a "dest" that is no node, client or service')
     } else if (typeof re === 'number') {
       if (re < 1 || re > (state.lastRequestIds.get(dest) ?? 0)) {
-        state.strayReply ??= `${this.#location()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${clipped(line)}`
+        state.strayReply ??= `${this.#location()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${printable(line)}`
       }
       const reply: Packet = { ...packet, re }
       this.#context.send(dest, reply)
     } else {
-      state.strayReply ??= `${this.#location()} goes to a client, but has no number "in_reply_to": ${clipped(line)}`
+      state.strayReply ??= `${this.#location()} goes to a client, but has no number "in_reply_to": ${printable(line)}`
     }
   }
 
@@ -135,7 +135,7 @@ export class NodeProcess implements Process<Packet> {
       this.#continueSetup()
       return
     }
-    const text = `${this.#location()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${clipped(line)}`
+    const text = `${this.#location()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${printable(line)}`
     this.#state.programError ??= new ProgramError('wrong-reply', text)
   }
 
@@ -151,7 +151,7 @@ export class NodeProcess implements Process<Packet> {
   }
 
   #refuse(line: string, problem: string): void {
-    const text = `${this.#location()} ${problem}: ${clipped(line)}`
+    const text = `${this.#location()} ${problem}: ${printable(line)}`
     this.#state.programError ??= new ProgramError('bad-output', text)
   }
 

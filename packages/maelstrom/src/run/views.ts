@@ -1,6 +1,6 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport, type Views, type Words } from '@lockstep/sim'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { type Json, type JsonObject, jsonText } from '../protocol/json.ts'
 import { exactEnvelope, type Packet } from '../protocol/message.ts'
 import type { Operation } from '../workloads/calls.ts'
@@ -10,7 +10,7 @@ export const views: Pick<Views<Operation, Json>, 'glyph' | 'summary' | 'report' 
   glyph(message) {
     const packet = message as Packet
     const body = 'line' in packet ? exactEnvelope(packet.line).body : packet.body
-    return { shape: 'disc', epoch: undefined, label: clipped(bodyText(body), 40) }
+    return { shape: 'disc', epoch: undefined, label: printable(bodyText(body), 40) }
   },
   summary(view) {
     const { role } = view as { readonly role: string }
@@ -28,7 +28,7 @@ export const words: Words = {
 
 export function operationText({ node, request }: Operation, result?: Json): string {
   const answer = result === undefined || result === null ? '' : ` → ${jsonText(result)}`
-  return clipped(`${node}: ${bodyText(request)}${answer}`, 120)
+  return printable(`${node}: ${bodyText(request)}${answer}`, 120)
 }
 
 function bodyText({ type, msg_id: _id, in_reply_to: _re, ...fields }: JsonObject): string {

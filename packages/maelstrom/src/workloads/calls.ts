@@ -1,6 +1,6 @@
 import { judgeHistory, type ModelName, type Value } from '@lockstep/check/files'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import type { Json } from '../protocol/json.ts'
 import type { Body } from '../protocol/message.ts'
 
@@ -41,7 +41,7 @@ export function callsOf(history: History<Operation, Json>): readonly Call[] {
 
 /** The `why` of a call that got an error. */
 export function errorText(code: number, text: Json | undefined): string {
-  return `error ${code}${typeof text === 'string' ? `, ${clipped(text, 100)}` : ''}`
+  return `error ${code}${typeof text === 'string' ? `, ${printable(text, 100)}` : ''}`
 }
 
 export function hasError({ why }: Call, code: number): boolean {

@@ -1,4 +1,4 @@
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { jsonText } from '../protocol/json.ts'
 import type { Workload } from './workload.ts'
 
@@ -14,7 +14,7 @@ export const echo: Workload = {
     if (wrong === undefined) {
       return { is: 'holds', text: `Echoed: ${answered.length} of ${calls.length} requests` }
     }
-    const [requested, got] = [jsonText(wrong.request['echo']), clipped(jsonText(wrong.result))]
+    const [requested, got] = [jsonText(wrong.request['echo']), printable(jsonText(wrong.result))]
     const text = `Wrong echo: ${wrong.node} answered ${requested} with ${got}`
     return { is: 'violated', by: 'echo', text, operations: [wrong.id] }
   },

@@ -1,6 +1,6 @@
 /** Checks append-only logs. Offsets may have gaps, and a poll may be stale or return only some messages. */
 import type { Verdict } from '@lockstep/process'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { isObject, type Json } from '../protocol/json.ts'
 import { type Call, callerOf } from './calls.ts'
 
@@ -59,7 +59,7 @@ export function checkLogs(calls: readonly Call[]): Verdict {
     for (const [key, log] of logs) {
       const anomaly = check(log)
       if (anomaly === undefined) continue
-      const text = `Log ${clipped(JSON.stringify(key))}: ${anomaly.text}`
+      const text = `Log ${printable(JSON.stringify(key))}: ${anomaly.text}`
       return { is: 'violated', by: 'kafka', text, operations: anomaly.calls.map(({ id }) => id) }
     }
   }

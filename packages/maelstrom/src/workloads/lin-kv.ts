@@ -1,5 +1,5 @@
 import { judgeLinearizable, type KvOp, type KvValue, keyValue } from '@lockstep/check'
-import { clipped } from '../clipped.ts'
+import { printable } from '../printable.ts'
 import { jsonText } from '../protocol/json.ts'
 import { errorCodes } from '../protocol/message.ts'
 import { ActiveKeys } from './active-keys.ts'
@@ -54,5 +54,5 @@ function resultOf(call: Call): KvValue {
   const { type } = request
   if (type === 'write') return { type: 'done' }
   if (type === 'cas') return { type: 'swapped', swapped: !revealsState(call) }
-  return { type: 'value', value: result === null ? null : clipped(jsonText(result)) }
+  return { type: 'value', value: result === null ? null : printable(jsonText(result)) }
 }

@@ -1,9 +1,11 @@
+import { clipped } from '@lockstep/process/internal'
 import type { Box, BoxRow, Label, LogPointer, Portrait, Span } from '@lockstep/sim'
 import type { StoreView } from '../store/view.ts'
 import type { TextbookView } from './textbook/view.ts'
 
 /** How many keys are shown beside the log, and in the box of the state machine. */
 const keysShown = { beside: 3, inBox: 8 } as const
+/** Keys and values can be long, and a portrait must stay small. */
 const textMax = 16
 
 /** A node's role and term, its state machine, its indexes, its snapshot and its configuration. */
@@ -62,22 +64,17 @@ function jointPointers({ voters, outgoing, log }: StoreView): readonly LogPointe
   })
 }
 
-/** Keys and values can be long, and a portrait must stay small. */
-function clipped(text: string): string {
-  return text.length > textMax ? `${text.slice(0, textMax)}…` : text
-}
-
 function machineLabel({ store, keys }: StoreView): Label {
   if (keys === 0) return { say: 'no-keys' }
   const pairs = Object.entries(store).slice(0, keysShown.beside)
-  const texts = pairs.map(([key, value]) => `${clipped(key)}=${clipped(value)}`)
+  const texts = pairs.map(([key, value]) => `${clipped(key, textMax)}=${clipped(value, textMax)}`)
   return [...texts, ...(keys > pairs.length ? ['…'] : [])].join(' ')
 }
 
 function machineBox({ store, keys }: StoreView): Box {
   const rows = Object.entries(store)
     .slice(0, keysShown.inBox)
-    .map(([key, value]) => ({ name: clipped(key), value: clipped(value) }))
+    .map(([key, value]) => ({ name: clipped(key, textMax), value: clipped(value, textMax) }))
   const more = keys > rows.length ? [{ name: { say: 'more-keys', count: keys - rows.length } }] : []
   return { title: { say: 'state-machine' }, rows: [...rows, ...more] }
 }
@@ -86,8 +83,8 @@ function snapshotBoxes({ snapshot: index, saved }: StoreView): readonly Box[] {
   if (saved === undefined) return []
   const rows = saved.kvs.map(
     ({ key, value, isShared }): BoxRow => ({
-      name: clipped(key),
-      value: clipped(value),
+      name: clipped(key, textMax),
+      value: clipped(value, textMax),
       note: { say: isShared ? 'shared' : 'own-version' },
       colour: isShared ? 0 : saved.term,
     }),

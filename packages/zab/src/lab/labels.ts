@@ -4,7 +4,7 @@ import type { Glyph, Label } from '@lockstep/sim'
 import type { ClientResult, ZabMessage } from '../core/messages.ts'
 import type { Txn } from '../core/txn.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
-import { clipped } from './shown-state.ts'
+import { shortLabel } from './shown-state.ts'
 
 type Glyphs = {
   readonly [Type in ZabMessage['type']]: (m: Extract<ZabMessage, { type: Type }>) => Glyph
@@ -91,12 +91,12 @@ function replyGlyph(result: ClientResult): Glyph {
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
   const answer = result.value as KvValue | null
   if (answer?.type !== 'value') return drawn('chevron', 'OK')
-  return drawn('chevron', answer.value === null ? { say: 'missing' } : clipped(answer.value))
+  return drawn('chevron', answer.value === null ? { say: 'missing' } : shortLabel(answer.value))
 }
 
 /** An operation in a few characters: `x=2`. A transaction of the leader itself has none. */
 export function shortOperation(op: unknown): string {
   const { type, key, value } = (op ?? {}) as Readonly<Record<string, unknown>>
   if (typeof type !== 'string' || typeof key !== 'string') return '–'
-  return clipped(typeof value === 'string' ? `${key}=${value}` : `${type} ${key}`)
+  return shortLabel(typeof value === 'string' ? `${key}=${value}` : `${type} ${key}`)
 }

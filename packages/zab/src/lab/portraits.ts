@@ -1,6 +1,6 @@
 import type { BitRow, Box, Portrait, Span } from '@lockstep/sim'
 import { type Zxid, zxidHex, zxidText } from '../core/zxid.ts'
-import { clipped, type LabView } from './shown-state.ts'
+import { shortLabel, type LabView } from './shown-state.ts'
 import type { Pair } from './store.ts'
 
 /** How many zxids a server shows bit by bit, and in a follower's queue. */
@@ -9,7 +9,10 @@ const zxidsMax = 4
 /** A server with its ballot or its queues, and its key-value store. */
 export function portrait(view: unknown): Portrait {
   const seen = view as LabView<readonly Pair[]>
-  const pairs = seen.machine.map(([key, value]) => ({ name: clipped(key), value: clipped(value) }))
+  const pairs = seen.machine.map(([key, value]) => ({
+    name: shortLabel(key),
+    value: shortLabel(value),
+  }))
   const log: Box = {
     title: { say: 'log' },
     rows: [

@@ -1,3 +1,4 @@
+import { clipped } from '@lockstep/process/internal'
 import type { Vote } from '../core/messages.ts'
 import type { ZabNode } from '../core/node.ts'
 import type { ZabView } from '../core/view.ts'
@@ -51,6 +52,6 @@ export function firstOf<Item>(items: Iterable<Item>, count: number): readonly It
 }
 
 /** A value, short enough for a label. */
-export function clipped(text: string): string {
-  return text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text
+export function shortLabel(text: string): string {
+  return clipped(text, charactersMax)
 }

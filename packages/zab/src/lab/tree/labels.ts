@@ -3,7 +3,7 @@ import type { Glyph, Label } from '@lockstep/sim'
 import type { Request } from '../../core/messages.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import type { SessionRequest, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
-import { clipped } from '../shown-state.ts'
+import { shortLabel } from '../shown-state.ts'
 import { drawn, failureGlyph, glyph as glyphOfZab, quiet } from '../labels.ts'
 
 /** How a message is drawn. Calls and events have the names of ZooKeeper's Java client. */
@@ -24,12 +24,12 @@ function requestLabel(ask: SessionRequest | undefined): Label {
   if (ask?.type === 'close') return 'close()'
   if (ask?.type === 'read' || ask?.type === 'read-latest') {
     const { type, path } = ask.query
-    const call = `${type === 'get' ? 'getData' : type} ${clipped(path)}`
+    const call = `${type === 'get' ? 'getData' : type} ${shortLabel(path)}`
     return ask.type === 'read' && ask.watch ? { say: 'with-watch', call } : call
   }
   if (ask?.type !== 'write') return { say: 'watches' }
   const { type = '', path = '' } = ask.writes[0] ?? {}
-  return `${type === 'set' ? 'setData' : type} ${clipped(path)}`
+  return `${type === 'set' ? 'setData' : type} ${shortLabel(path)}`
 }
 
 const events: Readonly<Record<TreeEvent['type'], Label>> = {
@@ -57,7 +57,7 @@ function resultGlyph(result: TreeResult): Glyph {
   if (result.type !== 'ok')
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
   const { answer } = result
-  if (answer.type === 'node') return drawn('chevron', clipped(answer.data))
+  if (answer.type === 'node') return drawn('chevron', shortLabel(answer.data))
   if (answer.type === 'session')
     return drawn('chevron', { say: 'session', session: answer.session })
   if (answer.type !== 'refused') return drawn('chevron', 'OK')

@@ -3,7 +3,7 @@ import { root } from '../../tree/path.ts'
 import type { TreeProcessor } from '../../tree/serving/processor.ts'
 import type { Tree } from '../../tree/tree.ts'
 import type { SessionId } from '../../tree/znode.ts'
-import { clipped, firstOf } from '../shown-state.ts'
+import { shortLabel, firstOf } from '../shown-state.ts'
 
 /** The part of a server's tree that the pictures show. Its size does not depend on the tree. */
 export interface ShownTree {
@@ -37,7 +37,7 @@ export function shownTree(tree: Tree, connectionOf: TreeProcessor['connectionOf'
   const znodes = firstOf(below(tree, root, root, 0), shownMax.znodes)
   const sessions = firstOf(tree.sessions.keys(), shownMax.sessions).map((id) => {
     const { client = null, watched = [] } = connectionOf(id) ?? {}
-    return { id, client, watched: firstOf(watched, shownMax.watches).map(clipped) }
+    return { id, client, watched: firstOf(watched, shownMax.watches).map(shortLabel) }
   })
   return { znodes, hidden: tree.nodes.size - znodes.length, sessions }
 }
@@ -47,7 +47,7 @@ function* below(tree: Tree, path: string, name: string, depth: number): Iterable
   if (node === undefined) return
   const { data, acl, lifetime } = node
   const owner = lifetime.type === 'ephemeral' ? lifetime.session : null
-  yield { name: clipped(name), depth, data: acl === null ? clipped(data) : '', owner }
+  yield { name: shortLabel(name), depth, data: acl === null ? shortLabel(data) : '', owner }
   for (const child of firstOf(tree.childrenOf(path), shownMax.znodes)) {
     yield* below(tree, `${path === root ? '' : path}/${child}`, child, depth + 1)
   }

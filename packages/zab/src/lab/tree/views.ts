@@ -4,7 +4,7 @@ import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
 import { isRequested, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
-import { clipped } from '../shown-state.ts'
+import { shortLabel } from '../shown-state.ts'
 import { english } from './english.ts'
 
 /** The rows of a server's history. */
@@ -30,7 +30,7 @@ function shortChange(change: TreeChange): Label {
   const name = nameOf(first.path)
   if (!('data' in first)) return first.type
   // A cell is narrow, and the value says more than the rest of the name.
-  return first.data === '' ? name : `${name.charAt(0)}=${clipped(first.data)}`
+  return first.data === '' ? name : `${name.charAt(0)}=${shortLabel(first.data)}`
 }
 
 function changeFact(change: TreeChange): Fact {
