@@ -1,4 +1,5 @@
 import { loadLab } from '@lockstep/playground/load-lab'
+import { counted } from '@lockstep/process/internal'
 import {
   type Bounds,
   type Exploration,
@@ -13,7 +14,7 @@ import { replayRows, type Replay, writeReplay } from './replay.ts'
 import { repeated, wholeNumber } from './terminal/arguments.ts'
 import { expectationOf } from './terminal/expectation.ts'
 import { setOption } from './terminal/live-options.ts'
-import { counted, document, note, say, table } from './terminal/output.ts'
+import { document, note, say, table } from './terminal/output.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
 /** The bounds that have flags of their own. */

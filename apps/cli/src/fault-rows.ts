@@ -1,5 +1,5 @@
+import { counted } from '@lockstep/process/internal'
 import type { SwarmReport } from '@lockstep/sim'
-import { counted } from './terminal/output.ts'
 
 /** The rows of a report that say which faults were injected, and what was left out. */
 export function faultRows({ runs, faults }: Pick<SwarmReport, 'runs' | 'faults'>): string[][] {

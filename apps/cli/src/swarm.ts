@@ -1,4 +1,5 @@
 import type { Verdict } from '@lockstep/process'
+import { counted } from '@lockstep/process/internal'
 import {
   type Lab,
   type Scenario,
@@ -10,7 +11,7 @@ import {
 import type { Command } from 'commander'
 import { faultRows } from './fault-rows.ts'
 import { expectationOf } from './terminal/expectation.ts'
-import { counted, document, say, table } from './terminal/output.ts'
+import { document, say, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'

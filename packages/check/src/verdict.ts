@@ -1,4 +1,5 @@
 import { type Fact, type FactValue, type Verdict, worded, type WordedFact } from '@lockstep/process'
+import { counted } from '@lockstep/process/internal'
 import type { Evidence } from './evidence.ts'
 import { evidenceFact } from './evidence-fact.ts'
 import type { Model } from './model.ts'
@@ -84,13 +85,13 @@ export function stated(...wording: Parameters<typeof worded>): { text: string; f
 }
 
 /** Returns a number with its noun, such as '1 step' or '20,000 steps'. */
-export function counted(number: number, noun: string): string {
-  return `${number.toLocaleString('en-US')} ${noun}${number === 1 ? '' : 's'}`
+export function countText(number: number, noun: string): string {
+  return counted(number, noun, number.toLocaleString('en-US'))
 }
 
-/** `counted` as a fact. */
+/** `countText` as a fact. */
 export function countOf(number: number, noun: string): WordedFact {
-  return { say: `count.${noun}`, text: counted(number, noun), n: number.toLocaleString('en-US') }
+  return { say: `count.${noun}`, text: countText(number, noun), n: number.toLocaleString('en-US') }
 }
 
 function inPartition(noun: string | undefined, name: string | undefined, clause: Fact): Fact {

@@ -2,3 +2,8 @@
 export function clipped(text: string, lengthMax: number, kept: number = lengthMax): string {
   return text.length > lengthMax ? `${text.slice(0, kept)}…` : text
 }
+
+/** A number with its noun: '1 fault', '2 faults'. `digits` is the number as it is printed. */
+export function counted(count: number, noun: string, digits: string = String(count)): string {
+  return `${digits} ${noun}${count === 1 ? '' : 's'}`
+}

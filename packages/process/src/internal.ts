@@ -13,7 +13,7 @@ export {
   transactionVariables,
 } from './async/transaction-variables.ts'
 export { Wakeup } from './async/wakeup.ts'
-export { clipped } from './format.ts'
+export { clipped, counted } from './format.ts'
 export { platform } from './platform.ts'
 export { refusal } from './refusal.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

@@ -1,9 +1,10 @@
 import type { CampaignCard } from '@lockstep/playground/server'
 import type { Verdict } from '@lockstep/process'
+import { counted } from '@lockstep/process/internal'
 import { decodeLink, swarmVerdict } from '@lockstep/sim'
 import { faultRows } from '../fault-rows.ts'
 import { pageUrl } from '../page-url.ts'
-import { counted, document, say, table } from '../terminal/output.ts'
+import { document, say, table } from '../terminal/output.ts'
 import type { Campaign } from './records.ts'
 import type { Results } from './results.ts'
 

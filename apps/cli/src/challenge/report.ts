@@ -1,7 +1,7 @@
 import { type Challenge, type Report, sayNote } from '@lockstep/playground/challenges'
+import { counted } from '@lockstep/process/internal'
 import { encodeLink } from '@lockstep/sim'
 import { challengeUrl } from '../page-url.ts'
-import { counted } from '../terminal/output.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 
 const headlines: Readonly<Record<Report['result'], string>> = {

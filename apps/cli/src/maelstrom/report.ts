@@ -1,5 +1,5 @@
 import type { Latencies, TestResult } from '@lockstep/maelstrom'
-import { counted } from '../terminal/output.ts'
+import { counted } from '@lockstep/process/internal'
 import { shellWord } from '../terminal/shell-word.ts'
 
 /** A test's seed and output files. */

@@ -1,3 +1,4 @@
+import { counted } from '@lockstep/process/internal'
 import {
   type KeyRange,
   type KeyValue,
@@ -9,7 +10,7 @@ import {
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { wholeNumber } from '../terminal/arguments.ts'
-import { counted, table } from '../terminal/output.ts'
+import { table } from '../terminal/output.ts'
 import { type KvOptions, kvCommand, operate } from './connection.ts'
 
 const revision = wholeNumber(1, Number.MAX_SAFE_INTEGER)

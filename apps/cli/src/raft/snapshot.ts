@@ -1,7 +1,7 @@
+import { counted } from '@lockstep/process/internal'
 import type { Command } from 'commander'
 import { readBackup } from '../backup/backup-file.ts'
 import { addSnapshotCommands } from '../backup/snapshot-commands.ts'
-import { counted } from '../terminal/output.ts'
 import { type KvOptions, kvCommand, withStore } from './connection.ts'
 import { type StoreBackup, storeFormat } from './snapshot/format.ts'
 import { restoreStore } from './snapshot/restore.ts'

@@ -4,7 +4,7 @@ import { groupsOf } from '../columns/int-list.ts'
 import { listTag, nil } from '../columns/tape.ts'
 import { ednOf, shortened } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
-import { counted } from '../verdict.ts'
+import { countText } from '../verdict.ts'
 import { type Judgement, type ModelOptions, nothingChecked } from './judgement.ts'
 import {
   badResponse,
@@ -62,7 +62,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
     keys++
     operations += rows.length
   }
-  const text = `Every key holds: ${counted(operations, 'operation')} on ${counted(keys, 'key')}`
+  const text = `Every key holds: ${countText(operations, 'operation')} on ${countText(keys, 'key')}`
   const holding: Judgement = keys === 0 ? nothingChecked : { verdict: { is: 'holds', text } }
   return { ...(wrong ?? unknown ?? holding), notes: [...notes] }
 }

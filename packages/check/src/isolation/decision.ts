@@ -1,7 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import { type CallTable, ok } from '../columns/call-table.ts'
 import { stepsMaxFor } from '../steps-max.ts'
-import { counted } from '../verdict.ts'
+import { countText } from '../verdict.ts'
 import { type Anomaly, DirectAnomalies, type Order } from './anomaly.ts'
 import { cyclesOf } from './cycles.ts'
 import { type Graph, GraphBuilder } from './graph.ts'
@@ -81,11 +81,11 @@ export function decideIsolation(
     const text = `Violates ${level}: ${anomaly.name}: ${anomaly.text}${best}`
     return { verdict: { is: 'violated', by, text, operations: anomaly.transactions }, ...found }
   }
-  const count = counted(committed, 'committed transaction')
+  const count = countText(committed, 'committed transaction')
   if (isJudged && holding.includes(level))
     return { verdict: { is: 'holds', text: `Satisfies ${level}: ${count}${best}` }, ...found }
   const obstacle = candidates.includes(level)
-    ? `the search for an order of the writes reached its limit of ${counted(stepsMax, 'step')}`
+    ? `the search for an order of the writes reached its limit of ${countText(stepsMax, 'step')}`
     : constraintOf(level)?.order === 'process'
       ? `${level} needs the order of each client, and the history names no :process`
       : `${level} needs real time, and the history has no invocations`

@@ -12,7 +12,7 @@
  * 3. Two such cycles without a guess refute the level. A schedule without such a pair proves it.
  */
 import { IntList } from '../columns/int-list.ts'
-import { counted } from '../verdict.ts'
+import { countText } from '../verdict.ts'
 import type { Anomaly, CycleKind } from './anomaly.ts'
 import { cycleText, dependencyOf, type Hop, hopsOf, kindOf, simplified } from './explanation.ts'
 import { type Graph, rw, ww } from './graph.ts'
@@ -285,7 +285,7 @@ function anomalyOf(graph: Graph, proof: Proof, { isSerial, order }: OrderConstra
   const keys = [...new Set(assumed.map(({ cause }) => String(transactions.keyOf(cause))))]
   const where =
     keys.length > keysMax
-      ? counted(keys.length, 'key')
+      ? countText(keys.length, 'key')
       : `key${keys.length > 1 ? 's' : ''} ${keys.sort().join(', ')}`
   const others = [
     ...cycles.flat().map(({ from }) => from),

@@ -1,5 +1,5 @@
 import { isMap, shortened } from '../../columns/value.ts'
-import { counted } from '../../verdict.ts'
+import { countText } from '../../verdict.ts'
 import { type Decimal, decimalText, sumOf } from '../decimal.ts'
 import type { Judgement, ModelOptions } from '../judgement.ts'
 import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
@@ -38,11 +38,11 @@ export function checkBank(requests: readonly Request[], options: ModelOptions): 
       const text = `Unknown: no anomaly found in the only read, but its total of ${total} has nothing to be compared with. Name the total with --total (total)`
       return { verdict: { is: 'unknown', by, text } }
     }
-    const text = `The money adds up: ${counted(reads.length, 'read')} with a total of ${total}`
+    const text = `The money adds up: ${countText(reads.length, 'read')} with a total of ${total}`
     return { verdict: { is: 'holds', text }, notes }
   }
   const { read, problem } = example
-  const text = `Wrong balances in ${wrong.length} of ${counted(reads.length, 'read')}: read by ${read.client} ${problem}`
+  const text = `Wrong balances in ${wrong.length} of ${countText(reads.length, 'read')}: read by ${read.client} ${problem}`
   const concurrent = requests.filter(
     (one) =>
       one.f === 'transfer' &&

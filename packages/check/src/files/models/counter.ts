@@ -1,7 +1,7 @@
 import type { Value } from '../../columns/value.ts'
 import { firstAbove } from '../../first-above.ts'
 import { stepsMaxFor } from '../../steps-max.ts'
-import { counted } from '../../verdict.ts'
+import { countText } from '../../verdict.ts'
 import { type Decimal, decimalText, unitsAt } from '../decimal.ts'
 import type { Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
@@ -58,9 +58,9 @@ export function checkCounter(requests: readonly Request[], options: ObjectOption
     return unknown(`no ${hasFinal ? 'final ' : ''}read of the counter succeeded`)
   if (undecided > 0)
     return unknown(
-      `no anomaly found in the bounds of ${counted(reads.length, 'read')}, but the search for the additions behind ${undecided} of them reached its limit`,
+      `no anomaly found in the bounds of ${countText(reads.length, 'read')}, but the search for the additions behind ${undecided} of them reached its limit`,
     )
-  const text = `A counter: ${counted(reads.length, 'read')}, each a sum of some of ${counted(additions.length, 'addition')}`
+  const text = `A counter: ${countText(reads.length, 'read')}, each a sum of some of ${countText(additions.length, 'addition')}`
   const notes = hasFinal ? ['The history has final reads, so the other reads may be stale.'] : []
   return { verdict: { is: 'holds', text }, notes }
 }

@@ -1,5 +1,5 @@
 import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
-import { counted } from '../../verdict.ts'
+import { countText } from '../../verdict.ts'
 import type { Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
 import {
@@ -54,7 +54,7 @@ export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptio
   const last = finals.at(-1)!
   if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
     return lossOf(elements.lostBy(last), last, 'the last read')
-  const text = `Unknown: any of ${counted(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
+  const text = `Unknown: any of ${countText(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
   return wrong ?? { verdict: { is: 'unknown', by, text } }
 }
 
@@ -156,7 +156,7 @@ function lossOf(lost: readonly Element[], final: Request, name: string): Judgeme
     ...shown.map(({ value }) => shortened(ednOf(value))),
     ...(lost.length > 5 ? ['…'] : []),
   ]
-  const text = `Lost ${counted(lost.length, 'element')}: ${name}, by ${final.client}, lacks ${names.join(', ')}`
+  const text = `Lost ${countText(lost.length, 'element')}: ${name}, by ${final.client}, lacks ${names.join(', ')}`
   const operations = [...new Set(shown.map(({ proofs }) => proofs[0]!.id)), final.id]
   return { verdict: { is: 'violated', by, text, operations } }
 }
@@ -176,7 +176,7 @@ function verdictOn(elements: Elements, finals: readonly Request[], hasFinal: boo
     unread.every(({ adds }) => adds.every((add) => precedes(last, add)))
   )
     return unknown(`every element was added after the last ${kind}`)
-  const text = `No element is lost: the last ${kind} has ${counted(size, 'element')}`
-  const note = `The last ${kind} began too early to judge ${counted(unread.length, 'more element')}.`
+  const text = `No element is lost: the last ${kind} has ${countText(size, 'element')}`
+  const note = `The last ${kind} began too early to judge ${countText(unread.length, 'more element')}.`
   return { verdict: { is: 'holds', text }, notes: unread.length > 0 ? [note] : [] }
 }

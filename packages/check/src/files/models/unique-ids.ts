@@ -1,5 +1,5 @@
 import { ednOf, shortened } from '../../columns/value.ts'
-import { counted } from '../../verdict.ts'
+import { countText } from '../../verdict.ts'
 import { type Judgement, nothingChecked } from '../judgement.ts'
 import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
 import { mixedTypeGuard } from '../mixed-types.ts'
@@ -26,8 +26,8 @@ export function checkUniqueIds(requests: readonly Request[]): Judgement {
   }
   if (count === 0) return nothingChecked
   if (first === undefined)
-    return { verdict: { is: 'holds', text: `Unique: ${counted(count, 'id')}` } }
+    return { verdict: { is: 'holds', text: `Unique: ${countText(count, 'id')}` } }
   const [id, one, other] = first
-  const text = `Not unique: ${counted(count - requestsById.size, 'duplicate')} among ${counted(count, 'id')}, the first is ${shortened(id)}, given to ${one.client} and ${other.client}`
+  const text = `Not unique: ${countText(count - requestsById.size, 'duplicate')} among ${countText(count, 'id')}, the first is ${shortened(id)}, given to ${one.client} and ${other.client}`
   return { verdict: { is: 'violated', by, text, operations: [one.id, other.id] } }
 }
