@@ -69,7 +69,7 @@ describe('a counterexample', () => {
 
   test('that the simulator does not confirm is an error', async () => {
     const build = (context: Context): Process =>
-      ticking(context, (ticks) => ticks === 2 && !('fuse' in context))
+      ticking(context, (ticks) => ticks === 2 && !('effectsLeft' in context))
     await expect(explore(labOf([{ id: 'n1', build }]))).rejects.toMatchObject({
       code: 'replay-mismatch',
     })
