@@ -56,10 +56,7 @@ type Attempt<Op, Value> =
 class Reduction<Op, Value, State> {
   readonly #model: Model<Op, Value, State>
   readonly #operations: readonly Operation<Op, Value>[]
-  /**
-   * The ids of operations that are illegal together. Those nearest to the blocked operation are
-   * first.
-   */
+  /** The ids of operations that are illegal together, nearest to the blocked one first. */
   readonly #suspects: readonly number[]
   /** The ids of the smallest set of operations that is known to be illegal. */
   #core: Set<number>
@@ -108,10 +105,7 @@ class Reduction<Op, Value, State> {
     }
   }
 
-  /**
-   * Removes all operations that the core does not need. It starts with the furthest ones, and with
-   * large chunks that get smaller.
-   */
+  /** Removes the operations that the core does not need, furthest first, in shrinking chunks. */
   reduce(): Omit<Evidence<Op, Value>, 'partition'> {
     for (let chunk = this.#core.size >> 1; chunk > 1; chunk >>= 1) this.#reduceBy(chunk)
     const minimal = this.#reduceBy(1)
@@ -136,10 +130,7 @@ class Reduction<Op, Value, State> {
     return settled
   }
 
-  /**
-   * The effects of other operations that explain the core when any one operation is removed from
-   * it.
-   */
+  /** The other operations whose effects explain the core once any one of its members is removed. */
   #context(): Set<number> {
     const context = new Set<number>()
     for (const id of this.#core) {

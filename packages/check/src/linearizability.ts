@@ -32,10 +32,7 @@ import { LinearizabilitySearch, type SearchLimits, sliceSteps } from './search.t
 
 /** The limits of a check. */
 export interface LinearizabilityOptions extends SearchLimits {
-  /**
-   * Called about every 20,000 steps. If it returns false, the search stops and the rest of the
-   * history is `unknown`.
-   */
+  /** Polled about every 20,000 steps. Returning false stops the search, and leaves the rest `unknown`. */
   readonly keepGoing?: () => boolean
 }
 

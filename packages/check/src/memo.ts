@@ -32,10 +32,7 @@ export class Memo<State> {
   /** By state and the operations with a known outcome. */
   readonly #alike = new Chains()
   readonly #states: State[] = []
-  /**
-   * The words of all entries. Each entry has the start and the length of its window, the words of
-   * the window, and the words of unknown operations.
-   */
+  /** All entries, each as its window's start, length and words, then the words of unknown operations. */
   #words = new Uint32Array(256)
   #wordsUsed = 0
   /** Where the words of each entry begin. */
@@ -45,10 +42,7 @@ export class Memo<State> {
     this.#model = model
   }
 
-  /**
-   * Adds a configuration. Returns true if it is new, and false if an earlier one covers it. Call
-   * `window` on the set first.
-   */
+  /** Adds a configuration, or returns false if an earlier one covers it. Call `window` on the set first. */
   isNew(set: LinearizedSet, state: State): boolean {
     const alike = mix(set.hash ^ mix(this.#model.hash(state) + 1))
     const equal = mix(alike ^ set.unknownHash)

@@ -13,10 +13,7 @@ export type Outcome<Value> =
  */
 export interface Model<Op, Value, State> {
   readonly init: State
-  /**
-   * Returns the state after `op`, or `undefined` if `op` cannot have this outcome in this state. An unknown
-   * outcome allows any response.
-   */
+  /** The state after `op`, or `undefined` if the outcome is impossible. An unknown outcome allows any response. */
   step(state: State, op: Op, outcome: Outcome<Value>): State | undefined
   equal(a: State, b: State): boolean
   /** Returns a 32-bit integer that is equal for equal states. */
@@ -87,9 +84,6 @@ export interface Needs<Op, Value> {
 export interface Overwrites<Op, Value, State> {
   /** Returns the state that the operation sets, or `undefined` if it sets none. */
   result(op: Op): State | undefined
-  /**
-   * Returns whether an operation with this outcome is possible in every state. Such an operation
-   * says nothing about the state before it.
-   */
+  /** Whether this outcome is possible in every state, and so says nothing about the previous one. */
   isBlind(op: Op, outcome: Outcome<Value>): boolean
 }

@@ -10,10 +10,7 @@ export interface Operation<Op, Value> {
   readonly outcome: Outcome<Value>
   /** In microseconds. */
   readonly calledAt: number
-  /**
-   * In microseconds. Infinity for an unknown outcome, because the effect may come at any later
-   * time.
-   */
+  /** In microseconds. Infinity for an unknown outcome, which may take effect at any later time. */
   readonly returnedAt: number
 }
 
@@ -45,10 +42,7 @@ export class MalformedHistory extends LockstepError<MalformedCode> {
   }
 }
 
-/**
- * Returns the same operation with an unknown outcome. It may then take effect at any time, or
- * never.
- */
+/** Makes an operation's outcome unknown, so that it may take effect at any time, or never. */
 export function withUnknownOutcome<Op, Value>(
   operation: Operation<Op, Value>,
 ): Operation<Op, Value> {

@@ -44,10 +44,7 @@ export class PartitionSearch<Op, Value, State> {
   steps = 0
   readonly #model: Model<Op, Value, State>
   readonly #operations: readonly Operation<Op, Value>[]
-  /**
-   * Operations below `#known` have a known outcome. Operations from `#blindFrom` on write without
-   * looking at the state.
-   */
+  /** Operations below `#known` have a known outcome. Those from `#blindFrom` on are blind writes. */
   readonly #known: number
   readonly #blindFrom: number
   readonly #calls: Calls
@@ -178,10 +175,7 @@ export class PartitionSearch<Op, Value, State> {
     this.#cursor = this.#calls.next[node]!
   }
 
-  /**
-   * Handles a return. No more reads can be linearized, but the operation that returns here still
-   * must be.
-   */
+  /** Handles a return: no more reads can be linearized, but the returning operation must be. */
   #meetReturn(node: number): void {
     const calls = this.#calls
     this.#furthest = Math.max(this.#furthest, node)
@@ -195,10 +189,7 @@ export class PartitionSearch<Op, Value, State> {
     if (!this.#choose(calls.operation[node]!)) this.#cursor = calls.firstKnown
   }
 
-  /**
-   * Linearizes an operation if the model allows this now. An operation with an unknown outcome must
-   * also be useful.
-   */
+  /** Linearizes an operation if the model allows it now. One with an unknown outcome must also be useful. */
   #choose(operation: number): boolean {
     if (this.#observes[operation] === 1) return false
     const after = this.#stateAfter(operation)
@@ -228,10 +219,7 @@ export class PartitionSearch<Op, Value, State> {
     return this.#calls.openFrom[node]! > this.#barrier || this.#lastUnknown() !== undefined
   }
 
-  /**
-   * Returns whether the state is the same without this operation, or without the unknown operation
-   * right before it.
-   */
+  /** Whether the state is the same without this operation, or without the unknown one just before it. */
   #isUseless(operation: number, after: State): boolean {
     if (this.#model.equal(after, this.#state)) return true
     const last = this.#lastUnknown()

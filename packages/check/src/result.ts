@@ -6,10 +6,7 @@ export type Answer = 'legal' | 'illegal' | 'unknown'
 
 /** The result of the search in one partition. */
 export interface PartitionResult {
-  /**
-   * The name that the model gives to the partition. `undefined` if the model does not divide
-   * operations.
-   */
+  /** The partition's name; `undefined` if the model has no partitions. */
   readonly name: string | undefined
   readonly answer: Answer
   /** Why the result is unknown. */

@@ -8,10 +8,7 @@ export interface Workload {
   readonly keys: number
   /** The number of different values that are written. */
   readonly values: number
-  /**
-   * The longest time in microseconds from the call of an operation to its effect, and from there to
-   * its end.
-   */
+  /** The maximum delay from a call to its effect, and from there to its return, in microseconds. */
   readonly delayMax: number
   /** The share of operations with an unknown outcome. Half of them still take effect later. */
   readonly unknownShare: number

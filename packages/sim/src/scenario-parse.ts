@@ -146,10 +146,7 @@ function schema(lab: Lab): v.GenericSchema {
   })
 }
 
-/**
- * Validates untrusted data as a scenario. Throws a `ScenarioError` that names the field's path, what was
- * expected there and what was found.
- */
+/** Validates untrusted data as a scenario. Throws a `ScenarioError` with the path, expectation and actual value. */
 export function parseScenario(input: unknown, labs: readonly Lab[]): Scenario {
   if (isDeeperThan(input, levelsMax)) {
     throw new ScenarioError(

@@ -143,10 +143,7 @@ export interface Scenario<Config = object, Op = unknown> {
   readonly disk?: Partial<DiskSettings>
   readonly clocks?: Partial<ClockSettings>
   readonly work: GeneratedWork | ScriptedWork<Op>
-  /**
-   * Whether messages and writes are encoded and decoded on their way, as in a live host. False if it
-   * is not given: they are passed by reference.
-   */
+  /** Whether messages and writes are encoded as in a live host. By default they are passed by reference. */
   readonly encodes?: boolean
   /** The playground user's operations, with their earliest start times. Their client is `you`. */
   readonly hand?: readonly (readonly [notBefore: Milliseconds, op: Op])[]

@@ -64,10 +64,7 @@ export class Trace {
     return this.#ids.length - 1
   }
 
-  /**
-   * Adds a row and returns its index. `kind` is a number from `rows`, `node` and `peer` are numbers from
-   * `join`, or -1.
-   */
+  /** Adds a row and returns its index. `kind` is from `rows`; `node` and `peer` are from `join`, or -1. */
   add(
     at: number,
     step: number,

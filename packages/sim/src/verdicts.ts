@@ -27,10 +27,7 @@ export interface Evidence {
   readonly hasLostQuorum?: boolean
 }
 
-/**
- * All verdicts on a run: those of the lab's checkers and demands, then liveness and invariants. Checkers that
- * had nothing to examine are left out.
- */
+/** A run's verdicts: the checkers that had something to examine, the demands, liveness, then invariants. */
 export function judge<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   history: History<Op, Value>,

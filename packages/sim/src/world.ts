@@ -144,10 +144,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.#runStep(node, running, () => running.process.start(saved))
   }
 
-  /**
-   * Shuts a process down gracefully. The node stops once the process is done and its writes are durable, or
-   * crashes after a timeout.
-   */
+  /** Graceful shutdown: the node stops once its process is done and synced, or crashes after a timeout. */
   stop(node: SimNode): void {
     const { running } = node
     if (node.state !== 'up' || running === undefined || running.isStopping) return

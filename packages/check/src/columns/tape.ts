@@ -118,10 +118,7 @@ export class Tape {
     this.push(halves[1]!)
   }
 
-  /**
-   * Appends a value and returns its offset. Anything but plain data, such as a `Date`, becomes NaN, which
-   * equals nothing.
-   */
+  /** Appends a value and returns its offset. Non-data such as a `Date` becomes NaN, which equals nothing. */
   pushValue(value: unknown): number {
     const at = this.length
     if (typeof value === 'number') this.pushNumber(value)

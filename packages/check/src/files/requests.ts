@@ -145,10 +145,7 @@ export function refuseUnnamedWrites(
     throw badRequest(lost, 'the value of an operation whose outcome is unknown')
 }
 
-/**
- * @throws `MalformedHistory` if a read has an argument, which might name another object. Knossos fills in the
- * response there.
- */
+/** @throws `MalformedHistory` for a read's argument, which may name another object. Knossos puts the result there. */
 export function refuseArgument(read: Request): void {
   const { argument, response, ending } = read
   if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(response)) return

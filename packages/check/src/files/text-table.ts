@@ -5,10 +5,7 @@ import { HistoryFileError, checkLength } from './history-file-error.ts'
 
 const columns = /^\s*(\d+|:[\w-]+)\s+(:[\w-]+)\s+([^\s[\]{}()";]+)\s+([^\t]+)/
 
-/**
- * Whether a file that starts with `start` is such a table. EDN and JSON begin with a collection, a tag or a
- * comment.
- */
+/** Detects such a table by its start. EDN and JSON begin with a collection, a tag or a comment. */
 export function isTable(start: string): boolean {
   return /^\s*[\d:]/.test(start)
 }

@@ -22,10 +22,7 @@ export interface IdOrigin {
   readonly workerId?: number
 }
 
-/**
- * How far the time of an id may differ from the clock. If ticks are longer than a millisecond,
- * allow one millisecond for rounding.
- */
+/** How far an id's time may differ from the clock. For ticks over 1 ms, allow 1 ms for rounding. */
 export interface TruthBounds {
   readonly behindMs: number
   readonly aheadMs: number

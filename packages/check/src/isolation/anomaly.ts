@@ -40,10 +40,7 @@ export type DirectKind =
   | 'garbage-read'
   | 'changed-answer'
 
-/**
- * The ordering that a cycle needs besides data dependencies: none, the order within each client, or the order
- * in real time.
- */
+/** The order that a cycle needs besides data dependencies: none, each client's, or real time. */
 export type Order = 'data' | 'process' | 'realtime'
 
 /** One transaction must come before another one. */

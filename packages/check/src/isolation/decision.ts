@@ -29,10 +29,7 @@ export interface IsolationOptions {
   readonly workload?: Workload
   /** Default: `strict-serializable`. */
   readonly level?: IsolationLevel
-  /**
-   * The most steps of the search for an order of the writes, for each level. Default: 10 million, and 1,000
-   * more for each transaction.
-   */
+  /** The step budget per level of the search for a write order. Default: 10 million plus 1,000 per transaction. */
   readonly stepsMax?: number
 }
 

@@ -203,10 +203,7 @@ class StepReader {
     throw new MalformedHistory('bad-operation', this.#index, text)
   }
 
-  /**
-   * Rejects recording errors that only look like a changed response: a request without steps, or numbers
-   * repeated as strings.
-   */
+  /** Rejects recording errors that mimic a changed response: no steps in the request, or stringified numbers. */
   #refuseOtherForms(row: number): void {
     const [request, response] = [this.#request.view(), this.#response.view()]
     if (request.length === 0) {

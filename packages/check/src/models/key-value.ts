@@ -8,10 +8,7 @@ export type KvOp =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'delete'; readonly key: string }
-  /**
-   * Compare and set: writes `to` if the key has the value `from`. `null` means that the key is
-   * missing.
-   */
+  /** Compare-and-set: writes `to` if the key's value is `from`. `null` means a missing key. */
   | {
       readonly type: 'cas'
       readonly key: string

@@ -9,10 +9,7 @@ export type SeveralKeysOp =
   | KvOp
   /** Reads several keys at the same moment. */
   | { readonly type: 'read'; readonly keys: readonly string[] }
-  /**
-   * Writes several keys at the same moment, if other keys have the given values. `null` means that
-   * a key is missing.
-   */
+  /** Writes several keys atomically if other keys have the given values. `null` means a missing key. */
   | {
       readonly type: 'write-if'
       readonly holds: readonly KeyContent[]

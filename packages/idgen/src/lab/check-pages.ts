@@ -41,10 +41,7 @@ export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined
   return { is: 'holds', ...english.stated({ say: 'page-costs', costs: pages }) }
 }
 
-/**
- * The most pages that adjacent keys can touch. The pages that they fill can be half empty after a split, and
- * two more are touched in part.
- */
+/** The most pages that adjacent keys can touch: half-full ones after splits, plus two partial ones. */
 function pagesMax(count: number): number {
   return Math.ceil(count / (leafMax / 2)) + 2
 }

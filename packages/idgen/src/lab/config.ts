@@ -15,10 +15,7 @@ export interface IdLabConfig {
   readonly waitMaxMs: Milliseconds
   readonly markAheadMs: Milliseconds
   readonly leaseTtlMs: Milliseconds
-  /**
-   * Whether the lease store keeps each worker id's high-water mark. Without that, uniqueness depends on
-   * synchronized clocks.
-   */
+  /** Whether the lease store keeps high-water marks. Without them, uniqueness needs synchronized clocks. */
   readonly lentMarks: boolean
   /** The segment size. */
   readonly step: number

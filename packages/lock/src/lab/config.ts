@@ -8,10 +8,7 @@ export interface LockLabConfig {
   readonly waitMs: Milliseconds
   /** How long it takes to sell a seat, between the read and the write of the database. */
   readonly workMs: Milliseconds
-  /**
-   * The number of Redis servers. One keeps its locks on a disk. Several are the masters of Redlock,
-   * and keep their locks only in memory.
-   */
+  /** The number of Redis servers. A single one is durable; several are Redlock's in-memory masters. */
   readonly masters: number
   /** The lock store. ZooKeeper is three servers of `@lockstep/zab`, and Raft three of `@lockstep/raft`. */
   readonly store: 'redis' | 'zookeeper' | 'raft'

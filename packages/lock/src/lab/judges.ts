@@ -32,10 +32,7 @@ function bookingsOf(history: History<LockOp, LockValue>): readonly Booking[] {
   return bookings
 }
 
-/**
- * Each sale reads how many seats are sold and writes one more. If two sales overlap, both sell the
- * same seat.
- */
+/** Each sale is a read-modify-write of the seat count, so overlapping sales sell the same seat. */
 function checkExclusion(history: History<LockOp, LockValue>): Verdict | undefined {
   const first = new Map<string, number>()
   const bookings = bookingsOf(history)

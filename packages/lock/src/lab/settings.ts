@@ -5,20 +5,14 @@ import type { LockLabConfig } from './config.ts'
 /** If any of these is given, no store is drawn. */
 const storeSettings = ['store', 'masters', 'hasReplica', 'waitsForReplica'] as const
 
-/**
- * The stores that guarantee mutual exclusion. A single Redis is the fastest to simulate, so it has half of
- * the runs.
- */
+/** The stores that guarantee mutual exclusion. A single Redis simulates fastest, so it gets half of the runs. */
 function storeOf(drawn: number): Partial<LockLabConfig> {
   if (drawn < 0.5) return {}
   if (drawn < 0.7) return { masters: 3 }
   return { store: drawn < 0.85 ? 'zookeeper' : 'raft' }
 }
 
-/**
- * Draws a store, short locks, long work, shared names, slow networks and disks, and clocks that drift as far
- * as they may.
- */
+/** Draws a store, short TTLs, long work, shared names, slow networks and disks, and drift up to the limit. */
 export function settings(
   draw: Draw,
   given: Partial<LockLabConfig> = {},

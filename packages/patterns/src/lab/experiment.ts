@@ -49,10 +49,7 @@ export interface TracedExperiment {
   readonly graphs?: () => readonly StateGraph[]
   /** Runs the components through the tracer's proxies. */
   readonly run: (trace: Tracer) => void | Promise<void>
-  /**
-   * The expected calls, one on each line, in the format of `lineOf`. The whole text may be
-   * indented.
-   */
+  /** The expected calls, one per line, in the format of `lineOf`. Common indentation is ignored. */
   readonly calls: string
 }
 

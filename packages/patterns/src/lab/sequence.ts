@@ -19,10 +19,7 @@ export type Step =
       readonly type: 'call' | 'create'
       readonly caller: string
       readonly callee: string
-      /**
-       * The method with its arguments, such as `get('a')`. If the callee is a function, only the
-       * arguments: `('a')`.
-       */
+      /** The method and its arguments, such as `get('a')`, or just `('a')` if the callee is a function. */
       readonly text: string
       readonly depth: number
       /** Absent if something else happened before the call was over. */

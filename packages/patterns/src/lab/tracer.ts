@@ -113,10 +113,7 @@ export class Tracer {
     return this.#around('create', caller, callee, inner, '')
   }
 
-  /**
-   * Wraps methods that an object calls on itself. `caller` is the part that calls, `callee` the
-   * part that fills in the methods.
-   */
+  /** Traces an object's calls on itself. `caller` is the calling part, and `callee` the implementing one. */
   hooks<T extends object>(
     caller: string,
     callee: string,

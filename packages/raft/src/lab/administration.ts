@@ -46,10 +46,7 @@ class Members {
     this.#fleet = fleet
   }
 
-  /**
-   * Starts a node and adds it as a learner. Once the node has nearly the whole log, it becomes a
-   * voter. Steps that are done already are skipped.
-   */
+  /** Starts a node, adds it as a learner, and promotes it once it has nearly caught up. Skips finished steps. */
   async join(id: NodeId): Promise<string> {
     if (!this.#isKnown(id)) await this.#fleet.start(id)
     const members = await this.#members()

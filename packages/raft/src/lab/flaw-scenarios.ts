@@ -18,10 +18,7 @@ function inTurn<Item>(everyMs: Milliseconds, fault: (turn: number) => Item): rea
   return Array.from({ length: Math.ceil(healMs / everyMs) - 1 }, (_, turn) => fault(turn))
 }
 
-/**
- * Cuts the current leader off from the others, alone or with `company` other nodes in turn. Clients
- * reach both sides.
- */
+/** Partitions the current leader off, alone or with `company` other nodes in turn. Clients reach both sides. */
 function leadersCutOff(
   nodes: number,
   everyMs: Milliseconds,
@@ -115,10 +112,7 @@ function rivalry(span: {
   }
 }
 
-/**
- * Each leader appends entries that no other node receives, and stays cut off until the next leader
- * is cut off (figure 8).
- */
+/** Each leader appends entries that nobody receives, and stays cut off until the next one is (figure 8). */
 const leaderAfterLeader: FlawScenario = {
   work: { ...singleKeys, operations: 120, thinkMs: 50, keys: 2 },
   config: {
@@ -135,10 +129,7 @@ const leaderAfterLeader: FlawScenario = {
   faults: leadersCutOff(3, 200, 240),
 }
 
-/**
- * One leader after another crashes. Each new leader has to find out which entries the last one
- * committed.
- */
+/** Leaders crash in turn. Each must find out which entries its predecessor committed. */
 const leadersCrash: FlawScenario = {
   ...leaderAfterLeader,
   config: { ...leaderAfterLeader.config, reads: 'index' },

@@ -279,10 +279,7 @@ function sendsAtOnce(runtime: StoreContext, types: readonly RaftMessage['type'][
   })
 }
 
-/**
- * Drops a term and vote that were written before. A node writes them again before it removes the
- * start of its log, so this flaw loses them.
- */
+/** Drops a repeated vote record. A node rewrites it before compacting its log, so this flaw loses the vote. */
 function votesOnce(append: StoreContext['append']): StoreContext['append'] {
   let vote = ''
   let last = -1

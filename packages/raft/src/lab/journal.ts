@@ -2,10 +2,7 @@ import type { Journal } from '@lockstep/sim'
 import type { Mark } from '../core/marks.ts'
 import type { RaftView } from '../core/view.ts'
 
-/**
- * The marks that the log of a live node shows. They come once in an election, a change of members
- * or a snapshot. Marks that come with each request are left out.
- */
+/** The marks that a live node logs: those of elections, membership changes and snapshots, not of each request. */
 const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'asked for pre-votes': 'debug',
   'lost a pre-vote': 'debug',

@@ -43,10 +43,7 @@ export type LabValue =
   | { readonly type: 'watch-compacted'; readonly compacted: Revision }
   | MembersValue
 
-/**
- * Each key with a lease begins with this letter. Nobody can predict the end of a lease exactly, so only the
- * watch checker covers these keys.
- */
+/** The prefix of leased keys. Their expiry time is unpredictable, so only the watch checker covers them. */
 export const leasedPrefix = 'l'
 
 /** The lab's history checkers. */
@@ -136,10 +133,7 @@ function modelOp(op: LabOp, keys: readonly string[]): SeveralKeysOp | undefined 
   return op.type === 'txn' ? modelTxn(op) : undefined
 }
 
-/**
- * Translates a transaction that compares values, or the existence of keys, and writes keys without
- * leases.
- */
+/** Translates a transaction that compares values or existence, and writes keys without leases. */
 function modelTxn({ compare, success }: TxnOp): SeveralKeysOp | undefined {
   const writes = success.flatMap((step): readonly KeyContent[] =>
     step.type === 'put' && !isLeased(step.key) ? [{ key: step.key, value: step.value ?? '' }] : [],

@@ -5,10 +5,7 @@ import { changesOf, noHistory } from '../store/history.ts'
 
 const HISTORY_MAX = 4
 
-/**
- * A hash of a store and its sessions, in 32 bits. It covers only the last changes of the history, because
- * the earlier ones were compared before.
- */
+/** A 32-bit hash of a store and its sessions. It skips older history, which was compared before. */
 export function digestOf(store: StoreState, { uses }: SessionTable): number {
   const { history } = store
   let hash = mixed(0, history.size)

@@ -9,10 +9,7 @@ export interface Turn {
   readonly client: number
 }
 
-/**
- * Generates operations for all clients in turn. Between two operations a client pauses for a drawn
- * time, `thinkMs` on average.
- */
+/** Generates operations for the clients round-robin, with random pauses of `thinkMs` on average. */
 export function spread<Op>(
   work: GeneratedWork,
   draw: Draw,

@@ -134,10 +134,7 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   settings(draw: Draw, given?: Partial<Config>): GeneratedSettings<Config>
   /** The lab-specific workload parameters of `generate`, with defaults. Unknown ones are rejected. */
   readonly knobs: Readonly<Record<string, number>>
-  /**
-   * Expands a generated workload into a script. Pure. `nodes` are the names of the nodes, and `config` their
-   * settings.
-   */
+  /** Expands a generated workload into a script, given the nodes' names and settings. Pure. */
   generate(
     work: GeneratedWork,
     nodes: readonly NodeId[],

@@ -152,10 +152,7 @@ export interface Views<Op, Value> {
   measures?(view: unknown): Measures
   /** Configures a live node's log output. */
   readonly journal?: Journal
-  /**
-   * A sentence for the event list, such as 'n2 became leader of term 4'; `undefined` leaves the event out.
-   * `defineLab` derives it from `report`.
-   */
+  /** An event's sentence in the event list; `undefined` omits it. `defineLab` derives this from `report`. */
   sentence(event: TraceEvent): string | undefined
   /**
    * One sentence about a step: what reached a participant, and what it did: 'n1 gets the request of n3 and

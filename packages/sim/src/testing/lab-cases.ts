@@ -146,10 +146,7 @@ class Cases<Config, Op, Value> {
     must(messages < most, `an operation took ${messages.toFixed(1)} messages, and may take ${most}`)
   }
 
-  /**
-   * Most runs without a fault have one holder of a role from the first one on. In some runs a client has
-   * it replaced.
-   */
+  /** In most fault-free runs a role keeps its first holder. In some, a client has it replaced. */
   async keepsRole(role: string): Promise<void> {
     const holders: readonly NodeId[][] = await Promise.all(
       Array.from({ length: 9 }, (_, seed) => this.#holdersOf(role, seed)),

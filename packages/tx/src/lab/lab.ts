@@ -87,10 +87,7 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   live: { config: { timeoutMs: 3_000, recoverEveryMs: 500, leaseMs: 3_000, idleMs: 5_000 } },
 })
 
-/**
- * Applications that move money between banks. A swarm tries every mode, AT beside each other mode, both logs,
- * and services.
- */
+/** Money transfers between banks. A swarm tries every mode, AT with each other mode, both logs, and services. */
 export const txLab: Lab<TxLabConfig, TxOp, TxValue> = {
   ...lab,
   settings: (draw) => {

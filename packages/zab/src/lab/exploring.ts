@@ -34,7 +34,7 @@ export interface ZabLook {
   readonly state: string
 }
 
-type StepObservation = Observation<ZabLook>
+type Step = Observation<ZabLook>
 type CheckerState = Map<string, unknown>
 
 function look(process: Process): ZabLook {
@@ -55,16 +55,13 @@ function look(process: Process): ZabLook {
   }
 }
 
-function judge(seen: StepObservation, past: CheckerState): InvariantViolation | undefined {
+function judge(seen: Step, past: CheckerState): InvariantViolation | undefined {
   if (!isWithinFaultModel(seen, past)) return undefined
   return leadership(seen, past) ?? delivery(seen, past) ?? durability(seen, past)
 }
 
 /** Nothing is guaranteed once half of the voters are without their disks at the same time. */
-function isWithinFaultModel(
-  { node, look: now, before }: StepObservation,
-  past: CheckerState,
-): boolean {
+function isWithinFaultModel({ node, look: now, before }: Step, past: CheckerState): boolean {
   if (past.has('beyond')) return false
   const key = `has its disk ${node}`
   if (before === undefined && now.incarnation === 1) {
@@ -83,7 +80,7 @@ function deliveredIn(past: CheckerState): readonly (Zxid | null)[] {
 
 /** An epoch has one established leader, which has all that was delivered in earlier epochs. */
 function leadership(
-  { node, look: now, before }: StepObservation,
+  { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {
   const { leads: epoch, zxids, compacted } = now
@@ -104,7 +101,7 @@ function leadership(
 
 /** All servers deliver the same transactions in the same order, and have equal states after them. */
 function delivery(
-  { node, look: now, before }: StepObservation,
+  { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {
   const { index, zxid: last } = now.applied
@@ -163,7 +160,7 @@ type Stored = Pick<ZabLook, 'compacted' | 'zxids'>
  * after further crashes, which would take the search four more rounds. A lost disk may have had it.
  */
 function durability(
-  { node, look: now, before }: StepObservation,
+  { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {
   const { compacted, durable, voters, applied } = now

@@ -31,10 +31,7 @@ th, td { text-align: left; vertical-align: top; padding: 4px 12px 4px 0; border-
 th, td:not(:last-child) { white-space: nowrap } td { font-family: ui-monospace, monospace }
 `)
 
-/**
- * One HTML page with a verdict and its evidence: the operations that contradict each other, or the cycles. The
- * page has no script and loads nothing.
- */
+/** Renders a verdict with its conflicting operations or cycles as a self-contained HTML page without scripts. */
 export function evidencePage(title: string, file: HistoryFile, judgement: Judgement): string {
   const { verdict, notes = [], anomalies } = judgement
   const named = verdict.is === 'violated' ? (verdict.operations ?? []) : []

@@ -43,10 +43,7 @@ export function work(...callers: readonly ScriptedOperation<IdOp>[][]): IdScenar
   return { script: callers.flat(), timeoutMs: 2500 }
 }
 
-/**
- * Static worker ids and no turn bits. A high-water mark far ahead is rarely saved, which keeps the lesson
- * free of noise.
- */
+/** Static worker ids and no turn bits. A distant high-water mark is rarely saved, which reduces noise. */
 export const own = { workerIds: 'own', turnBits: 0, markAheadMs: 800 } as const
 
 /** The same with Twitter's layout: 41 bits of time, 10 of worker id and 12 of sequence. */

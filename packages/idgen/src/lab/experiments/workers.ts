@@ -9,10 +9,7 @@ import {
   source,
 } from './steady.ts'
 
-/**
- * Three nodes and two worker ids. The lease store keeps no high-water marks, so only the lease keeps two
- * nodes apart.
- */
+/** Three nodes and two worker ids. Without high-water marks, only the lease keeps two nodes apart. */
 const crowded: Omit<IdScenario, 'work' | 'faults'> = {
   ...steady,
   nodes: 3,

@@ -33,10 +33,7 @@ export const watchHolder: WatchStrategy = async (tree, path, changed, signal) =>
   return first && watchPredecessor(tree, first.id, changed, signal)
 }
 
-/**
- * A box office's ZooKeeper sessions. `watched` is called with each watched znode, and `woken` with the one
- * that ends a wait.
- */
+/** A box office's ZooKeeper sessions. `watched` gets each watched znode, and `woken` the one that ends a wait. */
 export function treeSessions(
   port: Port,
   { ttlMs: sessionTimeoutMs, sharesServer }: LockLabConfig,

@@ -7,10 +7,7 @@ import { lockViews } from './lock-views.ts'
 
 type States = readonly KeyState[]
 
-/**
- * Keeps the newest copy of a Redis on its disk. In a failover, a server starts from this disk under the
- * name of the old one.
- */
+/** Stores the master's latest snapshot. In a failover, a server starts from this disk under the master's name. */
 export class RedisReplica implements Process<Message, States, States> {
   readonly #context: Context<Message, States, States>
   #newest: Pick<Copy, 'run' | 'number'> = { run: 0, number: 0 }

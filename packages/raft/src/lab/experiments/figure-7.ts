@@ -3,10 +3,7 @@ import { figure2, put, type RaftExperiment, steady } from './steady.ts'
 
 const ids: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']
 
-/**
- * The leader that each client asks, and when. If a request stays uncommitted, it is a single entry,
- * which opens a session.
- */
+/** Each client's target leader and time. An uncommitted request is a single entry, which opens a session. */
 const asked: readonly (readonly [leader: NodeId, atMs: number])[] = [
   ['n7', 200],
   ['n7', 480],

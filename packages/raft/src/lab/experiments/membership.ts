@@ -105,10 +105,7 @@ const removedLeader: RaftExperiment = {
   marks: ['changed its configuration', 'removed itself', 'became leader'],
 }
 
-/**
- * n1, n4 and n5 replace n1, n2 and n3 as voters. At `cutAt`, during the change, a partition
- * separates the nodes.
- */
+/** The voters change from n1, n2, n3 to n1, n4, n5. A partition interrupts the change at `cutAt`. */
 function exchange(cutAt: number): RaftScenario {
   return {
     ...steady,
@@ -222,10 +219,7 @@ const oneMajority: RaftExperiment = {
   marks: ['entered a joint configuration', 'became leader'],
 }
 
-/**
- * The bug in the change of a single server: two leaders begin their changes from the same
- * configuration.
- */
+/** The single-server change bug: two leaders start changes from the same configuration. */
 const rivalChanges: RaftScenario = {
   ...steady,
   config: { ...config, voters: 4, attemptTimeoutMs: 1000 },

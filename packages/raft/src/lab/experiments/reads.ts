@@ -64,10 +64,7 @@ const staleRead: RaftExperiment = {
   marks: ['became leader', 'stepped down'],
 }
 
-/**
- * A leader with a slow clock is cut off together with its readers. The others have fast clocks and
- * elect another leader.
- */
+/** A leader with a slow clock is cut off with its readers. The others, with fast clocks, elect a new one. */
 const slowLeader: RaftScenario = {
   ...steady,
   nodes: 3,

@@ -18,10 +18,7 @@ export const figure2: Partial<RaftLabConfig> = {
   foundedBy: 'majority',
 }
 
-/**
- * Messages take 5 ms and a sync takes 2 ms. That is slow enough to watch, and exact enough to plan
- * faults.
- */
+/** Messages take 5 ms and a sync 2 ms: slow enough to watch, and exact enough to plan faults. */
 export const steady: Omit<RaftScenario, 'work' | 'faults' | 'healMs'> = {
   v: 1,
   lab: 'raft',

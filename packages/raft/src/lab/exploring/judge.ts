@@ -20,7 +20,7 @@ import { english } from '../english.ts'
 import type { RaftLook } from './look.ts'
 import { plainId } from './requests.ts'
 
-type StepObservation = Observation<RaftLook>
+type Step = Observation<RaftLook>
 type CheckerState = Map<string, unknown>
 type MaybeViolation = InvariantViolation | undefined
 
@@ -36,7 +36,7 @@ interface Committed {
   readonly entryTerm: number
 }
 
-export function judge(seen: StepObservation, past: CheckerState): MaybeViolation {
+export function judge(seen: Step, past: CheckerState): MaybeViolation {
   return (
     monotonicity(seen) ??
     leadership(seen, past) ??
@@ -65,7 +65,7 @@ function leads(look: RaftLook | undefined, term: number): boolean {
   return look?.role === 'leader' && look.term === term
 }
 
-function monotonicity({ node, look, before }: StepObservation): MaybeViolation {
+function monotonicity({ node, look, before }: Step): MaybeViolation {
   if (before === undefined) return undefined
   const { term, commit } = look
   if (term < before.term) {
@@ -85,7 +85,7 @@ function monotonicity({ node, look, before }: StepObservation): MaybeViolation {
   return broken('leader append-only', { say: 'leader-truncated', node, term })
 }
 
-function leadership({ node, look, before }: StepObservation, past: CheckerState): MaybeViolation {
+function leadership({ node, look, before }: Step, past: CheckerState): MaybeViolation {
   const { term, base, baseTerm, entries } = look
   if (!leads(look, term) || leads(before, term)) return undefined
   const other = past.get(`leader ${term}`) as Leader | undefined
@@ -97,7 +97,7 @@ function leadership({ node, look, before }: StepObservation, past: CheckerState)
   return completeness(past)
 }
 
-function commitment({ look, before }: StepObservation, past: CheckerState): MaybeViolation {
+function commitment({ look, before }: Step, past: CheckerState): MaybeViolation {
   const { term, commit } = look
   if (!leads(look, term) || commit === before?.commit) return undefined
   past.set(`commit ${term}`, { index: commit, entryTerm: termAt(look, commit) })
@@ -123,7 +123,7 @@ function byTerm(past: CheckerState, prefix: string): readonly (readonly [number,
     .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
-function logMatching({ node, look }: StepObservation, past: CheckerState): MaybeViolation {
+function logMatching({ node, look }: Step, past: CheckerState): MaybeViolation {
   for (const { index, term, command } of look.entries) {
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
     const known = first(past, `entry ${index} ${term}`, own)
@@ -138,7 +138,7 @@ function logMatching({ node, look }: StepObservation, past: CheckerState): Maybe
   return undefined
 }
 
-function machine({ node, look }: StepObservation, past: CheckerState): MaybeViolation {
+function machine({ node, look }: Step, past: CheckerState): MaybeViolation {
   const { applied, base, state } = look
   for (let index = Math.max(1, base); index <= applied; index++) {
     const term = termAt(look, index) ?? 0
@@ -151,7 +151,7 @@ function machine({ node, look }: StepObservation, past: CheckerState): MaybeViol
 }
 
 /** A read returns no value that is older than a put which was acknowledged before the read began. */
-function reads({ node, request, replies }: StepObservation, past: CheckerState): MaybeViolation {
+function reads({ node, request, replies }: Step, past: CheckerState): MaybeViolation {
   const written = (past.get('written') as number | undefined) ?? 0
   const op = (request as Partial<ClientRequest<StoreOp>> | undefined)?.op
   if (op?.type === 'get') first(past, `read ${node}`, written)

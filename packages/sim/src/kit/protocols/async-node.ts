@@ -13,10 +13,7 @@ export interface AsyncNode {
   readonly peers: readonly NodeId[]
   /** The least number of nodes that is more than half of all. */
   readonly majority: number
-  /**
-   * Handles the messages of one type, whose `body` the handler annotates. What the handler returns is the
-   * reply; `undefined` arrives as `null`.
-   */
+  /** Handles a message type; annotate `body` in the handler. Its result is the reply, `null` if there is none. */
   on(type: string, handler: (body: never, from: NodeId) => unknown): void
   /** Sends a one-way message, without retries. */
   send(to: NodeId, type: string, body?: unknown): void
@@ -29,10 +26,7 @@ export interface AsyncNode {
   ): Promise<Reply | undefined>
   /** Sends a request again every 200 ms until its reply comes. */
   ask<Reply>(to: NodeId, type: string, body?: unknown): Promise<Reply>
-  /**
-   * Sends a request to all nodes, and resolves with the first replies of `count` different ones: a majority
-   * by default.
-   */
+  /** Calls all nodes, and resolves with the first replies of `count` distinct ones: a majority by default. */
   quorum<Reply>(type: string, body?: unknown, count?: number): Promise<Reply[]>
   /** A value on this node's disk. It is `initial` until it is set. */
   durable<Value>(name: string, initial: Value): DurableValue<Value>

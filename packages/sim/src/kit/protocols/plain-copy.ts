@@ -1,10 +1,7 @@
 const levelsMax = 32
 const partsMax = 20_000
 
-/**
- * A copy of data that a network or a disk could carry. Throws a `TypeError` for anything else, such as a `Map`.
- * `what` names the data in that error.
- */
+/** Copies plain data. Anything else, such as a `Map`, throws a `TypeError` that calls the data `what`. */
 export function plainCopy<Data>(data: Data, what: string): Data {
   let parts = 0
   const copy = (value: unknown, level: number): unknown => {

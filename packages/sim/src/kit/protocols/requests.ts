@@ -38,10 +38,7 @@ export class Requests {
     this.#context.send(to, { ...envelope, body })
   }
 
-  /**
-   * Resolves with the replies of `count` nodes. With `timeoutMs` it sends only once, and resolves with fewer
-   * replies after that time.
-   */
+  /** Collects `count` nodes' replies. With `timeoutMs` it sends only once, and may resolve with fewer. */
   collect(
     to: readonly NodeId[],
     count: number,
