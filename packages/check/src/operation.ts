@@ -10,10 +10,7 @@ export interface Operation<Op, Value> {
   readonly outcome: Outcome<Value>
   /** In microseconds. */
   readonly calledAt: number
-  /**
-   * In microseconds. Infinity for an unknown outcome, because the effect may come at any later
-   * time.
-   */
+  /** In microseconds. Infinity for an unknown outcome, which may take effect at any later time. */
   readonly returnedAt: number
 }
 
@@ -25,12 +22,12 @@ export type MalformedCode =
   | 'ended-twice'
   | 'ended-by-another'
   | 'time-went-back'
-  /** An operation or its answer does not have the form that the model asks for. */
+  /** An operation or its response does not have the shape that the model expects. */
   | 'bad-operation'
   /** Two transactions write one value to one key. */
   | 'written-twice'
 
-/** A history that no clients can have recorded. It was not judged. */
+/** Thrown for a history that no clients could have recorded. It was not checked. */
 export class MalformedHistory extends LockstepError<MalformedCode> {
   override readonly name = 'MalformedHistory'
   /** The index of the first event that is not possible. */
@@ -45,10 +42,7 @@ export class MalformedHistory extends LockstepError<MalformedCode> {
   }
 }
 
-/**
- * Returns the same operation with an unknown outcome. It may then take effect at any time, or
- * never.
- */
+/** Makes an operation's outcome unknown, so that it may take effect at any time, or never. */
 export function withUnknownOutcome<Op, Value>(
   operation: Operation<Op, Value>,
 ): Operation<Op, Value> {

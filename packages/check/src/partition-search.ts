@@ -44,10 +44,7 @@ export class PartitionSearch<Op, Value, State> {
   steps = 0
   readonly #model: Model<Op, Value, State>
   readonly #operations: readonly Operation<Op, Value>[]
-  /**
-   * Operations below `#known` have a known outcome. Operations from `#blindFrom` on write without
-   * looking at the state.
-   */
+  /** Operations below `#known` have a known outcome. Those from `#blindFrom` on are blind writes. */
   readonly #known: number
   readonly #blindFrom: number
   readonly #calls: Calls
@@ -57,15 +54,13 @@ export class PartitionSearch<Op, Value, State> {
   readonly #observes: Uint8Array
   /** For each operation, another one that must be linearized before it, or -1. */
   readonly #needs: Int32Array
-  /** Most searches end before a lookahead would have paid for its making. */
+  /** The step at which to build the lookahead. Most searches end before it would pay off. */
   readonly #lookAheadAt: number
   #lookahead: Lookahead | undefined
   #progress: Progress = 'running'
   #state: State
   #cursor: number
-  /**
-   * True while the walk linearizes reads for good. False while it looks for an operation to choose.
-   */
+  /** True while the walk linearizes reads greedily. False while it looks for an operation to choose. */
   #absorbing = true
   /** The first return in the list when the walk began to choose. */
   #barrier = -1
@@ -171,7 +166,7 @@ export class PartitionSearch<Op, Value, State> {
     }
   }
 
-  /** Linearizes a read for good if it fits the current state. */
+  /** Linearizes a read greedily if it fits the current state. */
   #absorb(operation: number, node: number): void {
     if (this.#observes[operation] === 1) {
       const after = this.#stateAfter(operation)
@@ -180,10 +175,7 @@ export class PartitionSearch<Op, Value, State> {
     this.#cursor = this.#calls.next[node]!
   }
 
-  /**
-   * Handles a return. No more reads can be linearized, but the operation that returns here still
-   * must be.
-   */
+  /** Handles a return: no more reads can be linearized, but the returning operation must be. */
   #meetReturn(node: number): void {
     const calls = this.#calls
     this.#furthest = Math.max(this.#furthest, node)
@@ -197,10 +189,7 @@ export class PartitionSearch<Op, Value, State> {
     if (!this.#choose(calls.operation[node]!)) this.#cursor = calls.firstKnown
   }
 
-  /**
-   * Linearizes an operation if the model allows this now. An operation with an unknown outcome must
-   * also be useful.
-   */
+  /** Linearizes an operation if the model allows it now. One with an unknown outcome must also be useful. */
   #choose(operation: number): boolean {
     if (this.#observes[operation] === 1) return false
     const after = this.#stateAfter(operation)
@@ -230,10 +219,7 @@ export class PartitionSearch<Op, Value, State> {
     return this.#calls.openFrom[node]! > this.#barrier || this.#lastUnknown() !== undefined
   }
 
-  /**
-   * Returns whether the state is the same without this operation, or without the unknown operation
-   * right before it.
-   */
+  /** Whether the state is the same without this operation, or without the unknown one just before it. */
   #isUseless(operation: number, after: State): boolean {
     if (this.#model.equal(after, this.#state)) return true
     const last = this.#lastUnknown()

@@ -6,13 +6,10 @@ export type Answer = 'legal' | 'illegal' | 'unknown'
 
 /** The result of the search in one partition. */
 export interface PartitionResult {
-  /**
-   * The name that the model gives to the partition. `undefined` if the model does not divide
-   * operations.
-   */
+  /** The partition's name; `undefined` if the model has no partitions. */
   readonly name: string | undefined
   readonly answer: Answer
-  /** The reason for an unknown answer. */
+  /** Why the result is unknown. */
   readonly reason?: string
   /** The number of operations, without failed ones. */
   readonly operations: number
@@ -29,7 +26,7 @@ export interface PartitionResult {
 /** The result of the search in a history. */
 export interface LinearizabilityResult<Op = unknown, Value = unknown> {
   readonly verdict: Verdict
-  /** The number of judged operations, without failed ones. */
+  /** The number of checked operations, without failed ones. */
   readonly operations: number
   readonly partitions: readonly PartitionResult[]
   readonly steps: number

@@ -1,28 +1,20 @@
-/** Waits for one macrotask, so that every promise that was settled before has run its course. */
+import { platform } from '@lockstep/process/internal'
+
+/** Waits for one macrotask, so that all pending microtasks have run. */
 export type Turn = () => Promise<void>
 
-interface Channel {
-  readonly port1: {
-    onmessage?: (() => void) | null
-    addEventListener?(type: 'message', listener: () => void): void
-  }
-  readonly port2: { postMessage(message: unknown): void }
-}
+type Platform = Pick<typeof platform, 'setImmediate' | 'MessageChannel'>
+type Channel = InstanceType<NonNullable<Platform['MessageChannel']>>
 
-interface Platform {
-  readonly setImmediate?: (done: () => void) => unknown
-  readonly MessageChannel?: new () => Channel
-}
-
-/** How many turns are asked for at a time, which is cheaper than one by one. */
+/** The number of turns scheduled at once, which is cheaper than one by one. */
 const BATCH = 64
 
 /**
  * The macrotask of the platform: `setImmediate` where there is one (Node), else a message channel
  * (browsers). Guessing a number of microtasks instead gives runs that are plausible and wrong.
  */
-export function platformTurn(platform: Platform = globalThis as Platform): Turn {
-  const { setImmediate: immediate, MessageChannel: Channel } = platform
+export function platformTurn(globals: Platform = platform): Turn {
+  const { setImmediate: immediate, MessageChannel: Channel } = globals
   if (immediate !== undefined) return turnsInBatches(byImmediates(immediate))
   if (Channel === undefined) {
     throw new Error('this platform has neither setImmediate nor MessageChannel')
@@ -30,10 +22,10 @@ export function platformTurn(platform: Platform = globalThis as Platform): Turn 
   return turnsInBatches(byListeners(new Channel()))
 }
 
-/** Returns what starts one batch. A batch calls `take` many times, and then `end`. */
+/** Returns a function that starts one batch. A batch calls `take` many times, and then `end`. */
 type Batching = (take: () => void, end: () => void) => () => void
 
-/** Turns that share the rounds of the event loop. */
+/** Serves many turns in one iteration of the event loop. */
 function turnsInBatches(batching: Batching): Turn {
   let waiting: (() => void)[] = []
   let isScheduled = false
@@ -56,7 +48,7 @@ function turnsInBatches(batching: Batching): Turn {
     })
 }
 
-/** Node empties its microtask queue after every single immediate, while it asks the kernel for news only once. */
+/** Node drains its microtask queue after each immediate, but polls for I/O only once per iteration. */
 function byImmediates(immediate: NonNullable<Platform['setImmediate']>): Batching {
   return (take, end) => () => {
     for (let i = 1; i < BATCH; i++) immediate(take)

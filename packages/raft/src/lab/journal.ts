@@ -2,10 +2,7 @@ import type { Journal } from '@lockstep/sim'
 import type { Mark } from '../core/marks.ts'
 import type { RaftView } from '../core/view.ts'
 
-/**
- * The marks that the log of a live node shows. They come once in an election, a change of members
- * or a snapshot. Marks that come with each request are left out.
- */
+/** The marks that a live node logs: those of elections, membership changes and snapshots, not of each request. */
 const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'asked for pre-votes': 'debug',
   'lost a pre-vote': 'debug',
@@ -47,10 +44,7 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'refused a message': 'warn',
 }
 
-/**
- * The lines about Raft in the log of a live node. A leader needs no line here, because a mark says
- * that it leads.
- */
+/** Raft's log output in a live node. A leader needs no status line, because a mark reports its election. */
 export const journal: Journal = {
   levels,
   standing: (seen) => {

@@ -1,3 +1,4 @@
+import { clipped } from '@lockstep/process/internal'
 import type { Vote } from '../core/messages.ts'
 import type { ZabNode } from '../core/node.ts'
 import type { ZabView } from '../core/view.ts'
@@ -35,12 +36,12 @@ export function labViewOf(node: ZabNode, own: ZabView, machine: unknown): LabVie
 }
 
 /** Makes a server's view a `LabView`. */
-export function showing(node: ZabNode, machine: () => unknown): ZabNode {
+export function withLabView(node: ZabNode, machine: () => unknown): ZabNode {
   const own = node.view.bind(node)
   return Object.assign(node, { view: () => labViewOf(node, own(), machine()) })
 }
 
-/** The first items, without a look at the rest. */
+/** The first `count` items of an iterable. */
 export function firstOf<Item>(items: Iterable<Item>, count: number): readonly Item[] {
   const first: Item[] = []
   for (const item of items) {
@@ -51,6 +52,6 @@ export function firstOf<Item>(items: Iterable<Item>, count: number): readonly It
 }
 
 /** A value, short enough for a label. */
-export function clipped(text: string): string {
-  return text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text
+export function shortLabel(text: string): string {
+  return clipped(text, charactersMax)
 }

@@ -3,14 +3,11 @@ import type { Copied, Copy } from '../messages.ts'
 import { isCopy } from '../request-schemas.ts'
 import type { KeyState } from './redis-data.ts'
 import type { RedisView } from './redis-server.ts'
-import { shownLocks } from './shown-locks.ts'
+import { lockViews } from './lock-views.ts'
 
 type States = readonly KeyState[]
 
-/**
- * Keeps the newest copy of a Redis on its disk. In a failover, a server starts from this disk under the
- * name of the old one.
- */
+/** Stores the master's latest snapshot. In a failover, a server starts from this disk under the master's name. */
 export class RedisReplica implements Process<Message, States, States> {
   readonly #context: Context<Message, States, States>
   #newest: Pick<Copy, 'run' | 'number'> = { run: 0, number: 0 }
@@ -38,10 +35,10 @@ export class RedisReplica implements Process<Message, States, States> {
   }
 
   timeout(): void {
-    // It sets none.
+    // No timers.
   }
 
   view(): RedisView {
-    return { is: 'redis', locks: shownLocks(this.#states, this.#context.wall()), isDurable: true }
+    return { is: 'redis', locks: lockViews(this.#states, this.#context.wall()), isDurable: true }
   }
 }

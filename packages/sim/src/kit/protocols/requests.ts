@@ -8,7 +8,7 @@ export const resendMs: Milliseconds = 200
 /** A loop that sends without waiting would fill the memory within one step. */
 const effectsMax = 10_000
 
-interface Open {
+interface PendingRequest {
   readonly to: readonly NodeId[]
   readonly count: number
   readonly replies: Map<NodeId, unknown>
@@ -18,7 +18,7 @@ interface Open {
 /** The messages and timers of one async node: it matches replies with requests, and sends requests again. */
 export class Requests {
   readonly #context: Context<Envelope>
-  readonly #open = new Map<number, Open>()
+  readonly #open = new Map<number, PendingRequest>()
   readonly #timers = new Map<string, () => void>()
   #last = 0
   #effects = 0
@@ -38,10 +38,7 @@ export class Requests {
     this.#context.send(to, { ...envelope, body })
   }
 
-  /**
-   * Resolves with the replies of `count` nodes. With `timeoutMs` it sends only once, and resolves with fewer
-   * replies after that time.
-   */
+  /** Collects `count` nodes' replies. With `timeoutMs` it sends only once, and may resolve with fewer. */
   collect(
     to: readonly NodeId[],
     count: number,
