@@ -1,5 +1,5 @@
 import { fc } from '@fast-check/vitest'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, expectTypeOf, test } from 'vitest'
 import { decodeFrame, encodeFrame } from '../../src/session/frame.ts'
 import type { ToSession } from '../../src/session/protocol.ts'
 import { readRequest } from '../../src/session/requests.ts'
@@ -72,13 +72,16 @@ const valid: fc.Arbitrary<unknown> = fc.oneof(
     flaw: fc.constant('commit-older-term'),
   }),
   fc.record({ type: fc.constant('stop-search'), request }),
+  fc.record({ type: fc.constant('find'), request, query: fc.string() }),
+  fc.record({ type: fc.constant('sweep'), request, scenarios: fc.constant([{ seed: 1 }]) }),
   fc.record({ type: fc.constant('tell'), request, row: fc.nat() }),
   fc.record({ type: fc.constant('look'), request, step: fc.nat() }),
   fc.record({ type: fc.constant('message'), request, row: fc.nat() }),
 )
 
-/** Every request of the protocol. The compiler finds a missing one. */
-const types: Readonly<Record<ToSession['type'], true>> = {
+const types = {
+  find: true,
+  sweep: true,
   words: true,
   search: true,
   'stop-search': true,
@@ -106,6 +109,7 @@ describe('a request', () => {
       }),
       { numRuns: 500 },
     )
+    expectTypeOf<keyof typeof types>().toEqualTypeOf<ToSession['type']>()
     expect([...seen].toSorted()).toEqual(Object.keys(types).toSorted())
   })
 
