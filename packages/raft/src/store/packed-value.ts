@@ -54,8 +54,7 @@ const lengthMin = 256
 const valueGetter: PropertyDescriptor = {
   enumerable: true,
   get(this: StoredKeyValue): string {
-    const { bytes, utf8Bytes } = this[packed] as Packed
-    return decodeUtf8(bytes.slice(0, utf8Bytes)) + bytes.slice(utf8Bytes)
+    return unpack(this[packed] as Packed)
   },
 }
 
@@ -84,6 +83,18 @@ export function packedKv(kv: StoredKeyValue): PackedKeyValue {
 /** `kv.value.length`, without unpacking the value. */
 export function valueLength(kv: StoredKeyValue): number {
   return kv[packed]?.length ?? kv.value.length
+}
+
+/** `kv.value.slice(0, length)`, without unpacking the rest of the value. */
+export function valuePrefix(kv: StoredKeyValue, length: number): string {
+  const form = kv[packed]
+  if (form === undefined) return kv.value.slice(0, length)
+  // A code unit takes at most three bytes, and the last one may be half of a character of four.
+  return unpack({ ...form, bytes: form.bytes.slice(0, 3 * length + 1) }).slice(0, length)
+}
+
+function unpack({ bytes, utf8Bytes }: Packed): string {
+  return decodeUtf8(bytes.slice(0, utf8Bytes)) + bytes.slice(utf8Bytes)
 }
 
 function withGetter(kv: KeyValue, form: Packed): Mutable<KeyValue> {

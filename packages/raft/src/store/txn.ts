@@ -8,6 +8,7 @@
 import { unreachable } from '@lockstep/process'
 import type { KeyValue } from './key-value.ts'
 import type { Compare, StoreOp, PutStep, RefusalCode, TxnOp, TxnStep } from './operation.ts'
+import { valuePrefix } from './packed-value.ts'
 import { type KeyRange, overlap } from './range.ts'
 
 /** The maximum number of comparisons, and of steps per branch. */
@@ -72,7 +73,10 @@ export function holds(compare: Compare, kvs: Iterable<KeyValue>): boolean {
   let isEmpty = true
   for (const kv of kvs) {
     isEmpty = false
-    if (!holdsFor(compare, kv[compare.target])) return false
+    // One character beyond the operand decides the comparison.
+    const found =
+      compare.target === 'value' ? valuePrefix(kv, compare.than.length + 1) : kv[compare.target]
+    if (!holdsFor(compare, found)) return false
   }
   return !isEmpty || (compare.target !== 'value' && holdsFor(compare, 0))
 }

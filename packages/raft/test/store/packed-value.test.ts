@@ -1,6 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { heldKv, type PackedKeyValue, packedKv, valueLength } from '../../src/store/packed-value.ts'
+import {
+  heldKv,
+  type PackedKeyValue,
+  packedKv,
+  valueLength,
+  valuePrefix,
+} from '../../src/store/packed-value.ts'
+import { holds } from '../../src/store/txn.ts'
 import { mutant } from '../mutant.ts'
 
 const run = fc.string({ unit: fc.constantFrom('a', 'é', '\0'), maxLength: 300, size: 'max' })
@@ -32,4 +39,21 @@ test('a snapshot that forgets where the UTF-8 ends is noticed', () => {
 test('one wide character does not double a long value', () => {
   const { value: bytes } = packedKv(heldKv(kvOf(`好${'é'.repeat(1000)}`)))
   expect(bytes).toBe(`\u00e5\u00a5\u00bd${'é'.repeat(1000)}`)
+})
+
+test('a prefix of a held value may end anywhere, also within a character', () => {
+  fc.assert(
+    fc.property(fc.array(wide), value, fc.oneof(fc.nat(12), fc.nat(900)), (head, rest, length) => {
+      const text = head.join('') + rest
+      expect(valuePrefix(heldKv(kvOf(text)), length)).toBe(text.slice(0, length))
+    }),
+  )
+})
+
+test('a comparison does not unpack the whole value', () => {
+  // A read of the whole value would give the wrong answer.
+  const kv = new Proxy(heldKv(kvOf(`${'a'.repeat(1000)}好`)), {
+    get: (held, name) => (name === 'value' ? '' : Reflect.get(held, name)),
+  })
+  expect(holds({ key: 'k', target: 'value', is: 'greater', than: 'aa' }, [kv])).toBe(true)
 })
