@@ -1,5 +1,5 @@
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
-import { isIn, type KeyRange } from './range.ts'
+import { isIn, type KeyRange, overlap } from './range.ts'
 import { heldChangeBytes, replacedBytesOf } from './size.ts'
 import { emptyTree, type Tree, TreeMap } from '../core/tree.ts'
 
@@ -28,6 +28,9 @@ export const noHistory: SavedHistory = { first: 0, size: 0, blocks: emptyTree, t
 const width = 32
 /** How many elements of a block a change takes. */
 const slots = 4
+
+/** The smallest range with all keys of a full block, once a scan has needed it. Such a block never changes. */
+const keyBounds = new WeakMap<Block, KeyRange>()
 
 /**
  * The changes of every revision, oldest first, as far back as the history reaches.
@@ -129,12 +132,37 @@ export class History {
   }
 
   /**
+   * Like `since`, but skips the blocks within a revision that have no key of these ranges. Deletes and expired
+   * leases remove keys in sorted order, so a watcher of one key scans little of a large revision. Each change
+   * comes with its offset in its revision, and the first change of a revision is never skipped.
+   */
+  *near(
+    revision: Revision,
+    ranges: readonly KeyRange[],
+  ): Generator<readonly [change: Change, offset: number]> {
+    let current: Revision | undefined
+    let start = 0
+    for (let number = this.#firstSince(revision); number < this.#next; ) {
+      const block = this.#blockOf(number)
+      const end = Math.min(this.#next, number - (number % width) + width)
+      const isWithin = end - number === width && revisionAt(block, width - 1) === current
+      if (isWithin && !mayHaveKeys(block, ranges)) number = end
+      for (; number < end; number++) {
+        const change = changeAt(block, number % width)
+        if (change.revision !== current) start = number
+        current = change.revision
+        yield [change, number - start]
+      }
+    }
+  }
+
+  /**
    * The state at a revision of those keys in a range that changed after it; `null` for a missing
    * key.
    */
   before(revision: Revision, range: KeyRange): Map<string, KeyValue | null> {
     const previous = new Map<string, KeyValue | null>()
-    for (const change of this.since(revision + 1)) {
+    for (const [change] of this.near(revision + 1, [range])) {
       const key = keyOf(change)
       if (isIn(key, range) && !previous.has(key)) previous.set(key, change.before)
     }
@@ -212,6 +240,16 @@ export function* changesOf(history: SavedHistory, skip = 0): Generator<Change> {
     const block = at === tailBlock ? tail : map.get(at)
     yield changeAt(block as Block, number % width)
   }
+}
+
+function mayHaveKeys(block: Block, ranges: readonly KeyRange[]): boolean {
+  let bounds = keyBounds.get(block)
+  if (bounds === undefined) {
+    const keys = Array.from({ length: width }, (_, at) => keyOf(changeAt(block, at))).sort()
+    bounds = { key: keys[0] as string, end: `${keys.at(-1)}\0` }
+    keyBounds.set(block, bounds)
+  }
+  return ranges.some((range) => overlap(range, bounds))
 }
 
 function changeAt(block: Block, at: number): Change {

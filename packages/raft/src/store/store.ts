@@ -156,7 +156,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Read-only access to the history. */
-  get history(): Pick<History, 'since' | 'countSince' | 'compactedBytes'> {
+  get history(): Pick<History, 'near' | 'since' | 'countSince' | 'compactedBytes'> {
     return this.#history
   }
 

@@ -188,24 +188,21 @@ export class WatchServer {
     const { watch } = poll
     const events: WatchEvent[] = []
     let bytes = 0
-    /** How many changes of the current revision were scanned. */
-    let scanned = 0
     let revision = poll.from
     /** How many events belong to earlier revisions. */
     let whole = 0
-    for (const change of this.#store.history.since(poll.from)) {
+    const ranges = [watch.range, ...(watch.more ?? [])]
+    for (const [change, offset] of this.#store.history.near(poll.from, ranges)) {
       if (change.revision !== revision) {
         revision = change.revision
-        scanned = 0
         whole = events.length
       }
-      scanned++
-      if (revision === poll.from && scanned <= skippedBy(poll)) continue
+      if (revision === poll.from && offset < skippedBy(poll)) continue
       const event = eventFor(change, watch)
       if (event === undefined) continue
       bytes += eventBytes(change, watch.filter)
       if (bytes > this.#config.watchBytesMax && events.length > 0) {
-        if (whole === 0) return { events, next: revision, skip: scanned - 1 }
+        if (whole === 0) return { events, next: revision, skip: offset }
         return { events: events.slice(0, whole), next: revision, skip: 0 }
       }
       events.push(event)

@@ -79,7 +79,7 @@ export class Watcher implements IndexedWatcher {
     const { from, end } = changed.toScan(this.range, next)
     const events: WatchEvent[] = []
     let [bytes, scanned, revision] = [0, 0, from - 1]
-    for (const change of history.since(from)) {
+    for (const [change] of history.near(from, [this.range])) {
       const isOver = bytes >= batchBytes || scanned >= batchChanges || change.revision >= end
       if (change.revision > revision && isOver) {
         this.next = change.revision
