@@ -12,6 +12,8 @@ export function weightOf(path: string): number {
 /** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
 export class WatchTable<Owner> {
   readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
+  /** The owners of recursive watches by path. No other watch of an ancestor gets an event. */
+  readonly #recursive = new Map<string, Set<Owner>>()
   readonly #byOwner = new Map<Owner, Set<string>>()
   readonly #weights = new Map<Owner, number>()
 
@@ -21,6 +23,8 @@ export class WatchTable<Owner> {
     if (!owners.has(owner)) this.#weights.set(owner, this.count(owner) + weightOf(path))
     owners.set(owner, (owners.get(owner) ?? new Set()).add(kind))
     this.#byOwner.set(owner, (this.#byOwner.get(owner) ?? new Set()).add(path))
+    if (kind === 'recursive')
+      this.#recursive.set(path, (this.#recursive.get(path) ?? new Set()).add(owner))
   }
 
   /** All distinct watches. */
@@ -61,6 +65,9 @@ export class WatchTable<Owner> {
     const kinds = owners?.get(owner)
     if (owners === undefined || kinds === undefined) return
     kinds.delete(kind)
+    const recursive = kind === 'recursive' ? this.#recursive.get(path) : undefined
+    recursive?.delete(owner)
+    if (recursive?.size === 0) this.#recursive.delete(path)
     if (kinds.size > 0) return
     owners.delete(owner)
     if (owners.size === 0) this.#byPath.delete(path)
@@ -86,8 +93,10 @@ export class WatchTable<Owner> {
   fire(event: TreeEvent, mayReceive: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
     const recipients = new Set<Owner>()
     for (let path = event.path; ; path = parentOf(path)) {
-      for (const [owner, kinds] of this.#byPath.get(path) ?? []) {
-        for (const kind of kinds) {
+      const owners = this.#byPath.get(path)
+      const candidates = path === event.path ? owners?.keys() : this.#recursive.get(path)
+      for (const owner of candidates ?? []) {
+        for (const kind of owners?.get(owner) ?? []) {
           const watch = { kind, path }
           if (!concerns(watch, event) || !mayReceive(owner)) continue
           recipients.add(owner)
