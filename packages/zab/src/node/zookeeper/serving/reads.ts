@@ -53,9 +53,13 @@ export const multiReadBytesMax: number = 64 * 1024 * 1024
 /** Each read fails alone, and none sets a watch. `undefined` if the reply would be too large. */
 export function readAll(ops: readonly WireRead[], reader: Reader): Reply | undefined {
   const parts: Part[] = []
+  // A repeated read is done once: a quota's usage is a short reply, but walks a whole subtree.
+  const replies = new Map<string, Reply>()
   let bytes = 0
   for (const op of ops) {
-    const reply = read(op, reader)
+    const key = `${op.type} ${op.path}`
+    const reply = replies.get(key) ?? read(op, reader)
+    replies.set(key, reply)
     bytes += reply.stat?.dataLength ?? 0
     for (const name of reply.names ?? []) bytes += 32 + name.length
     if (bytes > multiReadBytesMax) return undefined
