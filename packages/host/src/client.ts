@@ -20,7 +20,7 @@ import { Link, type LinkEvents } from './links/link.ts'
 import { limitRules, limitsOf } from './links/limits.ts'
 import { secretKey } from './links/secret.ts'
 import { type Credentials, credentialsOf, type TlsOptions, tlsRule } from './links/tls.ts'
-import { isUnanswered, type NumberedMessage, wireVersion } from './links/wire.ts'
+import { isUnanswered, nameRule, type NumberedMessage, wireVersion } from './links/wire.ts'
 import type { HostedNode } from './node.ts'
 import type { Attachment } from './attachment.ts'
 import { Turn } from './turn.ts'
@@ -65,8 +65,8 @@ export interface ClientOptions {
 
 const rules: OptionRules<ClientOptions> = {
   ...limitRules,
-  id: option.text,
-  cluster: option.required(option.text),
+  id: nameRule,
+  cluster: option.required(nameRule),
   nodes: option.required(option.any),
   secret: option.text,
   tls: tlsRule,

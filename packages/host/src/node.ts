@@ -31,7 +31,7 @@ import {
   type TlsOptions,
   tlsRule,
 } from './links/tls.ts'
-import { linkPath } from './links/wire.ts'
+import { linkPath, nameRule } from './links/wire.ts'
 import { isLoopback } from './loopback.ts'
 import type { NodeFault } from './node-fault.ts'
 import type { Attachment } from './attachment.ts'
@@ -105,8 +105,8 @@ export interface NodeOptions {
 
 const rules: OptionRules<NodeOptions> = {
   ...limitRules,
-  id: option.required(option.text),
-  cluster: option.required(option.text),
+  id: option.required(nameRule),
+  cluster: option.required(nameRule),
   secret: option.text,
   tls: tlsRule,
   directory: option.required(option.text),

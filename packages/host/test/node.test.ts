@@ -2,7 +2,14 @@ import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Build, Refusal } from '@lockstep/process'
 import { describe, expect, test, vi } from 'vitest'
-import { connectControl, HostError, refusalIn, type RunningNode, startNode } from '../src/index.ts'
+import {
+  connectClient,
+  connectControl,
+  HostError,
+  refusalIn,
+  type RunningNode,
+  startNode,
+} from '../src/index.ts'
 import { clientOf, echo, started, watched } from './cluster.ts'
 import { counter } from './counter.ts'
 import { temporaryDirectory } from './temporary.ts'
@@ -184,4 +191,12 @@ test('a torn tail is dropped and reported, and the node goes on', async () => {
   expect(again.view()).toEqual({ count: 4 })
   client.setNodes({ n1: again.url })
   expect(await client.call('n1', { type: 'increment' }, 30_000)).toMatchObject({ count: 5 })
+})
+
+test.each([0, 201])('a name of %i characters is refused before any handshake', async (length) => {
+  const name = 'a'.repeat(length)
+  const refusal = { code: 'bad-limit' }
+  await expect(started('n1', counter, { cluster: name })).rejects.toMatchObject(refusal)
+  await expect(started(name, counter)).rejects.toMatchObject(refusal)
+  expect(() => connectClient({ cluster: name, nodes: {} })).toThrow(HostError)
 })

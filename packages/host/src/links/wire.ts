@@ -1,4 +1,5 @@
 import { type Message, messageLevelsMax, type NodeId, type Shapes } from '@lockstep/process'
+import type { OptionRule } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { type Codec, plain, ShapesSchema } from '../codec.ts'
 import { isPlainData } from '../plain-data.ts'
@@ -31,7 +32,15 @@ export const goodbyeCode = 1001
 export const linkPath = '/link'
 export const controlPath = '/control'
 
-const name = v.pipe(v.string(), v.minLength(1), v.maxLength(200))
+const nameLengthMax = 200
+const name = v.pipe(v.string(), v.minLength(1), v.maxLength(nameLengthMax))
+
+/** Validates the name of a cluster, node or client. With any other, every handshake would fail. */
+export const nameRule: OptionRule = (given) =>
+  given === undefined || v.is(name, given)
+    ? undefined
+    : `a string of 1 to ${nameLengthMax} characters`
+
 const nonce = v.pipe(v.string(), v.minLength(16), v.maxLength(100))
 const proof = v.pipe(v.string(), v.maxLength(100))
 
