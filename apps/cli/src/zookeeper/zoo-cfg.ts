@@ -9,7 +9,8 @@ export class Settings {
   readonly adjustments: string[] = []
   readonly #left: Map<string, string>
 
-  constructor(properties: ReadonlyMap<string, string>) {
+  /** The last value of a name wins, with or without its prefix. */
+  constructor(properties: Iterable<readonly [string, string]>) {
     // ZooKeeper reads each unknown name of the file as the system property `zookeeper.NAME`.
     this.#left = new Map(
       Array.from(properties, ([name, value]) => [name.replace(/^zookeeper\./, ''), value]),
@@ -36,7 +37,7 @@ export class Settings {
     const text = this.text(name)
     if (text === undefined || text === '-1') return undefined
     const value = Number(text)
-    if (/^(\d+|0x[\da-f]+)$/i.test(text) && value >= least && value <= most) return value
+    if (/^(\+?\d+|0x[\da-f]+)$/i.test(text) && value >= least && value <= most) return value
     throw new UsageError(
       `${name} must be a whole number from ${least} to ${most}, and is '${text}'.`,
     )
@@ -83,7 +84,7 @@ function membersOf(settings: Settings): readonly Member[] {
         `Write ${name}=${text} as server.NUMBER=host:port:port, which :observer and ;[host:]clientPort may follow.`,
       )
     }
-    const client = { host: clientHost?.replaceAll(/[[\]]/g, ''), port: Number(port) }
+    const client = { host: clientHost, port: Number(port) }
     return {
       id: `n${Number(name.slice('server.'.length))}`,
       address,
@@ -111,7 +112,7 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
     syncLimitMs: syncLimit && Math.max(200, syncLimit * tickTime),
   }
   return withoutUndefined({
-    host: settings.text('clientPortAddress') ?? own?.client?.host,
+    host: (settings.text('clientPortAddress') ?? own?.client?.host)?.replace(/^\[(.+)\]$/, '$1'),
     port: settings.number('clientPort', 0, 65_535) ?? own?.client?.port,
     ensemble,
     tickTime,

@@ -127,19 +127,18 @@ async function optionsFrom(
   return { ...options, directory, initialize, ensemble: { ...ensemble, secret: secret?.text } }
 }
 
-function settingsFrom(file: string | undefined, defined: readonly string[]): Settings {
+/** `-D` overrides the file, which overrides the JVM's variables. */
+export function settingsFrom(file: string | undefined, defined: readonly string[]): Settings {
   const properties = propertiesOf(file === undefined ? withoutFile : textOf(file))
-  const dynamic = properties.get('dynamicConfigFile')
-  properties.delete('dynamicConfigFile')
   const more = defined.map((text): [string, string] => {
     const cut = text.indexOf('=')
     if (cut < 1) throw new UsageError(`Write -D${text} as name=value.`)
     return [text.slice(0, cut), text.slice(cut + 1)]
   })
+  const dynamic = new Map([...properties, ...more]).get('dynamicConfigFile') || undefined
   const members = dynamic === undefined ? [] : propertiesOf(textOf(dynamic))
-  return new Settings(
-    new Map([...systemPropertiesOf(process.env), ...properties, ...members, ...more]),
-  )
+  const all = [...systemPropertiesOf(process.env), ...properties, ...members, ...more]
+  return new Settings(all.filter(([name]) => name !== 'dynamicConfigFile'))
 }
 
 /** Starting empty beside ZooKeeper's own data would look like total data loss. */

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { heapBytesOf, propertiesOf, systemPropertiesOf } from '../../src/zookeeper/properties.ts'
 import { optionsOf, Settings } from '../../src/zookeeper/zoo-cfg.ts'
+import { settingsFrom } from '../../src/zookeeper/zookeeper.ts'
 
 function read(text: string, myId = '2') {
   const settings = new Settings(propertiesOf(text))
@@ -88,4 +89,23 @@ test.each([
   ['DigestAuthenticationProvider.enabled=false', 'DigestAuthenticationProvider.enabled'],
 ])('%j is refused by name', (text, name) => {
   expect(() => read(text)).toThrow(name)
+})
+
+test('-D wins, also if the variables and the file spell its name differently', () => {
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('JVMFLAGS', '-Dzookeeper.4lw.commands.whitelist=*')
+  const settings = settingsFrom(undefined, ['zookeeper.4lw.commands.whitelist=srvr'])
+  expect(settings.text('4lw.commands.whitelist')).toBe('srvr')
+})
+
+test('dynamicConfigFile can come from -D, and is not set if it is empty', () => {
+  expect(() => settingsFrom(undefined, ['dynamicConfigFile=missing.cfg'])).toThrow('missing.cfg')
+  expect(settingsFrom(undefined, ['dynamicConfigFile=']).left).not.toContain('dynamicConfigFile')
+})
+
+test('an address may have brackets and a number a sign, as in Java', () => {
+  expect(read('clientPortAddress=[::1]\nmaxClientCnxns=+60')).toMatchObject({
+    host: '::1',
+    maxClientCnxns: 60,
+  })
 })
