@@ -42,6 +42,7 @@ export interface EtcdFlags {
 
 const clientUrl = 'http://127.0.0.1:2379'
 const peerUrl = 'http://127.0.0.1:2380'
+const clusterName = 'raft'
 
 function flag(usage: string, text: string, read?: (text: string) => unknown): Option {
   const option = withVariable(new Option(usage, text))
@@ -50,12 +51,16 @@ function flag(usage: string, text: string, read?: (text: string) => unknown): Op
 
 function tlsFlags(prefix: string, whom: string): readonly Option[] {
   return [
-    flag(`--${prefix}cert-file <file>`, `the certificate that it shows to ${whom}`, pemFile),
-    flag(`--${prefix}key-file <file>`, 'the private key of that certificate', pemFile),
+    flag(
+      `--${prefix}cert-file <file>`,
+      `the certificate that it shows to ${whom}`,
+      optionalPemFile,
+    ),
+    flag(`--${prefix}key-file <file>`, 'the private key of that certificate', optionalPemFile),
     flag(
       `--${prefix}trusted-ca-file <file>`,
       `the authority that signs the certificates of ${whom}`,
-      pemFile,
+      optionalPemFile,
     ),
     flag(
       `--${prefix}client-cert-auth [boolean]`,
@@ -88,7 +93,7 @@ export function etcdFlags(): readonly Option[] {
     )
       .choices(['new', 'existing'])
       .default('new'),
-    flag('--initial-cluster-token <name>', 'the name of the cluster').default('raft'),
+    flag('--initial-cluster-token <name>', 'the name of the cluster').default(clusterName),
     withVariable(bootstrapDelayOption()),
     ...tlsFlags('', 'clients'),
     ...tlsFlags('peer-', 'members'),
@@ -116,7 +121,7 @@ export function etcdFlags(): readonly Option[] {
     flag(
       '--snapshot-count <entries>',
       'the entries between two snapshots',
-      wholeNumber(1, 2 ** 31),
+      wholeNumber(0, 2 ** 31),
     ),
     flag(
       '--experimental-watch-progress-notify-interval <duration>',
@@ -125,17 +130,22 @@ export function etcdFlags(): readonly Option[] {
     ),
     flag('--log-level <level>', 'the minimum level of log lines')
       .choices(logLevels)
+      .argParser(logLevel)
       .default('info'),
   ]
 }
 
-/** The options that the flags stand for. Throws a `UsageError` for flags that contradict each other. */
+/**
+ * The options that the flags stand for. As in etcd, an empty string or 0 means the default.
+ *
+ * @throws {UsageError} for flags that contradict each other.
+ */
 export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly directory: string } {
   const {
     name,
     listenPeerUrls,
     advertiseClientUrls,
-    experimentalWatchProgressNotifyInterval: progressNotifyMs,
+    experimentalWatchProgressNotifyInterval: progressNotifyMs = 0,
   } = flags
   const own =
     flags.initialAdvertisePeerUrls ?? flags.initialCluster?.get(name) ?? listenPeerUrls ?? peerUrl
@@ -158,8 +168,8 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
   }
   return {
     id: name,
-    directory: flags.dataDir ?? `${name}.etcd`,
-    cluster: flags.initialClusterToken,
+    directory: flags.dataDir || `${name}.etcd`,
+    cluster: flags.initialClusterToken || clusterName,
     peers: Object.fromEntries(Array.from(peers, ([id, one]) => [id, linkOf(one)])),
     listen: linkOf(listenPeerUrls ?? own),
     join: flags.initialClusterState === 'existing',
@@ -173,7 +183,7 @@ export function etcdOptionsOf(flags: EtcdFlags): StartEtcdOptions & { readonly d
     ),
     config: configOf(flags),
     ...(advertiseClientUrls !== undefined && { advertiseClientUrls }),
-    ...(progressNotifyMs !== undefined && { progressNotifyMs }),
+    ...(progressNotifyMs > 0 && { progressNotifyMs }),
   }
 }
 
@@ -182,10 +192,10 @@ function configOf(flags: EtcdFlags): NonNullable<StartEtcdOptions['config']> {
     quotaBackendBytes: quotaBytes = 0,
     electionTimeout,
     heartbeatInterval,
-    snapshotCount,
+    snapshotCount = 0,
   } = flags
   const { autoCompactionMode: mode, autoCompactionRetention: given = '0' } = flags
-  const retention = given.replace(/^0[smh]$/, '0')
+  const retention = given.replace(/^(0[smh])*$/, '0')
   if (retention !== '0' && (mode !== 'revision' || !/^[1-9]\d*$/.test(retention))) {
     throw new UsageError(
       'There is no compaction by time. Write --auto-compaction-mode revision --auto-compaction-retention 10000.',
@@ -199,13 +209,25 @@ function configOf(flags: EtcdFlags): NonNullable<StartEtcdOptions['config']> {
       electionTimeoutMinMs: electionTimeout,
       electionTimeoutMaxMs: 2 * electionTimeout,
     }),
-    ...(snapshotCount !== undefined && { snapshotEntries: snapshotCount }),
+    ...(snapshotCount > 0 && { snapshotEntries: snapshotCount }),
   }
 }
 
 /** As in etcd, a CA makes certificates mandatory, whatever the flag says. */
 function certificatesOf(files: TlsFiles, clientCertAuth = false): TlsOptions | undefined {
-  return clientCertAuth ? { ...tlsOf(files), clientCertAuth } : tlsOf(files)
+  const tls = tlsOf(Object.fromEntries(Object.entries(files).filter(([, path]) => path !== '')))
+  return clientCertAuth ? { ...tls, clientCertAuth } : tls
+}
+
+function optionalPemFile(path: string): string {
+  return path && pemFile(path)
+}
+
+/** etcd has three levels above `error`. */
+function logLevel(text: string): LogLevel {
+  const level = /^(d?panic|fatal)$/.test(text) ? 'error' : logLevels.find((one) => one === text)
+  if (level !== undefined) return level
+  throw new InvalidArgumentError(`Write one of ${logLevels.join(', ')}.`)
 }
 
 function linkOf(peer: string): string {
@@ -234,7 +256,7 @@ function members(text: string): ReadonlyMap<string, string> {
 }
 
 function boolean(text: string): boolean {
-  if (/^(true|false|1|0)$/i.test(text)) return /^(true|1)$/i.test(text)
+  if (/^(true|false|t|f|1|0)$/i.test(text)) return /^(true|t|1)$/i.test(text)
   throw new InvalidArgumentError('Write true or false.')
 }
 
@@ -242,10 +264,10 @@ const unitsMs = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const
 
 function duration(text: string): number {
   let [ms, length] = [0, 0]
-  for (const [part, digits, unit] of text.matchAll(/(\d+)(ms|s|m|h)/gy)) {
+  for (const [part, digits, unit] of text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)) {
     ms += Number(digits) * unitsMs[unit as keyof typeof unitsMs]
     length += part.length
   }
-  if (ms > 0 && length === text.length) return ms
+  if (text === '0' || length === text.length) return Math.ceil(ms)
   throw new InvalidArgumentError('Write it as 500ms, 5s, 1m30s or 1h.')
 }
