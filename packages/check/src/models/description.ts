@@ -16,8 +16,10 @@ const endings = {
 /** How an operation ended, and the value that it returned. */
 export type Ending = readonly [kind: keyof typeof endings, value?: Fact[string]]
 
-/** The content of a missing key. */
-export const nothing: WordedFact = worded('check.nothing', 'nothing')
+/** A key's value as a fact's field. A faulty store may return any type, which must not be taken for a fact. */
+export function labelOf(value: string | null | undefined): string | WordedFact {
+  return value === null || value === undefined ? worded('check.nothing', 'nothing') : String(value)
+}
 
 /** Builds a model's `describe` and `report` from the words for a request and for its response. */
 export function describing<Op, Value>(

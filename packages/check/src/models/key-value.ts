@@ -1,7 +1,7 @@
 import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Cell, Model, Outcome } from '../model.ts'
-import { describing, type Ending, nothing } from './description.ts'
+import { describing, type Ending, labelOf } from './description.ts'
 
 /** A request to a key-value store. */
 export type KvOp =
@@ -120,12 +120,12 @@ function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
 
 function requestOf(op: KvOp): string | WordedFact {
   if (op.type !== 'cas') return op.type === 'put' ? `put ${op.value}` : op.type
-  return worded('check.cas', 'cas {from} to {to}', { from: op.from ?? nothing, to: op.to })
+  return worded('check.cas', 'cas {from} to {to}', { from: labelOf(op.from), to: String(op.to) })
 }
 
 /** Classifies a response for the evidence of a violation. */
 export function endingOf(value: KvValue): Ending {
-  if (value.type === 'value') return ['returned', value.value ?? nothing]
+  if (value.type === 'value') return ['returned', labelOf(value.value)]
   if (value.type === 'deleted') return [value.existed ? 'found' : 'missing']
   return value.type === 'swapped' ? [value.swapped ? 'swapped' : 'not-swapped'] : ['done']
 }

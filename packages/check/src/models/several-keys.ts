@@ -1,7 +1,7 @@
 import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Cell, Model, Outcome } from '../model.ts'
-import { describing, type Ending, nothing } from './description.ts'
+import { describing, type Ending, labelOf } from './description.ts'
 import { applyKv, endingOf, type KvOp, kvReads, type KvValue, kvWrites } from './key-value.ts'
 
 /** A request to a key-value store. One request may use several keys. */
@@ -159,8 +159,9 @@ function requestOf(op: SeveralKeysOp): string | WordedFact {
       return `put ${op.key} = ${op.value}`
     case 'cas':
       return worded('check.cas-key', 'cas {key}: {from} to {to}', {
-        ...op,
-        from: op.from ?? nothing,
+        key: op.key,
+        from: labelOf(op.from),
+        to: String(op.to),
       })
     case 'read':
       return `read ${op.keys.join(', ')}`
@@ -177,9 +178,9 @@ function requestOf(op: SeveralKeysOp): string | WordedFact {
 function responseOf(value: SeveralKeysValue): Ending {
   if (value.type === 'wrote') return [value.wrote ? 'wrote' : 'not-written']
   if (value.type !== 'read') return endingOf(value)
-  return ['returned', value.values.map((one) => one ?? nothing)]
+  return ['returned', value.values.map(labelOf)]
 }
 
 function contentOf({ key, value }: KeyContent): WordedFact {
-  return worded('check.content', '{key} = {value}', { key, value: value ?? nothing })
+  return worded('check.content', '{key} = {value}', { key, value: labelOf(value) })
 }
