@@ -10,6 +10,7 @@ import {
 import { StoreConnection } from '../store/client/connection.ts'
 import { TryStoreClient } from '../store/client/try-client.ts'
 import type { StoreConfig } from '../store/config.ts'
+import type { Failure } from '../core/client/outcome.ts'
 import type { RaftConfig } from '../core/config.ts'
 import type { Revision } from '../store/key-value.ts'
 import { type Compare, readIn, type StoreOp } from '../store/operation.ts'
@@ -128,6 +129,10 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   const client = new TryStoreClient(connection)
   let next: Revision = 1
   const fail = (id: number, fact: Fact): void => record.fail(id, english.say(fact), fact)
+  const report = (failure: Failure<string>): Fact =>
+    failure.code === 'malformed' && scenario.config.textbook !== undefined
+      ? { say: 'failed.textbook', text: failure.text }
+      : reportFailure(failure)
   const watch = async (op: LabOp): Promise<void> => {
     const id = record.invoke(op)
     const from = next
@@ -154,8 +159,8 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     const outcome = await client.changeMembership(op.change)
     if (outcome.type === 'ok') {
       record.ok(id, { type: 'members', configuration: outcome.value })
-    } else if (outcome.type === 'failed') record.fail(id, outcome.text, reportFailure(outcome))
-    else record.info(id, outcome.text, reportFailure(outcome))
+    } else if (outcome.type === 'failed') record.fail(id, outcome.text, report(outcome))
+    else record.info(id, outcome.text, report(outcome))
   }
   const reading = readsFrom === 'any' ? { from: readsFrom } : undefined
   const began = port.elapsed()
@@ -171,8 +176,8 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
       outcome.type === 'failed' &&
       (readIn(op) !== undefined || scenario.net.duplicate === 0)
     ) {
-      record.fail(id, outcome.text, reportFailure(outcome))
-    } else record.info(id, outcome.text, reportFailure(outcome))
+      record.fail(id, outcome.text, report(outcome))
+    } else record.info(id, outcome.text, report(outcome))
   }
   const left = operations.values()
   const work = async (): Promise<void> => {

@@ -1,4 +1,51 @@
 import type { Sentences } from '@lockstep/sim'
+import type { ChangeRefusalCode } from '../../../core/configuration.ts'
+import type { RefusalCode } from '../../../store/operation.ts'
+
+/** Few runs reach a refusal, so the type demands a sentence for each code. */
+const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, string> = {
+  'failed.watch': '监听被拒绝，节点可能已属于另一个集群：请重新读取这些键，再从那里继续监听',
+  'failed.overloaded': 'Leader 有太多未完成的请求：请稍后再试，或减少同时进行的命令',
+  'failed.too-large-command':
+    '命令有 {bytes} 字节，日志最多接受 {max} 字节：请拆分命令，或在所有节点和客户端上调大 entryBytesMax',
+  'failed.malformed': '请求无效：请改正，或确认客户端和节点是同一个版本',
+  'failed.textbook': '这个 Raft 只支持 get 和 put',
+  'failed.dropped': '客户端已经有这条命令的回答：请作为新命令再次请求',
+  'failed.dropped-with-leader': 'Leader 正在把领导权转交给 {leader}：请再试一次',
+  'failed.timeout': '没有及时得到回答：请确认多数节点正在运行并且可以连接，然后再试',
+  'failed.not-leader':
+    '没有及时找到 Leader：请确认多数节点正在运行并且可以连接，然后再试，或多给一些时间',
+  'failed.not-leader-with-leader':
+    '没有 Leader 及时回答，最后询问的节点说是 {leader}：请确认多数节点正在运行并且可以连接，然后再试',
+  'failed.compacted': '这个版本号已被压缩，可以读取版本号 {from} 到 {to}',
+  'failed.future-revision': '这个版本号还不存在，可以读取版本号 {from} 到 {to}',
+  'failed.empty-key': '需要一个键',
+  'failed.key-not-found': 'ignoreValue 和 ignoreLease 需要已存在的键',
+  'failed.value-provided': '不能同时给出值和 ignoreValue',
+  'failed.lease-provided': '不能同时给出租约和 ignoreLease',
+  'failed.duplicate-key': '事务的一个分支把同一个键写了两次，或既写入又删除',
+  'failed.too-many-operations': '事务太大：每个列表最多 128 项，总共最多 1024 步',
+  'failed.not-a-counter': '计数器的值必须是 -2^52 到 2^52 之间的十进制整数',
+  'failed.no-space': '存储已满：请压缩历史或删除一些键，然后解除告警',
+  'failed.lease-not-found': '没有这个租约，它可能已经过期',
+  'failed.lease-exists': '这个编号的租约已经存在，请换一个编号，或使用 0',
+  'failed.ttl-too-large': '租约最长为九十亿秒',
+  'failed.too-many-keys': '事务要查看的键太多：请使用更小的范围，最多为 {max}',
+  'failed.too-many-removals': '一次删除的键太多：请按更小的范围删除，最多为 {max}',
+  'failed.lease-full': '这个租约的键太多：请分散到几个租约，最多为 {max}',
+  'failed.too-large': '回答太大：请一次少读一些，最多为 {max} 字节',
+  'failed.change-under-way': '另一次变更尚未完成，请稍后再试',
+  'failed.own-term-not-committed': '新的 Leader 还没有提交任何条目，请稍后再试',
+  'failed.no-steps': '变更没有内容，请至少给出一步',
+  'failed.named-twice': '同一个节点出现在两步中，一步就够了',
+  'failed.already-a-member': '这个节点已经是投票节点或学习者',
+  'failed.unknown-node': '这个节点不是成员，请先加入它，或列出成员',
+  'failed.no-voters': '将没有节点能投票，请保留或加入一个',
+  'failed.several-voters': '简单变更只能涉及一个投票节点，请使用联合配置，或逐个变更',
+  'failed.unreachable-quorum':
+    '能联系到的投票节点太少：请启动它们，先把新节点作为学习者加入，或强制执行',
+  'failed.not-caught-up': '这个节点还没有追上日志，或还没有确认最新的配置：请等待它，或强制执行',
+}
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
@@ -127,35 +174,5 @@ export const translations: Sentences = {
   'unknown.timeout':
     '没有及时得到回答，命令可能已经执行，也可能还会执行：再次请求之前请先读取，或多等一会儿',
   'unknown.session-expired': '会话已过期，命令的较早副本可能已经执行：再次请求之前请先读取',
-  'failed.watch': '监听被拒绝，节点可能已属于另一个集群：请重新读取这些键，再从那里继续监听',
-  'failed.overloaded': 'Leader 有太多未完成的请求：请稍后再试，或减少同时进行的命令',
-  'failed.too-large-command':
-    '命令有 {bytes} 字节，日志最多接受 {max} 字节：请拆分命令，或在所有节点和客户端上调大 entryBytesMax',
-  'failed.malformed': '请求无效：请改正，或确认客户端和节点是同一个版本（{text}）',
-  'failed.dropped': '客户端已经有这条命令的回答：请作为新命令再次请求',
-  'failed.dropped-with-leader': 'Leader 正在把领导权转交给 {leader}：请再试一次',
-  'failed.timeout': '没有及时得到回答：请确认多数节点正在运行并且可以连接，然后再试',
-  'failed.not-leader':
-    '没有及时找到 Leader：请确认多数节点正在运行并且可以连接，然后再试，或多给一些时间',
-  'failed.not-leader-with-leader':
-    '没有 Leader 及时回答，最后询问的节点说是 {leader}：请确认多数节点正在运行并且可以连接，然后再试',
-  'failed.compacted': '这个版本号已被压缩，可以读取版本号 {from} 到 {to}',
-  'failed.future-revision': '这个版本号还不存在，可以读取版本号 {from} 到 {to}',
-  'failed.empty-key': '需要一个键',
-  'failed.lease-not-found': '没有这个租约，它可能已经过期',
-  'failed.lease-exists': '这个编号的租约已经存在，请换一个编号，或使用 0',
-  'failed.ttl-too-large': '租约最长为九十亿秒',
-  'failed.too-many-keys': '事务要查看的键太多：请使用更小的范围，最多为 {max}',
-  'failed.too-many-removals': '一次删除的键太多：请按更小的范围删除，最多为 {max}',
-  'failed.lease-full': '这个租约的键太多：请分散到几个租约，最多为 {max}',
-  'failed.too-large': '回答太大：请一次少读一些，最多为 {max} 字节',
-  'failed.change-under-way': '另一次变更尚未完成，请稍后再试',
-  'failed.own-term-not-committed': '新的 Leader 还没有提交任何条目，请稍后再试',
-  'failed.no-steps': '变更没有内容，请至少给出一步',
-  'failed.already-a-member': '这个节点已经是投票节点或学习者',
-  'failed.unknown-node': '这个节点不是成员，请先加入它，或列出成员',
-  'failed.no-voters': '将没有节点能投票，请保留或加入一个',
-  'failed.several-voters': '简单变更只能涉及一个投票节点，请使用联合配置，或逐个变更',
-  'failed.unreachable-quorum': '能联系到的投票节点太少（{text}）',
-  'failed.not-caught-up': '这个节点还没有追上日志（{text}）',
+  ...failures,
 }
