@@ -18,7 +18,12 @@ const lab: typeof lockLab = {
     zh: {
       experiments: {},
       sentences: without(zh?.sentences),
-      translations: without(zh?.translations),
+      translations: {
+        ...without(zh?.translations),
+        // The page would not find a note here.
+        'note-sold': '已售出',
+        'lab.lock': 'A title left in English',
+      },
     },
   },
 }

@@ -4,7 +4,7 @@ import type { Lab } from '../lab/lab.ts'
 import { commonSentencesZh } from '../lab/sentences/zh.ts'
 import { sentencePlaceholder } from '../lab/speaker.ts'
 import { commonTranslationsZh } from '../lab/translations/zh.ts'
-import type { Sentences } from '../lab/words.ts'
+import type { Sentences, Words } from '../lab/words.ts'
 import { run } from '../run.ts'
 import type { Scenario } from '../scenario.ts'
 import { swarmScenario } from '../swarm.ts'
@@ -15,13 +15,7 @@ import { stepsOf } from './told.ts'
 export async function mustSpeakChinese<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
 ): Promise<void> {
-  const { sentences, translations } = lab.words.zh ?? {}
-  const gaps = new Gaps({
-    ...commonSentencesZh,
-    ...commonTranslationsZh,
-    ...sentences,
-    ...translations,
-  })
+  const gaps = new Gaps(lab.words)
   const { legend, console } = lab.views
   gaps.checkIds('lab', lab.name)
   gaps.checkIds('epoch', legend.epoch)
@@ -33,7 +27,7 @@ export async function mustSpeakChinese<Config, Op, Value>(
     try {
       console.parse(line, [])
     } catch (error) {
-      gaps.checkText(messageOf(error), factOf(error))
+      gaps.checkError(messageOf(error), factOf(error))
     }
   }
   const scenarios = [
@@ -54,7 +48,7 @@ async function checkRun<Config, Op, Value>(
   // A history keeps only the English of a failure.
   const client: typeof lab.client = ({ record, ...seat }) => {
     const ending = (type: 'fail' | 'info') => (id: number, why: string, fact?: Fact) => {
-      gaps.checkText(why, fact)
+      gaps.checkError(why, fact)
       record[type](id, why)
     }
     return lab.client({
@@ -93,31 +87,44 @@ async function checkRun<Config, Op, Value>(
   }
 }
 
+/** Terms and commands may stay as they are, but three words in a row without any Chinese are prose. */
+function isEnglish(sentence: string): boolean {
+  return /[a-z]+ [a-z]+ [a-z]+/.test(sentence) && !/\p{Script=Han}/u.test(sentence)
+}
+
 /** Collects missing translations. */
 class Gaps {
   readonly found = new Set<string>()
+  /** All that the page has for the facts of a run. */
   readonly #sentences: Sentences
+  /** Ids and errors are also looked up in the lab's translations. */
+  readonly #translations: Sentences
 
-  constructor(sentences: Sentences) {
-    this.#sentences = sentences
+  constructor({ zh }: Words) {
+    this.#sentences = { ...commonSentencesZh, ...commonTranslationsZh, ...zh?.sentences }
+    this.#translations = { ...this.#sentences, ...zh?.translations }
   }
 
   checkIds(kind: string, ...names: readonly string[]): void {
-    for (const name of names) this.checkFacts({ say: `${kind}.${name}` })
+    for (const name of names) this.checkFacts({ say: `${kind}.${name}` }, this.#translations)
   }
 
-  checkText(text: string, fact: Fact | undefined): void {
+  checkError(text: string, fact: Fact | undefined): void {
+    this.checkText(text, fact, this.#translations)
+  }
+
+  checkText(text: string, fact: Fact | undefined, table = this.#sentences): void {
     if (fact === undefined && /[a-z]/i.test(text)) this.found.add(`a fact for '${text}'`)
-    this.checkFacts(fact)
+    this.checkFacts(fact, table)
   }
 
   /** Checks every fact in `data`, at any depth. */
-  checkFacts(data: unknown): void {
+  checkFacts(data: unknown, table = this.#sentences): void {
     if (typeof data !== 'object' || data === null) return
-    for (const value of Object.values(data)) this.checkFacts(value)
+    for (const value of Object.values(data)) this.checkFacts(value, table)
     if (!('say' in data) || typeof data.say !== 'string') return
-    const sentence = this.#sentences[data.say]
-    if (sentence === undefined) this.found.add(`'${data.say}'`)
+    const sentence = table[data.say]
+    if (sentence === undefined || isEnglish(sentence)) this.found.add(`'${data.say}'`)
     for (const [, , field = ''] of sentence?.matchAll(sentencePlaceholder) ?? [])
       if (!(field in data)) this.found.add(`the field ${field} in '${data.say}'`)
   }
