@@ -1,7 +1,7 @@
-import { clipped } from '@lockstep/process/internal'
+import { clippedToFit } from '@lockstep/process/internal'
 
 /** Shortens a program's output for a message. Control characters could redraw the terminal, so they become spaces. */
 export function printable(text: string, lengthMax = 200): string {
-  const start = clipped(text, lengthMax, lengthMax - 1)
+  const start = clippedToFit(text, lengthMax)
   return start.replaceAll(/\p{Cc}/gu, ' ')
 }

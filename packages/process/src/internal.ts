@@ -14,7 +14,7 @@ export {
   transactionVariables,
 } from './async/transaction-variables.ts'
 export { Wakeup } from './async/wakeup.ts'
-export { clipped, counted } from './format.ts'
+export { clipped, clippedToFit, counted } from './format.ts'
 export { platform } from './platform.ts'
 export { refusal } from './refusal.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

@@ -1,8 +1,7 @@
 import type { Report } from '../challenges/grading/report.ts'
-import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 
-const { count } = numbersIn('en')
+const { count, counted } = numbersIn('en')
 
 /** The UI strings of the challenges. */
 export const challenge = {

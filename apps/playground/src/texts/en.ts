@@ -2,13 +2,12 @@
 import type { Relation } from '@lockstep/patterns/lab'
 import { challenge } from './challenge.ts'
 import { kinds } from './kinds.ts'
-import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 import { outside } from './outside.ts'
 import { pictures } from './pictures.ts'
 import { reader } from './reader.ts'
 
-const { count, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
+const { count, counted, fixed3, upTo1, ms, aboutMs, signedMs } = numbersIn('en')
 
 /** All UI strings in English. Other languages have the same keys. */
 export const en = {

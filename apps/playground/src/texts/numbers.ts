@@ -1,3 +1,5 @@
+import { counted } from '@lockstep/process/internal'
+
 interface Format {
   readonly format: (value: number) => string
 }
@@ -5,6 +7,8 @@ interface Format {
 /** Locale-specific number and time formatters. Times are in microseconds. */
 interface Numbers {
   readonly count: Format
+  /** A count with an English noun: '1 seed', '1,200 seeds'. */
+  readonly counted: (n: number, noun: string) => string
   readonly fixed3: Format
   readonly upTo1: Format
   readonly ms: (us: number) => string
@@ -20,8 +24,10 @@ export function numbersIn(tag: string): Numbers {
   const unit = { style: 'unit', unit: 'millisecond' } as const
   const exact = lazyFormat(tag, { ...unit, ...exactly3 })
   const about = lazyFormat(tag, { ...unit, ...upTo1 })
+  const count = lazyFormat(tag)
   return {
-    count: lazyFormat(tag),
+    count,
+    counted: (n, noun) => counted(n, noun, count.format(n)),
     fixed3: lazyFormat(tag, exactly3),
     upTo1: lazyFormat(tag, upTo1),
     ms: (us) => exact.format(us / 1000),

@@ -1,9 +1,8 @@
 import { course } from './course.ts'
-import { counted } from './counted.ts'
 import { numbersIn } from './numbers.ts'
 import { termOf } from '../search/term.ts'
 
-const { count, aboutMs } = numbersIn('en')
+const { count, counted, aboutMs } = numbersIn('en')
 
 /** The UI strings of the home page, the guides and the comparison. */
 export const reader = {

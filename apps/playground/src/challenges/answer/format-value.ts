@@ -1,4 +1,4 @@
-import { clipped } from '../../clipped.ts'
+import { clippedToFit } from '@lockstep/process/internal'
 
 const lengthMax = 160
 const itemsMax = 12
@@ -6,11 +6,11 @@ const levelsMax = 4
 
 /** Formats any value as a short literal. */
 export function formatValue(value: unknown): string {
-  return clipped(formatNested(value, 0), lengthMax)
+  return clippedToFit(formatNested(value, 0), lengthMax)
 }
 
 function formatNested(value: unknown, level: number): string {
-  if (typeof value === 'string') return `'${clipped(value, lengthMax)}'`
+  if (typeof value === 'string') return `'${clippedToFit(value, lengthMax)}'`
   if (typeof value === 'function') return 'function'
   if (typeof value === 'bigint') return `${value}n`
   if (typeof value !== 'object' || value === null) return String(value)

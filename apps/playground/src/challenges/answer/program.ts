@@ -1,7 +1,7 @@
 import type { Fact, NodeId } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { clippedToFit } from '@lockstep/process/internal'
 import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
-import { clipped } from '../../clipped.ts'
 import { type Bilingual, codeLengthMax } from '../card.ts'
 import { compile, probes } from './compile.ts'
 import { SubmissionError } from './submission-error.ts'
@@ -112,7 +112,7 @@ export class Program {
         : (javaCallHintFor(this.#source, lineOf(error) ?? 0, messageOf(error)) ??
           lateHandlerHintFor(this.#source, messageOf(error)))
     const line = known?.line ?? lineOf(error)
-    const fact = known?.fact ?? { say: 'threw', message: clipped(messageOf(error), 500) }
+    const fact = known?.fact ?? { say: 'threw', message: clippedToFit(messageOf(error), 500) }
     this.mistake = { fact, ...(line !== undefined && { line }) }
   }
 
@@ -147,7 +147,7 @@ export class Program {
     const output = this.observer?.output
     if (output === undefined || output.length >= outputLinesMax) return
     const words = values.map((value) => (typeof value === 'string' ? value : formatValue(value)))
-    output.push(clipped(words.join(' '), 300))
+    output.push(clippedToFit(words.join(' '), 300))
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Fact, Verdict } from '@lockstep/process'
+import { clippedToFit } from '@lockstep/process/internal'
 import { type ExecutionOptions, execute, type Lab, type Run, type Scenario } from '@lockstep/sim'
-import { clipped } from '../../clipped.ts'
 import { SubmissionError } from '../answer/submission-error.ts'
 import type { Call, Program } from '../answer/program.ts'
 import type { Goal } from '../card.ts'
@@ -43,7 +43,7 @@ export async function examine(
 /** Whether a verdict fails the submission. Throws a `SubmissionError` if a checker gave up, which is not a pass either. */
 export function isFailure(verdict: Verdict): verdict is Verdict & { readonly by: string } {
   if (verdict.is === 'unknown' && verdict.by !== 'liveness') {
-    throw new SubmissionError({ say: 'undecided', text: clipped(verdict.text, 500) })
+    throw new SubmissionError({ say: 'undecided', text: clippedToFit(verdict.text, 500) })
   }
   return verdict.is !== 'holds'
 }

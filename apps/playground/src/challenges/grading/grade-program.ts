@@ -1,6 +1,6 @@
 import { type Command, ProgramError } from '@lockstep/maelstrom'
 import type { Milliseconds } from '@lockstep/process'
-import { clipped } from '../../clipped.ts'
+import { clippedToFit } from '@lockstep/process/internal'
 import { type GradingRequest, inThread } from './in-thread.ts'
 import type { Report } from './report.ts'
 import type { Input } from '../stepped/protocol.ts'
@@ -36,7 +36,7 @@ export async function gradeProgram(request: ProgramRequest): Promise<Report> {
             say: 'step-failed',
             text,
             node: (JSON.parse(input) as Input).node,
-            input: clipped(input, 200),
+            input: clippedToFit(input, 200),
           }
     const tried = { scenarios: 0, inputs: 0, seeds: 0, firstSeed: request.firstSeed }
     return { result: 'error', tried, note: { fact }, output: stderr }

@@ -1,7 +1,7 @@
 import type { TestResult } from '@lockstep/maelstrom'
 import type { NodeId, TraceEvent, Verdict } from '@lockstep/process'
+import { clippedToFit } from '@lockstep/process/internal'
 import type { Lab } from '@lockstep/sim'
-import { clipped } from '../../clipped.ts'
 import { historyCards } from '../../session/history-cards.ts'
 import type { OperationCard, Rows } from '../../session/protocol.ts'
 import { RowsBuilder } from '../../session/rows.ts'
@@ -61,7 +61,7 @@ export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): 
  * which may be huge.
  */
 function shortened(verdict: Verdict): Verdict {
-  const text = clipped(verdict.text, 2_000)
+  const text = clippedToFit(verdict.text, 2_000)
   if (verdict.is !== 'violated') return { ...verdict, text }
   const { is, by, operations: all = [] } = verdict
   const operations = [

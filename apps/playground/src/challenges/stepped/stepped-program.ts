@@ -1,7 +1,7 @@
+import { clippedToFit } from '@lockstep/process/internal'
 import { hash } from 'node:crypto'
 import { type NodeId, unreachable } from '@lockstep/process'
 import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
-import { clipped } from '../../clipped.ts'
 import { SubmissionError } from '../answer/submission-error.ts'
 import { Program } from '../answer/program.ts'
 import { type Effect, type Input, readEffect } from './protocol.ts'
@@ -158,5 +158,5 @@ function badEffect(node: NodeId, line: string, why: string): SubmissionError {
 }
 
 function abbreviated(text: string): string {
-  return clipped(text, 200)
+  return clippedToFit(text, 200)
 }

@@ -1,7 +1,7 @@
 import { ExpressionError } from '@lockstep/patterns/behavioral/interpreter/errors'
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
+import { clippedToFit } from '@lockstep/process/internal'
 import { type Accessor, createSignal } from 'solid-js'
-import { clipped } from '../../clipped.ts'
 import { sceneAt } from '../conditions/scene-at.ts'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
@@ -77,7 +77,7 @@ export function watchedAt({ expression }: Watch, run: Run, row: number): WatchVa
 
 function textOf(value: unknown): string {
   const text = typeof value === 'string' ? value : (JSON.stringify(value ?? null) ?? '')
-  return clipped(text, valueLengthMax)
+  return clippedToFit(text, valueLengthMax)
 }
 
 function reasonOf(error: unknown): string {

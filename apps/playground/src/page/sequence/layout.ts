@@ -1,5 +1,5 @@
+import { clippedToFit } from '@lockstep/process/internal'
 import type { SequenceDiagram, Step } from '@lockstep/patterns/lab'
-import { clipped } from '../../clipped.ts'
 
 /** The geometry of a sequence diagram, in pixels. */
 export interface SequenceLayout {
@@ -207,5 +207,5 @@ function answerOf(step: Exclude<Step, { type: 'scene' }>): string {
 
 function cut(text: string, letters: number): string {
   if (text.length <= letters) return text
-  return letters < 2 ? '' : clipped(text, letters)
+  return letters < 2 ? '' : clippedToFit(text, letters)
 }

@@ -1,5 +1,5 @@
 import type { Message } from '@lockstep/process'
-import { clipped } from '@lockstep/process/internal'
+import { clippedToFit } from '@lockstep/process/internal'
 
 /** A message between async nodes and their clients. The body is nested, so it may have any field. */
 export interface Envelope extends Message {
@@ -16,5 +16,5 @@ export function abbreviate(data: unknown, lengthMax: number): string {
     .replaceAll('"', '')
     .replace(/^\{(.*)\}$/, '$1')
     .replaceAll(',', ', ')
-  return clipped(text, lengthMax, lengthMax - 1)
+  return clippedToFit(text, lengthMax)
 }
