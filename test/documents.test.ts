@@ -42,7 +42,7 @@ function headingsIn(text: string): readonly string[] {
  */
 function missingFiles(text: string): readonly string[] {
   const all = [...files, ...found(text, /^`([^`\n]+)`$/gm)].map((path) => `/${path}/`)
-  const named = found(text, /`((?:packages|apps|test|docs)\/[\w./-]+|[\w./-]+\.tsx?)`/g)
+  const named = found(text, /`((?:packages|apps|test|docs)\/[\w./-]+|[\w./-]+\.tsx?)(?:#+\w+)?`/g)
   return named.filter((name) => !all.some((path) => path.includes(`/${name}/`.replace('//', '/'))))
 }
 
@@ -96,7 +96,8 @@ test('a planted mistake is found', () => {
       '[a](../README.md#first-steps) [b](../README.md#b) [c](README.md) [d](https://d.e)',
     ),
   ).toEqual(['../README.md#b', 'README.md'])
-  const text = '`packages/sim` `sim/src/world.ts` `orld.ts` `packages/moon/` `new.ts`\n`a/new.ts`\n'
+  const text =
+    '`packages/sim` `sim/src/world.ts` `orld.ts#World` `packages/moon/` `new.ts`\n`a/new.ts`\n'
   expect(missingFiles(text)).toEqual(['orld.ts', 'packages/moon/'])
   expect(missingScripts('npm ci && npm test && npm run --silent lint && npm run fly')).toEqual([
     'fly',

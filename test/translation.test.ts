@@ -16,6 +16,7 @@ interface Kept {
   readonly numbers: readonly string[]
   /** The lines of lists and tables. */
   readonly rows: number
+  readonly paragraphs: number
 }
 
 function found(text: string, pattern: RegExp): readonly string[] {
@@ -36,7 +37,8 @@ function keptOf(markdown: string): readonly Kept[] {
         .toSorted(),
       code: found(text, inline),
       numbers: found(text.replaceAll(link, '').replaceAll(inline, ''), /\d(?:[\d,.]*\d)?/g),
-      rows: found(text, /^(?:- |\|)/gm).length,
+      rows: found(text, /^ *(?:- |\|)/gm).length,
+      paragraphs: text.trim().split(/\n{2,}/).length,
     }
   })
 }
@@ -54,7 +56,14 @@ function withNumberedAnchors(name: string): string {
   })
 }
 
-test.each(documentsOf(root).filter((name) => name.endsWith('.zh.md')))(
+const translated = documentsOf(root).filter((name) => name.endsWith('.zh.md'))
+
+test.each(translated)('%s has no English prose', (name) => {
+  const prose = read(name).replaceAll(/^```[^]*?^```$|`[^`\n]+`/gm, '')
+  expect(found(prose, /(?:[a-z]+ ){3,}[a-z]+/g)).toEqual([])
+})
+
+test.each(translated)(
   '%s has the headings, commands, links, names and figures of its English twin',
   (name) => {
     const english = withNumberedAnchors(name.replace('.zh.', '.'))
@@ -74,6 +83,8 @@ test('a document that changes in one language only is found', () => {
     ['run', 'go'],
     ['1,000', '1,001'],
     ['- 1', '1'],
+    ['Take', 'Beware.\n\nTake'],
+    ['second', 'second\n  - at most'],
   ] as const)
     expect(keptOf(chinese)).not.toEqual(keptOf(english.replace(from, to)))
 })
