@@ -125,7 +125,7 @@ export class Faults {
     const world = this.#world
     this.#heals++
     for (const link of world.topology.links()) {
-      this.#mend(link)
+      this.#healLink(link)
       if (link.extraDelay !== 0) this.#record('slow', link, 0)
       if (link.extraLoss !== 0) this.#record('lose', link, 0)
       link.extraDelay = 0
@@ -221,7 +221,7 @@ export class Faults {
     if (fault.do === 'slow') return this.#setLinks('slow', links, microseconds(fault.by))
     if (fault.do === 'lose') return this.#setLinks('lose', links, fault.share)
     if (fault.do !== 'mend') return this.#cutAll(links)
-    for (const link of links) this.#mend(link)
+    for (const link of links) this.#healLink(link)
     return undefined
   }
 
@@ -419,20 +419,20 @@ export class Faults {
       for (const { link, generation } of cut) {
         if (link.generation !== generation) continue
         link.cuts--
-        if (link.cuts === 0) this.#mended(link)
+        if (link.cuts === 0) this.#onLinkHealed(link)
       }
     }
   }
 
-  #mend(link: Link): void {
+  #healLink(link: Link): void {
     const wasCut = link.cuts > 0
     link.cuts = 0
     link.generation++
-    if (wasCut) this.#mended(link)
+    if (wasCut) this.#onLinkHealed(link)
   }
 
   /** A restored link is a new connection, so the old one closes. */
-  #mended(link: Link): void {
+  #onLinkHealed(link: Link): void {
     this.#world.hangUp(link, this.#record('mend', link, 0))
   }
 

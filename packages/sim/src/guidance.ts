@@ -22,7 +22,7 @@ const parentsMax = 16
 /** The draws of settings, and of the kinds of fault in a run. Work and times always come from the seed. */
 const heritable = /^(?:settings\/|faults\/leave out )/
 
-/** A mark, a mark so many times, or a pair of marks; with the number of runs that reached it. */
+/** A mark, a mark with its count, or a pair of marks; with the number of runs that reached it. */
 interface Feature {
   runs: number
 }

@@ -180,7 +180,7 @@ class LiveRun implements Run {
       case 'look':
         return this.#look(request)
       case 'tell':
-        return this.#tell(request)
+        return this.#describeStep(request)
       case 'message':
         return this.#message(request)
       default:
@@ -247,7 +247,7 @@ class LiveRun implements Run {
     this.#start.send({ type: 'views', request, step, nodes: nodes ?? [] })
   }
 
-  #tell({ request, row }: RunRequest & { readonly type: 'tell' }): void {
+  #describeStep({ request, row }: RunRequest & { readonly type: 'tell' }): void {
     const event = this.#events.get(row)
     if (event === undefined)
       throw refusal('no-step.old', 'Row {row} is from too long ago.', { row })

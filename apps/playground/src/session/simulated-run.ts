@@ -61,7 +61,7 @@ export class SimulatedRun implements Run {
       case 'look':
         return this.#look(request)
       case 'tell':
-        return this.#tell(request)
+        return this.#describeStep(request)
       case 'message':
         return this.#message(request)
       default:
@@ -113,7 +113,7 @@ export class SimulatedRun implements Run {
     this.#send({ type: 'views', request, step, nodes })
   }
 
-  #tell({ request, row }: RunRequest & { readonly type: 'tell' }): void {
+  #describeStep({ request, row }: RunRequest & { readonly type: 'tell' }): void {
     const told = this.#simulation.tell(row)
     if (told === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
     this.#send({ type: 'told', request, row, ...told })

@@ -147,19 +147,19 @@ export class EventReader {
 
   /** Consumes one token, and returns where the next one begins. */
   #token(text: string, at: number): number {
-    const sign = text[at]!
-    switch (sign) {
+    const character = text[at]!
+    switch (character) {
       case ':':
         return this.#isJson === true ? at + 1 : this.#atom(text, at)
       case '[':
       case '(':
       case '{':
-        this.#builder.open(sign, this.#line)
+        this.#builder.open(character, this.#line)
         break
       case ']':
       case ')':
       case '}':
-        this.#builder.close(sign, this.#line)
+        this.#builder.close(character, this.#line)
         break
       case '\n':
         this.#line++
@@ -223,14 +223,14 @@ export class EventReader {
   /** Adds the value of a string with its quotes, or of a bare token. */
   #add(text: string, at: number, end: number): void {
     const tape = this.#tape
-    const place = tape.length
+    const position = tape.length
     const token = text.slice(at, end)
     const value = this.#valueOf(token)
     if (this.#builder.isAtFirstKey) this.#isJson ??= token.startsWith('"')
     tape.pushValue(value)
-    if (this.#isJson !== undefined && tape.length === place + 1)
-      this.#recent.add(this.#bytes, at, end, tape.items[place]!)
-    this.#builder.added(place, this.#line)
+    if (this.#isJson !== undefined && tape.length === position + 1)
+      this.#recent.add(this.#bytes, at, end, tape.items[position]!)
+    this.#builder.added(position, this.#line)
   }
 
   #valueOf(token: string): Value {

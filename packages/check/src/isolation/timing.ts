@@ -19,7 +19,7 @@ export function addTiming(graph: GraphBuilder): void {
     if (transactions.isOk(one)) lastOf[client[one]!] = one
   }
   const byCall = sortedBy(possible.view(), calledAt)
-  // Relay `i` reaches the transaction that began as the `i`-th, and all later ones.
+  // Auxiliary vertex (relay) `i` reaches the transaction that began as the `i`-th, and all later ones.
   const first = graph.addRelays(byCall.length)
   for (let i = 0; i < byCall.length; i++) {
     const one = byCall[i]!

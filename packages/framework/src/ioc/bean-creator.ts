@@ -37,7 +37,7 @@ interface CreatorServices {
   /** The aware methods after `setBeanName`, each with the value that it gets. */
   readonly awareMethods: ReadonlyMap<string, unknown>
   readonly postProcessors: readonly BeanPostProcessor[]
-  /** Resolves a dependency of the bean in creation. Returns an `SyncDeferred` if it is not ready. */
+  /** Resolves a dependency of the bean in creation. Returns a `SyncDeferred` if it is not ready. */
   readonly find: (
     lookup: string | BeanType<unknown>,
     creation: Creation,

@@ -106,7 +106,7 @@ export class DefaultBeanFactory implements BeanFactory {
   getBean(lookup: Lookup[0], name?: string): unknown {
     if (this.#inCreationCount > 0 || name !== undefined)
       return this.#getSync([lookup, name], runningCreation.getStore())
-    return this.#shortcuts.give(lookup) ?? this.#getAndCache(lookup)
+    return this.#shortcuts.get(lookup) ?? this.#getAndCache(lookup)
   }
 
   getBeanAsync<T>(type: BeanType<T>, name?: string): Promise<T>
@@ -188,7 +188,7 @@ export class DefaultBeanFactory implements BeanFactory {
     return awaitable(this.#resolve(lookup, requester))
   }
 
-  /** Returns a bean, or an `SyncDeferred` if it is not ready. */
+  /** Returns a bean, or a `SyncDeferred` if it is not ready. */
   #resolve(lookup: Lookup, requester: Creation | undefined): unknown {
     const definition = this.#find(lookup)
     if (definition === undefined) return this.#parentFor(lookup).#resolve(lookup, requester)

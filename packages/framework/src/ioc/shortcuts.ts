@@ -51,7 +51,7 @@ export class Shortcuts {
   }
 
   /** Returns the bean, or undefined if no shortcut is known. */
-  give(lookup: Lookup): unknown {
+  get(lookup: Lookup): unknown {
     const shortcut = this.#known.get(lookup)
     return shortcut === undefined ? undefined : beanBy(shortcut)
   }

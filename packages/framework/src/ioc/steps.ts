@@ -39,7 +39,7 @@ export class SyncDeferred {
   }
 }
 
-/** Turns an `SyncDeferred` into a promise, for callers who await it. Other values stay as they are. */
+/** Turns a `SyncDeferred` into a promise, for callers who await it. Other values stay as they are. */
 export function awaitable(value: unknown): unknown {
   if (!(value instanceof SyncDeferred)) return value
   return new Promise((onValue, onError) => value.tell({ onValue, onError }))

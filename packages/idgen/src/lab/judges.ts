@@ -22,13 +22,13 @@ export const judges: readonly Judge<IdOp, IdValue>[] = [
 /** A batch of ids, and the operation that requested it. */
 interface Response {
   readonly operation: number
-  readonly given: IssuedBatch
+  readonly batch: IssuedBatch
 }
 
 function responsesOf(history: History<IdOp, IdValue>): readonly Response[] {
   return history.flatMap((event) =>
     event.type === 'ok' && event.value.type === 'ids'
-      ? [{ operation: event.id, given: event.value }]
+      ? [{ operation: event.id, batch: event.value }]
       : [],
   )
 }
@@ -37,9 +37,9 @@ function responsesOf(history: History<IdOp, IdValue>): readonly Response[] {
 function checkUniqueness(all: readonly Response[]): Verdict | undefined {
   let count = 0
   for (const kind of ['counter', 'segment', 'snowflake'] as const) {
-    const responses = all.filter(({ given }) => given.kind === kind)
+    const responses = all.filter(({ batch }) => batch.kind === kind)
     const uniqueness = new Uniqueness()
-    for (const { given } of responses) uniqueness.add(given.node, given.ids.map(BigInt))
+    for (const { batch } of responses) uniqueness.add(batch.node, batch.ids.map(BigInt))
     count += uniqueness.count
     const duplicates = uniqueness.duplicates()
     if (duplicates > 0) return notUnique(responses, duplicates, uniqueness.count)
@@ -51,13 +51,13 @@ function checkUniqueness(all: readonly Response[]): Verdict | undefined {
 function notUnique(responses: readonly Response[], duplicates: number, count: number): Verdict {
   const first = new Map<string, Response>()
   for (const response of responses) {
-    for (const id of response.given.ids) {
+    for (const id of response.batch.ids) {
       const before = first.get(id)
       if (before === undefined) {
         first.set(id, response)
         continue
       }
-      const fact = { ...duplicateFact(before.given, response.given), id, duplicates, count }
+      const fact = { ...duplicateFact(before.batch, response.batch), id, duplicates, count }
       return {
         is: 'violated',
         by: 'uniqueness',
@@ -114,31 +114,31 @@ function checkOrder(history: History<IdOp, IdValue>): Verdict | undefined {
 
 /** Each id names the worker that made it, and a time that the clock showed while it was made. */
 function checkFields(all: readonly Response[]): Verdict | undefined {
-  const responses = all.filter(({ given }) => given.kind === 'snowflake')
+  const responses = all.filter(({ batch }) => batch.kind === 'snowflake')
   // Each batch is decoded with its own layout, and may be as far ahead as its own node allows.
   let layout: SnowflakeLayout
   const bounds = { behindMs: 0, aheadMs: 0 }
   const truth = new FieldTruth<bigint>((id) => layout.fieldsOf(id), bounds)
-  const untrue: number[] = []
-  let unread = 0
-  for (const { operation, given } of responses) {
-    const { ids, fromMs, toMs, workerId, layout: options, aheadMs = 0 } = given
+  const offending: number[] = []
+  let undecodable = 0
+  for (const { operation, batch } of responses) {
+    const { ids, fromMs, toMs, workerId, layout: options, aheadMs = 0 } = batch
     if (options === undefined || workerId === undefined) {
-      unread += ids.length
+      undecodable += ids.length
       continue
     }
     layout = new SnowflakeLayout(options)
     bounds.aheadMs = aheadMs
     const before = truth.untrue
     for (const id of ids) truth.add(BigInt(id), { fromMs, toMs, workerId })
-    if (truth.untrue > before) untrue.push(operation)
+    if (truth.untrue > before) offending.push(operation)
   }
   const verdict = truth.verdict()
-  if (verdict.is === 'violated') return { ...verdict, operations: untrue.slice(0, 1) }
-  if (unread === 0) return responses.length === 0 ? undefined : verdict
+  if (verdict.is === 'violated') return { ...verdict, operations: offending.slice(0, 1) }
+  if (undecodable === 0) return responses.length === 0 ? undefined : verdict
   return {
     is: 'unknown',
     by: 'field truth',
-    ...english.stated({ say: 'unread-ids', count: unread }),
+    ...english.stated({ say: 'unread-ids', count: undecodable }),
   }
 }

@@ -43,9 +43,9 @@ export class RedisServer implements Process<Message, RedisEntry> {
     if (message.type !== 'Eval') return
     const { id, script, keys, values } = message as Eval
     if (this.#evictShare > 0 && this.#context.random('evicts') < this.#evictShare) this.#evict(keys)
-    const answer = this.#data.eval(this.#run, script, keys, values)
+    const response = this.#data.eval(this.#run, script, keys, values)
     this.#context.append({ run: this.#run, script, keys, values })
-    const evaled: EvalReply = { type: 'Evaled', re: id, answer }
+    const evaled: EvalReply = { type: 'Evaled', re: id, answer: response }
     this.#context.send(from, evaled)
   }
 

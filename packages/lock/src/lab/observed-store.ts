@@ -37,15 +37,15 @@ export class ObservedStore implements LockStore {
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     const attempt = this.#attempts.get(claim.holder) ?? this.#begin(claim)
     const askedAtMs = this.#context.elapsed()
-    const answer = await this.#store.ask(claim, waits)
-    attempt.isGranted ||= answer.is === 'granted'
-    if (attempt.isGranted || !waits) return answer
+    const response = await this.#store.ask(claim, waits)
+    attempt.isGranted ||= response.is === 'granted'
+    if (attempt.isGranted || !waits) return response
     const isFirst = attempt.queuedUntilMs === undefined
     if (isFirst) this.#context.mark('waits for the lock', { show: claim.resource })
     if (isFirst || attempt.isQueued()) {
       attempt.queuedUntilMs = soundLock.heldUntil(askedAtMs, this.#context.elapsed(), claim.ttlMs)
     }
-    return answer
+    return response
   }
 
   async extend(claim: LockClaim): Promise<boolean> {

@@ -28,7 +28,7 @@ export async function createPostgresLocks(database: SqlClient): Promise<void> {
   await driver.create(`create sequence if not exists lock_tokens start with ${BigInt(start)}`)
 }
 
-const drawingKey = "hashtextextended('lockstep-tokens', 0)"
+const tokenMutexKey = "hashtextextended('lockstep-tokens', 0)"
 
 /**
  * A lock belongs to the database, but each `search_path` can find another sequence, and a promoted replica
@@ -41,7 +41,7 @@ const drawingKey = "hashtextextended('lockstep-tokens', 0)"
  */
 const draw = (
   flush: string,
-): string => `with turn as materialized (select pg_advisory_lock(${drawingKey}) ${inOwnBackend}),
+): string => `with turn as materialized (select pg_advisory_lock(${tokenMutexKey}) ${inOwnBackend}),
   next as materialized (select nextval('lock_tokens') as value, ${micros} as clock from turn),
   drawn as materialized (select case
     when has_sequence_privilege('lock_tokens', 'UPDATE') then
@@ -50,7 +50,7 @@ const draw = (
     end::text as token, clock from next)
   select token, case when not has_sequence_privilege('lock_tokens', 'UPDATE') then current_setting('fsync') end as fsync,
     case when token <> clock::text then ${flush} end,
-    pg_advisory_unlock(${drawingKey}), set_config('application_name', token || ' ' || $1, false)
+    pg_advisory_unlock(${tokenMutexKey}), set_config('application_name', token || ' ' || $1, false)
   from drawn`
 
 /** Draws the tokens of one store, whose connections all have the same role. */

@@ -27,8 +27,8 @@ export const words: Words = {
 }
 
 export function operationText({ node, request }: Operation, result?: Json): string {
-  const answer = result === undefined || result === null ? '' : ` → ${jsonText(result)}`
-  return printable(`${node}: ${bodyText(request)}${answer}`, 120)
+  const response = result === undefined || result === null ? '' : ` → ${jsonText(result)}`
+  return printable(`${node}: ${bodyText(request)}${response}`, 120)
 }
 
 function bodyText({ type, msg_id: _id, in_reply_to: _re, ...fields }: JsonObject): string {

@@ -8,7 +8,7 @@ import { missingWithout } from './majority.ts'
 import { reportFailure } from './operation-reports.ts'
 
 const timeoutMs: Milliseconds = 5_000
-/** How long a change may wait out a transient obstacle. */
+/** How long a change is retried after transient refusals. */
 const changeTimeoutMs: Milliseconds = 60_000
 
 /** The admin commands for a live cluster's membership. */

@@ -36,8 +36,8 @@ export const etcd: ServerProgram = {
   url,
   isUp: async (port) => {
     try {
-      const answer = await fetch(`${url(port)}/health`, { signal: AbortSignal.timeout(1_000) })
-      return answer.ok && (await answer.text()).includes('true')
+      const response = await fetch(`${url(port)}/health`, { signal: AbortSignal.timeout(1_000) })
+      return response.ok && (await response.text()).includes('true')
     } catch {
       return false
     }

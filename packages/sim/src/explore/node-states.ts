@@ -65,7 +65,7 @@ export interface SearchContext extends NodeEnvironment {
   readonly counts: { steps: number }
 }
 
-/** A process that writes after each of so many syncs in a row will never stop. */
+/** A process that writes after each of this many syncs in a row will never stop. */
 const syncsMax = 100
 const hiddenMax = 5
 const viewsMax = 200

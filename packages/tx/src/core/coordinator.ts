@@ -331,7 +331,7 @@ export class Coordinator<All extends Resources> {
     )
   }
 
-  /** Commits a branch without preparing it. If the response is lost, its evidence gives the outcome. */
+  /** Commits a branch without preparing it. If the response is lost, queries the outcome. */
   async #commitInOnePhase({ branch, key }: UnpreparedBranch): Promise<void> {
     try {
       await traced(this.#options.tracer, 'commit', { resource: key.resource }, () =>
@@ -352,14 +352,14 @@ export class Coordinator<All extends Resources> {
     }
   }
 
-  /** A try stays open after a failed confirm, which may only have met a lock. So the confirm is retried. */
+  /** Polls a branch's outcome. TCC and saga branches retry their confirm, which may only have hit a lock. */
   async #endOf({ resource: name, ...key }: DecidedBranch): Promise<BranchEnd> {
     const resource = this.#resource(name)
-    const isTried = resource.kind === 'tcc' || resource.kind === 'saga'
+    const retriesConfirm = resource.kind === 'tcc' || resource.kind === 'saga'
     const { patienceMs = 5_000 } = this.#options
     const until = this.#clock.elapsed() + patienceMs
     for (;;) {
-      const request = isTried ? resource.finish(key, 'commit') : resource.endOf(key)
+      const request = retriesConfirm ? resource.finish(key, 'commit') : resource.endOf(key)
       const end = await request.catch((): BranchEnd => 'open')
       if (end !== 'open' || this.#clock.elapsed() >= until) return end
       await this.#clock.sleep(pollMs)

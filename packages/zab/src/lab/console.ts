@@ -63,10 +63,10 @@ function requestOf(op: LabOp): Label {
   return op.type === 'put' ? `put ${op.key} = ${op.value}` : `${op.type} ${op.key}`
 }
 
-function resultOf(answer: KvValue): Label | undefined {
-  if (answer.type === 'value') return answer.value ?? { say: 'op-missing' }
-  if (answer.type === 'deleted')
-    return answer.existed ? { say: 'op-deleted' } : { say: 'op-missing' }
-  if (answer.type !== 'swapped') return undefined
-  return answer.swapped ? { say: 'op-swapped' } : { say: 'op-not-swapped' }
+function resultOf(response: KvValue): Label | undefined {
+  if (response.type === 'value') return response.value ?? { say: 'op-missing' }
+  if (response.type === 'deleted')
+    return response.existed ? { say: 'op-deleted' } : { say: 'op-missing' }
+  if (response.type !== 'swapped') return undefined
+  return response.swapped ? { say: 'op-swapped' } : { say: 'op-not-swapped' }
 }

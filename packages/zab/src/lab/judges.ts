@@ -28,12 +28,12 @@ function checkLinearizability(history: History<LabOp, LabValue>): Verdict | unde
   return withStaleReads(judgeLinearizable(keyValue, broadcast), history, accessOf)
 }
 
-function accessOf(op: LabOp, { answer, zxid }: LabValue): Access | undefined {
+function accessOf(op: LabOp, { answer: response, zxid }: LabValue): Access | undefined {
   if (op.type === 'peek') return { is: 'read', key: op.key, zxid }
   const hasChanged =
-    answer.type === 'done' ||
-    (answer.type === 'deleted' && answer.existed) ||
-    (answer.type === 'swapped' && answer.swapped)
+    response.type === 'done' ||
+    (response.type === 'deleted' && response.existed) ||
+    (response.type === 'swapped' && response.swapped)
   return hasChanged ? { is: 'write', key: op.key, zxid } : undefined
 }
 

@@ -20,7 +20,7 @@ export function quiet(shape: Glyph['shape'], label: Label): Glyph {
   return { ...drawn(shape, label), isQuiet: true }
 }
 
-function stamped(shape: Glyph['shape'], name: string, zxid: Zxid): Glyph {
+function withZxid(shape: Glyph['shape'], name: string, zxid: Zxid): Glyph {
   return { shape, label: `${name} ${zxidText(zxid)}`, epoch: zxid.epoch }
 }
 
@@ -44,17 +44,17 @@ const glyphs: Glyphs = {
         },
   FollowerInfo: () => drawn('disc', 'FOLLOWERINFO'),
   LeaderInfo: ({ epoch }) => ({ shape: 'disc', label: 'LEADERINFO', epoch }),
-  AckEpoch: ({ last }) => stamped('disc', 'ACKEPOCH', last),
+  AckEpoch: ({ last }) => withZxid('disc', 'ACKEPOCH', last),
   Diff: () => drawn('disc', 'DIFF'),
-  Trunc: ({ after }) => stamped('disc', 'TRUNC', after),
-  Snap: ({ at }) => stamped('diamond', 'SNAP', at.zxid),
+  Trunc: ({ after }) => withZxid('disc', 'TRUNC', after),
+  Snap: ({ at }) => withZxid('diamond', 'SNAP', at.zxid),
   NewLeader: ({ epoch }) => ({ shape: 'disc', label: 'NEWLEADER', epoch }),
   AckNewLeader: () => drawn('disc', 'ACK'),
   UpToDate: () => drawn('disc', 'UPTODATE'),
   Proposal: ({ txns }) => batch('PROPOSAL', txns),
   Inform: ({ txns }) => batch('INFORM', txns),
-  Ack: ({ zxid }) => stamped('square', 'ACK', zxid),
-  Commit: ({ zxid }) => stamped('square', 'COMMIT', zxid),
+  Ack: ({ zxid }) => withZxid('square', 'ACK', zxid),
+  Commit: ({ zxid }) => withZxid('square', 'COMMIT', zxid),
   CommitOnceSynced: ({ zxid }) => ({
     shape: 'square',
     label: { say: 'early-commit', zxid: zxidText(zxid) },
@@ -89,9 +89,9 @@ function replyGlyph(result: ClientResult): Glyph {
   if (result.type === 'connected') return drawn('chevron', 'OK')
   if (result.type !== 'ok')
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
-  const answer = result.value as KvValue | null
-  if (answer?.type !== 'value') return drawn('chevron', 'OK')
-  return drawn('chevron', answer.value === null ? { say: 'missing' } : shortLabel(answer.value))
+  const response = result.value as KvValue | null
+  if (response?.type !== 'value') return drawn('chevron', 'OK')
+  return drawn('chevron', response.value === null ? { say: 'missing' } : shortLabel(response.value))
 }
 
 /** An operation in a few characters: `x=2`. A transaction of the leader itself has none. */

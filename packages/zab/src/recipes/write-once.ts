@@ -12,7 +12,7 @@ const receiptsMax = 256
 const permits = new WeakMap<TreeClient, Semaphore>()
 
 /**
- * Does a write exactly once. The same transaction creates a receipt below `receipts`, so a second attempt
+ * Does a write exactly once. The same transaction creates a marker znode (receipt) below `receipts`, so a second attempt
  * fails if the first one worked. Returns false if the node of the write, or its parent, does not exist.
  *
  * @throws {TreeError} with the code `unknown` if a response was lost, and the session ended or may have.

@@ -36,7 +36,7 @@ export function groupsOf(model: Model): readonly Group[] {
   return [...found.values()]
 }
 
-/** The group whose lessons the home page lists. `undefined` on the map. */
+/** The group whose lessons the home page lists. `undefined` on the map of all topics. */
 export function shownGroup(model: Model, view: View): Group | undefined {
   return groupsOf(model).find(({ name }) => name === view.home().area)
 }

@@ -301,7 +301,7 @@ export class Model {
         this.#setStatus(status)
       },
       message: (message) => this.#receive(message),
-      speech: (speech) => this.recording.setSpeech(speech),
+      speech: (speech) => this.recording.setVocabulary(speech),
     })
   }
 

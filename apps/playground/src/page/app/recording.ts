@@ -139,7 +139,7 @@ export class Recording {
   }
 
   /** Replaces the run's display names and message templates. */
-  setSpeech(speech: RunVocabulary): void {
+  setVocabulary(speech: RunVocabulary): void {
     if (this.#run !== undefined) this.#run.opening = { ...this.#run.opening, speech }
   }
 

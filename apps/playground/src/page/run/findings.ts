@@ -21,7 +21,7 @@ export function findingsOf(run: Run, verdicts: readonly Verdict[]): readonly Fin
       if (verdict.is !== 'violated') return []
       const { by, text, fact, step, operations: ids = [] } = verdict
       const operations = run.operations.filter(({ id }) => ids.includes(id))
-      const row = step === undefined ? rowOfLastAnswer(run, operations) : rowOfStep(run, step)
+      const row = step === undefined ? rowOfLastResponse(run, operations) : rowOfStep(run, step)
       return [{ by, text, ...(fact && { fact }), row, operations }]
     })
     .sort((a, b) => a.row - b.row)
@@ -34,7 +34,7 @@ function rowOfStep(run: Run, step: number): number {
 }
 
 /** A contradiction is complete at its last response. A missing response is certain only at the end of the run. */
-function rowOfLastAnswer(run: Run, operations: readonly OperationCard[]): number {
+function rowOfLastResponse(run: Run, operations: readonly OperationCard[]): number {
   const answers = operations.flatMap(({ outcome, endedAt }) =>
     outcome === 'ok' && endedAt !== undefined ? [endedAt] : [],
   )

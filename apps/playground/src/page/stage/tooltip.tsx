@@ -10,7 +10,7 @@ export interface PositionedTip {
   readonly height: number
 }
 
-const away = 14
+const offsetPx = 14
 
 /** A tooltip beside the pointer, kept within its container. */
 export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
@@ -18,11 +18,11 @@ export function Tooltip(props: { tooltip: PositionedTip }): JSX.Element {
     const { at, width, height } = props.tooltip
     return {
       ...(at.x < width * 0.6
-        ? { left: `${at.x + away}px` }
-        : { right: `${width - at.x + away}px` }),
+        ? { left: `${at.x + offsetPx}px` }
+        : { right: `${width - at.x + offsetPx}px` }),
       ...(at.y < height * 0.6
-        ? { top: `${at.y + away}px` }
-        : { bottom: `${height - at.y + away}px` }),
+        ? { top: `${at.y + offsetPx}px` }
+        : { bottom: `${height - at.y + offsetPx}px` }),
     }
   }
   return (

@@ -14,7 +14,8 @@ export interface Line {
   readonly y2: number
 }
 
-const crowd = 1500
+/** More lines than this are drawn faintly. */
+const denseLinesMin = 1500
 const glyphsMax = 400
 const linesMax = 12_000
 
@@ -80,7 +81,7 @@ export function drawLines(
     if (flight.row === pinned) drawPinned(context, x1, y1, x2, y2, theme)
   }
   for (const [colour, path] of paths) {
-    context.globalAlpha = lines.length > crowd ? 0.15 : 0.75
+    context.globalAlpha = lines.length > denseLinesMin ? 0.15 : 0.75
     context.strokeStyle = colour
     context.lineWidth = 1
     context.stroke(path.lines)

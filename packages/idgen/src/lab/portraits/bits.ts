@@ -7,7 +7,7 @@ import type { IssuedBatch } from '../messages.ts'
 interface Issued {
   readonly id: string
   readonly tick: number
-  readonly given: IssuedBatch
+  readonly batch: IssuedBatch
 }
 
 const shownMax = 3
@@ -17,24 +17,24 @@ const colours = { time: 2, turn: 7, worker: 1, sequence: 3 } as const
  * The newest Snowflake ids: the last one of each millisecond if the batch has several. An earlier id precedes
  * them for comparison: one of the same millisecond if there is one.
  */
-export function snowflakeRows(answers: readonly IssuedBatch[]): readonly BitRow[] {
-  const all = answers.flatMap(issuedBy)
-  const newest = all.filter(({ given }) => given === all.at(-1)?.given)
+export function snowflakeRows(batches: readonly IssuedBatch[]): readonly BitRow[] {
+  const all = batches.flatMap(issuedBy)
+  const newest = all.filter(({ batch }) => batch === all.at(-1)?.batch)
   const ends = newest.filter(({ tick }, i) => tick !== newest[i + 1]?.tick)
   const earlier = all.slice(0, -newest.length)
-  const twin = earlier.findLast(({ tick }) => tick === newest[0]?.tick)
-  const before = twin ?? (newest.length === 1 ? earlier.at(-1) : undefined)
+  const sameTick = earlier.findLast(({ tick }) => tick === newest[0]?.tick)
+  const before = sameTick ?? (newest.length === 1 ? earlier.at(-1) : undefined)
   const shown = (ends.length > 1 ? ends : newest).slice(-shownMax)
   return [...(before === undefined ? [] : [before]), ...shown].map(snowflakeRow)
 }
 
 /** The timestamp of each batch. */
-export function snowflakeDots(answers: readonly IssuedBatch[]): readonly ChartDot[] {
-  return answers.flatMap((given) =>
-    issuedBy(given)
+export function snowflakeDots(batches: readonly IssuedBatch[]): readonly ChartDot[] {
+  return batches.flatMap((batch) =>
+    issuedBy(batch)
       .slice(-1)
       .map(({ id, tick }) => ({
-        key: `${given.life} ${given.serial}`,
+        key: `${batch.life} ${batch.serial}`,
         value: tick,
         unique: id,
         colour: colours.worker,
@@ -42,14 +42,14 @@ export function snowflakeDots(answers: readonly IssuedBatch[]): readonly ChartDo
   )
 }
 
-function issuedBy(given: IssuedBatch): readonly Issued[] {
-  if (given.kind !== 'snowflake') return []
-  const layout = new SnowflakeLayout(given.layout)
-  return given.ids.map((id) => ({ id, given, tick: layout.fieldsOf(BigInt(id)).tick }))
+function issuedBy(batch: IssuedBatch): readonly Issued[] {
+  if (batch.kind !== 'snowflake') return []
+  const layout = new SnowflakeLayout(batch.layout)
+  return batch.ids.map((id) => ({ id, batch, tick: layout.fieldsOf(BigInt(id)).tick }))
 }
 
-function snowflakeRow({ id, given }: Issued): BitRow {
-  const layout = new SnowflakeLayout(given.layout)
+function snowflakeRow({ id, batch }: Issued): BitRow {
+  const layout = new SnowflakeLayout(batch.layout)
   const { tick, turn, workerId, sequence } = layout.fieldsOf(BigInt(id))
   const { timeBits, turnBits, workerBits, sequenceBits } = layout
   const fields = fieldsOf(BigInt(id), [
@@ -62,7 +62,7 @@ function snowflakeRow({ id, given }: Issued): BitRow {
   return {
     value: id,
     unique: id,
-    note: { say: 'made-at', clock: Math.floor(given.toMs - epochMs) },
+    note: { say: 'made-at', clock: Math.floor(batch.toMs - epochMs) },
     fields,
   }
 }

@@ -28,10 +28,10 @@ export class SimRedis {
   }
 
   eval(script: string, keys: readonly string[], values: readonly string[]): ScriptResult {
-    const answer = runScript(script, keys, values, (command) => this.#data.call(command))
+    const response = runScript(script, keys, values, (command) => this.#data.call(command))
     const published = this.#published
     this.#published = []
-    return { answer: texts(answer), changes: this.#data.takeChanges(), published }
+    return { answer: stringsOf(response), changes: this.#data.takeChanges(), published }
   }
 
   /** Runs one command directly, for inspection. */
@@ -48,6 +48,6 @@ export class SimRedis {
   }
 }
 
-function texts(answer: RedisReply): readonly string[] {
-  return Array.isArray(answer) ? answer.map(String) : [String(answer)]
+function stringsOf(response: RedisReply): readonly string[] {
+  return Array.isArray(response) ? response.map(String) : [String(response)]
 }

@@ -77,9 +77,9 @@ export class PlainOffice implements Process {
       lock = await this.#tryLock(show)
     }
     this.#waiting--
-    const answer =
+    const response =
       lock === undefined ? { type: 'NotBooked', why: 'timeout' } : await this.#sell(lock)
-    this.#context.send(client, { ...answer, re } as Message)
+    this.#context.send(client, { ...response, re } as Message)
   }
 
   async #tryLock(show: Show): Promise<PlainLock | undefined> {

@@ -24,12 +24,12 @@ export class AnyNodeReader {
 
   /** Tries the nodes in turn until one responds, the deadline passes, or a stop condition holds. */
   async send(request: Message, deadline: Milliseconds, signal?: Signal): Promise<CallResult> {
-    const { attemptTimeoutMs, backoffMs, obstacles } = this.#retry
+    const { attemptTimeoutMs, backoffMs, obstacles: stopConditions } = this.#retry
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
     const backoff = new Backoff(this.#port, backoffMs, deadline)
     for (let maybeProposed = false; ; maybeProposed = true) {
       const left = deadline - this.#port.elapsed()
-      if (!(left > 0) || obstacles.to(signal) !== undefined)
+      if (!(left > 0) || stopConditions.to(signal) !== undefined)
         return { result: undefined, maybeProposed }
       const node = inTurn(this.#nodes.members, target)
       const called = this.#port.call(node, request, Math.min(left, attemptTimeoutMs))

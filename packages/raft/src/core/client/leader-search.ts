@@ -55,7 +55,7 @@ export class LeaderSearch {
     deadline: Milliseconds,
     signal?: Signal,
   ): Promise<CallResult> {
-    const { obstacles } = this.#retry
+    const { obstacles: stopConditions } = this.#retry
     let maybeProposed = false
     let hints = 0
     let timeoutMs = this.#retry.attemptTimeoutMs
@@ -64,7 +64,7 @@ export class LeaderSearch {
     for (;;) {
       const begun = this.#port.elapsed()
       const left = deadline - begun
-      if (!(left > 0) || obstacles.to(signal) !== undefined) return { result, maybeProposed }
+      if (!(left > 0) || stopConditions.to(signal) !== undefined) return { result, maybeProposed }
       const target = this.#target
       const request = typeof source === 'function' ? source() : source
       const called = this.#port.call(target, request, Math.min(left, timeoutMs))
@@ -89,7 +89,7 @@ export class LeaderSearch {
         await backoff.after(result.type, signal)
         continue
       } else if (result === undefined) {
-        maybeProposed ||= !obstacles.isRefusedBy(target)
+        maybeProposed ||= !stopConditions.isRefusedBy(target)
         // An immediate connection failure does not mean that the timeout was too short.
         if (this.#port.elapsed() - begun >= timeoutMs / 2) timeoutMs *= 2
       } else if (result.type === 'deposed') maybeProposed = true

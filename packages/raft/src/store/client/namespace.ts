@@ -32,6 +32,7 @@ export class Namespace {
     }
   }
 
+  /** Strips the prefix from a response. */
   answer<Value extends StoreValue | TxnStepResult>(value: Value): Value {
     if (value.type === 'txn')
       return { ...value, results: value.results.map((one) => this.answer(one)) }

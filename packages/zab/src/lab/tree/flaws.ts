@@ -36,10 +36,10 @@ export const flaws: readonly TreeFlaw[] = [
       const apply = machine.apply.bind(machine)
       let late: readonly GuardedEvent[] = []
       machine.apply = (change, zxid) => {
-        const { answer, events } = apply(change, zxid)
+        const { answer: response, events } = apply(change, zxid)
         const told = late
         late = events
-        return { answer, events: told }
+        return { answer: response, events: told }
       }
     },
   },
@@ -67,9 +67,9 @@ export const flaws: readonly TreeFlaw[] = [
       const kept = new Map<string, Applied>()
       machine.query = (asked) => {
         const name = `${asked.query.type} ${asked.query.path}`
-        const answer = kept.get(name) ?? query(asked)
-        if (answer.answer.type !== 'refused') kept.set(name, answer)
-        return answer
+        const response = kept.get(name) ?? query(asked)
+        if (response.answer.type !== 'refused') kept.set(name, response)
+        return response
       }
     },
   },

@@ -3,7 +3,7 @@ import type { LogRow } from '@lockstep/sim'
 import { countUpTo } from '../../run/changes.ts'
 import type { PictureInput } from '../picture-input.ts'
 
-/** Deleted entries stay in view for so many changes of their log. */
+/** Deleted entries stay in view for this many changes of their log. */
 const changesMax = 24
 
 /** The entries that a node lost in its latest truncation or crash. A snapshot deletes nothing. */
@@ -17,7 +17,7 @@ export function deletedOf({ run, moment }: PictureInput, id: NodeId): readonly L
     const isGone = (entry: LogRow): boolean => entry.index >= oldest && !hasEntry(after, entry)
     const last = before.at(-1)
     if (last === undefined || !isGone(last)) continue
-    // An entry that a crash took may have come again.
+    // An entry lost in a crash may have been replicated again.
     return before.filter((entry) => isGone(entry) && !hasEntry(values[newest] ?? [], entry))
   }
   return []

@@ -1,6 +1,6 @@
 import type { AreaWords } from '@lockstep/sim'
 
-/** What the ways to read have in common. */
+/** Steps shared by the lessons on read modes. */
 const clock = {
   text: '{leader} leads, and x is 1. From now on its clock runs at half the speed, and nobody notices.',
 }

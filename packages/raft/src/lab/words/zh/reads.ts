@@ -1,6 +1,6 @@
 import type { AreaWords } from '@lockstep/sim'
 
-/** What the ways to read have in common. */
+/** Steps shared by the lessons on read modes. */
 const clock = {
   text: '{leader} 是 Leader，x 的值是 1。从现在起它的时钟只走一半的速度，而谁也没有发现。',
 }
