@@ -47,3 +47,16 @@ function pointAfter(point: number): number | undefined {
 function isBeforeEnd(key: string, { key: first, end }: KeyRange): boolean {
   return end === noEnd || key < (end ?? `${first}\0`)
 }
+
+/** Whether any of some sorted keys is in a range. */
+export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
+  let low = 0
+  let high = sorted.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((sorted[middle] as string) < range.key) low = middle + 1
+    else high = middle
+  }
+  const first = sorted[low]
+  return first !== undefined && isIn(first, range)
+}

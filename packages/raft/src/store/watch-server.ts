@@ -1,4 +1,5 @@
 import type { Context, Milliseconds, NodeId } from '@lockstep/process'
+import { ChangedKeys } from './changed-keys.ts'
 import type { StoreConfig } from './config.ts'
 import type { Mark } from '../core/marks.ts'
 import type { StoreMark } from './marks.ts'
@@ -87,6 +88,7 @@ export class WatchServer {
   readonly #context: Context<WatchReply>
   readonly #store: Store
   readonly #config: Pick<StoreConfig, 'watchesMax' | 'watchBytesMax'>
+  readonly #changedKeys: ChangedKeys
   readonly #polls = new Set<LongPoll>()
   /** The revision up to which all waiting watchers have seen the events. */
   #seen: Revision
@@ -100,6 +102,7 @@ export class WatchServer {
     this.#context = context
     this.#store = store
     this.#config = config
+    this.#changedKeys = new ChangedKeys(store)
     this.#seen = store.revision
   }
 
@@ -131,6 +134,7 @@ export class WatchServer {
     if (revision === this.#seen) return
     const from = this.#seen + 1
     this.#seen = revision
+    this.#changedKeys.trim()
     if (this.#polls.size === 0) return
     if (from >= compacted) return this.#notify([...this.#store.history.since(from)])
     // The store was restored from a snapshot, whose history lacks some of the events.
@@ -192,7 +196,7 @@ export class WatchServer {
     /** How many events belong to earlier revisions. */
     let whole = 0
     const ranges = [watch.range, ...(watch.more ?? [])]
-    for (const [change, offset] of this.#store.history.near(poll.from, ranges)) {
+    for (const [change, offset] of this.#changedKeys.near(poll.from, ranges)) {
       if (change.revision !== revision) {
         revision = change.revision
         whole = events.length

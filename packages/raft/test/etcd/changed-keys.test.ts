@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { ChangedKeys } from '../../src/node/etcd/service/changed-keys.ts'
+import { ChangedKeys } from '../../src/store/changed-keys.ts'
 import { grpcMethod, type Method } from '../../src/node/etcd/service/methods.ts'
 import { Watcher } from '../../src/node/etcd/service/watcher.ts'
 import type { WatchCreateRequest, WatchRequest } from '../../src/node/etcd/wire/requests.ts'
@@ -61,8 +61,8 @@ test('watchers that resume through the index get every event once', () => {
 
 test('an index that skips one revision too many loses an event', () => {
   class Hasty extends ChangedKeys {
-    override toScan(range: KeyRange, from: number) {
-      const next = super.toScan(range, from)
+    override toScan(ranges: readonly KeyRange[], from: number) {
+      const next = super.toScan(ranges, from)
       return next.from > from ? { ...next, from: next.from + 1 } : next
     }
   }
@@ -71,7 +71,7 @@ test('an index that skips one revision too many loses an event', () => {
 
 test('a later watcher skips all spans that are indexed in one step', () => {
   const index = new ChangedKeys(storeWith([]))
-  const skip = (from: number): number => index.toScan({ key: 'watched' }, from).from
+  const skip = (from: number): number => index.toScan([{ key: 'watched' }], from).from
   expect([2, 130, 258, 386, 514].map(skip)).toEqual([130, 258, 386, 514, 514])
   expect(skip(7)).toBe(514)
 })

@@ -1,6 +1,6 @@
 import type { Context, NodeId } from '@lockstep/process'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { KnownNodes } from '../../src/core/client/known-nodes.ts'
 import { WatchPoller } from '../../src/store/client/watch-poller.ts'
 import { type StoreConfig, storeDefaults } from '../../src/store/config.ts'
@@ -175,6 +175,25 @@ describe('a watcher', () => {
     const [other, own] = node.take()
     expect(other).toEqual({ type: 'other-cluster' })
     expect(keysOf(own)).toEqual(['a'])
+  })
+
+  it('that resumes scans only the parts of the history with its keys', () => {
+    const node = new Node()
+    node.store.useLimits({ ...node.store.limits, historyRevisions: Infinity })
+    for (let at = 0; at < 10_000; at++) node.put(`k${at}`)
+    const { history } = node.store
+    const near = history.near.bind(history)
+    let scanned = 0
+    vi.spyOn(history, 'near').mockImplementation(function* (from, ranges) {
+      for (const found of near(from, ranges)) {
+        scanned++
+        yield found
+      }
+    })
+    const keys = ['k511', 'k512', 'k5000', 'k9999']
+    for (const id of [1, 2]) node.ask(id, { range: { key: 'x' }, more: keys.map((key) => ({ key })) })
+    expect(node.take().map(keysOf)).toEqual([keys, keys])
+    expect(scanned).toBeLessThan(6000)
   })
 
   it('is refused where too many wait', () => {

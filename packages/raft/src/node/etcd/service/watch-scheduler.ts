@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Store } from '../../../store/store.ts'
-import { ChangedKeys } from './changed-keys.ts'
+import { ChangedKeys } from '../../../store/changed-keys.ts'
 import { WatcherIndex } from './watcher-index.ts'
 
 /** The time budget for watches per turn of the event loop, which Raft's heartbeats need too. */

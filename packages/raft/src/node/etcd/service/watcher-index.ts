@@ -1,5 +1,5 @@
 import { type Change, keyOf, type Revision } from '../../../store/key-value.ts'
-import { isIn, type KeyRange } from '../../../store/range.ts'
+import { hasAny, type KeyRange } from '../../../store/range.ts'
 import type { Store } from '../../../store/store.ts'
 
 /** A watcher, as the index sees it. */
@@ -68,17 +68,4 @@ export class WatcherIndex {
     keys.sort()
     for (const watcher of this.#ofRanges) if (hasAny(watcher.range, keys)) watcher.wake(from)
   }
-}
-
-/** Whether any of some sorted keys is in a range. */
-export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
-  let low = 0
-  let high = sorted.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((sorted[middle] as string) < range.key) low = middle + 1
-    else high = middle
-  }
-  const first = sorted[low]
-  return first !== undefined && isIn(first, range)
 }

@@ -4,7 +4,7 @@ import { heldKvBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from '../../../store/watch-event.ts'
 import type { WatchCreateRequest } from '../wire/requests.ts'
-import type { ChangedKeys } from './changed-keys.ts'
+import type { ChangedKeys } from '../../../store/changed-keys.ts'
 import { countOf, keyRangeOf } from './operations.ts'
 import type { IndexedWatcher } from './watcher-index.ts'
 
@@ -76,7 +76,7 @@ export class Watcher implements IndexedWatcher {
   take({ history, revision: newest, compacted }: Store, changed: ChangedKeys): Batch | undefined {
     const { next = newest + 1 } = this
     if (next < compacted) return undefined
-    const { from, end } = changed.toScan(this.range, next)
+    const { from, end } = changed.toScan([this.range], next)
     const events: WatchEvent[] = []
     let [bytes, scanned, revision] = [0, 0, from - 1]
     for (const [change] of history.near(from, [this.range])) {

@@ -1,7 +1,6 @@
-import { keyOf, type Revision } from '../../../store/key-value.ts'
-import type { KeyRange } from '../../../store/range.ts'
-import type { Store } from '../../../store/store.ts'
-import { hasAny } from './watcher-index.ts'
+import { type Change, keyOf, type Revision } from './key-value.ts'
+import { hasAny, type KeyRange } from './range.ts'
+import type { Store } from './store.ts'
 
 /** A span ends with the revision in which it reaches this many changes, or where a known span begins. */
 const changesMin = 512
@@ -33,10 +32,10 @@ export class ChangedKeys {
   }
 
   /**
-   * The next revisions from `from` on in which a key of a range may have changed. The result is empty if the
+   * The next revisions from `from` on in which a key of the ranges may have changed. The result is empty if the
    * skip limit was reached. Indexes at most one span.
    */
-  toScan(range: KeyRange, from: Revision): Revisions {
+  toScan(ranges: readonly KeyRange[], from: Revision): Revisions {
     // A watcher that is only a little behind is faster without the index.
     if (this.#store.history.countSince(from) < 2 * changesMin) return { from, end: Infinity }
     const first = this.#indexOf(from)
@@ -45,10 +44,27 @@ export class ChangedKeys {
     let next = from
     for (const span of this.#spans.slice(first, first + skippedMax)) {
       if (span.from > next) break
-      if (hasAny(range, span.keys)) return { from: next, end: span.end }
+      if (ranges.some((range) => hasAny(range, span.keys))) return { from: next, end: span.end }
       next = span.end
     }
     return { from: next, end: next }
+  }
+
+  /** Like `History.near`, but also skips the spans without a key of the ranges. */
+  *near(revision: Revision, ranges: readonly KeyRange[]): Generator<readonly [change: Change, offset: number]> {
+    for (let next = revision; next < Infinity; ) {
+      const { from, end } = this.toScan(ranges, next)
+      for (const found of this.#store.history.near(from, ranges)) {
+        if (found[0].revision >= end) break
+        yield found
+      }
+      next = end
+    }
+  }
+
+  /** Frees the spans that were compacted. */
+  trim(): void {
+    this.#spans.splice(0, this.#indexOf(this.#store.compacted))
   }
 
   /** Frees the index. */
