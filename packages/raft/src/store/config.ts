@@ -48,7 +48,10 @@ export function appliedLimitsOf(limits: Limits): AppliedLimits {
 
 /** Settings of the store in addition to those of Raft. */
 export interface StoreConfig extends StoreLimits {
-  /** The maximum number of pending watch requests per node. More are rejected as `overloaded`. */
+  /**
+   * The limit on pending watch requests per node. More are rejected as `overloaded`. Another 50% are
+   * reserved for clients that hold less than 1% of it.
+   */
   readonly watchesMax: number
   /** The approximate size limit of a watch response. A watcher always gets whole revisions. */
   readonly watchBytesMax: number

@@ -9,6 +9,7 @@ import { isIn, type KeyRange } from './range.ts'
 import { kvBytes } from './size.ts'
 import type { Store } from './store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from './watch-event.ts'
+import { WatchQuota } from './watch-quota.ts'
 
 /** A long poll that waits for events. */
 interface LongPoll {
@@ -89,6 +90,7 @@ export class WatchServer {
   readonly #store: Store
   readonly #config: Pick<StoreConfig, 'watchesMax' | 'watchBytesMax'>
   readonly #changedKeys: ChangedKeys
+  readonly #quota: WatchQuota<NodeId>
   readonly #polls = new Set<LongPoll>()
   /** The revision up to which all waiting watchers have seen the events. */
   #seen: Revision
@@ -102,6 +104,7 @@ export class WatchServer {
     this.#context = context
     this.#store = store
     this.#config = config
+    this.#quota = new WatchQuota(config.watchesMax)
     this.#changedKeys = new ChangedKeys(store)
     this.#seen = store.revision
   }
@@ -113,18 +116,18 @@ export class WatchServer {
 
   /** Handles a watch request. `founding` is this node's cluster ID. */
   receive(client: NodeId, watch: Watch, founding: number | undefined): void {
-    const { watchesMax } = this.#config
     const dueAt = this.#context.elapsed() + Math.min(waitMaxMs, watch.waitMs)
     const poll: LongPoll = { client, watch, from: watch.fromRevision, dueAt }
     // Another cluster has other events under the same revisions.
     if (watch.founding !== undefined && watch.founding !== founding)
       return this.#reply(poll, { type: 'other-cluster' })
     if (this.#respond(poll)) return
-    if (this.#polls.size >= watchesMax) {
+    if (!this.#quota.admits(client)) {
       this.#mark('refused an overload', { watches: this.#polls.size })
       return this.#reply(poll, { type: 'overloaded' })
     }
     this.#polls.add(poll)
+    this.#quota.count(client, 1)
     this.#awaitTime(dueAt)
   }
 
@@ -138,7 +141,7 @@ export class WatchServer {
     if (this.#polls.size === 0) return
     if (from >= compacted) return this.#notify([...this.#store.history.since(from)])
     // The store was restored from a snapshot, whose history lacks some of the events.
-    for (const poll of this.#polls) if (this.#respond(poll)) this.#polls.delete(poll)
+    for (const poll of this.#polls) if (this.#respond(poll)) this.#remove(poll)
   }
 
   /** Responds to expired polls. Without a leader, having no events does not prove that there were none. */
@@ -148,17 +151,22 @@ export class WatchServer {
     for (const poll of this.#polls) {
       if (poll.dueAt > now) this.#awaitTime(poll.dueAt)
       else {
-        this.#polls.delete(poll)
+        this.#remove(poll)
         const progress = watched([], this.#next(poll), skippedBy(poll))
         this.#reply(poll, knowsLeader ? progress : { type: 'no-leader' })
       }
     }
   }
 
+  #remove(poll: LongPoll): void {
+    this.#polls.delete(poll)
+    this.#quota.count(poll.client, -1)
+  }
+
   #notify(changes: readonly Change[]): void {
     const byKey = changes.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
     for (const poll of this.#polls) {
-      if (hasEventsFor(poll, byKey) && this.#respond(poll)) this.#polls.delete(poll)
+      if (hasEventsFor(poll, byKey) && this.#respond(poll)) this.#remove(poll)
       else poll.from = this.#next(poll)
     }
   }

@@ -45,9 +45,9 @@ class Node {
     this.apply({ type: 'put', key, value })
   }
 
-  ask(id: number, change: Partial<Watch> = {}): void {
+  ask(id: number, change: Partial<Watch> = {}, client = 'c1'): void {
     const all = { range: everyKey, filter: {}, fromRevision: 2, waitMs: 100 }
-    this.watches.receive('c1', { type: 'Watch', id, ...all, ...change }, 5)
+    this.watches.receive(client, { type: 'Watch', id, ...all, ...change }, 5)
   }
 
   take(): WatchResult[] {
@@ -194,6 +194,19 @@ describe('a watcher', () => {
     for (const id of [1, 2]) node.ask(id, { range: { key: 'x' }, more: keys.map((key) => ({ key })) })
     expect(node.take().map(keysOf)).toEqual([keys, keys])
     expect(scanned).toBeLessThan(6000)
+  })
+
+  it('of a modest client finds room in a bounded reserve', () => {
+    const node = new Node({ watchesMax: 200 })
+    const fill = (client: string): number => {
+      for (let id = 0; id < 201; id++) node.ask(id, { fromRevision: node.store.revision + 1 }, client)
+      return node.watches.size
+    }
+    expect(['greedy', 'modest'].map(fill)).toEqual([200, 202])
+    for (let at = 0; at < 60; at++) fill(`c${at}`)
+    expect(node.watches.size).toBe(300)
+    node.put('a')
+    expect(['modest', 'greedy'].map(fill)).toEqual([200, 202])
   })
 
   it('is refused where too many wait', () => {

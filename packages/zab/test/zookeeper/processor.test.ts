@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { treeServer } from '../../src/index.ts'
 import { ZooKeeperProcessor } from '../../src/node/zookeeper/serving/processor.ts'
-import { clientPortDefaults as settings } from '../../src/node/zookeeper/settings.ts'
+import { clientPortDefaults } from '../../src/node/zookeeper/settings.ts'
 import { jute, type Op, op } from './wire-client.ts'
 
 /** A single server in virtual time, whose disk the test can hold up. */
-function server() {
+function server(settings = clientPortDefaults) {
   const world = { now: 0, isDiskHeld: false, msPerLook: 0 }
   const timers = new Map<string, number>()
   let position = -1
@@ -38,24 +38,29 @@ function server() {
   const front = node.addFront(
     (stage) => new ZooKeeperProcessor(stage, { settings, facts, warn() {} }),
   )
-  const connect = () => {
+  const open = (first: Buffer) => {
     const socket = {
       address: '127.0.0.1',
       port: 1,
       isPaused: false,
       isClosed: false,
-      write() {},
+      text: '',
+      write: (bytes: Buffer) => void (socket.text += bytes.toString()),
       setPaused: (isPaused: boolean) => void (socket.isPaused = isPaused),
       end: () => void (socket.isClosed = true),
     }
     const connection = front.accept(socket)!
-    front.received(connection, jute(jute([0, 0n, 4000, 0n, Buffer.alloc(16)])))
-    pass(100)
+    front.received(connection, first)
     const send = (...ops: Op[]) =>
       front.received(connection, jute(ops.map((one) => jute([1, one]))))
     return { socket, send, replies: () => connection.traffic.sent - 1 }
   }
-  return { world, pass, connect }
+  const connect = () => {
+    const client = open(jute(jute([0, 0n, 4000, 0n, Buffer.alloc(16)])))
+    pass(100)
+    return client
+  }
+  return { world, pass, connect, word: (word: string) => open(Buffer.from(word)).socket }
 }
 
 const many = (count: number, one: Op) => Array.from({ length: count }, () => one)
@@ -124,4 +129,15 @@ test('a client that leaves too much unread loses its connection at the next even
   writer.send(op.delete('/a'))
   pass(100)
   expect([deaf.socket.isClosed, writer.socket.isClosed]).toEqual([true, false])
+})
+
+const watches = (count: number) => Array.from({ length: count }, (_, at) => op.exists(`/w${at}`, true))
+
+test('a connection with all watches leaves a bounded reserve for modest ones', () => {
+  const { connect, word } = server({ ...clientPortDefaults, watchesMax: 4 })
+  const totals = Array.from({ length: 4 }, () => {
+    connect().send(...watches(5))
+    return Number(word('wchs').text.split(':')[1])
+  })
+  expect(totals).toEqual([4, 5, 6, 6])
 })

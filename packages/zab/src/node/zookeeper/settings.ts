@@ -8,7 +8,10 @@ export interface ClientPortSettings {
   readonly maxCnxns: number
   /** The size limit of a request, like `jute.maxbuffer`. The default is also the maximum: 1,048,575. */
   readonly maxBuffer: number
-  /** The maximum total number of watched paths. Default: 1,000,000. */
+  /**
+   * The limit on watched paths at a server. Another 50% are reserved for connections that hold less than
+   * 1% of it. Default: 1,000,000.
+   */
   readonly watchesMax: number
   /**
    * The four-letter words enabled in addition to `srvr`, or `['*']` for all. By default clients on this

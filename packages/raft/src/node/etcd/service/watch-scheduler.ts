@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Store } from '../../../store/store.ts'
 import { ChangedKeys } from '../../../store/changed-keys.ts'
+import { WatchQuota } from '../../../store/watch-quota.ts'
 import { WatcherIndex } from './watcher-index.ts'
 
 /** The time budget for watches per turn of the event loop, which Raft's heartbeats need too. */
@@ -20,6 +21,7 @@ interface ScheduledStream {
 export class WatchScheduler {
   readonly index: WatcherIndex
   readonly changedKeys: ChangedKeys
+  readonly quota: WatchQuota<object> = new WatchQuota(watchersMax)
   readonly streams: Set<ScheduledStream> = new Set()
   /** The streams that may have something to send, in the order of their turns. */
   readonly due: Set<ScheduledStream> = new Set()
@@ -33,10 +35,10 @@ export class WatchScheduler {
   }
 
   /** Why a new watch is rejected, if it is. `rangeBytes` is the size of its key and range end. */
-  refusalOf(rangeBytes: number): string | undefined {
+  refusalOf(client: object, rangeBytes: number): string | undefined {
     if (rangeBytes > rangeBytesMax)
       return `lockstep: the range of a watch has at most ${rangeBytesMax} bytes`
-    return this.index.size < watchersMax
+    return this.quota.admits(client)
       ? undefined
       : `lockstep: a member has at most ${watchersMax} watches`
   }

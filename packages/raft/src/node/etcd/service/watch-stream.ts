@@ -103,6 +103,7 @@ export class WatchStream implements Handler<WatchRequest> {
     )
     this.#watchers.set(watcher.id, watcher)
     index.add(watcher)
+    this.#scheduler.quota.count(this.#channel.client, 1)
     this.#send({ watch_id: watcher.id, created: true })
     if (watcher.start <= index.seen) watcher.wake(watcher.start)
   }
@@ -115,7 +116,7 @@ export class WatchStream implements Handler<WatchRequest> {
       return 'mvcc: duplicate watch ID provided on the WatchStream'
     if (this.#watchers.size >= watchersMax)
       return `lockstep: a stream has at most ${watchersMax} watches`
-    return this.#scheduler.refusalOf(key.length + end.length)
+    return this.#scheduler.refusalOf(this.#channel.client, key.length + end.length)
   }
 
   #freeId(): string {
@@ -136,7 +137,7 @@ export class WatchStream implements Handler<WatchRequest> {
   }
 
   #remove(watcher: Watcher): void {
-    this.#watchers.delete(watcher.id)
+    if (this.#watchers.delete(watcher.id)) this.#scheduler.quota.count(this.#channel.client, -1)
     this.#behind.delete(watcher)
     this.#scheduler.index.delete(watcher)
   }

@@ -22,10 +22,6 @@ export class WatcherIndex {
     this.#seen = store.revision
   }
 
-  get size(): number {
-    return this.#size
-  }
-
   /** Every watcher was woken for its changes up to this revision. */
   get seen(): Revision {
     return this.#seen
