@@ -20,14 +20,30 @@ export interface Content {
 /** The decoded length of the data, in bytes. */
 export function lengthOf({ data, encoding }: Content): number {
   if (encoding !== 'base64') return textBytes(data)
-  const padding = data.endsWith('==') ? 2 : Number(data.endsWith('='))
-  return (data.length / 4) * 3 - padding
+  return (data.length / 4) * 3 - paddingOf(data)
 }
 
 /** Whether `data` has the form that its encoding demands. */
 export function isEncoded({ data, encoding }: Content): boolean {
-  if (encoding === 'base64') return data.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(data)
+  if (encoding === 'base64') return isBase64(data)
   return encoding === undefined || data === ''
+}
+
+/** The characters between `+` and `z` that are not digits of Base64. */
+const nonDigits = ',-.:;<=>?@[\\]^_`'.split('')
+
+/** A character class of several ranges would mispredict a branch at most characters of random data. */
+function isBase64(text: string): boolean {
+  const digits = text.slice(0, text.length - paddingOf(text))
+  return (
+    text.length % 4 === 0 &&
+    /^[+-z]*$/.test(digits) &&
+    !nonDigits.some((one) => digits.includes(one))
+  )
+}
+
+function paddingOf(base64: string): number {
+  return base64.endsWith('==') ? 2 : Number(base64.endsWith('='))
 }
 
 /** Adds the encoding to a record, if there is one. */
