@@ -9,6 +9,9 @@ export function weightOf(path: string): number {
   return Math.ceil(path.length / 1024)
 }
 
+/** How many paths of retired owners one turn of the event loop frees. */
+const sweptMax = 1000
+
 /** Watches by their path. An `Owner` is a connection of a server, or a listener of a client. */
 export class WatchTable<Owner> {
   readonly #byPath = new Map<string, Map<Owner, Set<WatchKind>>>()
@@ -16,8 +19,12 @@ export class WatchTable<Owner> {
   readonly #recursive = new Map<string, Set<Owner>>()
   readonly #byOwner = new Map<Owner, Set<string>>()
   readonly #weights = new Map<Owner, number>()
+  /** The retired owners, with their paths that are not freed yet. */
+  readonly #retired = new Map<Owner, Iterator<string>>()
 
   add(owner: Owner, { kind, path }: Watch): void {
+    // Otherwise a client that keeps reconnecting could add watches faster than they are freed.
+    this.sweep(weightOf(path))
     const owners = this.#byPath.get(path) ?? new Map<Owner, Set<WatchKind>>()
     this.#byPath.set(path, owners)
     if (!owners.has(owner)) this.#weights.set(owner, this.count(owner) + weightOf(path))
@@ -40,6 +47,15 @@ export class WatchTable<Owner> {
     return this.#byOwner.size
   }
 
+  /** The watched paths, including those that `sweep` has yet to free. */
+  get paths(): Pick<ReadonlyMap<string, unknown>, 'size' | 'keys'> {
+    return this.#byPath
+  }
+
+  ownersOf(path: string): readonly Owner[] {
+    return [...(this.#byPath.get(path)?.keys() ?? [])].filter((owner) => !this.#retired.has(owner))
+  }
+
   /** Whether any owner has this watch. */
   has({ kind, path }: Watch): boolean {
     return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
@@ -51,8 +67,8 @@ export class WatchTable<Owner> {
   }
 
   /** The nodes on which an owner has watches. */
-  pathsOf(owner: Owner): Iterable<string> {
-    return this.#byOwner.get(owner) ?? []
+  pathsOf(owner: Owner): ReadonlySet<string> {
+    return this.#byOwner.get(owner) ?? new Set()
   }
 
   /** On how many nodes an owner has watches. A long path counts as several. */
@@ -65,19 +81,19 @@ export class WatchTable<Owner> {
     const kinds = owners?.get(owner)
     if (owners === undefined || kinds === undefined) return
     kinds.delete(kind)
-    const recursive = kind === 'recursive' ? this.#recursive.get(path) : undefined
-    recursive?.delete(owner)
-    if (recursive?.size === 0) this.#recursive.delete(path)
+    if (kind === 'recursive') unlink(this.#recursive, path, owner)
     if (kinds.size > 0) return
-    owners.delete(owner)
-    if (owners.size === 0) this.#byPath.delete(path)
+    unlink(this.#byPath, path, owner)
     this.#byOwner.get(owner)?.delete(path)
     this.#weights.set(owner, this.count(owner) - weightOf(path))
     if (this.count(owner) === 0) {
       this.#byOwner.delete(owner)
       this.#weights.delete(owner)
     }
-    assert(this.owners > 0 || this.#byPath.size === 0, 'every watched path has an owner')
+    assert(
+      this.owners + this.#retired.size > 0 || this.#byPath.size === 0,
+      'every watched path has an owner',
+    )
   }
 
   /** Removes all watches of an owner, and returns them. */
@@ -89,6 +105,28 @@ export class WatchTable<Owner> {
     return watches
   }
 
+  /** Ends all watches of an owner in O(1), and leaves their memory to `sweep`. The owner must not return. */
+  retire(owner: Owner): void {
+    const paths = this.#byOwner.get(owner)
+    if (paths !== undefined) this.#retired.set(owner, paths.values())
+    this.#byOwner.delete(owner)
+    this.#weights.delete(owner)
+  }
+
+  /** Frees some paths of retired owners. Returns whether there may be more. */
+  sweep(pathsMax: number = sweptMax): boolean {
+    let left = pathsMax
+    for (const [owner, paths] of this.#retired) {
+      for (let path = paths.next(); path.done !== true; path = paths.next()) {
+        unlink(this.#byPath, path.value, owner)
+        unlink(this.#recursive, path.value, owner)
+        if (--left <= 0) return true
+      }
+      this.#retired.delete(owner)
+    }
+    return false
+  }
+
   /** Returns the owners to notify of an event, and removes their triggered one-shot watches. */
   fire(event: TreeEvent, mayReceive: (owner: Owner) => boolean = () => true): ReadonlySet<Owner> {
     const recipients = new Set<Owner>()
@@ -96,6 +134,7 @@ export class WatchTable<Owner> {
       const owners = this.#byPath.get(path)
       const candidates = path === event.path ? owners?.keys() : this.#recursive.get(path)
       for (const owner of candidates ?? []) {
+        if (this.#retired.has(owner)) continue
         for (const kind of owners?.get(owner) ?? []) {
           const watch = { kind, path }
           if (!concerns(watch, event) || !mayReceive(owner)) continue
@@ -106,4 +145,14 @@ export class WatchTable<Owner> {
       if (path === root) return recipients
     }
   }
+}
+
+function unlink<Owner>(
+  index: Map<string, Pick<Set<Owner>, 'delete' | 'size'>>,
+  path: string,
+  owner: Owner,
+): void {
+  const owners = index.get(path)
+  owners?.delete(owner)
+  if (owners?.size === 0) index.delete(path)
 }

@@ -20,3 +20,13 @@ test("an event is matched against its ancestors' recursive watches only", () => 
   expect([...recipients]).toEqual([1, 3])
   expect(reads).toBeLessThan(20)
 })
+
+test('a retired owner gets no events, and new watches free its memory', () => {
+  const table = new WatchTable<number>()
+  for (let owner = 0; owner < 5; owner++) {
+    table.retire(owner - 1)
+    expect(table.fire({ type: 'created', zxid: noZxid, path: `/${owner - 1}/0` }).size).toBe(0)
+    for (let at = 0; at < 10; at++) table.add(owner, { kind: 'recursive', path: `/${owner}/${at}` })
+    expect([table.owners, table.paths.size]).toEqual([1, 10])
+  }
+})

@@ -131,7 +131,8 @@ test('a client that leaves too much unread loses its connection at the next even
   expect([deaf.socket.isClosed, writer.socket.isClosed]).toEqual([true, false])
 })
 
-const watches = (count: number) => Array.from({ length: count }, (_, at) => op.exists(`/w${at}`, true))
+const watches = (count: number) =>
+  Array.from({ length: count }, (_, at) => op.exists(`/w${at}`, true))
 
 test('a connection with all watches leaves a bounded reserve for modest ones', () => {
   const { connect, word } = server({ ...clientPortDefaults, watchesMax: 4 })
@@ -140,4 +141,26 @@ test('a connection with all watches leaves a bounded reserve for modest ones', (
     return Number(word('wchs').text.split(':')[1])
   })
   expect(totals).toEqual([4, 5, 6, 6])
+})
+
+test.each(['wchc', 'wchp'])('a long response to %s takes several turns', (name) => {
+  const { world, pass, connect, word } = server()
+  connect().send(...watches(6000))
+  world.msPerLook = 15
+  const socket = word(name)
+  expect(socket.isClosed).toBe(false)
+  world.msPerLook = 0
+  pass(100)
+  expect([socket.isClosed, socket.text.match(/\/w\d+\n/g)?.length]).toEqual([true, 6000])
+})
+
+test('the watches of a closed connection end at once, and are freed over several turns', () => {
+  const { pass, connect, word } = server()
+  const { socket, send } = connect()
+  send(...watches(6000), op.close())
+  while (!socket.isClosed) pass(10)
+  expect(word('wchp').text).toBe('\n')
+  expect(word('wchs').text).toMatch(/^0 connections watching \d{4} paths\nTotal watches:0/)
+  pass(100)
+  expect(word('wchs').text).toContain('watching 0 paths')
 })

@@ -124,6 +124,7 @@ export class TreeProcessor implements RequestProcessor {
   }
 
   flush(): void {
+    this.#watchers.sweep()
     // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
       const { last } = this.#waiting

@@ -51,8 +51,12 @@ export class Scheduler<Connection> {
       needsTurn = work(connection) || needsTurn
     }
     needsTurn ||= this.#queue.size > 0 && !this.#hasTime(this.#context.elapsed())
-    if (needsTurn) this.#context.setTimer(turnTimer, 0)
+    if (needsTurn) this.requestTurn()
     this.#beganAt = undefined
+  }
+
+  requestTurn(): void {
+    this.#context.setTimer(turnTimer, 0)
   }
 
   #hasTime(now: Milliseconds): boolean {

@@ -48,8 +48,13 @@ export class TreeWatchManager {
 
   /** The connection is over. */
   forget(connection: Connection): void {
-    this.#watches.removeAll(connection)
+    this.#watches.retire(connection)
     this.#restoring.delete(connection)
+  }
+
+  /** Frees some watches of closed connections. */
+  sweep(): void {
+    this.#watches.sweep()
   }
 
   /** Records an event, and returns the connections to notify. */

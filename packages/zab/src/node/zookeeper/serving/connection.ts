@@ -65,6 +65,9 @@ interface LastReply {
 /** A connect request has 45 bytes. */
 const connectBytesMax = 1024
 
+/** The size of a slice of the response to a four-letter word. */
+const sliceLength = 16 * 1024
+
 /** A ZooKeeper client's connection: its buffers and server-side state. */
 export class Connection {
   readonly socket: Socket
@@ -90,6 +93,8 @@ export class Connection {
   readonly #out = new JuteWriter()
   /** The bytes buffered in the socket that the operating system has not accepted yet. */
   #writingBytes = 0
+  /** The rest of the response to a four-letter word. */
+  #text: Iterator<string> | undefined
 
   constructor(socket: Socket, shared: SharedState, now: Milliseconds) {
     this.socket = socket
@@ -120,8 +125,7 @@ export class Connection {
   take(bytesMax: number, at: Milliseconds): ParsedRequest | undefined {
     const frame = this.frames.next(this.attached === undefined ? connectBytesMax : bytesMax)
     if (frame === undefined) return undefined
-    this.traffic.received++
-    this.#shared.traffic.received++
+    this.#countReceived()
     if (this.attached === undefined) return { xid: 0, request: connectOf(frame), at }
     const { xid, request } = requestOf(frame)
     const show = request.type === 'ping' ? undefined : this.shown?.asked(requestText(request))
@@ -148,10 +152,21 @@ export class Connection {
     this.#countSent()
   }
 
-  /** Responds to a four-letter word. */
-  sendText(text: string): void {
-    this.#writer.raw(text)
-    this.#countSent()
+  /** Sends a slice of the response to a four-letter word, which `run` begins. Returns whether it was the last. */
+  sendText(run: () => Iterator<string>): boolean {
+    if (this.#text === undefined) this.#countReceived()
+    this.#text ??= run()
+    for (let length = 0; length < sliceLength; ) {
+      const part = this.#text.next()
+      if (part.done === true) {
+        this.#countSent()
+        return true
+      }
+      this.#writer.raw(part.value)
+      // Empty parts take time too.
+      length += 1 + part.value.length
+    }
+    return false
   }
 
   /** Writes the buffered output to the socket in one call. */
@@ -168,6 +183,11 @@ export class Connection {
   get #writer(): JuteWriter {
     this.#shared.writing.add(this)
     return this.#out
+  }
+
+  #countReceived(): void {
+    this.traffic.received++
+    this.#shared.traffic.received++
   }
 
   #countSent(): void {

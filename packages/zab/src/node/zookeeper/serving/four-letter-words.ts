@@ -34,7 +34,10 @@ const always = new Map<string, (server: Server) => string>([
   ['envi', environment],
 ])
 
-const whileServing = new Map<string, (server: Server) => string>([
+/** A response that grows with the data comes in parts, between which the server may change. */
+type Response = string | Generator<string>
+
+const whileServing = new Map<string, (server: Server) => Response>([
   ['srvr', (server) => lines(`Zookeeper version: ${version}`, summary(server))],
   ['stat', status],
   ['mntr', monitor],
@@ -50,8 +53,8 @@ const whileServing = new Map<string, (server: Server) => string>([
   ['dump', dump],
   ['dirs', directories],
   ['wchs', watchSummary],
-  ['wchc', (server) => grouped(watchesOf(server))],
-  ['wchp', (server) => grouped(watchesOf(server).map(([session, path]) => [path, session]))],
+  ['wchc', watchesBySession],
+  ['wchp', watchesByPath],
   ['srst', ({ traffic }) => reset([traffic], 'Server')],
   [
     'crst',
@@ -63,7 +66,16 @@ const whileServing = new Map<string, (server: Server) => string>([
   ],
 ])
 
-export function runFourLetterWord(word: string, { socket }: Connection, server: Server): string {
+export function runFourLetterWord(
+  word: string,
+  connection: Connection,
+  server: Server,
+): Iterator<string> {
+  const response = responseTo(word, connection, server)
+  return typeof response === 'string' ? [response].values() : response
+}
+
+function responseTo(word: string, { socket }: Connection, server: Server): Response {
   const isLocal = socket.address === '::1' || socket.address.startsWith('127.')
   const { fourLetterWords: allowed = isLocal ? ['*'] : [] } = server.settings
   const command = always.get(word) ?? whileServing.get(word)
@@ -219,45 +231,52 @@ function directories({ disk }: Server): string {
   return lines(`datadir_size: ${snapshotBytes}`, `logdir_size: ${logBytes}`)
 }
 
-function dump({ machine: { tree } }: Server): string {
+function* dump({ machine: { tree } }: Server): Generator<string> {
   const sessions = [...tree.sessions]
   const owners = sessions.map(([id]) => id).filter((id) => tree.ephemeralsOf(id).size > 0)
-  return lines(
+  yield lines(
     'SessionTracker dump:',
     `Global Sessions(${sessions.length}):`,
     sessions.map(([id, { timeoutMs }]) => `${sessionHex(id)}\t${timeoutMs}ms`),
     'ephemeral nodes dump:',
     `Sessions with Ephemerals (${owners.length}):`,
-    owners.flatMap((id) => [
-      `${sessionHex(id)}:`,
-      ...Array.from(tree.ephemeralsOf(id), (path) => `\t${path}`),
-    ]),
   )
+  for (const id of owners) yield* group(`${sessionHex(id)}:`, [...tree.ephemeralsOf(id)])
 }
 
-type Pair = readonly [string, string]
-
-/** Each watched path with its session. */
-function watchesOf({ connections, watches }: Server): readonly Pair[] {
-  return [...connections].flatMap((connection) => {
-    const session = sessionHex(connection.attached?.session ?? '')
-    return Array.from(watches.pathsOf(connection), (path): Pair => [session, path])
-  })
-}
-
-function watchSummary(server: Server): string {
-  const all = watchesOf(server)
-  const distinct = (index: 0 | 1): number => new Set(all.map((pair) => pair[index])).size
+function watchSummary({ connections, watches: { table } }: Server): string {
+  const total = [...connections].reduce((sum, one) => sum + table.pathsOf(one).size, 0)
   return lines(
-    `${distinct(0)} connections watching ${distinct(1)} paths`,
-    `Total watches:${all.length}`,
+    `${table.owners} connections watching ${table.paths.size} paths`,
+    `Total watches:${total}`,
   )
 }
 
-function grouped(pairs: readonly Pair[]): string {
-  const groups = new Map<string, string>()
-  for (const [head, item] of pairs) groups.set(head, `${groups.get(head) ?? head}\n\t${item}`)
-  return lines([...groups.values()], '')
+function* watchesBySession({ connections, watches: { table } }: Server): Generator<string> {
+  for (const connection of connections) {
+    const paths = [...table.pathsOf(connection)]
+    if (paths.length > 0) yield* group(sessionOf(connection), paths)
+  }
+  yield '\n'
+}
+
+function* watchesByPath({ watches: { table } }: Server): Generator<string> {
+  // A live iterator would repeat a path whose watch fires and is set again.
+  const paths = [...table.paths.keys()]
+  for (const path of paths) {
+    const sessions = table.ownersOf(path).map(sessionOf)
+    yield* sessions.length > 0 ? group(path, sessions) : ['']
+  }
+  yield '\n'
+}
+
+function sessionOf({ attached }: Connection): string {
+  return sessionHex(attached?.session ?? '')
+}
+
+function* group(head: string, items: readonly string[]): Generator<string> {
+  yield `${head}\n`
+  for (const item of items) yield `\t${item}\n`
 }
 
 function reset(all: readonly Traffic[], of: string): string {

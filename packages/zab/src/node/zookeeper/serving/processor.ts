@@ -226,6 +226,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
       this.#process(connection)
       return this.#waiting.last > last
     })
+    if (this.#sources.watches.sweep()) this.#scheduler.requestTurn()
     const { writing } = this.#shared
     for (const connection of writing) connection.flush()
     if (writing.size > 0) writing.clear()
@@ -264,6 +265,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
       const isFree = !connection.isBlocked && connection.unsentBytes <= stalledBytes
       const isUrgent = isFirst && connection.expectsHeartbeat
       const mayProceed = isFree && (isUrgent || this.#scheduler.admits(connection, now))
+      if (mayProceed && this.#answerWord(connection)) continue
       const parsed = mayProceed ? (connection.next ?? this.#next(connection, now)) : undefined
       if (mayProceed && parsed === undefined) {
         if (connection.hasEnded && connection.load.count === 0) this.close(connection)
@@ -277,24 +279,23 @@ export class ZooKeeperProcessor implements RequestProcessor {
     }
   }
 
-  #next(connection: Connection, now: Milliseconds): ParsedRequest | undefined {
+  /** Sends the next slice of the response to a four-letter word. Returns false if there is no word. */
+  #answerWord(connection: Connection): boolean {
     const word = connection.attached === undefined ? connection.frames.word : undefined
-    if (word !== undefined && /^[a-z]{4}$/.test(word)) {
-      const { traffic } = this.#shared
-      traffic.received++
-      connection.traffic.received++
-      const server = {
-        ...this.#sources,
-        ...this.#serverContext,
-        traffic,
-        connections: this.#connections,
-      }
-      connection.sendText(
-        runFourLetterWord(word, connection, { ...server, ...this.#options.facts }),
-      )
-      this.close(connection)
-      return undefined
+    if (word === undefined || !/^[a-z]{4}$/.test(word)) return false
+    const server = {
+      ...this.#sources,
+      ...this.#serverContext,
+      ...this.#options.facts,
+      traffic: this.#shared.traffic,
+      connections: this.#connections,
     }
+    const isDone = connection.sendText(() => runFourLetterWord(word, connection, server))
+    if (isDone) this.close(connection)
+    return true
+  }
+
+  #next(connection: Connection, now: Milliseconds): ParsedRequest | undefined {
     try {
       return connection.take(this.#options.settings.maxBuffer, now)
     } catch (error) {
@@ -465,7 +466,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     connection.shown = this.#options.show?.(connection.name)
     connection.shown?.holds(() => ({
       sessions: [sessionHex(session)],
-      watches: this.#sources.watches.pathsOf(connection),
+      watches: this.#sources.watches.table.pathsOf(connection),
     }))
   }
 

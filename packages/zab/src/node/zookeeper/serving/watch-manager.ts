@@ -37,8 +37,9 @@ export class ZooKeeperWatchManager {
     return this.#size
   }
 
-  pathsOf(connection: Connection): Iterable<string> {
-    return this.#watches.pathsOf(connection)
+  /** Read-only access to the watches. */
+  get table(): Pick<WatchTable<Connection>, 'owners' | 'paths' | 'ownersOf' | 'pathsOf'> {
+    return this.#watches
   }
 
   /** Returns false if the server has no room for the watch. */
@@ -106,8 +107,13 @@ export class ZooKeeperWatchManager {
   }
 
   forget(connection: Connection): void {
-    this.#watches.removeAll(connection)
+    this.#watches.retire(connection)
     this.#count(connection)
+  }
+
+  /** Frees some watches of closed connections. Returns whether there may be more. */
+  sweep(): boolean {
+    return this.#watches.sweep()
   }
 
   #count(connection: Connection): void {
