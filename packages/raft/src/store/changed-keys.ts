@@ -51,7 +51,10 @@ export class ChangedKeys {
   }
 
   /** Like `History.near`, but also skips the spans without a key of the ranges. */
-  *near(revision: Revision, ranges: readonly KeyRange[]): Generator<readonly [change: Change, offset: number]> {
+  *near(
+    revision: Revision,
+    ranges: readonly KeyRange[],
+  ): Generator<readonly [change: Change, offset: number]> {
     for (let next = revision; next < Infinity; ) {
       const { from, end } = this.toScan(ranges, next)
       for (const found of this.#store.history.near(from, ranges)) {

@@ -39,6 +39,8 @@ export interface AppliedLimits extends StoreLimits {
    * change that has it. Its response sizes include omitted values.
    */
   readonly overcounts?: boolean
+  /** Whether a transaction's range counts only the keys that it scans up to its limit. Never set for log entries. */
+  readonly stopsAtLimit?: boolean
 }
 
 /** The limits in a log, as the store applies them. */

@@ -9,7 +9,7 @@ import type { Revision } from './key-value.ts'
 import type { KeyTable } from './keys.ts'
 import type { DeleteRangeStep, PutStep, RangeOp, RefusalCode, TxnOp } from './operation.ts'
 import { type KeyRange, overlap } from './range.ts'
-import { countIn, keysIn, type RangeLimits, readRange } from './read-range.ts'
+import { countIn, keysIn, type RangeLimits, readRange, scannedMax } from './read-range.ts'
 import { kvBytes, opBytes } from './size.ts'
 
 /** The limit that a refusal names. */
@@ -55,7 +55,7 @@ export function checkStepCost(
   let read = 0
   let removed = 0
   for (const step of steps) {
-    if (step.type === 'range') read += costOf(step, state)
+    if (step.type === 'range') read += costOf(step, state, limits)
     else if (step.type === 'delete-range') removed += countIn(state.keys, step)
   }
   if (read > readKeysMax) return 'too-many-keys'
@@ -65,10 +65,11 @@ export function checkStepCost(
 }
 
 /** How many keys and changes a range scans. */
-function costOf(op: RangeOp, { keys, history, revision }: KeySpace): number {
+function costOf(op: RangeOp, { keys, history, revision }: KeySpace, limits: RangeLimits): number {
   const { revision: at = 0 } = op
   const undone = at === 0 || at >= revision ? 0 : history.countSince(at + 1)
-  return undone + (op.countOnly === true ? 1 : countIn(keys, op))
+  const keysMax = limits.stopsAtLimit === true ? scannedMax(op) : Infinity
+  return undone + (op.countOnly === true ? 1 : Math.min(keysMax, countIn(keys, op)))
 }
 
 /**

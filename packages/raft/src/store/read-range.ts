@@ -8,7 +8,7 @@ import { isIn, type KeyRange, noEnd } from './range.ts'
 import { kvBytes, shownBytes } from './size.ts'
 
 /** The limits on a range's result. */
-export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts'>
+export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts' | 'stopsAtLimit'>
 
 /** The keys of a range in their order, in O(log n) to the first. */
 export function* keysIn(keys: KeyTable, range: KeyRange): Generator<KeyValue> {
@@ -139,6 +139,12 @@ function countedBytes(kv: KeyValue, op: RangeOp, { overcounts }: RangeLimits): n
 function fits(kvs: readonly KeyValue[], { answerBytesMax }: WorkLimits): boolean {
   let bytes = 0
   return kvs.length === 1 || kvs.every((kv) => (bytes += kvBytes(kv)) <= answerBytesMax)
+}
+
+/** An upper bound on the keys that a range scans. One beyond its limit tells whether there are more. */
+export function scannedMax(op: RangeOp): number {
+  const filters = [op.minModRevision, op.maxModRevision, op.minCreateRevision, op.maxCreateRevision]
+  return op.sort !== undefined || filters.some(Boolean) ? Infinity : limitOf(op) + 1
 }
 
 function limitOf({ limit = 0 }: RangeOp): number {

@@ -297,6 +297,21 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     }
   }
 
+  /**
+   * Like `query`, with wider limits for a gateway. Its responses carry bytes, which count up to twice here.
+   *
+   * @internal
+   */
+  queryForGateway(op: ReadOp): StoreValue {
+    const limits = this.#limits
+    this.#limits = { ...limits, answerBytesMax: 2 * limits.answerBytesMax, stopsAtLimit: true }
+    try {
+      return this.query(op)
+    } finally {
+      this.#limits = limits
+    }
+  }
+
   #stateOf(keys: KeyTable, history: SavedHistory, leases: LeaseTable): StoreState {
     const { revision, compacted, now, members, noSpace } = this
     const rare = { ...(members.length > 0 && { members }), ...(noSpace && { noSpace }) }

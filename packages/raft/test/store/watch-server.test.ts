@@ -191,7 +191,8 @@ describe('a watcher', () => {
       }
     })
     const keys = ['k511', 'k512', 'k5000', 'k9999']
-    for (const id of [1, 2]) node.ask(id, { range: { key: 'x' }, more: keys.map((key) => ({ key })) })
+    for (const id of [1, 2])
+      node.ask(id, { range: { key: 'x' }, more: keys.map((key) => ({ key })) })
     expect(node.take().map(keysOf)).toEqual([keys, keys])
     expect(scanned).toBeLessThan(6000)
   })
@@ -199,7 +200,8 @@ describe('a watcher', () => {
   it('of a modest client finds room in a bounded reserve', () => {
     const node = new Node({ watchesMax: 200 })
     const fill = (client: string): number => {
-      for (let id = 0; id < 201; id++) node.ask(id, { fromRevision: node.store.revision + 1 }, client)
+      for (let id = 0; id < 201; id++)
+        node.ask(id, { fromRevision: node.store.revision + 1 }, client)
       return node.watches.size
     }
     expect(['greedy', 'modest'].map(fill)).toEqual([200, 202])

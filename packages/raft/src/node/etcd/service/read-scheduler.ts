@@ -25,7 +25,7 @@ export class ReadScheduler {
 
   query<Op extends ReadOp>(op: Op, caller: Caller): Promise<StoreOutcome<AnswerTo[Op['type']]>> {
     return this.run(caller, () => {
-      const value = this.#store.query(op)
+      const value = op.type === 'txn' ? this.#store.queryForGateway(op) : this.#store.query(op)
       this.#spentMs += valueBytes(value) / bytesPerMs
       return storeOutcomeOf(op, { type: 'ok', value })
     })
