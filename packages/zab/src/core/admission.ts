@@ -17,6 +17,14 @@ export function mayWait(
 }
 
 /**
+ * Whether a connection must wait for a response before it forwards more. Session touches queue behind its
+ * requests on the way to the leader, so a burst of large writes would disconnect idle clients.
+ */
+export function isPipelineFull({ bytes }: Load): boolean {
+  return bytes >= 1024 * 1024
+}
+
+/**
  * Admission control for the requests that a server forwards to its leader.
  *
  * All are admitted while the outstanding load is below the leader's pending limit. Beyond that, each client

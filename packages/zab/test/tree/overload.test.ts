@@ -110,3 +110,20 @@ test('a low limit for operations does not stop the heartbeats of many sessions',
     { zab: { operationBytesMax: 100, tickMs: 300 }, tree: { sessionMinMs: 1000 } },
   )
 })
+
+test("a small write overtakes another client's burst of large ones", async () => {
+  const finished: number[] = []
+  const writer =
+    (atMs: number, count: number, length: number): Script =>
+    async (client, port) => {
+      orThrow(await client.sync())
+      await port.sleep(atMs - port.elapsed())
+      const write = async () => {
+        orThrow(await client.set('/', 'x'.repeat(length)))
+        finished.push(length)
+      }
+      await Promise.all(Array.from({ length: count }, write))
+    }
+  await play([writer(4000, 16, 300_000), writer(4150, 1, 1)], { disk: busy.disk })
+  expect(finished.indexOf(1)).toBeLessThan(13)
+})

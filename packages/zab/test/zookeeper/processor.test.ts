@@ -60,7 +60,7 @@ function server(settings = clientPortDefaults) {
     pass(100)
     return client
   }
-  return { world, pass, connect, word: (word: string) => open(Buffer.from(word)).socket }
+  return { world, front, pass, connect, word: (word: string) => open(Buffer.from(word)).socket }
 }
 
 const many = (count: number, one: Op) => Array.from({ length: count }, () => one)
@@ -163,4 +163,17 @@ test('the watches of a closed connection end at once, and are freed over several
   expect(word('wchs').text).toMatch(/^0 connections watching \d{4} paths\nTotal watches:0/)
   pass(100)
   expect(word('wchs').text).toContain('watching 0 paths')
+})
+
+test('a burst of large writes waits in its socket, and lets other clients pass', () => {
+  const { world, front, pass, connect } = server()
+  const [writer, other] = [connect(), connect()]
+  world.isDiskHeld = true
+  writer.send(...many(3, op.set('/', Buffer.alloc(1_000_000, 0xfe))))
+  expect(front.open).toBe(1)
+  other.send(op.set('/', ''))
+  expect(front.open).toBe(2)
+  world.isDiskHeld = false
+  pass(1000)
+  expect([writer.replies(), other.replies()]).toEqual([3, 1])
 })

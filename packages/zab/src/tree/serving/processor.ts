@@ -4,6 +4,7 @@
  */
 import { assert, type Message, type NodeId, unreachable } from '@lockstep/process'
 import type { ServerContext, RequestProcessor } from '../../core/request-processor.ts'
+import { isPipelineFull } from '../../core/admission.ts'
 import { OutstandingRequests } from '../../core/outstanding-requests.ts'
 import type { Delivered } from '../../core/replica.ts'
 import type { NonTxnOutcome } from '../../core/non-txn-outcomes.ts'
@@ -247,6 +248,7 @@ export class TreeProcessor implements RequestProcessor {
       const op = operationOf(request, connection)
       // A client reads its own writes.
       if (op === undefined && sequencer.begun > 0) return
+      if (isPipelineFull(connection.load)) return
       const code = this.#begin(op, connection, turn)
       // The connection has used up its share. It resumes when one of its requests is done.
       if (code === 'overloaded' && sequencer.begun > 0) return

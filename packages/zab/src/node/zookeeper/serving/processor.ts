@@ -17,6 +17,7 @@
 import { randomBytes } from 'node:crypto'
 import type { GatewayNode } from '@lockstep/host'
 import { assert, type Milliseconds } from '@lockstep/process'
+import { isPipelineFull } from '../../../core/admission.ts'
 import type { ServerContext, RequestProcessor } from '../../../core/request-processor.ts'
 import { OutstandingRequests } from '../../../core/outstanding-requests.ts'
 import type { Delivered } from '../../../core/replica.ts'
@@ -310,8 +311,8 @@ export class ZooKeeperProcessor implements RequestProcessor {
   #begin(connection: Connection, parsed: ParsedRequest, now: Milliseconds): boolean {
     const { request } = parsed
     const { load } = connection
-    if (isForwarded(request))
-      return load.count < inFlightMax && this.#forward(connection, parsed, request)
+    if (load.count >= inFlightMax || isPipelineFull(load)) return false
+    if (isForwarded(request)) return this.#forward(connection, parsed, request)
     if (load.count > 0) return false
     const { zab, replica } = this.#serverContext
     if (!zab.isServing) {
