@@ -15,7 +15,7 @@ test('a connection with all watches of a member leaves room for a modest one', (
   const scheduler = new WatchScheduler(new Store(storeDefaults))
   const member = { header: () => ({}) } as Member
   const open = (client: object) => {
-    const stream = new WatchStream(member, scheduler, { client, send(_) {} } as Channel)
+    const stream = new WatchStream(member, scheduler, { client, send(_response) {} } as Channel)
     for (let count = 0; count < 10_000; count++) stream.receive(create)
     return stream
   }
