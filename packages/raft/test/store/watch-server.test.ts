@@ -1,6 +1,6 @@
 import type { Context, NodeId } from '@lockstep/process'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { KnownNodes } from '../../src/core/client/known-nodes.ts'
 import { WatchPoller } from '../../src/store/client/watch-poller.ts'
 import { type StoreConfig, storeDefaults } from '../../src/store/config.ts'
@@ -45,9 +45,9 @@ class Node {
     this.apply({ type: 'put', key, value })
   }
 
-  ask(id: number, change: Partial<Watch> = {}): void {
+  ask(id: number, change: Partial<Watch> = {}, client = 'c1'): void {
     const all = { range: everyKey, filter: {}, fromRevision: 2, waitMs: 100 }
-    this.watches.receive('c1', { type: 'Watch', id, ...all, ...change }, 5)
+    this.watches.receive(client, { type: 'Watch', id, ...all, ...change }, 5)
   }
 
   take(): WatchResult[] {
@@ -175,6 +175,40 @@ describe('a watcher', () => {
     const [other, own] = node.take()
     expect(other).toEqual({ type: 'other-cluster' })
     expect(keysOf(own)).toEqual(['a'])
+  })
+
+  it('that resumes scans only the parts of the history with its keys', () => {
+    const node = new Node()
+    node.store.useLimits({ ...node.store.limits, historyRevisions: Infinity })
+    for (let at = 0; at < 10_000; at++) node.put(`k${at}`)
+    const { history } = node.store
+    const near = history.near.bind(history)
+    let scanned = 0
+    vi.spyOn(history, 'near').mockImplementation(function* (from, ranges) {
+      for (const found of near(from, ranges)) {
+        scanned++
+        yield found
+      }
+    })
+    const keys = ['k511', 'k512', 'k5000', 'k9999']
+    for (const id of [1, 2])
+      node.ask(id, { range: { key: 'x' }, more: keys.map((key) => ({ key })) })
+    expect(node.take().map(keysOf)).toEqual([keys, keys])
+    expect(scanned).toBeLessThan(6000)
+  })
+
+  it('of a modest client finds room in a bounded reserve', () => {
+    const node = new Node({ watchesMax: 200 })
+    const fill = (client: string): number => {
+      for (let id = 0; id < 201; id++)
+        node.ask(id, { fromRevision: node.store.revision + 1 }, client)
+      return node.watches.size
+    }
+    expect(['greedy', 'modest'].map(fill)).toEqual([200, 202])
+    for (let at = 0; at < 60; at++) fill(`c${at}`)
+    expect(node.watches.size).toBe(300)
+    node.put('a')
+    expect(['modest', 'greedy'].map(fill)).toEqual([200, 202])
   })
 
   it('is refused where too many wait', () => {

@@ -4,6 +4,7 @@
  */
 import { assert, type Message, type NodeId, unreachable } from '@lockstep/process'
 import type { ServerContext, RequestProcessor } from '../../core/request-processor.ts'
+import { isPipelineFull } from '../../core/admission.ts'
 import { OutstandingRequests } from '../../core/outstanding-requests.ts'
 import type { Delivered } from '../../core/replica.ts'
 import type { NonTxnOutcome } from '../../core/non-txn-outcomes.ts'
@@ -124,6 +125,7 @@ export class TreeProcessor implements RequestProcessor {
   }
 
   flush(): void {
+    this.#watchers.sweep()
     // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
       const { last } = this.#waiting
@@ -246,6 +248,7 @@ export class TreeProcessor implements RequestProcessor {
       const op = operationOf(request, connection)
       // A client reads its own writes.
       if (op === undefined && sequencer.begun > 0) return
+      if (isPipelineFull(connection.load)) return
       const code = this.#begin(op, connection, turn)
       // The connection has used up its share. It resumes when one of its requests is done.
       if (code === 'overloaded' && sequencer.begun > 0) return

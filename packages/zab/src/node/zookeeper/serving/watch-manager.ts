@@ -37,8 +37,9 @@ export class ZooKeeperWatchManager {
     return this.#size
   }
 
-  pathsOf(connection: Connection): Iterable<string> {
-    return this.#watches.pathsOf(connection)
+  /** Read-only access to the watches. */
+  get table(): Pick<WatchTable<Connection>, 'owners' | 'paths' | 'ownersOf' | 'pathsOf'> {
+    return this.#watches
   }
 
   /** Returns false if the server has no room for the watch. */
@@ -46,7 +47,9 @@ export class ZooKeeperWatchManager {
     const watch = { kind, path }
     // No znode can have such a path, so the watch would never fire.
     if (problemOfPath(path) !== undefined || this.#watches.isOwner(connection, watch)) return true
-    if (this.#size >= this.#max) return false
+    // The reserve beyond the limit keeps one connection from locking the others out.
+    const isModest = this.#watches.count(connection) < this.#max / 100
+    if (this.#size >= this.#max * (isModest ? 1.5 : 1)) return false
     this.#watches.add(connection, watch)
     this.#count(connection)
     return true
@@ -104,8 +107,13 @@ export class ZooKeeperWatchManager {
   }
 
   forget(connection: Connection): void {
-    this.#watches.removeAll(connection)
+    this.#watches.retire(connection)
     this.#count(connection)
+  }
+
+  /** Frees some watches of closed connections. Returns whether there may be more. */
+  sweep(): boolean {
+    return this.#watches.sweep()
   }
 
   #count(connection: Connection): void {
