@@ -1,4 +1,4 @@
-/** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
+/** Names of earlier releases. Their tags say what to use instead. */
 import {
   type EtcdCall,
   type IoRedisClient,

@@ -1,4 +1,4 @@
-/** Names of earlier releases. `docs/upgrading.md` says what to write instead. */
+/** Names of earlier releases. Their tags say what to use instead. */
 import type { Row, SqlDriver } from '@lockstep/drivers'
 import { driverOf } from './local/client-checks.ts'
 import type { MysqlConnection } from './local/mysql/mysql-session.ts'

@@ -1,5 +1,5 @@
 /**
- * The README's guarantees on disk loss, evaluated on a run's global state.
+ * The disk-loss guarantees of `docs/raft.md`, evaluated on a run's global state.
  *
  * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
  *   Unless the run `losesQuorum`, at most a minority of the nodes is without its disk at a time.

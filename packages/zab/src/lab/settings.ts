@@ -1,7 +1,7 @@
 import type { Draw, FaultProfile, GeneratedSettings } from '@lockstep/sim'
 import type { ZabLabConfig } from './work.ts'
 
-/** The faults that the README guarantees to tolerate. Swapped disks and forged messages are not among them. */
+/** The faults that `docs/zab.md` guarantees to tolerate. Swapped disks and forged messages are not among them. */
 export const faults: FaultProfile = {
   everyMs: 150,
   kinds: {
