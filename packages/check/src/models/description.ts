@@ -17,7 +17,7 @@ const endings = {
 export type Ending = readonly [kind: keyof typeof endings, value?: Fact[string]]
 
 /** A key's value as a fact's field. A faulty store may return any type, which must not be taken for a fact. */
-export function labelOf(value: string | null | undefined): string | WordedFact {
+export function labelOf(value: { toString(): string } | null | undefined): string | WordedFact {
   return value === null || value === undefined ? worded('check.nothing', 'nothing') : String(value)
 }
 

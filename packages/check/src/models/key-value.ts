@@ -120,7 +120,7 @@ function effectOf(op: KvOp, outcome: Outcome<KvValue>): string | undefined {
 
 function requestOf(op: KvOp): string | WordedFact {
   if (op.type !== 'cas') return op.type === 'put' ? `put ${op.value}` : op.type
-  return worded('check.cas', 'cas {from} to {to}', { from: labelOf(op.from), to: String(op.to) })
+  return worded('check.cas', 'cas {from} to {to}', { from: labelOf(op.from), to: labelOf(op.to) })
 }
 
 /** Classifies a response for the evidence of a violation. */

@@ -161,7 +161,7 @@ function requestOf(op: SeveralKeysOp): string | WordedFact {
       return worded('check.cas-key', 'cas {key}: {from} to {to}', {
         key: op.key,
         from: labelOf(op.from),
-        to: String(op.to),
+        to: labelOf(op.to),
       })
     case 'read':
       return `read ${op.keys.join(', ')}`

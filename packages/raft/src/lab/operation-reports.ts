@@ -146,10 +146,11 @@ function membersOf({ voters, outgoing, learners }: Configuration): Label {
   return { say: 'op-learners', voters: outgoing.length === 0 ? voters : joint, learners }
 }
 
-/** An error of the client library, by its code and fields. */
-export function reportFailure(failure: Failure<string>): Fact {
+/** An error of the client library, by its code and fields. The textbook's Raft knows few operations. */
+export function reportFailure(failure: Failure<string>, textbook?: object): Fact {
   const { type, code, text } = failure
   if (type === 'unknown') return { say: `unknown.${code}`, text }
+  if (code === 'malformed' && textbook !== undefined) return { say: 'failed.textbook', text }
   const { leader, limits } = failure
   const variant =
     leader === undefined ? (limits?.bytes === undefined ? '' : '-command') : '-with-leader'

@@ -10,7 +10,6 @@ import {
 import { StoreConnection } from '../store/client/connection.ts'
 import { TryStoreClient } from '../store/client/try-client.ts'
 import type { StoreConfig } from '../store/config.ts'
-import type { Failure } from '../core/client/outcome.ts'
 import type { RaftConfig } from '../core/config.ts'
 import type { Revision } from '../store/key-value.ts'
 import { type Compare, readIn, type StoreOp } from '../store/operation.ts'
@@ -118,7 +117,7 @@ function survivesChanges({ preVote, checkQuorum }: RaftLabConfig): boolean {
 /** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>): Promise<void> {
   const { scenario, port, nodes, operations, record } = seat
-  const { attemptTimeoutMs, pipelineMax, readsFrom } = scenario.config
+  const { attemptTimeoutMs, pipelineMax, readsFrom, textbook } = scenario.config
   const connection = new StoreConnection(port, {
     nodes,
     timeoutMs: scenario.work.timeoutMs,
@@ -129,10 +128,6 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   const client = new TryStoreClient(connection)
   let next: Revision = 1
   const fail = (id: number, fact: Fact): void => record.fail(id, english.say(fact), fact)
-  const report = (failure: Failure<string>): Fact =>
-    failure.code === 'malformed' && scenario.config.textbook !== undefined
-      ? { say: 'failed.textbook', text: failure.text }
-      : reportFailure(failure)
   const watch = async (op: LabOp): Promise<void> => {
     const id = record.invoke(op)
     const from = next
@@ -159,8 +154,9 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
     const outcome = await client.changeMembership(op.change)
     if (outcome.type === 'ok') {
       record.ok(id, { type: 'members', configuration: outcome.value })
-    } else if (outcome.type === 'failed') record.fail(id, outcome.text, report(outcome))
-    else record.info(id, outcome.text, report(outcome))
+    } else if (outcome.type === 'failed')
+      record.fail(id, outcome.text, reportFailure(outcome, textbook))
+    else record.info(id, outcome.text, reportFailure(outcome, textbook))
   }
   const reading = readsFrom === 'any' ? { from: readsFrom } : undefined
   const began = port.elapsed()
@@ -176,8 +172,8 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
       outcome.type === 'failed' &&
       (readIn(op) !== undefined || scenario.net.duplicate === 0)
     ) {
-      record.fail(id, outcome.text, report(outcome))
-    } else record.info(id, outcome.text, report(outcome))
+      record.fail(id, outcome.text, reportFailure(outcome, textbook))
+    } else record.info(id, outcome.text, reportFailure(outcome, textbook))
   }
   const left = operations.values()
   const work = async (): Promise<void> => {
