@@ -4,7 +4,7 @@ import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { Argument, type Command } from 'commander'
 import { document, say, table } from './terminal/output.ts'
 
-type Row = Readonly<Record<string, string | number>>
+type Row = Readonly<Record<string, unknown>>
 
 export function addBench(program: Command): void {
   program
@@ -28,11 +28,17 @@ async function benchCommand(what: string, { json = false }: { json?: boolean }):
     document({ bench: what, machine, rows })
     return
   }
-  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))]
-  const cells = rows.map((row) => names.map((name) => shown(row[name])))
-  for (const line of table([names, ...cells])) say(line)
+  for (const line of tableOf(rows)) say(line)
 }
 
-function shown(value: string | number | undefined): string {
-  return typeof value === 'number' ? value.toLocaleString('en') : (value ?? '')
+/** Formats rows as a table with a column for each of their fields. */
+export function tableOf(rows: readonly Row[]): readonly string[] {
+  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  const cells = rows.map((row) => names.map((name) => shown(row[name])))
+  return table([names, ...cells])
+}
+
+function shown(value: unknown): string {
+  if (typeof value === 'number') return value.toLocaleString('en')
+  return typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
 }
