@@ -67,24 +67,24 @@ class Probe implements Process {
 
   start(saved: RecoveredState<unknown, unknown>): void {
     this.saved.push(saved)
-    this.#note('start')
+    this.#record('start')
   }
 
   receive(from: NodeId, message: Message): void {
-    this.#note(`${from}: ${message.type}`)
+    this.#record(`${from}: ${message.type}`)
   }
 
   timeout(timer: string): void {
-    this.#note(`timeout ${timer}`)
+    this.#record(`timeout ${timer}`)
   }
 
   hungUp(peer: NodeId): void {
-    this.#note(`hang-up of ${peer}`)
+    this.#record(`hang-up of ${peer}`)
   }
 
   synced(position: number): void {
     this.syncs.push(position)
-    this.#note('synced')
+    this.#record('synced')
   }
 
   flush(): void {
@@ -93,7 +93,7 @@ class Probe implements Process {
 
   stop(finished: () => void): void {
     this.finished = finished
-    this.#note('stop')
+    this.#record('stop')
     if (this.finishesAtOnce) finished()
   }
 
@@ -101,7 +101,7 @@ class Probe implements Process {
     return this.seen
   }
 
-  #note(event: string): void {
+  #record(event: string): void {
     this.seen.push(event)
     this.step(event)
   }
@@ -125,19 +125,19 @@ async function probe(
   return made
 }
 
-function hold(claim: boolean, text: string): void {
+function assertTrue(claim: boolean, text: string): void {
   if (!claim) throw new Error(text)
 }
 
-function same(found: unknown, expected: unknown, what: string): void {
+function assertEqual(found: unknown, expected: unknown, what: string): void {
   const [a, b] = [JSON.stringify(found), JSON.stringify(expected)]
-  hold(a === b, `${what}: expected ${b}, found ${a}`)
+  assertTrue(a === b, `${what}: expected ${b}, found ${a}`)
 }
 
 async function startsFirst(world: WorldUnderTest): Promise<void> {
   const { context, saved, seen } = await probe(world, 'n1')
-  same([seen[0], context.id, context.incarnation], ['start', 'n1', 1], 'the first start')
-  same(saved, [{ first: 0, entries: [] }], 'a fresh disk')
+  assertEqual([seen[0], context.id, context.incarnation], ['start', 'n1', 1], 'the first start')
+  assertEqual(saved, [{ first: 0, entries: [] }], 'a fresh disk')
 }
 
 async function delivers(world: WorldUnderTest): Promise<void> {
@@ -150,7 +150,7 @@ async function delivers(world: WorldUnderTest): Promise<void> {
     }
   })
   await world.until(() => n2.seen.includes('n1: Hello'))
-  same(n1.saved.length, 1, 'starts of n1')
+  assertEqual(n1.saved.length, 1, 'starts of n1')
 }
 
 async function dropsUnknown(world: WorldUnderTest): Promise<void> {
@@ -172,7 +172,7 @@ async function neverReenters(world: WorldUnderTest): Promise<void> {
   })
   await world.until(() => seen.includes('n1: Second'))
   const events = ['start', 'n1: First', 'n1: Second']
-  same(
+  assertEqual(
     order,
     events.flatMap((event) => [`begin ${event}`, `end ${event}`]),
     'the order of steps',
@@ -188,8 +188,8 @@ async function appends(world: WorldUnderTest): Promise<void> {
     }
   })
   await world.until(() => syncs.at(-1) === 9)
-  same(positions, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], 'positions')
-  hold(
+  assertEqual(positions, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], 'positions')
+  assertTrue(
     syncs.every((position, index) => position >= (syncs[index - 1] ?? 0)),
     `synced went back: ${syncs.join(', ')}`,
   )
@@ -211,8 +211,8 @@ async function holdsBack(world: WorldUnderTest): Promise<void> {
     }
   })
   await world.until(() => durableAtArrival !== undefined)
-  hold((durableAtArrival ?? -1) >= 0, 'a held message left before its append was durable')
-  hold(n1.seen.includes('synced'), 'synced was never called')
+  assertTrue((durableAtArrival ?? -1) >= 0, 'a held message left before its append was durable')
+  assertTrue(n1.seen.includes('synced'), 'synced was never called')
 }
 
 async function timers(world: WorldUnderTest): Promise<void> {
@@ -226,7 +226,7 @@ async function timers(world: WorldUnderTest): Promise<void> {
     context.setTimer('last', 60)
   })
   await world.until(() => seen.includes('timeout last'))
-  same(seen, ['start', 'timeout twice', 'timeout last'], 'the timers that fired')
+  assertEqual(seen, ['start', 'timeout twice', 'timeout last'], 'the timers that fired')
 }
 
 async function flushes(world: WorldUnderTest): Promise<void> {
@@ -240,7 +240,7 @@ async function flushes(world: WorldUnderTest): Promise<void> {
     if (timer !== undefined) context.setTimer(timer, 5)
   })
   await world.until(() => seen.includes('timeout third'))
-  same(flushed.slice(0, 3), [1, 2, 3], 'the number of steps before each flush')
+  assertEqual(flushed.slice(0, 3), [1, 2, 3], 'the number of steps before each flush')
 }
 
 async function restarts(world: WorldUnderTest): Promise<void> {
@@ -259,10 +259,10 @@ async function restarts(world: WorldUnderTest): Promise<void> {
     context.setTimer('later', 60)
   })
   await world.until(() => after.seen.includes('timeout later'))
-  same(after.saved, [{ first: 0, entries: ['a', 'b'] }], 'what the disk kept')
-  same(position, [2], 'the next position')
-  same(after.context.incarnation, 2, 'the incarnation')
-  hold(!after.seen.includes('timeout from before'), 'a timer outlived its incarnation')
+  assertEqual(after.saved, [{ first: 0, entries: ['a', 'b'] }], 'what the disk kept')
+  assertEqual(position, [2], 'the next position')
+  assertEqual(after.context.incarnation, 2, 'the incarnation')
+  assertTrue(!after.seen.includes('timeout from before'), 'a timer outlived its incarnation')
 }
 
 async function snapshots(world: WorldUnderTest): Promise<void> {
@@ -275,7 +275,11 @@ async function snapshots(world: WorldUnderTest): Promise<void> {
   await world.until(() => before.syncs.at(-1) === 3)
   await world.kill('n1')
   const { saved } = await probe(world, 'n1')
-  same(saved, [{ snapshot: { upTo: 'b' }, first: 2, entries: ['c', 'd'] }], 'what the disk kept')
+  assertEqual(
+    saved,
+    [{ snapshot: { upTo: 'b' }, first: 2, entries: ['c', 'd'] }],
+    'what the disk kept',
+  )
 }
 
 const compactingIncarnations = 20
@@ -297,12 +301,12 @@ async function compacts(world: WorldUnderTest): Promise<void> {
     const [found] = saved
     const before = found?.entries.length ?? 0
     if (found?.snapshot !== undefined) {
-      same(found.snapshot, { upTo: 'a' }, 'the snapshot that the disk kept')
-      same(found.first, 1, 'the first position after the snapshot')
-      same(found.entries[0], 'b', 'the first entry after the snapshot')
+      assertEqual(found.snapshot, { upTo: 'a' }, 'the snapshot that the disk kept')
+      assertEqual(found.first, 1, 'the first position after the snapshot')
+      assertEqual(found.entries[0], 'b', 'the first entry after the snapshot')
       return
     }
-    same(found?.first, 0, 'the first position without a snapshot')
+    assertEqual(found?.first, 0, 'the first position without a snapshot')
     await world.until(() => (syncs.at(-1) ?? 0) >= before + 7)
     await world.kill('n1')
   }
@@ -337,7 +341,7 @@ async function stopsFinished(world: WorldUnderTest): Promise<void> {
   })
   await world.stop('n1')
   const steps = n1.seen.filter((event) => event === 'stop' || event === 'timeout hand over')
-  same(steps, ['stop', 'timeout hand over'], 'the steps of n1')
+  assertEqual(steps, ['stop', 'timeout hand over'], 'the steps of n1')
   await world.until(() => n2.seen.includes('n1: Yours'))
 }
 
@@ -350,7 +354,7 @@ async function stopsDurably(world: WorldUnderTest): Promise<void> {
   await world.stop('n1')
   await world.until(() => n2.seen.includes('n1: Held'))
   const { saved } = await probe(world, 'n1')
-  same(saved, [{ first: 0, entries: ['a', 'b', 'c'] }], 'what the disk kept')
+  assertEqual(saved, [{ first: 0, entries: ['a', 'b', 'c'] }], 'what the disk kept')
 }
 
 async function stopsAtOnce(world: WorldUnderTest): Promise<void> {
@@ -362,13 +366,13 @@ async function stopsAtOnce(world: WorldUnderTest): Promise<void> {
   }))
   await world.stop('n1')
   const { saved, context } = await probe(world, 'n1')
-  same(saved, [{ first: 0, entries: ['a'] }], 'what the disk kept')
-  same(context.incarnation, 2, 'the incarnation')
+  assertEqual(saved, [{ first: 0, entries: ['a'] }], 'what the disk kept')
+  assertEqual(context.incarnation, 2, 'the incarnation')
 }
 
 async function hangsUp(world: WorldUnderTest): Promise<void> {
   const { n2 } = await connected(world, () => undefined)
-  hold(
+  assertTrue(
     !n2.seen.includes('hang-up of n1'),
     'the connection to a running peer was reported as closed',
   )
@@ -387,10 +391,10 @@ async function refuses(world: WorldUnderTest): Promise<void> {
     if (event === 'n1: Hello') n2.context.send('n1', { type: 'Leave' })
   }
   await world.until(() => n2.seen.includes('hang-up of n1'))
-  same(n1.seen.at(-1), 'synced', 'the last step of n1')
+  assertEqual(n1.seen.at(-1), 'synced', 'the last step of n1')
   await world.kill('n1')
   const { saved } = await probe(world, 'n1')
-  same(saved[0]?.entries[0], 'left', 'what the disk kept')
+  assertEqual(saved[0]?.entries[0], 'left', 'what the disk kept')
 }
 
 async function clocks(world: WorldUnderTest): Promise<void> {
@@ -400,12 +404,15 @@ async function clocks(world: WorldUnderTest): Promise<void> {
     if (event === 'timeout tick') elapsed = one.context.elapsed()
   })
   await world.until(() => seen.includes('timeout tick'))
-  hold(elapsed >= 19, `a timer of 20 ms fired after ${elapsed} ms`)
-  hold(Number.isInteger(elapsed) && Number.isInteger(context.wall()), 'clocks read whole numbers')
+  assertTrue(elapsed >= 19, `a timer of 20 ms fired after ${elapsed} ms`)
+  assertTrue(
+    Number.isInteger(elapsed) && Number.isInteger(context.wall()),
+    'clocks read whole numbers',
+  )
   const draws = Array.from({ length: 20 }, () => context.random('draw'))
-  hold(
+  assertTrue(
     draws.every((drawn) => drawn >= 0 && drawn < 1),
     'a draw is not in [0, 1)',
   )
-  hold(new Set(draws).size > 10, 'draws of one label repeat')
+  assertTrue(new Set(draws).size > 10, 'draws of one label repeat')
 }

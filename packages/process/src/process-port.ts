@@ -25,17 +25,17 @@ export class ProcessPort implements Port, InterruptibleClock {
   readonly id: NodeId
   readonly #context: Context
   readonly #waiting = new Map<number, PendingCall>()
-  #durable: { readonly position: number; readonly done: () => void }[] = []
-  /** The numbers of this incarnation's calls begin after this one. */
-  readonly #before: number
-  #last: number
+  #syncWaiters: { readonly position: number; readonly done: () => void }[] = []
+  /** This incarnation's call IDs start above this value. */
+  readonly #idBase: number
+  #lastId: number
 
   constructor(context: Context) {
     this.id = context.id
     this.#context = context
     // Numbers never repeat across incarnations, so a late response to an earlier one matches no call.
-    this.#before = context.incarnation * callsMax
-    this.#last = this.#before
+    this.#idBase = context.incarnation * callsMax
+    this.#lastId = this.#idBase
   }
 
   wall(): Milliseconds {
@@ -53,22 +53,22 @@ export class ProcessPort implements Port, InterruptibleClock {
   async sleep(after: Milliseconds, options: SleepOptions = {}): Promise<void> {
     const { signal } = options
     throwIfAborted(signal)
-    const number = ++this.#last
+    const number = ++this.#lastId
     const slept = this.#wait(number, after, undefined)
-    const leave = (): void => {
+    const onAbort = (): void => {
       const waiting = this.#waiting.get(number)
       this.#waiting.delete(number)
       this.#context.clearTimer(this.#nameOf(number))
       waiting?.done(undefined)
     }
-    signal?.addEventListener('abort', leave)
+    signal?.addEventListener('abort', onAbort)
     await slept
-    signal?.removeEventListener('abort', leave)
+    signal?.removeEventListener('abort', onAbort)
     throwIfAborted(signal)
   }
 
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
-    const id = ++this.#last
+    const id = ++this.#lastId
     const reply = this.#wait(id, timeout, to)
     this.#context.send(to, { ...request, id } as Message)
     return reply
@@ -76,7 +76,7 @@ export class ProcessPort implements Port, InterruptibleClock {
 
   /** Resolves once the log is durable up to `position`. */
   synced(position: number): Promise<void> {
-    return new Promise((done) => this.#durable.push({ position, done }))
+    return new Promise((done) => this.#syncWaiters.push({ position, done }))
   }
 
   /** Handles a message. Returns true if it is a response to a call of this port, even a late one. */
@@ -94,7 +94,7 @@ export class ProcessPort implements Port, InterruptibleClock {
   /** Handles a timer that fired. Returns true if the timer belongs to this port. */
   timedOut(timer: string): boolean {
     if (!timer.startsWith(prefix)) return false
-    const number = this.#before + Number(timer.slice(prefix.length))
+    const number = this.#idBase + Number(timer.slice(prefix.length))
     const waiting = this.#waiting.get(number)
     this.#waiting.delete(number)
     waiting?.done(undefined)
@@ -103,8 +103,8 @@ export class ProcessPort implements Port, InterruptibleClock {
 
   /** Reports that the log is durable up to `position`. */
   reached(position: number): void {
-    const done = this.#durable.filter((one) => one.position <= position)
-    this.#durable = this.#durable.filter((one) => one.position > position)
+    const done = this.#syncWaiters.filter((one) => one.position <= position)
+    this.#syncWaiters = this.#syncWaiters.filter((one) => one.position > position)
     for (const one of done) one.done()
   }
 
@@ -114,7 +114,7 @@ export class ProcessPort implements Port, InterruptibleClock {
   }
 
   #nameOf(number: number): string {
-    return `${prefix}${number - this.#before}`
+    return `${prefix}${number - this.#idBase}`
   }
 }
 

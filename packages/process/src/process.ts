@@ -73,7 +73,7 @@ export interface Process<In extends Message = Message, Entry = unknown, Snapshot
    */
   stop?(finished: () => void): void
   /**
-   * True if the steps of this process leave promises behind, for example because it runs library code. A
+   * True if the steps of this process leave pending promises, for example because it runs library code. A
    * simulated runtime then settles these promises as a part of the step, before anything else happens.
    */
   readonly leavesPromises?: boolean

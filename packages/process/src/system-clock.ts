@@ -14,16 +14,16 @@ function setTimer(ms: number, onTimeout: () => void, background: boolean): () =>
 function sleep(ms: number, { signal, background = false }: SleepOptions = {}): Promise<void> {
   return new Promise((resolve, reject) => {
     throwIfAborted(signal)
-    const leave = (): void => {
+    const onAbort = (): void => {
       clear()
       reject(signal?.reason)
     }
     const wake = (): void => {
-      signal?.removeEventListener('abort', leave)
+      signal?.removeEventListener('abort', onAbort)
       resolve()
     }
     const clear = setTimer(ms, wake, background)
-    signal?.addEventListener('abort', leave)
+    signal?.addEventListener('abort', onAbort)
   })
 }
 

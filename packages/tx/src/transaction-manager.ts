@@ -35,7 +35,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   /** Begins a transaction. Its time limit runs from now on. @throws {TxError} */
   begin(): Promise<GlobalTransaction<All, In>> {
-    return new Promise((begun, refused) => {
+    return new Promise((resolve, reject) => {
       // For the coordinator, the work lasts until `commit` or `rollback` is called.
       const work = async (transaction: GlobalTransaction<All, In>): Promise<void> => {
         const commits = await new Promise<boolean>((decide) => {
@@ -43,13 +43,13 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
             decide(decision)
             return running
           })
-          begun(transaction)
+          resolve(transaction)
         })
         if (!commits)
           throw new TxError('rolled-back', `the program has rolled back ${transaction.id}`)
       }
       const running = this.#coordinator.run(work, this.#options)
-      running.catch(refused)
+      running.catch(reject)
     })
   }
 

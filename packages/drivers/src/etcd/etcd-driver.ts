@@ -18,7 +18,7 @@ export type EtcdClient = EtcdDriver | string | readonly string[] | EtcdCall
 
 /** Options of `etcdDriver`. */
 export interface EtcdOptions {
-  /** Give your own for TLS settings. It must send the `headers`. Default: the platform's `fetch`. */
+  /** Pass a custom one for TLS settings. It must send the `headers`. Default: the platform's `fetch`. */
   readonly fetch?: GatewayFetch | undefined
   /** The user name, if etcd has authentication. It can also be part of a URL, with its password. */
   readonly user?: string | undefined

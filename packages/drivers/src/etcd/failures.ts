@@ -23,19 +23,23 @@ export class MemberFailure extends Error {
   }
 }
 
-const unsent = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/
-const untrusted = /CERT_|_CERT|UNABLE_TO_VERIFY|ERR_SSL_|^EPROTO$/
+const unsentCodes = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)$/
+const tlsErrorCodes = /CERT_|_CERT|UNABLE_TO_VERIFY|ERR_SSL_|^EPROTO$/
 
 /** The failure for an error of `fetch`, whose own message says only 'fetch failed'. */
 export function unreachable(url: string, error: unknown): MemberFailure {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
   const code = String((cause as { readonly code?: string } | undefined)?.code)
-  const isPermanent = untrusted.test(code)
+  const isPermanent = tlsErrorCodes.test(code)
   const remedy = isPermanent
     ? ': check the trusted CA, the client certificate, and that etcd uses TLS'
     : ''
   const text = `etcd at ${url} cannot be reached: ${messageOf(cause).trim()}${remedy}`
-  return new MemberFailure(text, { isUnsent: isPermanent || unsent.test(code), isPermanent }, error)
+  return new MemberFailure(
+    text,
+    { isUnsent: isPermanent || unsentCodes.test(code), isPermanent },
+    error,
+  )
 }
 
 const remedies: readonly (readonly [RegExp, string])[] = [

@@ -46,8 +46,8 @@ export interface EtcdDriver {
   remove(key: EtcdKey): Promise<boolean>
   /**
    * Resolves with the value of a key, or with `undefined` if there is none. Then calls `changed` once when
-   * the key was written or removed, or earlier. The signal ends the watch. If it is aborted already, the call
-   * only reads.
+   * the key was written or removed, and possibly spuriously. The signal ends the watch. If it is aborted
+   * already, the call only reads.
    */
   watch(key: EtcdKey, changed: () => void, signal: AbortSignal): Promise<string | undefined>
 }

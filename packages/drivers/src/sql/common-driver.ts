@@ -16,7 +16,7 @@ import type {
 } from './port.ts'
 import { checkVersion, oldestVersions, type SqlServer, type SqlVersions } from './versions.ts'
 
-/** After each conflict one statement gets through, so this many would have to run at the same moment. */
+/** Every conflict has a winner, so reaching this limit takes as many concurrent statements. */
 const conflictsMax = 1_000
 /** Each of these failures means that another process has created one more object. */
 const duplicatesMax = 50
@@ -33,7 +33,7 @@ const checkedDrivers = new WeakMap<object, SqlDriver>()
 const uncheckedDrivers = new WeakMap<object, SqlDriver>()
 const clients = new WeakMap<object, object>()
 
-/** Whether two drivers are known to be of different pools or connections. */
+/** Whether two drivers are known to use different pools or connections. */
 export function haveDifferentClients(one: object, other: object): boolean {
   return clients.has(one) && clients.has(other) && clients.get(one) !== clients.get(other)
 }

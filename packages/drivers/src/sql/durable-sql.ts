@@ -80,9 +80,9 @@ export class DurableSql {
   async flush(): Promise<string> {
     const known = flushes.get(this.driver)
     if (known !== undefined) return known
-    const alone = (sql: string): Promise<unknown> =>
+    const autocommit = (sql: string): Promise<unknown> =>
       this.#common?.write(sql, undefined, false) ?? this.driver.query(sql)
-    const found = await forcedFlush(alone).catch((error: unknown) => {
+    const found = await forcedFlush(autocommit).catch((error: unknown) => {
       const hasJoined = error instanceof DriverError && error.code === 'unsupported-client'
       if (hasJoined && !this.#checksServer) return undefined
       throw error
@@ -94,12 +94,12 @@ export class DurableSql {
 
   async #check(): Promise<void> {
     await checkSqlServer(this.driver, 'power-loss')
-    const sound = checkedTables.get(this.driver) ?? new Set()
+    const checked = checkedTables.get(this.driver) ?? new Set()
     // A custom adapter reports nothing about its server.
-    if (sound.has(this.table) || (await this.driver.server()) === undefined) return
-    checkedTables.set(this.driver, sound)
+    if (checked.has(this.table) || (await this.driver.server()) === undefined) return
+    checkedTables.set(this.driver, checked)
     const risks = await tableRisks(this.driver, this.table)
     refuseRisks(risks ?? [])
-    if (risks !== undefined) sound.add(this.table)
+    if (risks !== undefined) checked.add(this.table)
   }
 }

@@ -134,28 +134,28 @@ function poolAdapter(pool: PostgresPool): SqlAdapter<PostgresClient> {
  */
 function connectWithErrorListener(
   pool: PostgresPool,
-  lost: () => void,
+  onError: () => void,
 ): Promise<PostgresPoolClient> {
-  const listened = (client: PostgresPoolClient): PostgresPoolClient => {
-    client.on('error', lost)
+  const withListener = (client: PostgresPoolClient): PostgresPoolClient => {
+    client.on('error', onError)
     return client
   }
   const takesCallback = 'totalCount' in pool && pool.connect.length === 1
-  if (!takesCallback) return pool.connect().then(listened)
+  if (!takesCallback) return pool.connect().then(withListener)
   return new Promise((resolve, reject) => {
     const pooled = (error: unknown, client: PostgresPoolClient | undefined): void =>
-      client === undefined ? reject(error) : resolve(listened(client))
+      client === undefined ? reject(error) : resolve(withListener(client))
     pool.connect(pooled as never)
   })
 }
 
 async function borrow(pool: PostgresPool): Promise<SqlConnection<PostgresClient>> {
   let isLost = false
-  const lost = (): void => void (isLost = true)
-  const client = await connectWithErrorListener(pool, lost)
+  const onError = (): void => void (isLost = true)
+  const client = await connectWithErrorListener(pool, onError)
   return connectionOf(runnerOf(client), client, (isBroken) => {
-    if (client.removeListener === undefined) client.off?.('error', lost)
-    else client.removeListener('error', lost)
+    if (client.removeListener === undefined) client.off?.('error', onError)
+    else client.removeListener('error', onError)
     client.release(isBroken || isLost)
   })
 }

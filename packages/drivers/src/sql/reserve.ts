@@ -85,10 +85,10 @@ class Reserve {
   async connect(): Promise<SqlConnection> {
     const open = (this.#open ??= { pool: this.#clonePool(), users: 0 })
     open.users++
-    let hasLeft = false
-    const leave = (): void => {
-      if (hasLeft) return
-      hasLeft = true
+    let isReleased = false
+    const releasePool = (): void => {
+      if (isReleased) return
+      isReleased = true
       if (--open.users > 0) return
       this.#open = undefined
       open.pool.end(() => undefined)
@@ -97,11 +97,11 @@ class Reserve {
       const connection = await sqlDriver(open.pool as object as SqlClient).connect()
       const release = (isBroken?: boolean): void => {
         connection.release(isBroken)
-        leave()
+        releasePool()
       }
       return { ...connection, release }
     } catch (error) {
-      leave()
+      releasePool()
       throw error
     }
   }

@@ -1,7 +1,7 @@
 import { platform } from '@lockstep/process/internal'
 import type { Row, SqlResult, TextRow } from './port.ts'
 
-/** Undoes whatever a client made of the server's text: numbers, booleans, buffers or parsed JSON. */
+/** Converts the values that a client has parsed (numbers, booleans, buffers or JSON) back to strings. */
 export function asText({ rows, insertId, changed }: SqlResult): SqlResult<TextRow> {
   return { rows: rows.map(textRowOf), insertId, changed }
 }

@@ -59,7 +59,7 @@ export class ZooKeeperRequests {
   readonly #end = new Cancellation()
   #clearAlarm: (() => void) | undefined
   /** The requests that wait for `resume`. */
-  #held: (() => void)[] | undefined
+  #buffered: (() => void)[] | undefined
 
   constructor(client: NodeZooKeeperLink) {
     this.#client = client
@@ -71,7 +71,7 @@ export class ZooKeeperRequests {
     return this.#end.signal
   }
 
-  /** Resolves with the response. Rejects with the exception of the client. */
+  /** Sends a request, and resolves with the response. Rejects with the exception of the client. */
   ask<Result>(request: ZooKeeperRequest<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       if (this.#end.aborted) throw new SessionExpired()
@@ -91,21 +91,21 @@ export class ZooKeeperRequests {
           done(error)
         }
       }
-      if (this.#held === undefined) send()
-      else this.#held.push(send)
+      if (this.#buffered === undefined) send()
+      else this.#buffered.push(send)
     })
   }
 
   /** Buffers later requests. On a new connection, the client would send them before its credentials. */
   hold(): void {
-    this.#held ??= []
+    this.#buffered ??= []
   }
 
   /** Sends the buffered requests in order. */
   resume(): void {
-    const held = this.#end.aborted ? [] : (this.#held ?? [])
-    this.#held = undefined
-    for (const send of held) send()
+    const buffered = this.#end.aborted ? [] : (this.#buffered ?? [])
+    this.#buffered = undefined
+    for (const send of buffered) send()
   }
 
   /** Like `ask`, but resolves with `undefined` if the node does not exist or the session is over. */

@@ -90,7 +90,7 @@ function autowiredOf(bean: unknown): BeanDefinition['properties'] {
 
 /**
  * The annotated methods of each class of a bean, the nearest class first. An overridden method counts where
- * it is declared first. The container calls the methods of `others` anyway.
+ * it is declared first. `others` are excluded, because the container calls them anyway.
  */
 function annotatedMethodsOf(
   bean: unknown,

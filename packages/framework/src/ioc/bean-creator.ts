@@ -139,7 +139,7 @@ export class BeanCreator {
   protected *initializeBean(definition: BeanDefinition, bean: unknown): Steps<unknown> {
     this.invokeAwareMethods(definition, bean)
     const hasProcessors = this.#services.postProcessors.length > 0
-    const known = hasProcessors
+    const processed = hasProcessors
       ? yield* applyPostProcessors(
           bean,
           'postProcessBeforeInitialization',
@@ -147,15 +147,15 @@ export class BeanCreator {
           this.#services,
         )
       : bean
-    yield* this.invokeInitMethods(definition, known)
+    yield* this.invokeInitMethods(definition, processed)
     return hasProcessors
       ? yield* applyPostProcessors(
-          known,
+          processed,
           'postProcessAfterInitialization',
           definition,
           this.#services,
         )
-      : known
+      : processed
   }
 
   protected invokeAwareMethods({ name }: BeanDefinition, bean: unknown): void {

@@ -274,7 +274,7 @@ export class Creation {
   /**
    * The dependency path from this creation to another.
    *
-   * With `isBlocked`, only edges count on which a creation cannot settle before the next one.
+   * With `isBlocked`, it follows only the edges that block a creation from settling.
    */
   #pathTo(goal: Creation, isBlocked = false): readonly Creation[] | undefined {
     const cameFrom = new Map<Creation, Creation | undefined>([[this, undefined]])

@@ -124,9 +124,9 @@ export class DefaultBeanFactory implements BeanFactory {
   }
 
   getBeanNamesForType(type: BeanType<unknown>): readonly string[] {
-    const here = this.definitionsFor(type).map(({ name }) => name)
-    const above = this.#parent?.getBeanNamesForType(type) ?? []
-    return [...here, ...above.filter((name) => this.#registry.find(name) === undefined)]
+    const own = this.definitionsFor(type).map(({ name }) => name)
+    const inherited = this.#parent?.getBeanNamesForType(type) ?? []
+    return [...own, ...inherited.filter((name) => this.#registry.find(name) === undefined)]
   }
 
   /**
@@ -195,7 +195,7 @@ export class DefaultBeanFactory implements BeanFactory {
     return this.doGetBean(definition, requester)
   }
 
-  /** Does the same for a dependency that the bean of `creation` will keep. */
+  /** Like `#resolve`, for a dependency that the bean of `creation` will keep. */
   #inject(lookup: Lookup, creation: Creation, property?: string): unknown {
     const definition = this.#find(lookup, property)
     if (definition === undefined) return this.#parentFor(lookup).#inject(lookup, creation, property)
@@ -265,8 +265,8 @@ export class DefaultBeanFactory implements BeanFactory {
     // A singleton outlives the global transaction that happens to need it first, and so do its timers.
     const isSingleton = definition.scope === 'singleton'
     drive(this.creator.createBean(creation), {
-      enter: (part) =>
-        runningCreation.run(creation, isSingleton ? () => leavingGlobalTransaction(part) : part),
+      enter: (step) =>
+        runningCreation.run(creation, isSingleton ? () => leavingGlobalTransaction(step) : step),
       onValue: (bean) => this.#finish(creation, bean),
       onError: (error) => this.#fail(creation, error),
     })

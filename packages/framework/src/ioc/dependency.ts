@@ -81,7 +81,7 @@ export function all<T>(type: BeanType<T>): Dependency<readonly T[]> {
  * It breaks constructor cycles, and lets a singleton use a request- or session-scoped bean.
  */
 export function lazy<T extends object>(type: BeanType<T>, name?: string): Dependency<T> {
-  return now(({ later }) => forwarding(() => later.getBean(type, name)))
+  return immediate(({ later }) => forwarding(() => later.getBean(type, name)))
 }
 
 /** Looks up a bean on demand. */
@@ -94,7 +94,7 @@ export interface BeanProvider<T> {
 
 /** Injects a provider, from which a bean takes as many prototypes as it needs. */
 export function provider<T>(type: BeanType<T>, name?: string): Dependency<BeanProvider<T>> {
-  return now(({ later }) => ({
+  return immediate(({ later }) => ({
     getBean: () => later.getBean(type, name),
     getBeanAsync: () => later.getBeanAsync(type, name),
   }))
@@ -102,7 +102,7 @@ export function provider<T>(type: BeanType<T>, name?: string): Dependency<BeanPr
 
 /** Injects a value that is not a bean. */
 export function constant<T>(value: T): Dependency<T> {
-  return now(() => value)
+  return immediate(() => value)
 }
 
 /**
@@ -120,7 +120,7 @@ export function expression<T>(text: string): Dependency<T> {
 }
 
 /** A dependency that never waits. */
-function now<T>(find: (injector: Injector) => T): Dependency<T> {
+function immediate<T>(find: (injector: Injector) => T): Dependency<T> {
   // oxlint-disable-next-line require-yield -- the container expects steps
   return new Dependency(function* (injector) {
     return find(injector)

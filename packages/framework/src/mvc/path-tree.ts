@@ -50,7 +50,7 @@ function collect(
     for (const index of node.ending) found.push(index)
     return
   }
-  // A look-up computes the hash of the text, even in an empty map.
+  // A lookup hashes the string, even in an empty map.
   if (node.byText.size > 0) collect(node.byText.get(text), path, at + 1, found)
   collect(node.byWildcard, path, at + 1, found)
 }

@@ -23,7 +23,7 @@ const lazySignal: PropertyDescriptor = {
   },
 }
 
-/** Only a handler that reads such a query fails. */
+/** The `query` property for invalid UTF-8. Only a handler that reads it fails. */
 const unreadableQuery: PropertyDescriptor = {
   enumerable: true,
   get() {
@@ -80,14 +80,14 @@ function queryOf(text: string): WebRequest['query'] {
 
 /** Aborted when the client disconnects before the whole response is sent. */
 function disconnectSignalOf({ socket }: IncomingMessage, outgoing: ServerResponse): AbortSignal {
-  const left = new AbortController()
-  const leave = (): void => left.abort()
-  if (outgoing.writableFinished) return left.signal
-  if (socket.destroyed) leave()
+  const disconnected = new AbortController()
+  const onClose = (): void => disconnected.abort()
+  if (outgoing.writableFinished) return disconnected.signal
+  if (socket.destroyed) onClose()
   // A queued pipelined response gets no 'close' event of its own.
-  else socket.once('close', leave)
-  outgoing.once('finish', () => socket.off('close', leave))
-  return left.signal
+  else socket.once('close', onClose)
+  outgoing.once('finish', () => socket.off('close', onClose))
+  return disconnected.signal
 }
 
 async function bytesOf(incoming: IncomingMessage, bytesMax: number): Promise<Uint8Array> {

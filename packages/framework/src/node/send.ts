@@ -32,7 +32,7 @@ export function send(
   const isHead = incoming.method === 'HEAD'
   if (bodilessStatuses.includes(status)) return void writeHead().end()
   if (typeof body === 'string' || body instanceof Uint8Array) {
-    // A mapping of HEAD states the length of a body that it does not have.
+    // A HEAD handler may declare a content length without a body.
     const stated = isHead && body.length === 0 ? headers['content-length'] : undefined
     headers['content-length'] = stated ?? Buffer.byteLength(body)
     // `delete` is slow even if there is nothing to delete.

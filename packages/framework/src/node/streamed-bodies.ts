@@ -8,7 +8,7 @@ import { isStreamed, type StreamedBody } from '../mvc/web-answer.ts'
 export class StreamedBodies {
   /** Both sets are created on first use, because most requests have no stream and no error. */
   #held: Set<StreamedBody> | undefined
-  #known: Set<unknown> | undefined
+  #seenErrors: Set<unknown> | undefined
   readonly #onError: (error: unknown) => void
   readonly #incoming: IncomingMessage
   readonly #outgoing: ServerResponse
@@ -61,9 +61,9 @@ export class StreamedBodies {
    * disconnects, streams that were closed early, and errors that become a status.
    */
   failed(error: unknown): void {
-    this.#known ??= new Set()
-    if (this.#known.has(error)) return
-    this.#known.add(error)
+    this.#seenErrors ??= new Set()
+    if (this.#seenErrors.has(error)) return
+    this.#seenErrors.add(error)
     const isAbort = error instanceof Error && error.name === 'AbortError'
     if (this.hasClientLeft ? isAbort || isHangUp(error) : this.#isOver && isAbort) return
     if (error instanceof ResponseStatusError && !this.#outgoing.headersSent) return

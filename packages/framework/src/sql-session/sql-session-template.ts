@@ -70,7 +70,7 @@ export class SqlSessionTemplate {
     if (current !== undefined) return work(current)
     const session = this.#factory.openSession({ isAutoCommit: true })
     const result = await work(session).catch(async (error: unknown) => {
-      // The error of the statement explains more than one of a cache.
+      // The statement's error takes precedence over a cache error.
       await session.close().catch(() => undefined)
       throw error
     })

@@ -157,7 +157,7 @@ export class Transactions<T> {
   async run<R>(work: () => R | Promise<R>, attributes: TransactionAttributes = {}): Promise<R> {
     checkOptions(attributes, attributeRules)
     const { propagation } = attributes
-    // A local transaction is a part of the global one, so it cannot be suspended alone.
+    // A local transaction is part of the global one, so it cannot be suspended alone.
     const suspends = propagation === 'requires-new' || propagation === 'not-supported'
     return suspends && this.#manager.globalOf !== undefined
       ? leavingGlobalTransaction(() => this.#propagate(work, attributes))
@@ -173,7 +173,7 @@ export class Transactions<T> {
         const message = 'this work needs a transaction; begin one around it, or let it be required'
         throw new TransactionError('no-transaction', message)
       }
-      if (outside === 'leave') return this.#without(work, propagation)
+      if (outside === 'leave') return this.#runWithoutTransaction(work, propagation)
       if (propagation !== 'requires-new' && attributes.isReadOnly !== true)
         this.#refuseOutsideHandler()
       return this.#begin(work, attributes, undoes)
@@ -190,7 +190,7 @@ export class Transactions<T> {
       case 'nest':
         return outer.including(outer.nesting.run(() => this.#nest(outer, work, undoes)))
       case 'leave':
-        return this.#in(undefined, work)
+        return this.#runInUnit(undefined, work)
       case 'refuse':
         break
     }
@@ -227,13 +227,13 @@ export class Transactions<T> {
   }
 
   /** Runs work without a transaction, and hides one that has already committed. */
-  #without<R>(work: () => R | Promise<R>, propagation: Propagation): R | Promise<R> {
+  #runWithoutTransaction<R>(work: () => R | Promise<R>, propagation: Propagation): R | Promise<R> {
     const found = this.#manager.joinsGlobal && ambientTransaction()
     const leaves = propagation === 'not-supported' || (found !== undefined && hasCommitted(found))
-    return leaves ? this.#in(undefined, work) : work()
+    return leaves ? this.#runInUnit(undefined, work) : work()
   }
 
-  #in<R>(unit: Unit<T> | undefined, work: () => R | Promise<R>): R | Promise<R> {
+  #runInUnit<R>(unit: Unit<T> | undefined, work: () => R | Promise<R>): R | Promise<R> {
     return this.#units.run(
       unit,
       () => this.#manager.around?.(unit?.transaction, async () => await work()) ?? work(),
@@ -282,7 +282,7 @@ export class Transactions<T> {
         await this.#manager.commit(transaction)
         if (unit.afterCommit.length === 0) return
         const global = this.#manager.globalOf?.(transaction)
-        if (global === undefined) await this.#in(undefined, () => runHooks(unit))
+        if (global === undefined) await this.#runInUnit(undefined, () => runHooks(unit))
         else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
       undo: () => this.#manager.rollback(transaction),
@@ -325,10 +325,10 @@ export class Transactions<T> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
     try {
-      result = await this.#in(unit, () => participate(unit, work, undoes))
+      result = await this.#runInUnit(unit, () => participate(unit, work, undoes))
     } catch (error) {
       if ((await unit.end()) === 'kept') await end.keep()
-      // The work's error explains more than one of the rollback.
+      // The work's error takes precedence over a rollback error.
       else await end.undo().catch(() => undefined)
       throw error
     }

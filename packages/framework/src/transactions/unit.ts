@@ -20,7 +20,7 @@ export class Unit<T> {
   readonly afterCommit: (() => unknown)[] = []
   /** A rollback to a savepoint undoes everything after it, so nested units run one at a time. */
   readonly nesting: Semaphore = new Semaphore()
-  /** How often the unit's own work has asked for the transaction. */
+  /** How many times the unit's own work has accessed the transaction. */
   uses = 0
   /** Whether other code commits or rolls back the transaction. */
   isForeign: boolean
@@ -70,13 +70,13 @@ export class Unit<T> {
   }
 
   /** Makes the unit wait for participating work at its end, even if no caller awaits it. */
-  async including<R>(part: Promise<R>): Promise<R> {
-    this.#participants.add(part)
+  async including<R>(participant: Promise<R>): Promise<R> {
+    this.#participants.add(participant)
     const withdrawVeto = this.#external?.veto('the work ended before a transactional method')
     try {
-      return await part
+      return await participant
     } finally {
-      this.#participants.delete(part)
+      this.#participants.delete(participant)
       withdrawVeto?.()
     }
   }

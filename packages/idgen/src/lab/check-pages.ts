@@ -14,16 +14,16 @@ interface Cost {
  * so an insert touches few pages. Random UUIDs of version 4 guarantee nothing, so alone they get no verdict.
  */
 export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined {
-  const asked = new Map<number, IdOp>()
+  const invoked = new Map<number, IdOp>()
   const costs = new Map<number, Cost>()
   for (const event of history) {
-    if (event.type === 'invoke') asked.set(event.id, event.op)
-    const op = asked.get(event.id)
+    if (event.type === 'invoke') invoked.set(event.id, event.op)
+    const op = invoked.get(event.id)
     if (event.type !== 'ok' || event.value.type !== 'inserted' || op?.type !== 'insert') continue
     const { touched } = event.value
     if (op.version === 7 && touched > pagesMax(op.count)) {
-      const said = english.stated({ say: 'too-many-pages', count: op.count, touched })
-      return { is: 'violated', by: 'index pages', ...said, operations: [event.id] }
+      const message = english.stated({ say: 'too-many-pages', count: op.count, touched })
+      return { is: 'violated', by: 'index pages', ...message, operations: [event.id] }
     }
     const cost = costs.get(op.version) ?? { inserts: 0, touched: 0 }
     costs.set(op.version, cost)

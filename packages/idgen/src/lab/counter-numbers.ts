@@ -1,7 +1,7 @@
 /** The number within a day has ten digits (`redis/redis-sequence.ts`). */
 const digitsOfNumber = 10
 
-/** The number within its day of an id that Redis counted. */
+/** The sequence number of a Redis id within its day. */
 export function numberOfDay(id: string): number {
   return Number(id.slice(-digitsOfNumber))
 }
@@ -11,7 +11,7 @@ export function rangeText(first: number, end: number): string {
   return end - first === 1 ? `${first}` : `${first}–${end - 1}`
 }
 
-/** The range of ids that a database or Redis counted. */
+/** Formats the range of a batch of database or Redis ids. */
 export function countedText(ids: readonly string[]): string {
   return rangeText(numberOfDay(ids[0] ?? '0'), numberOfDay(ids.at(-1) ?? '0') + 1)
 }

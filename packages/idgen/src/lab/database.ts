@@ -11,7 +11,7 @@ import type {
   TakeSegment,
 } from './messages.ts'
 
-/** A floor of a counter; `bound` is a whole number in decimal. */
+/** A counter's floor (its durable high-water mark). `bound` is a decimal integer. */
 interface Floor {
   readonly era: number
   readonly bound: string
@@ -47,7 +47,10 @@ export const soundDatabase: DatabaseRules = {
 /** The number of taken segments that are shown. */
 const shownMax = 6
 
-/** A database that counts the ids of each tag and keeps floors, in transactions. `commits` says when those are durable. */
+/**
+ * A database that allocates segments and stores counters' high-water marks (floors). `commits` says when
+ * writes are durable.
+ */
 export class Database implements Process<Message, DatabaseEntry> {
   readonly #context: Context<Message, DatabaseEntry>
   readonly #step: number

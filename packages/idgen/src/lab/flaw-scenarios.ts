@@ -16,7 +16,7 @@ const dense = {
   countMax: 120,
 }
 
-/** Three nodes and two worker ids: a node without one waits for the first that is free. Clocks agree, and no marks help. */
+/** Three nodes compete for two worker ids. Clocks are synchronized, and there are no high-water marks. */
 const crowded: FlawScenario = {
   nodes: 3,
   config: {

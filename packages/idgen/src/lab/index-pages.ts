@@ -19,9 +19,9 @@ export interface IndexPage {
 }
 
 /**
- * The leaves of a B-tree index, which is what inserts cost: each leaf that is touched must be read, written and logged.
- * A full leaf is split in half; one at the right end stays full, and the next one begins with the new key, as databases
- * do it for keys that grow.
+ * The leaves of a B-tree index. They dominate an insert's cost, because each touched leaf must be read,
+ * written and logged. A full leaf splits in half. As in real databases, an append to the rightmost leaf
+ * starts a new leaf instead.
  */
 export class IndexPages {
   readonly #leaves: string[][] = [[]]

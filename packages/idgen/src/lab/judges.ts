@@ -97,13 +97,18 @@ function checkOrder(history: History<IdOp, IdValue>): Verdict | undefined {
     const source = `${node}, life ${life}, worker ${workerId}: ${kind}`
     const operation = event.id
     let last = before.get(operation)?.get(source)
-    // One id alone is not in any order.
+    // A single id has nothing to be compared with.
     if (last !== undefined || ids.length > 1) count += ids.length
     for (const id of ids.map(BigInt)) {
       if (last !== undefined && id <= last.id) {
-        const said = english.stated({ say: 'unordered', node, id: `${id}`, before: `${last.id}` })
+        const message = english.stated({
+          say: 'unordered',
+          node,
+          id: `${id}`,
+          before: `${last.id}`,
+        })
         const operations = [...new Set([last.operation, operation])]
-        return { is: 'violated', by: 'order', ...said, operations }
+        return { is: 'violated', by: 'order', ...message, operations }
       }
       last = { id, operation }
     }

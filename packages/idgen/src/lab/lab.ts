@@ -58,22 +58,22 @@ function servers(
   const { evictShare = 0, evictsLeases = false } = config
   const workers = 2 ** config.workerBits
   const node = (own: number): Build<Message, MarkEntry> => {
-    const given = new IssuedIds()
-    return (context) => new IdNode(context, own % workers, config, rules, given)
+    const issued = new IssuedIds()
+    return (context) => new IdNode(context, own % workers, config, rules, issued)
   }
-  const asked = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
+  const operations = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
   // A live cluster has no planned workload, so it needs all services.
-  const isOpen = asked.length === 0
-  const lender: Build<Message, LeaseEntry> = (context) =>
+  const isLive = operations.length === 0
+  const leaseStore: Build<Message, LeaseEntry> = (context) =>
     new LeaseStore(context, workers, evictsLeases ? evictShare : 0, rules.lender)
   const database: Build<Message, DatabaseEntry> = (context) =>
     new Database(context, config, rules.database)
   const redis: Build<Message, RedisEntry> = (context) =>
     new RedisServer(context, evictShare, rules.redis)
   const services = [
-    { id: leaseStoreId, build: lender, isUsed: config.workerIds === 'leased' },
-    { id: databaseId, build: database, isUsed: isOpen || asked.some(needsDatabase) },
-    { id: redisId, build: redis, isUsed: isOpen || asked.some(needsRedis) },
+    { id: leaseStoreId, build: leaseStore, isUsed: config.workerIds === 'leased' },
+    { id: databaseId, build: database, isUsed: isLive || operations.some(needsDatabase) },
+    { id: redisId, build: redis, isUsed: isLive || operations.some(needsRedis) },
   ]
   return [
     ...nodeIds(nodes).map((id, own) => ({ id, build: node(own) })),
@@ -137,7 +137,7 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   operation: (op, value) => english.say(reportOperation(op, value)),
   console: { examples: consoleExamples, parse: parseOperation },
   views: { reportOperation, legend, glyph, summary, log: logRows, portrait, name: nameOf, report },
-  // Processes of a machine have one clock, and real disks stall now and then.
+  // Live processes share one clock, and real disks stall now and then.
   live: { config: { leaseTtlMs: 5_000, waitMaxMs: 2_000, markAheadMs: 2_000 } },
 })
 

@@ -53,7 +53,7 @@ function idsLabel({ kind, ids }: IssuedBatch): Label {
   return ids.length === 1 ? { say: 'id', id: ids } : { say: 'ids', count: ids.length }
 }
 
-function replyLabel({ answer: [said, last = ''] }: EvalReply): Label {
-  if (said === 'taken') return last
-  return said === 'adopted' ? 'OK' : { say: 'untrusted' }
+function replyLabel({ answer: [status, last = ''] }: EvalReply): Label {
+  if (status === 'taken') return last
+  return status === 'adopted' ? 'OK' : { say: 'untrusted' }
 }

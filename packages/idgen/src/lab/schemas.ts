@@ -7,7 +7,7 @@ const bits = (least: number, most: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most))
 
 /** An operation's target node and batch size. */
-const asked = {
+const commonFields = {
   count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(countMax)),
   node: v.pipe(v.string(), v.regex(/^n\d+$/, 'a node such as n1')),
 }
@@ -49,7 +49,7 @@ export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('next'),
     kind: v.picklist(['snowflake', 'segment', 'counter']),
-    ...asked,
+    ...commonFields,
   }),
-  v.strictObject({ type: v.literal('insert'), version: v.picklist([4, 7]), ...asked }),
+  v.strictObject({ type: v.literal('insert'), version: v.picklist([4, 7]), ...commonFields }),
 ])

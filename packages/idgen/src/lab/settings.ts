@@ -2,7 +2,10 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Draw, GeneratedSettings } from '@lockstep/sim'
 import type { IdLabConfig } from './config.ts'
 
-/** Draws every policy, narrow fields, marks and leases that end while the run goes on, and servers that lose writes. */
+/**
+ * Draws random settings: any rollback policy, narrow bit fields, short marks and leases, and servers that
+ * lose writes.
+ */
 export function settings(draw: Draw): GeneratedSettings<IdLabConfig> {
   const among = <Of>(label: string, all: readonly [Of, ...Of[]]): Of =>
     all[Math.floor(draw(label) * all.length)] ?? all[0]

@@ -53,15 +53,15 @@ export function generateWork(
 ): ScriptedWork<IdOp> {
   const { segmentShare, counterShare, insertShare, countMax: most } = { ...knobs, ...work }
   return spread(work, draw, () => {
-    const asked = {
+    const common = {
       count: 1 + Math.floor(most * draw('count') ** 3),
       node: nodes[Math.floor(draw('node') * nodes.length)] as NodeId,
     }
     const drawn = draw('kind')
     if (drawn >= 1 - insertShare) {
-      return { type: 'insert', version: draw('version') < 0.5 ? 4 : 7, ...asked }
+      return { type: 'insert', version: draw('version') < 0.5 ? 4 : 7, ...common }
     }
-    return { type: 'next', kind: kindOf(drawn, segmentShare, counterShare), ...asked }
+    return { type: 'next', kind: kindOf(drawn, segmentShare, counterShare), ...common }
   })
 }
 
@@ -110,7 +110,9 @@ const pacedClient = paced<IdLabConfig, IdOp, IdValue>(async (op, { nodes, port, 
     return english.failure('fail', { say: 'no-such-node', node: op.node })
   const { timeoutMs } = scenario.work
   const retries = port.id === finalReaderId
-  const reply = await (retries ? callWithRetries(port, op, timeoutMs) : ask(port, op, timeoutMs))
+  const reply = await (retries
+    ? callWithRetries(port, op, timeoutMs)
+    : callNode(port, op, timeoutMs))
   if (reply === undefined) return english.failure('info', { say: 'no-response' })
   if (reply.type === 'Ids') return { type: 'ok', value: reply.given }
   if (reply.type === 'NoIds') return { type: 'fail', why: reply.text, fact: reply.fact }
@@ -125,13 +127,13 @@ async function callWithRetries(
 ): Promise<NextReply | Inserted | undefined> {
   const deadline = port.elapsed() + timeoutMs
   for (;;) {
-    const reply = await ask(port, op, attemptMs)
+    const reply = await callNode(port, op, attemptMs)
     if (reply?.type === 'Ids' || port.elapsed() >= deadline) return reply
     await port.sleep(attemptMs / 5)
   }
 }
 
-async function ask(
+async function callNode(
   port: Port,
   op: IdOp,
   timeoutMs: Milliseconds,
@@ -161,15 +163,15 @@ export const consoleExamples: readonly string[] = [
 export function parseOperation(line: string, nodes: readonly NodeId[]): IdOp {
   const [verb, digits = '', kind, node = ''] = consoleWords(line).map(plainWord)
   const count = Number(digits)
-  const isRead = /^n\d+$/.test(node) && Number.isInteger(count) && count >= 1 && count <= countMax
-  if (isRead && !nodes.includes(node)) {
+  const isValid = /^n\d+$/.test(node) && Number.isInteger(count) && count >= 1 && count <= countMax
+  if (isValid && !nodes.includes(node)) {
     throw english.error({ say: 'choose-node', node, nodes })
   }
-  if (verb === 'insert' && (kind === 'v4' || kind === 'v7') && isRead) {
+  if (verb === 'insert' && (kind === 'v4' || kind === 'v7') && isValid) {
     return { type: 'insert', version: kind === 'v4' ? 4 : 7, count, node }
   }
   const isKind = kind === 'snowflake' || kind === 'segment' || kind === 'counter'
-  if (verb === 'next' && isKind && isRead) return { type: 'next', kind, count, node }
+  if (verb === 'next' && isKind && isValid) return { type: 'next', kind, count, node }
   throw english.error({ say: 'usage', least: 1, most: countMax })
 }
 

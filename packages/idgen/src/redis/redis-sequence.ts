@@ -151,8 +151,8 @@ export class RedisSequence implements IdGenerator<bigint> {
       if (status === 'taken') {
         const taken = { day, last: Number(first), era: Number(second) }
         if (await this.#isBelowBound(taken)) return idOf(taken.day, taken.last)
-        // Another caller may have begun a later era and be about to set up its counter. If that
-        // does not happen, this caller begins an era.
+        // Another caller may have begun a later era and be about to set up its counter. If that does not
+        // happen, this caller begins an era.
         if (taken.era === endedEra) day = await this.#beginEra(day, third)
         endedEra = taken.era
       } else if (status === 'later') day = Number(first)

@@ -47,7 +47,7 @@ export const leaf: SegmentRules = {
   hasId: (left) => left > 0,
   mustSwitch: (left) => left === 0,
   readyAfter: () => undefined,
-  // This is when a tenth is used.
+  // That is, once a tenth has been used.
   loadsBelow: (size) => 0.9 * size,
   nextStep: ({ loads, step, leastStep, sinceMs }) => {
     // The first two segments are loaded one right after the other, so the time between them says

@@ -45,8 +45,9 @@ export async function adoptLayout(
   const check = async (): Promise<void> => {
     const known = await history.list().catch(failed)
     const other = known.map(parseLayout).find((before) => !mayFollow(layout, before))
-    if (other !== undefined) throw changed(layout, other)
-    if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs) throw laterEpoch()
+    if (other !== undefined) throw layoutChangeError(layout, other)
+    if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs)
+      throw laterEpochError()
     if (isOver && !known.includes(own))
       throw new IdError('time-exhausted', 'this layout has ended: check epochMs and timeBits')
   }
@@ -64,7 +65,7 @@ function parseLayout(text: string): Layout {
   return Object.fromEntries(fields.map((field, at) => [field, numbers[at]])) as Layout
 }
 
-function changed(next: Layout, before: Layout): IdError {
+function layoutChangeError(next: Layout, before: Layout): IdError {
   const changes = fields
     .filter((field) => next[field] !== before[field])
     .map((field) => `${field} ${before[field]}, not ${next[field]}`)
@@ -73,7 +74,7 @@ function changed(next: Layout, before: Layout): IdError {
 }
 
 /** The mark of an earlier release has no history. But ids before the epoch were made with another one. */
-function laterEpoch(): IdError {
+function laterEpochError(): IdError {
   const text =
     'the high-water mark is before epochMs, so earlier ids were made with an earlier epoch, and this one would repeat them: keep that epoch, or use a new mark if no ids were made'
   return new IdError('invalid-layout', text)

@@ -27,7 +27,7 @@ const spinReadsMax = 200_000
 /** A timer can fire before the wall clock shows its time, and a clock can stand still. */
 const sleepsMax = 5
 
-/** How far ahead `borrow` gives ids by default. */
+/** How far ahead of the clock `borrow` may run by default. */
 const borrowableMs: Milliseconds = 1_000
 
 /** Claims ids for callers, and waits if there are none. */

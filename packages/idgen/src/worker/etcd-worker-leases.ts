@@ -50,26 +50,26 @@ export class EtcdWorkerLeases implements WorkerLeases {
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = await this.#etcd.grant(this.#leaseMs).catch(fail)
-    const lent = await retryOnConflict('the set of worker ids in etcd', async () => {
-      const workerId = await this.#free(Math.min(this.#workers, workersMax))
+    const granted = await retryOnConflict('the set of worker ids in etcd', async () => {
+      const workerId = await this.#findFreeId(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf(`holder/${workerId}`)
       const isOurs = await this.#etcd.putIf({ key }, { key, value: lease, lease }).catch(fail)
       // Another node took this id first. There may be another free one.
-      return isOurs ? this.#lent(workerId, lease, ttlMs) : undefined
+      return isOurs ? this.#leaseOf(workerId, lease, ttlMs) : undefined
     })
-    if (lent !== 'none') return lent
+    if (granted !== 'none') return granted
     await this.#etcd.revoke(lease).catch(fail)
     return undefined
   }
 
-  async #free(workers: number): Promise<number | undefined> {
+  async #findFreeId(workers: number): Promise<number | undefined> {
     const entries = await this.#etcd.list(this.#keyOf('')).catch(fail)
     const keys = new Map(entries.map(({ suffix, value }) => [suffix, value]))
     return freeWorker(workers, keys, latestMark(this.#settings))
   }
 
-  #lent(workerId: number, lease: string, forMs: Milliseconds): LentWorker {
+  #leaseOf(workerId: number, lease: string, forMs: Milliseconds): LentWorker {
     return {
       workerId,
       forMs,

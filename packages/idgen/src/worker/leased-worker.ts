@@ -41,7 +41,7 @@ export class LeasedWorker implements WorkerLease {
   readonly mark: HighWaterMark
   /** Resolves when the lease store reports that the lease is lost, and after `close`. */
   readonly ended: Promise<void>
-  readonly #lent: LentWorker
+  readonly #lease: LentWorker
   readonly #clock: InterruptibleClock
   readonly #rules: LeaseRules
   readonly #cancellation = new Cancellation()
@@ -54,7 +54,7 @@ export class LeasedWorker implements WorkerLease {
   ) {
     this.workerId = lent.workerId
     this.mark = lent.mark
-    this.#lent = lent
+    this.#lease = lent
     this.#clock = clock
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
@@ -84,7 +84,7 @@ export class LeasedWorker implements WorkerLease {
     if (this.#cancellation.aborted) return
     this.#cancellation.cancel()
     this.#heldUntilMs = Number.NEGATIVE_INFINITY
-    await this.#lent.release()
+    await this.#lease.release()
   }
 
   /** Closes the lease at the end of an `await using` block. A failure is ignored, because it is safe. */
@@ -94,7 +94,7 @@ export class LeasedWorker implements WorkerLease {
 
   /** Renews the lease at every third of its TTL, and more often after a failure. */
   async #maintainLease(): Promise<void> {
-    const { forMs } = this.#lent
+    const { forMs } = this.#lease
     const options = { signal: this.#cancellation, background: true }
     let pauseMs = forMs / 3
     while (!this.#cancellation.aborted) {
@@ -112,10 +112,10 @@ export class LeasedWorker implements WorkerLease {
   /** Resolves with false if the lease is lost for good. */
   async #renew(): Promise<boolean> {
     const requestedAtMs = this.#clock.elapsed()
-    const isRenewed = await this.#lent.renew()
+    const isRenewed = await this.#lease.renew()
     if (this.#cancellation.aborted) return false
     if (isRenewed) {
-      const until = this.#rules.heldUntil(requestedAtMs, this.#clock.elapsed(), this.#lent.forMs)
+      const until = this.#rules.heldUntil(requestedAtMs, this.#clock.elapsed(), this.#lease.forMs)
       this.#heldUntilMs = Math.max(this.#heldUntilMs, until)
     } else {
       this.#heldUntilMs = this.#rules.heldAfterLoss(this.#heldUntilMs)

@@ -86,8 +86,8 @@ export class RaftWorkerLeases implements WorkerLeases {
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const { lease, ttlMs } = valueOf(await this.#raft.grant(this.#leaseMs))
-    const lent = await retryOnConflict('the set of worker ids in the store', async () => {
-      const workerId = await this.#free(Math.min(this.#workers, workersMax))
+    const granted = await retryOnConflict('the set of worker ids in the store', async () => {
+      const workerId = await this.#findFreeId(Math.min(this.#workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf('holder', workerId)
       const isOurs = await this.#putIf(
@@ -95,14 +95,14 @@ export class RaftWorkerLeases implements WorkerLeases {
         { type: 'put', key, value: String(lease), lease },
       )
       // Another node took this id first. There may be another free one.
-      return isOurs ? this.#lent(workerId, lease, ttlMs) : undefined
+      return isOurs ? this.#leaseOf(workerId, lease, ttlMs) : undefined
     })
-    if (lent !== 'none') return lent
+    if (granted !== 'none') return granted
     await this.#raft.revoke(lease)
     return undefined
   }
 
-  async #free(workers: number): Promise<number | undefined> {
+  async #findFreeId(workers: number): Promise<number | undefined> {
     return freeWorker(workers, await this.#listPrefix(this.#prefix), latestMark(this.#settings))
   }
 
@@ -115,7 +115,7 @@ export class RaftWorkerLeases implements WorkerLeases {
     return new Map(kvs.map(({ key, value }) => [key.slice(start.length), value]))
   }
 
-  #lent(workerId: number, lease: number, forMs: Milliseconds): LentWorker {
+  #leaseOf(workerId: number, lease: number, forMs: Milliseconds): LentWorker {
     return {
       workerId,
       forMs,

@@ -170,14 +170,14 @@ export class RedisWorkerLeases implements WorkerLeases {
     const latestMs = String(latestMark(this.#settings))
     const workers = String(Math.min(this.#workers, workersMax))
     const [reply, value = ''] = await this.#run(lend, [holder, workers, latestMs])
-    if (reply === 'lent') return this.#lent(Number(value), holder)
+    if (reply === 'lent') return this.#leaseOf(Number(value), holder)
     if (reply === 'none') return undefined
     const text =
       'this Redis server is new and may have lost leases: it grants leases again once they have expired'
     throw new IdError('unavailable', text, { retryAfterMs: Number(value) })
   }
 
-  #lent(workerId: number, holder: string): LentWorker {
+  #leaseOf(workerId: number, holder: string): LentWorker {
     const layouts = new Set<string>()
     const reply = async (script: string, ...values: readonly string[]): Promise<string> =>
       (await this.#run(script, [holder, String(workerId), ...values], layouts))[0] ?? ''

@@ -3,7 +3,7 @@ import type { Milliseconds } from '@lockstep/process'
 /** The lease decisions that a flaw can replace. */
 export interface LeaseRules {
   /** Returns the end of a lease of `forMs`, in `elapsed` time of the holder's own clock. */
-  heldUntil(askedMs: Milliseconds, answeredMs: Milliseconds, forMs: Milliseconds): Milliseconds
+  heldUntil(sentAtMs: Milliseconds, receivedAtMs: Milliseconds, forMs: Milliseconds): Milliseconds
   /** Returns the new expiry of a lease when the store reports that the id belongs to another holder. */
   heldAfterLoss(heldUntilMs: Milliseconds): Milliseconds
 }
@@ -14,7 +14,7 @@ const driftShare = 0.1
 /** The correct rules. */
 export const soundLease: LeaseRules = {
   // The store counts from the grant, which follows the request, so the lease expires later there.
-  heldUntil: (askedMs, _answeredMs, forMs) => askedMs + forMs * (1 - driftShare),
+  heldUntil: (sentAtMs, _receivedAtMs, forMs) => sentAtMs + forMs * (1 - driftShare),
   heldAfterLoss: () => Number.NEGATIVE_INFINITY,
 }
 
@@ -31,7 +31,7 @@ export const leaseFlaws: readonly LeaseFlaw[] = [
   {
     name: 'lease-from-answer',
     text: 'Counts a lease from the arrival of the answer, although the lender counts from its sending.',
-    breaks: { heldUntil: (_askedMs, answeredMs, forMs) => answeredMs + forMs },
+    breaks: { heldUntil: (_sentAtMs, receivedAtMs, forMs) => receivedAtMs + forMs },
   },
   {
     name: 'lease-loss-ignored',

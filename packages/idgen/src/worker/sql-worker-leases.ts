@@ -196,9 +196,9 @@ export class SqlWorkerLeases implements WorkerLeases {
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const holder = holderName(this.#randomness)
-    if (this.#fixedId !== undefined) return this.#lendFixed(this.#fixedId, holder)
+    if (this.#fixedId !== undefined) return this.#leaseFixedId(this.#fixedId, holder)
     const workers = Math.min(this.#workers, workersMax)
-    const lent = await retryOnConflict('the table of worker leases', async () => {
+    const granted = await retryOnConflict('the table of worker leases', async () => {
       const latestMs = latestMark(this.#settings)
       const { rows } = await this.#query(this.#statements.free, [workers, latestMs].map(String))
       const [free] = rows
@@ -212,20 +212,20 @@ export class SqlWorkerLeases implements WorkerLeases {
         ? await this.#change(this.#statements.add, [String(workerId), holder, lease])
         : await this.#change(this.#statements.take, [holder, lease, String(workerId)])
       // Another node took this id first. There may be another free one.
-      return isOurs ? this.#lent(workerId, holder) : undefined
+      return isOurs ? this.#leaseOf(workerId, holder) : undefined
     })
-    return lent === 'none' ? undefined : lent
+    return granted === 'none' ? undefined : granted
   }
 
   /** The lease of a holder that has crashed is worth waiting for. One that is renewed is not. */
-  async #lendFixed(workerId: number, holder: string): Promise<LentWorker | undefined> {
+  async #leaseFixedId(workerId: number, holder: string): Promise<LentWorker | undefined> {
     const { add, take, end } = this.#statements
     const [id, lease, seenMs] = [String(workerId), String(this.#leaseMs), this.#seenEndMs]
     this.#seenEndMs = undefined
     const isOurs =
       (await this.#change(take, [holder, lease, id])) ||
       (await this.#change(add, [id, holder, lease]))
-    if (isOurs) return this.#lent(workerId, holder)
+    if (isOurs) return this.#leaseOf(workerId, holder)
     const endMs = Number((await this.#query(end, [id])).rows[0]?.['until_ms'])
     if (seenMs !== undefined && endMs > seenMs) return undefined
     this.#seenEndMs = endMs
@@ -233,7 +233,7 @@ export class SqlWorkerLeases implements WorkerLeases {
     throw new IdError('unavailable', text, { retryAfterMs: retryDelayMs })
   }
 
-  #lent(workerId: number, holder: string): LentWorker {
+  #leaseOf(workerId: number, holder: string): LentWorker {
     const { renew, release } = this.#statements
     const own = [String(workerId), holder]
     return {

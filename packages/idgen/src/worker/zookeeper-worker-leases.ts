@@ -58,7 +58,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
         const own = [path]
         if (workerId < fitting && (await isFree())) {
           own.push(...(await this.#alias(number, workerId)))
-          if (own.length === 1 || (await isFree())) return this.#lent(workerId, path, own)
+          if (own.length === 1 || (await isFree())) return this.#leaseOf(workerId, path, own)
         }
         await this.#remove(own)
       }
@@ -96,7 +96,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
     await Promise.all(paths.map((path) => this.#zooKeeper.remove(path)))
   }
 
-  #lent(workerId: number, path: string, own: readonly string[]): LentWorker {
+  #leaseOf(workerId: number, path: string, own: readonly string[]): LentWorker {
     return {
       workerId,
       forMs: this.#zooKeeper.sessionMs(),

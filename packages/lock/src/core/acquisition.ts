@@ -16,7 +16,8 @@ export interface ClientContext {
    * Admits only a few callers to the store's queue of each lock. The others wait in this process, in order.
    *
    * A long queue makes every step of a store expensive: Redis rewrites it, ZooKeeper and etcd list it, and
-   * PostgreSQL has a connection for each waiter. A thousand waiters would cost a million lines.
+   * PostgreSQL has a connection for each waiter. A thousand waiters would cost a million entry reads and
+   * writes.
    */
   readonly localQueues: KeyedSemaphore
   readonly waiters: Waiters

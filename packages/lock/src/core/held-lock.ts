@@ -99,7 +99,7 @@ export class HeldLock {
   }
 
   released(): LockError {
-    return this.#lost('the lock was released')
+    return this.#lostError('the lock was released')
   }
 
   async #release(): Promise<boolean> {
@@ -130,12 +130,12 @@ export class HeldLock {
       await this.extend().catch(() => {
         pauseMs = retryAfter * ttlMs
       })
-    } while (await this.#slept(pauseMs))
+    } while (await this.#sleepWhileHeld(pauseMs))
   }
 
   /** Detects expiry even if the store does not respond. */
   async #watchExpiry(): Promise<void> {
-    while (await this.#slept(this.#untilMs - this.#requests.clock.elapsed())) {
+    while (await this.#sleepWhileHeld(this.#untilMs - this.#requests.clock.elapsed())) {
       if (this.isHeld()) continue
       this.#lose('its time was over before it could be extended')
       // The lock may not have expired in the store yet, so release it for the waiters.
@@ -152,7 +152,7 @@ export class HeldLock {
   }
 
   /** Sleeps, but not for longer than the lock is held. Resolves with whether it still is. */
-  async #slept(forMs: Milliseconds): Promise<boolean> {
+  async #sleepWhileHeld(forMs: Milliseconds): Promise<boolean> {
     const signal = this.#end
     if (signal.aborted) return false
     // The sleep rejects when it is cancelled.
@@ -164,10 +164,10 @@ export class HeldLock {
     // A released lock does not count as lost.
     if (this.#end.aborted) return
     this.#end.cancel()
-    this.#loss.cancel(this.#lost(why))
+    this.#loss.cancel(this.#lostError(why))
   }
 
-  #lost(why: string): LockError {
+  #lostError(why: string): LockError {
     const text = `the lock of '${this.resource}' is lost, because ${why}: acquire it again`
     return new LockError('lost', text)
   }

@@ -33,6 +33,6 @@ const remedies: readonly (readonly [RegExp, string])[] = [
 export function remedyFor(error: unknown): string | undefined {
   if (!(error instanceof Error) || error instanceof LockstepError) return undefined
   const code: unknown = Reflect.get(error, 'code')
-  const said = `${typeof code === 'string' ? code : ''} ${messageOf(error)}`
-  return remedies.find(([pattern]) => pattern.test(said))?.[1]
+  const description = `${typeof code === 'string' ? code : ''} ${messageOf(error)}`
+  return remedies.find(([pattern]) => pattern.test(description))?.[1]
 }

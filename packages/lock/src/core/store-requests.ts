@@ -22,7 +22,7 @@ export class LateResponseError extends LockError {
   }
 }
 
-/** How often a client retries a release within the lock's TTL. */
+/** How many times a client retries a release within the lock's TTL. */
 const leaveAttempts = 10
 
 /** The requests of one client to its store. Each has a timeout, so a hung store cannot hang a caller. */
@@ -36,12 +36,12 @@ export class StoreRequests implements HeldLockRequests {
   constructor(
     store: LockStore,
     clock: InterruptibleClock,
-    answerMs: Milliseconds,
+    timeoutMs: Milliseconds,
     rules: LockRules,
   ) {
     this.#store = store
     this.clock = clock
-    this.#timeoutMs = answerMs
+    this.#timeoutMs = timeoutMs
     this.#rules = rules
   }
 
@@ -125,11 +125,16 @@ export class StoreRequests implements HeldLockRequests {
   }
 
   #withTimeout<Result>(response: Promise<Result>, signal?: Signal): Promise<Result> {
-    const deadline = { clock: this.clock, timeoutMs: this.#timeoutMs, late: this.#late, signal }
+    const deadline = {
+      clock: this.clock,
+      timeoutMs: this.#timeoutMs,
+      late: this.#timeoutError,
+      signal,
+    }
     return withDeadline(response.catch(fail), deadline)
   }
 
-  readonly #late = (): LockError =>
+  readonly #timeoutError = (): LockError =>
     new LateResponseError(`the store of the locks did not answer within ${this.#timeoutMs} ms`)
 }
 

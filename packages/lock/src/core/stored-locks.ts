@@ -54,7 +54,7 @@ const defaultTtlMs: Milliseconds = 10_000
 const defaultRequestTimeoutMs: Milliseconds = 2_000
 const defaultWaitersMax = 32
 
-/** Only clients with the same name must differ in these random bytes. */
+/** The size of the random instance ID, which only has to distinguish clients with the same name. */
 const instanceBytes = 8
 
 type Work<Result> = (lock: Lock) => Promise<Result>
@@ -69,7 +69,7 @@ export class StoredLocks implements Locks {
   readonly #store: LockStore
   readonly #rules: LockRules
   readonly #name: string
-  /** Differs between any two objects, also in two incarnations of one process. */
+  /** A random ID that is unique to this object, also across restarts. */
   readonly #instance: string
   readonly #client: ClientContext
   /** The acquisitions in flight, each until it has its lock or has left the store. */

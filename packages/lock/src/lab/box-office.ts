@@ -192,7 +192,7 @@ export class BoxOffice implements Process {
   }
 }
 
-/** Why there is no lock. Any other error is a bug. */
+/** Maps a failed acquisition to its refusal. Any other error is a bug. */
 function refusalOf(error: unknown): Refusal {
   if (error instanceof LockError && error.code !== 'invalid-option') return error.code
   throw error

@@ -46,7 +46,7 @@ function allEdited(from: string, to: string): Partial<LockScripts> {
   }
 }
 
-/** A swarm draws other stores too, where the flaws of Redis cannot show. */
+/** Pins the store, because swarm testing also draws stores in which Redis's flaws cannot show. */
 const oneRedis = { store: 'redis', masters: 1 } as const
 
 /** Few sales, short locks and many faults: most flaws show there within some runs. */
@@ -109,7 +109,7 @@ export const labFlaws: readonly LabFlaw[] = [
     name: 'time-from-answer',
     text: 'A program counts the time of its lock from the answer, although Redis has counted since the question.',
     where: frequentFaults,
-    breaks: { lock: { heldUntil: (_askedAtMs, answeredAtMs, ttlMs) => answeredAtMs + ttlMs } },
+    breaks: { lock: { heldUntil: (_sentAtMs, receivedAtMs, ttlMs) => receivedAtMs + ttlMs } },
   },
   {
     name: 'drift-ignored',
@@ -122,13 +122,13 @@ export const labFlaws: readonly LabFlaw[] = [
       faults: [{ at: 1_000, do: 'isolate', node: 'n1', for: 14_000 }],
       healMs: 16_000,
     },
-    breaks: { lock: { heldUntil: (askedAtMs, _answeredAtMs, ttlMs) => askedAtMs + ttlMs } },
+    breaks: { lock: { heldUntil: (sentAtMs, _receivedAtMs, ttlMs) => sentAtMs + ttlMs } },
   },
   {
     name: 'used-after-loss',
     text: 'A program has no watchdog that looks at the clock. It uses its lock until Redis says that the lock is lost.',
     where: frequentFaults,
-    breaks: { lock: { heldUntil: (askedAtMs) => askedAtMs + 3_600_000 } },
+    breaks: { lock: { heldUntil: (sentAtMs) => sentAtMs + 3_600_000 } },
   },
   {
     name: 'extension-after-expiry',

@@ -21,11 +21,11 @@ interface Booking extends LockValue {
 }
 
 function bookingsOf(history: History<LockOp, LockValue>): readonly Booking[] {
-  const asked = new Map<number, { readonly show: Show; readonly began: number }>()
+  const invoked = new Map<number, { readonly show: Show; readonly began: number }>()
   const bookings: Booking[] = []
   for (const [at, event] of history.entries()) {
-    if (event.type === 'invoke') asked.set(event.id, { show: event.op.show, began: at })
-    const request = asked.get(event.id)
+    if (event.type === 'invoke') invoked.set(event.id, { show: event.op.show, began: at })
+    const request = invoked.get(event.id)
     if (event.type !== 'ok' || request === undefined) continue
     bookings.push({ ...event.value, ...request, operation: event.id, ended: at })
   }
@@ -40,8 +40,8 @@ function checkExclusion(history: History<LockOp, LockValue>): Verdict | undefine
     const name = `${show} ${seat}`
     const before = first.get(name)
     if (before !== undefined) {
-      const said = english.stated({ say: 'sold-twice', seat, show })
-      return { is: 'violated', by: 'exclusion', ...said, operations: [before, operation] }
+      const message = english.stated({ say: 'sold-twice', seat, show })
+      return { is: 'violated', by: 'exclusion', ...message, operations: [before, operation] }
     }
     first.set(name, operation)
   }
@@ -62,9 +62,9 @@ function checkTokens(history: History<LockOp, LockValue>): Verdict | undefined {
         if (highest === undefined || one.token > highest.token) highest = one
       }
       if (highest === undefined || later.token > highest.token) continue
-      const said = english.stated({ say: 'token-fell', show })
+      const message = english.stated({ say: 'token-fell', show })
       const operations = [highest.operation, later.operation]
-      return { is: 'violated', by: 'order of tokens', ...said, operations }
+      return { is: 'violated', by: 'order of tokens', ...message, operations }
     }
   }
   if (bookings.length === 0) return undefined

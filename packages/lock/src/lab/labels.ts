@@ -59,9 +59,9 @@ function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {
 }
 
 function replyGlyph({ answer }: EvalReply): Glyph {
-  const [said] = wordsOf(answer)
-  if (said === 'granted') return drawn('triangle', 'OK')
-  return said === 'taken'
+  const [status] = wordsOf(answer)
+  if (status === 'granted') return drawn('triangle', 'OK')
+  return status === 'taken'
     ? drawn('triangle', { say: 'taken' })
-    : quiet('triangle', said === '1' ? 'OK' : { say: 'refused' })
+    : quiet('triangle', status === '1' ? 'OK' : { say: 'refused' })
 }

@@ -36,14 +36,14 @@ export class ObservedStore implements LockStore {
 
   async ask(claim: LockClaim, waits: boolean): Promise<LockAnswer> {
     const attempt = this.#attempts.get(claim.holder) ?? this.#begin(claim)
-    const askedAtMs = this.#context.elapsed()
+    const sentAtMs = this.#context.elapsed()
     const response = await this.#store.ask(claim, waits)
     attempt.isGranted ||= response.is === 'granted'
     if (attempt.isGranted || !waits) return response
     const isFirst = attempt.queuedUntilMs === undefined
     if (isFirst) this.#context.mark('waits for the lock', { show: claim.resource })
     if (isFirst || attempt.isQueued()) {
-      attempt.queuedUntilMs = soundLock.heldUntil(askedAtMs, this.#context.elapsed(), claim.ttlMs)
+      attempt.queuedUntilMs = soundLock.heldUntil(sentAtMs, this.#context.elapsed(), claim.ttlMs)
     }
     return response
   }
@@ -60,11 +60,11 @@ export class ObservedStore implements LockStore {
     return this.#store.leave(claim)
   }
 
-  listen(...[client, woken]: Parameters<LockStore['listen']>): Promise<void> {
+  listen(...[client, onWake]: Parameters<LockStore['listen']>): Promise<void> {
     return this.#store.listen(client, (holder, handover) => {
       const attempt = this.#attempts.get(holder)
       if (attempt !== undefined && handover !== undefined) attempt.isGranted = true
-      woken(holder, handover)
+      onWake(holder, handover)
     })
   }
 

@@ -102,12 +102,12 @@ function ofRedis({ locks, ttlMs, isDurable }: RedisView): Portrait {
 function ofMember({ of, locks }: MemberView): Portrait {
   const rows = locks.flatMap(({ resource, holders, waiting, entries = [] }): readonly BoxRow[] => [
     { name: `${queuesPath}/${resource}` },
-    ...[...holders, ...waiting].map((node, place) => ({
-      name: entryName(entries[place] ?? ''),
+    ...[...holders, ...waiting].map((node, position) => ({
+      name: entryName(entries[position] ?? ''),
       value: { say: 'name', node },
       note: { say: of === 'Raft' ? 'leased' : 'ephemeral' },
       depth: 1,
-      colour: place === 0 ? colourOf(node) : 0,
+      colour: position === 0 ? colourOf(node) : 0,
     })),
   ])
   const box: Box = { title: { say: of === 'Raft' ? 'keys' : 'znodes' }, rows, isDurable: true }

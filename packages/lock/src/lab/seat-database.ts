@@ -73,7 +73,7 @@ export class SeatDatabase implements Process<Message, SeatRow, readonly SeatRow[
       this.#persist({ show, sold, highest: this.#rules.highestAfterRead(highest, token) })
       return { type: 'Sold', re, sold }
     }
-    // A duplicate of a message is no second sale.
+    // A duplicate message is not a second sale.
     const last = this.#lastSales.get(show)
     const isRepeated = request.sold <= sold && (last?.token !== token || last.node !== node)
     this.#lastSales.set(show, { show, seat: request.sold, token, node, isRepeated })

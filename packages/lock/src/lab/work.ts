@@ -79,7 +79,7 @@ const pacedClient = paced<LockLabConfig, LockOp, LockValue>(
     const retries = port.id === finalReaderId
     const reply = await (retries
       ? callWithRetries(port, op, 2 * timeoutMs)
-      : ask(port, op, timeoutMs))
+      : callNode(port, op, timeoutMs))
     if (reply === undefined) return english.failure('info', { say: 'no-response' })
     if (reply.type === 'InDoubt') return english.failure('info', { say: 'why-database-silent' })
     if (reply.type === 'NotBooked') return english.failure('fail', { say: `why-${reply.why}` })
@@ -98,13 +98,13 @@ async function callWithRetries(
 ): Promise<Booked | NotBooked | InDoubt | undefined> {
   const deadline = port.elapsed() + timeoutMs
   for (;;) {
-    const reply = await ask(port, op, Math.max(1, deadline - port.elapsed()))
+    const reply = await callNode(port, op, Math.max(1, deadline - port.elapsed()))
     if (reply?.type === 'Booked' || port.elapsed() >= deadline) return reply
     await port.sleep(timeoutMs / 50)
   }
 }
 
-async function ask(
+async function callNode(
   port: Port,
   { node, show }: LockOp,
   timeoutMs: Milliseconds,
@@ -133,6 +133,6 @@ export function parseOperation(line: string, nodes: readonly NodeId[]): LockOp {
 
 /** An operation and its result: 'book opera n1 → 7'. */
 export function operationText({ show, node }: LockOp, value?: LockValue): string {
-  const asked = `book ${show} ${node}`
-  return value === undefined ? asked : `${asked} → ${value.seat}`
+  const request = `book ${show} ${node}`
+  return value === undefined ? request : `${request} → ${value.seat}`
 }

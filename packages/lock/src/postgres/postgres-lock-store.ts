@@ -153,7 +153,7 @@ export class PostgresLockStore implements LockStore {
   }
 
   async holderOf(resource: string): Promise<Holder | undefined> {
-    const ended = this.#newEnd()
+    const ended = this.#newCancellation()
     // This call is not notified when its caller times out.
     const late = (): void => ended.cancel(new Error(`no answer came within ${lookupTimeoutMs} ms`))
     ended.addEventListener(
@@ -179,7 +179,7 @@ export class PostgresLockStore implements LockStore {
     for (const ended of this.#connections) ended.cancel(closedError())
   }
 
-  #newEnd(): Cancellation {
+  #newCancellation(): Cancellation {
     const ended = new Cancellation()
     this.#connections.add(ended)
     ended.addEventListener('abort', () => this.#connections.delete(ended))
@@ -189,7 +189,7 @@ export class PostgresLockStore implements LockStore {
   /** A waiter whose connection has ended starts over with its next request. */
   #newContender(holder: string): Contender {
     const contender = {
-      ended: this.#newEnd(),
+      ended: this.#newCancellation(),
       backend: undefined,
       hasLock: false,
       isLeaving: false,

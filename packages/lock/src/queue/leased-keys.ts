@@ -29,8 +29,8 @@ export interface LeasedKeys<Lease> {
   /** Writes the value of a key, which keeps its lease. Rejects if there is no such key. */
   write(key: string, value: string): Promise<void>
   /**
-   * Calls `changed` once when the key was written or has disappeared, or earlier. Resolves with its
-   * value, or with `undefined` if the key is gone. The signal ends the watch. If it is aborted already,
+   * Calls `changed` once when the key was written or has disappeared, and possibly spuriously. Resolves with
+   * its value, or with `undefined` if the key is gone. The signal ends the watch. If it is aborted already,
    * the call only reads.
    */
   watch(key: string, changed: () => void, signal: AbortSignal): Promise<string | undefined>

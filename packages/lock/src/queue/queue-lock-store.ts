@@ -45,7 +45,7 @@ noWatch.cancel()
 
 /** The number of sessions that a caller tries, because one can expire just before its use. */
 const sessionsMax = 3
-const sessionsEnd = `${sessionsMax} sessions ended as soon as they had begun`
+const sessionsExpiredMessage = `${sessionsMax} sessions ended as soon as they had begun`
 
 /** Keeps locks in the queues of a coordination service. */
 export class QueueLockStore implements LockStore {
@@ -74,14 +74,14 @@ export class QueueLockStore implements LockStore {
         contender.watch?.cancel()
         this.#contenders.delete(claim.holder)
       }
-      throw new Error(sessionsEnd)
+      throw new Error(sessionsExpiredMessage)
     })
   }
 
   async extend({ holder }: LockClaim): Promise<boolean> {
     const contender = this.#contenders.get(holder)
     if (contender === undefined) return false
-    const isOurs = (await contender.keepAlive()) && (await isThere(contender))
+    const isOurs = (await contender.keepAlive()) && (await entryExists(contender))
     if (!isOurs && this.#contenders.get(holder) === contender) this.#contenders.delete(holder)
     return isOurs
   }
@@ -107,7 +107,7 @@ export class QueueLockStore implements LockStore {
       // A session that only reads is never renewed, and once expired it sees no entries.
       if (!session.ended.aborted) return undefined
     }
-    throw new Error(sessionsEnd)
+    throw new Error(sessionsExpiredMessage)
   }
 
   async listen(_client: string, onWake: (holder: string) => void): Promise<void> {
@@ -142,7 +142,7 @@ export class QueueLockStore implements LockStore {
         throw error
       }
     }
-    throw new Error(sessionsEnd)
+    throw new Error(sessionsExpiredMessage)
   }
 
   /** Checks a holder's predecessors, and takes the lock if it has capacity. `undefined` if its entry is gone. */
@@ -283,7 +283,7 @@ async function take(contender: Contender, own: QueueEntry, token: number): Promi
   return { is: 'granted', token, session }
 }
 
-async function isThere({ session, entry }: Contender): Promise<boolean> {
+async function entryExists({ session, entry }: Contender): Promise<boolean> {
   return entry !== undefined && (await session.tokenOf(entry)) !== undefined
 }
 
@@ -294,7 +294,7 @@ async function isUnchanged(contender: Contender): Promise<boolean> {
       mark !== undefined &&
       mark === (await contender.session.watch(entry, () => undefined, noWatch.signal)),
   )
-  return (await Promise.all([isThere(contender), ...sameMarks])).every(Boolean)
+  return (await Promise.all([entryExists(contender), ...sameMarks])).every(Boolean)
 }
 
 function taken({ session }: Contender): LockAnswer {

@@ -35,9 +35,9 @@ export interface QueueSession extends LockSession {
   /** Writes an entry's value (its mark), which is initially empty. */
   mark(entry: QueueEntry, text: string): Promise<void>
   /**
-   * Calls `changed` once when the entry has disappeared or has another mark, or earlier. Resolves with
-   * the mark, or with `undefined` if the entry is gone. The signal ends the watch. If it is aborted already,
-   * the call only reads.
+   * Calls `changed` once when the entry has disappeared or has another mark, and possibly spuriously.
+   * Resolves with the mark, or with `undefined` if the entry is gone. The signal ends the watch. If it is
+   * aborted already, the call only reads.
    */
   watch(entry: QueueEntry, changed: () => void, signal: AbortSignal): Promise<string | undefined>
   /** Removes an entry. Resolves with whether it was still there. */

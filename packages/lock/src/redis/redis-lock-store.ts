@@ -21,7 +21,7 @@ export interface RedisLockStoreOptions extends ScriptRunnerOptions {
 /** The timeout of `WAIT`. */
 const replicasMs: Milliseconds = 500
 
-/** How often a lock is written if its connection keeps changing. */
+/** The maximum number of write attempts if the connection keeps changing. */
 const writesMax = 3
 
 type Write = () => Promise<readonly string[]>

@@ -58,19 +58,17 @@ export async function createSqlFence(database: SqlClient): Promise<void> {
 }
 
 /**
- * Lets a transaction go on only if no later holder of the lock was here before.
+ * Checks a lock's fencing token, and rejects if the database has seen a higher one.
  *
  * Call it first in a transaction, with the connection of the transaction or a session of `@lockstep/tx`.
- * Until the end of the transaction, later holders wait here. So no old holder can write after a new one
- * has read. SQLite does not notice if the transaction is missing.
+ * Until the end of the transaction, later holders wait here. So no old holder can write after a new one has
+ * read. SQLite does not notice if the transaction is missing.
  *
- * @throws {LockError} `lost` if a higher token was here, and `unavailable` if the database fails or
- * there is no transaction. Then roll the transaction back.
+ * @throws {LockError} `lost` if a higher token was seen, and `unavailable` if the database fails or there is
+ * no transaction. Then roll the transaction back.
  * @example
- * await client.query('begin')
- * await passSqlFence(client, lock)
- * await client.query('update stock set amount = amount - 1 where id = 7')
- * await client.query('commit')
+ * await client.query('begin') await passSqlFence(client, lock) await client.query('update stock set amount =
+ * amount - 1 where id = 7') await client.query('commit')
  */
 export async function passSqlFence(
   connection: SqlClient | TransactionSession,

@@ -26,7 +26,7 @@ export function zabSession(client: TreeClient): TreeSession {
   const end = new Cancellation()
   client.ended.addEventListener('abort', () => end.cancel())
   if (client.ended.aborted) end.cancel()
-  const ifThere = <Value>(outcome: TreeOutcome<Value>): Value | undefined => {
+  const valueIfExists = <Value>(outcome: TreeOutcome<Value>): Value | undefined => {
     if (outcome.type === 'ok') return outcome.value
     const isMissing = outcome.type === 'failed' && outcome.code === 'no-node'
     if (isMissing || end.aborted) return undefined
@@ -49,18 +49,18 @@ export function zabSession(client: TreeClient): TreeSession {
       if (!end.aborted) throw errorOf(last)
     },
     createEntry: async (path) =>
-      ifThere(await client.create(path, '', { mode: 'ephemeral', sequential: true }))?.path,
-    children: async (path) => ifThere(await client.children(path)),
+      valueIfExists(await client.create(path, '', { mode: 'ephemeral', sequential: true }))?.path,
+    children: async (path) => valueIfExists(await client.children(path)),
     async createdBy(path) {
-      const czxid = ifThere(await client.exists(path))?.czxid
+      const czxid = valueIfExists(await client.exists(path))?.czxid
       return czxid && zxidToken(czxid)
     },
     isEphemeral: async (path) =>
-      (ifThere(await client.exists(path))?.ephemeralOwner ?? null) !== null,
-    write: async (path, data) => ifThere(await client.set(path, data)) !== undefined,
+      (valueIfExists(await client.exists(path))?.ephemeralOwner ?? null) !== null,
+    write: async (path, data) => valueIfExists(await client.set(path, data)) !== undefined,
     watch: async (path, changed, signal) =>
-      ifThere(await client.get(path, signal.aborted ? undefined : changed))?.data,
-    remove: async (path) => ifThere(await client.delete(path)) !== undefined,
+      valueIfExists(await client.get(path, signal.aborted ? undefined : changed))?.data,
+    remove: async (path) => valueIfExists(await client.delete(path)) !== undefined,
     close() {
       end.cancel()
       return client.close()

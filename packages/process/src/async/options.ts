@@ -9,7 +9,8 @@ export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionR
  * Checks options before anything starts. `refusal` makes the package's own error.
  *
  * An unknown name is refused if it resembles a known one that was not given, such as `ttlMS`, `timeout` or
- * `maxHolders`. Other names are left alone, because programs share one object of settings between libraries.
+ * `maxHolders`. Other names are left alone, because applications share one object of settings between
+ * libraries.
  *
  * @throws {InvalidOptionError} unless `refusal` is given.
  * @example

@@ -51,16 +51,16 @@ export class Semaphore {
     const free = this.tryAcquire()
     if (free !== undefined) return Promise.resolve(free)
     return new Promise((resolve, reject) => {
-      const leave = (): void => {
-        signal?.removeEventListener('abort', leave)
+      const onAbort = (): void => {
+        signal?.removeEventListener('abort', onAbort)
         this.#remove(waiter)
         reject(signal?.reason)
       }
       const waiter = this.#append((release) => {
-        signal?.removeEventListener('abort', leave)
+        signal?.removeEventListener('abort', onAbort)
         resolve(release)
       })
-      signal?.addEventListener('abort', leave)
+      signal?.addEventListener('abort', onAbort)
     })
   }
 

@@ -21,8 +21,9 @@ export class Backoff {
   }
 
   /** Waits after a response of this type, or after none. */
-  async after(answer: string | undefined, signal?: Signal): Promise<void> {
-    this.#doublings = answer === 'overloaded' ? Math.min(doublingsMax, this.#doublings + 1) : 0
+  async after(responseType: string | undefined, signal?: Signal): Promise<void> {
+    this.#doublings =
+      responseType === 'overloaded' ? Math.min(doublingsMax, this.#doublings + 1) : 0
     const growth = { firstMs: this.#meanMs, longestMs: Number.POSITIVE_INFINITY }
     const pauseMs = backoffMs(growth, this.#doublings, this.#port.random('backoff'))
     const leftMs = Math.max(0, this.#deadline - this.#port.elapsed())

@@ -37,9 +37,9 @@ export class WatchedClock implements InterruptibleClock {
       const end = (): void => {
         clear()
         this.#sleepers.delete(sleeper)
-        signal?.removeEventListener('abort', leave)
+        signal?.removeEventListener('abort', onAbort)
       }
-      const leave = (): void => {
+      const onAbort = (): void => {
         end()
         reject(signal?.reason)
       }
@@ -50,7 +50,7 @@ export class WatchedClock implements InterruptibleClock {
       const sleeper = { dueMs: this.elapsed() + after, wake }
       const clear = setAlarm(systemClock, after, wake, { background })
       this.#sleepers.add(sleeper)
-      signal?.addEventListener('abort', leave)
+      signal?.addEventListener('abort', onAbort)
     })
   }
 

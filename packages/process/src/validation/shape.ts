@@ -96,12 +96,12 @@ export function where(check: Check, holds: (fields: Fields) => boolean, problem:
   return (value) => check(value) ?? (holds(value as Fields) ? undefined : problem)
 }
 
-/** A field that may be left out. */
+/** The check of an optional field. */
 export interface Optional {
   readonly optional: Check
 }
 
-/** A field that may be left out. */
+/** Marks a field as optional. */
 export function optional(check: Check): Optional {
   return { optional: check }
 }

@@ -12,7 +12,7 @@ export interface DecidedBranch extends BranchKey {
 export interface Decision {
   readonly transaction: string
   readonly branches: readonly DecidedBranch[]
-  /** The last resource's branch, which cannot prepare. The decision holds only if this part has committed. */
+  /** The last resource's branch, which cannot prepare. The decision holds only if this branch has committed. */
   readonly last?: DecidedBranch
   /**
    * Each branch's outcome, by resource, once one of them did not commit. An operator must have ended that

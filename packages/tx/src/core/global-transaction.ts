@@ -64,7 +64,7 @@ interface ParticipantsOptions<In extends Mode> {
   readonly deadline: Deadline
   /** Set at the root. */
   readonly coordinator?: object
-  /** Set in a service, whose branches have names of their own. */
+  /** Set in a participant service, which generates its own branch names. */
   readonly joined?: { readonly hops: number; nameOf(resource: string): string }
 }
 
@@ -165,8 +165,8 @@ export class Participants<All extends Resources, In extends Mode>
     const quick = enlisted.map(quickVoteOf).filter((vote) => vote !== undefined)
     const needsLog = enlisted.length > 1 || enlisted.some((one) => !rules.mayCommitAlone(one))
     if (!needsLog || quick.length < enlisted.length) return await this.#voteInSteps(enlisted, rules)
-    const promises = quick.map((vote) => vote())
-    return { is: 'prepared', branches: await tallyVotes(promises, rules), last: undefined }
+    const pendingVotes = quick.map((vote) => vote())
+    return { is: 'prepared', branches: await tallyVotes(pendingVotes, rules), last: undefined }
   }
 
   /** First finds the branches that have written, and then prepares those. */

@@ -24,7 +24,7 @@ export function resourcesByName(resources: Resources): ReadonlyMap<string, Resou
 }
 
 /**
- * Finds how a participant takes part in a transaction.
+ * Looks up a participant's resource for a mode.
  *
  * @throws {TxError} `invalid-option` if there is no such participant, or not in this mode.
  */

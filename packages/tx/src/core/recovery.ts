@@ -58,8 +58,8 @@ export async function recoverOnce(
     { transaction, ...branch }: FoundBranch,
     decision: 'commit' | 'rollback',
   ): Promise<BranchEnd> => {
-    const about = { transaction, resource: name, decision }
-    const end = await traced(tracer, 'recover', about, () => resource.finish(branch, decision))
+    const attributes = { transaction, resource: name, decision }
+    const end = await traced(tracer, 'recover', attributes, () => resource.finish(branch, decision))
     const wanted = decision === 'commit' ? 'committed' : 'rolled-back'
     if (end === wanted) {
       ended[wanted]++
@@ -79,7 +79,7 @@ export async function recoverOnce(
   const isOfAnother = (owner: string): boolean =>
     owner !== name && (names.has(owner) || parseBranchName(owner) !== undefined)
   const unknown: string[] = []
-  const left = found.flatMap((id): readonly FoundBranch[] => {
+  const orphans = found.flatMap((id): readonly FoundBranch[] => {
     const parsed = parseBranch(id)
     if (parsed === undefined || isOfAnother(parsed.resource)) return []
     const { transaction } = parsed
@@ -88,16 +88,22 @@ export async function recoverOnce(
     return []
   })
   const backward = await failuresOf(
-    left,
+    orphans,
     (branch) => finish(branch, 'rollback'),
     resource.isComposite === true ? serviceConcurrency : concurrency,
   )
-  const failures = [...unreached, ...lasts, ...forward, ...backward, ...unknown.map(ofAnotherLog)]
+  const failures = [
+    ...unreached,
+    ...lasts,
+    ...forward,
+    ...backward,
+    ...unknown.map(unknownIncarnationError),
+  ]
   for (const error of failures) observer.failed(name, error)
   return { committed: ended.committed, rolledBack: ended['rolled-back'], failed: failures.length }
 }
 
-function ofAnotherLog(branch: string): TxError {
+function unknownIncarnationError(branch: string): TxError {
   const text = `${branch} stays prepared, because this log does not know the process that began it. Restore the log that it wrote, or end the branch by hand`
   return new TxError('no-such-transaction', text)
 }

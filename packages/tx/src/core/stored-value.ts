@@ -39,8 +39,8 @@ function jsonOf(value: unknown): string {
 function refuseLoss(key: string, value: unknown): unknown {
   const lost = lostIn(value)
   if (lost === undefined) return value
-  const place = key === '' ? 'it' : `'${key}'`
-  throw new TypeError(`${place} is ${lost}. Use plain objects, arrays, text and finite numbers`)
+  const subject = key === '' ? 'it' : `'${key}'`
+  throw new TypeError(`${subject} is ${lost}. Use plain objects, arrays, text and finite numbers`)
 }
 
 function lostIn(value: unknown): string | undefined {
@@ -48,7 +48,7 @@ function lostIn(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined
   const prototype: unknown = Object.getPrototypeOf(value)
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return undefined
-  // An instance that shows no property, such as a Map, keeps its state where JSON does not look.
+  // An instance without enumerable properties, such as a Map, has state that JSON would lose.
   const isHidden = ArrayBuffer.isView(value) || Object.keys(value).length === 0
   return isHidden ? `an instance of ${value.constructor.name}` : undefined
 }

@@ -36,7 +36,7 @@ export class AtLedger {
       `${openingBalance}`,
     ]),
   )
-  readonly #notes = new Map<string, readonly RowChange[]>()
+  readonly #undoRecords = new Map<string, readonly RowChange[]>()
   readonly #ends = new Map<string, 'committed' | 'rolled-back'>()
   readonly #bookings: Booking[] = []
   readonly #deposits = new Map<string, number>()
@@ -54,7 +54,7 @@ export class AtLedger {
 
   /** The undo records of all undecided branches. */
   get notes(): ReadonlyMap<string, readonly RowChange[]> {
-    return this.#notes
+    return this.#undoRecords
   }
 
   get bookings(): readonly Booking[] {
@@ -72,7 +72,7 @@ export class AtLedger {
   }
 
   endOf(branch: string): 'committed' | 'rolled-back' | 'open' | undefined {
-    return this.#ends.get(branch) ?? (this.#notes.has(branch) ? 'open' : undefined)
+    return this.#ends.get(branch) ?? (this.#undoRecords.has(branch) ? 'open' : undefined)
   }
 
   write(entry: AtEntry): void {
@@ -86,7 +86,7 @@ export class AtLedger {
     const movedIn = (key: string): number => this.#others.movedIn(Number(key))
     return {
       balances,
-      changes: () => Promise.resolve((this.#notes.get(branch) ?? []).toReversed()),
+      changes: () => Promise.resolve((this.#undoRecords.get(branch) ?? []).toReversed()),
       lock: (changes) =>
         Promise.resolve(
           changes.map(({ key }) =>
@@ -108,7 +108,7 @@ export class AtLedger {
             change.key,
             shifted(this.#balances.get(change.key) ?? null, amountOf([change])),
           )
-        this.#notes.set(entry.branch, entry.changes)
+        this.#undoRecords.set(entry.branch, entry.changes)
         this.statements.add(
           entry.branch,
           entry.changes.map(({ key }) => Number(key)),
@@ -118,7 +118,7 @@ export class AtLedger {
       case 'kept':
         return this.#keep(entry.branch)
       case 'undone':
-        this.#notes.delete(entry.branch)
+        this.#undoRecords.delete(entry.branch)
         this.#ends.set(entry.branch, 'rolled-back')
         this.statements.remove(entry.branch)
         for (const [account, balance] of entry.balances) this.#balances.set(account, balance)
@@ -135,8 +135,8 @@ export class AtLedger {
   }
 
   #keep(branch: string): void {
-    const amount = amountOf(this.#notes.get(branch) ?? [])
-    this.#notes.delete(branch)
+    const amount = amountOf(this.#undoRecords.get(branch) ?? [])
+    this.#undoRecords.delete(branch)
     this.#ends.set(branch, 'committed')
     this.#bookings.push({ transaction: transactionOf(branch), amount })
   }

@@ -111,7 +111,7 @@ const flawBounds: Readonly<Record<string, Bounds>> = {
   'answer-before-prepare': { timeouts: 0, cuts: 0 },
 }
 
-/** A flaw keeps the settings that it has in a swarm. So one of another mode is refused, and not just missed. */
+/** Each flaw keeps its swarm settings, so a flaw of another mode is rejected instead of silently missed. */
 const flawSpaces = Object.fromEntries(
   flaws.map(({ name, where }) => [
     name,

@@ -42,7 +42,7 @@ export class RemoteBank implements Resource<BankSession> {
   begin({ id: branch }: BranchOptions): Promise<Branch<BankSession>> {
     let statements = 0
     let xid: Xid = { number: 0, incarnation: 0 }
-    const ask = async (type: 'Prepare' | 'CommitAlone'): Promise<void> => {
+    const send = async (type: 'Prepare' | 'CommitAlone'): Promise<void> => {
       await callBank(this.#port, this.#bank, { type, branch, xid })
     }
     return Promise.resolve({
@@ -63,8 +63,8 @@ export class RemoteBank implements Resource<BankSession> {
       },
       changes: () =>
         Promise.resolve(statements === 0 ? undefined : `${xid.number}/${xid.incarnation}`),
-      prepare: () => ask('Prepare'),
-      commit: () => (statements === 0 ? Promise.resolve() : ask('CommitAlone')),
+      prepare: () => send('Prepare'),
+      commit: () => (statements === 0 ? Promise.resolve() : send('CommitAlone')),
       rollback: async () => {
         await this.finish({ id: branch, evidence: '' }, 'rollback').catch(() => undefined)
       },

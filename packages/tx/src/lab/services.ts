@@ -71,7 +71,7 @@ export class Callees {
 }
 
 function linkTo(port: ProcessPort, to: NodeId, { timeoutMs }: TxLabConfig): Link<ServiceSession> {
-  const ask = async <Response>(
+  const send = async <Response>(
     request: { readonly type: string },
     ms: number,
   ): Promise<Response> => {
@@ -84,15 +84,15 @@ function linkTo(port: ProcessPort, to: NodeId, { timeoutMs }: TxLabConfig): Link
       post: async (postings) => {
         const refusal = await call(async (token) => {
           const request = { type: 'Call', token, postings }
-          const { vote, refusal: value } = await ask<CallReply>(request, timeoutMs * 0.75)
+          const { vote, refusal: value } = await send<CallReply>(request, timeoutMs * 0.75)
           return { isOk: value === null, vote, value, describe: async () => 'no answer' }
         }).catch(ignoreTimeout)
         if (refusal !== null) throw new Error(`${to} refuses: ${refusal}`)
       },
     }),
-    deliver: async (token, order) => {
-      const request = { type: 'Order', token, kind: kindOf(order) }
-      return (await ask<PhaseTwoReply>(request, order.ms)).token
+    deliver: async (token, phaseTwo) => {
+      const request = { type: 'Order', token, kind: kindOf(phaseTwo) }
+      return (await send<PhaseTwoReply>(request, phaseTwo.ms)).token
     },
   }
 }
@@ -103,6 +103,6 @@ function ignoreTimeout(error: unknown): null {
   throw error
 }
 
-function kindOf(order: PhaseTwoRequest): PhaseTwoKind {
-  return order.do === 'end' ? (order.branches[0]?.decision ?? 'commit') : order.do
+function kindOf(phaseTwo: PhaseTwoRequest): PhaseTwoKind {
+  return phaseTwo.do === 'end' ? (phaseTwo.branches[0]?.decision ?? 'commit') : phaseTwo.do
 }

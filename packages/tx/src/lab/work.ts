@@ -103,7 +103,7 @@ export function generateWork(
       account: 1 + Math.floor(draw('account') * accounts),
       to: pick(banks, draw('to')),
     }
-    // Deposits that add up to a transfer would look as if it was undone already.
+    // Deposits exceed any transfer. One of the same amount would make the transfer look already undone.
     const kind = draw('kind')
     if (kind < 0.05) return { type: 'deposit', ...money, amount: money.amount + transferMax }
     const [from, through] = [pick(banks, draw('from')), pick(nodes, draw('node'))]
@@ -203,11 +203,11 @@ async function audit(
 }
 
 async function count(port: Port, orchestrators: readonly NodeId[]): Promise<Audit | undefined> {
-  const ask = <Response>(one: NodeId, request: Message): Promise<Response | undefined> =>
+  const call = <Response>(one: NodeId, request: Message): Promise<Response | undefined> =>
     port.call(one, request, attemptMs) as Promise<Response | undefined>
   const [replies, found] = await Promise.all([
-    Promise.all(banks.map((one) => ask<Counted>(one, { type: 'Count' }))),
-    Promise.all(orchestrators.map((one) => ask<Found>(one, findAll))),
+    Promise.all(banks.map((one) => call<Counted>(one, { type: 'Count' }))),
+    Promise.all(orchestrators.map((one) => call<Found>(one, findAll))),
   ])
   const sagas = found.flatMap((reply) => reply?.branches ?? [])
   if (found.includes(undefined)) return undefined

@@ -19,13 +19,13 @@ export class Xids {
   recover(entries: readonly object[]): void {
     for (const entry of entries) {
       const { branch, xid } = entry as { readonly branch?: string; readonly xid?: number }
-      if (branch !== undefined && xid !== undefined) this.#note(branch, xid)
+      if (branch !== undefined && xid !== undefined) this.#record(branch, xid)
     }
   }
 
   /** Gives the next id to a branch that begins. */
   assign(branch: string): void {
-    this.#note(branch, this.#highest + 1)
+    this.#record(branch, this.#highest + 1)
   }
 
   /** The id of a branch that has begun. */
@@ -46,7 +46,7 @@ export class Xids {
     return { type: 'Ended', re, end, incarnation: this.#incarnation }
   }
 
-  #note(branch: string, number: number): void {
+  #record(branch: string, number: number): void {
     this.#branches.set(number, branch)
     this.#numbers.set(branch, number)
     this.#highest = Math.max(this.#highest, number)

@@ -42,7 +42,7 @@ const claimants = new WeakMap<object, Claimant>()
 let tickets = 0
 
 /**
- * Waits for a permit of a database. All branches of one `transaction` give the same object.
+ * Waits for a permit of a database. All branches of one `transaction` pass the same object.
  *
  * @throws {TxError} `overloaded` to break a deadlock.
  * @throws the reason of the signal.
@@ -129,9 +129,9 @@ class BranchPermits {
 
   #breakDeadlock(): void {
     const stuck = byAge(this.#stuckWaiters())
-    const branchConnection = stuck.find(({ permits }) => permits.#holders.size < permits.#size)
-    if (branchConnection !== undefined) {
-      branchConnection.permits.#grant(branchConnection)
+    const borrower = stuck.find(({ permits }) => permits.#holders.size < permits.#size)
+    if (borrower !== undefined) {
+      borrower.permits.#grant(borrower)
       // It may be waiting for a third pool too.
       return this.#breakDeadlock()
     }

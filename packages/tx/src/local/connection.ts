@@ -25,7 +25,8 @@ export async function connectionTo<Client>(
   deadline: Signal,
   branch: BranchWait | undefined,
 ): Promise<TransactionConnection<Client>> {
-  if (branch !== undefined) return await permitted(driver, branch.lifetime ?? deadline, deadline)
+  if (branch !== undefined)
+    return await connectWithPermit(driver, branch.lifetime ?? deadline, deadline)
   return { ...(await driver.connect(deadline)), leavesSpare: false }
 }
 
@@ -42,7 +43,7 @@ export async function within<Value>(
   }
 }
 
-async function permitted<Client>(
+async function connectWithPermit<Client>(
   driver: SqlDriver<Client>,
   transaction: object,
   signal: Signal,

@@ -14,7 +14,7 @@ export async function interrupt(driver: SqlDriver, connection: SqlConnection): P
   const id = handshakeIdOf(connection.client)
   connection.release(true)
   if (id === undefined || !driver.isPool) return
-  // Without this, the timeouts of the server end the statement.
+  // If this fails, the server's own timeouts end the statement.
   const stopping = stopStatement(driver, id).catch(() => undefined)
   await endsWithin(stopping, { timeoutMs: interruptMs })
 }

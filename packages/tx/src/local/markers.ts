@@ -13,7 +13,7 @@ const markerSchema = v.picklist(['open', 'committed', 'rolled-back'])
 const defaultTimeoutMs: Milliseconds = 60_000
 /** The marker of an ended branch is kept for a week, for late requests. */
 const keptSeconds = 7 * 86_400
-/** One of this many searches also removes old markers. */
+/** Every nth search also removes old markers. */
 const sweepEvery = 100
 
 /**

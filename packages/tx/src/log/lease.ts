@@ -63,11 +63,11 @@ export class Lease {
     for (;;) {
       const version = await this.#expiredVersion(record)
       const sentAt = this.#clock.elapsed()
-      const life = await record.begin(version)
-      if (life === undefined) continue
+      const incarnation = await record.begin(version)
+      if (incarnation === undefined) continue
       this.#until = sentAt + (leaseMs ?? Number.POSITIVE_INFINITY)
       if (leaseMs !== undefined) this.#renewing = this.#renew(record, leaseMs)
-      return life
+      return incarnation
     }
   }
 

@@ -65,7 +65,7 @@ export class RaftLog implements DecisionLog {
   readonly #options: RaftLogOptions
   readonly #lease: Lease
   readonly #removing = new Set<Promise<unknown>>()
-  /** The revision that wrote the present incarnation. Each later incarnation has another one. */
+  /** The revision that wrote the current incarnation. Each later incarnation has another one. */
   #revision = 0
 
   constructor(options: RaftLogOptions) {

@@ -21,12 +21,12 @@ export function withBoundCallback(statement: readonly unknown[]): readonly unkno
   return statement.map((one) => (typeof one === 'function' ? bound(one as Send) : one))
 }
 
-const binding = new WeakSet<object>()
+const patchedConnections = new WeakSet<object>()
 
 /** Makes a connection of the real pool bind its callbacks. It stays the same object, because ORMs and pools compare it. */
 export function bindingCallbacks<Connection extends object>(connection: Connection): Connection {
-  if (binding.has(connection)) return connection
-  binding.add(connection)
+  if (patchedConnections.has(connection)) return connection
+  patchedConnections.add(connection)
   for (const method of ['query', 'execute']) {
     const send = Reflect.get(connection, method) as Send | undefined
     if (send !== undefined)

@@ -6,7 +6,8 @@ import { checkResourceName } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { BranchConnection } from './branch-connection.ts'
 
-// On import, so that a pool which is created in the middle of a transaction finds that transaction too.
+// Enables async context tracking on import, so that a pool created in the middle of a transaction finds that
+// transaction too.
 if (followTransactions() === undefined) {
   throw new TxError('invalid-option', 'this needs AsyncLocalStorage, which browsers lack')
 }
@@ -20,7 +21,10 @@ export function outsideTransaction<Value>(work: () => Promise<Value>): Promise<V
 export interface Following {
   /** A replacement for the client library: TypeORM's `driver`, and Sequelize's `dialectModule`. */
   readonly module: object
-  /** Runs work with its statements routed to a local session, as of a TCC action, a `Barrier` or an `Outbox`. */
+  /**
+   * Runs work with its statements routed to a local session, such as that of a TCC action, a `Barrier` or an
+   * `Outbox`.
+   */
   inSession<Value>(session: object, work: () => Promise<Value>): Promise<Value>
 }
 
@@ -50,7 +54,7 @@ export class BranchResolver {
     )
   }
 
-  /** Two pools may lead to one database, so this only warns. */
+  /** Two pools may connect to the same database, so this only warns. */
   readonly #warnIfOtherPool = (transaction: CurrentTransaction): void => {
     const theirs = this.#hasWarned ? undefined : transaction.driverOf?.(this.#resource)
     if (theirs === undefined || !haveDifferentClients(theirs, this.#driver)) return

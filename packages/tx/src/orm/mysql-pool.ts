@@ -213,8 +213,8 @@ function sequelizeConnection(
 }
 
 /**
- * Settings of a connection cannot reach the branches, so the connections of the pool must have them already. The
- * transaction for which Sequelize connects may hold the pool's last connection.
+ * Per-connection settings do not apply to the branches, so the pool's connections must already have them.
+ * Uses the reserve connection, because the caller's transaction may hold the pool's last one.
  */
 async function checkZone(driver: SqlDriver, zone: string): Promise<unknown> {
   const sql = "select 1 from dual where convert_tz(utc_timestamp(), '+00:00', ?) = now()"

@@ -102,7 +102,7 @@ const setup =
   /^(?:SET standard_conforming_strings=on;)(?:SET client_min_messages TO \w+;)?(?:SET (TIME ZONE [^;]+);)?$/
 
 /** Sequelize's option `searchPath` puts this before each statement. It must not stay on the real pool's connection. */
-const ownSearchPath = /^SET (search_path to [^;]+;\s*\S)/
+const searchPathPrefix = /^SET (search_path to [^;]+;\s*\S)/
 
 function sequelizeClient(driver: SqlDriver, resolver: BranchResolver, types: unknown): object {
   const client = new RoutedClient(driver, resolver)
@@ -116,7 +116,7 @@ function sequelizeClient(driver: SqlDriver, resolver: BranchResolver, types: unk
       isNew = false
       if (settings !== undefined) return checkSettings(driver, zone)
       return client.run('query', [
-        { text: text.replace(ownSearchPath, 'SET LOCAL $1'), types },
+        { text: text.replace(searchPathPrefix, 'SET LOCAL $1'), types },
         ...statement.slice(1),
       ])
     }),
@@ -129,8 +129,8 @@ const offsets = `concat_ws(' ', extract(timezone from date_trunc('year', now()))
   extract(timezone from date_trunc('year', now()) + interval '6 months'))`
 
 /**
- * Settings of a connection cannot reach the branches, so the connections of the pool must have them already. The
- * transaction for which Sequelize connects may hold the pool's last connection.
+ * Per-connection settings do not apply to the branches, so the pool's connections must already have them.
+ * Uses the reserve connection, because the caller's transaction may hold the pool's last one.
  */
 async function checkSettings(driver: SqlDriver, zone: string | undefined): Promise<unknown> {
   const probe = `select ${offsets} as offsets, current_setting('standard_conforming_strings') as strings`

@@ -11,7 +11,7 @@ type Client = Record<Method, (...statement: readonly unknown[]) => Promise<unkno
 const sessionSetting =
   /^\s*(?:set\s+(?:session\s+)?(?:search_path|schema|role|authorization|time[ _]?zone)\b|use\s)[^;]*;?\s*$/i
 
-function refusalOfSetting(): TxError {
+function sessionSettingError(): TxError {
   const text =
     "this setting would reach only one of the pool's connections. Make it on the real pool's event for new connections"
   return new TxError('invalid-option', text)
@@ -28,7 +28,7 @@ export class RoutedClient {
   #branchConnection: BranchConnection | undefined
   /** The connection of a local transaction. */
   #local: ReturnType<SqlDriver['connect']> | undefined
-  /** Whether that connection has only had a `SET TRANSACTION`, which no `BEGIN` may ever follow. */
+  /** Whether that connection has only had a `SET TRANSACTION`, whose `BEGIN` might never come. */
   #awaitsBegin = false
 
   constructor(driver: SqlDriver, resolver: BranchResolver) {
@@ -41,7 +41,7 @@ export class RoutedClient {
     const isInOwnTransaction =
       this.#local !== undefined || this.#branchConnection?.hasBegun === true
     if (!isInOwnTransaction && sessionSetting.test(textIn(statement)))
-      return Promise.reject(refusalOfSetting())
+      return Promise.reject(sessionSettingError())
     if (this.#branchConnection?.hasBegun !== true)
       this.#branchConnection =
         this.#local === undefined ? this.#resolver.currentConnection() : undefined
@@ -62,7 +62,7 @@ export class RoutedClient {
 
   async #runOutside(method: Method, statement: readonly unknown[]): Promise<unknown> {
     const control = controlIn(textIn(statement))
-    if (control === 'set-default-mode') throw refusalOfSetting()
+    if (control === 'set-default-mode') throw sessionSettingError()
     const hadOnlyMode = this.#awaitsBegin
     this.#awaitsBegin = control === 'set-mode' && (this.#local === undefined || hadOnlyMode)
     const ends = control === 'commit' || control === 'rollback'

@@ -69,7 +69,7 @@ async function publishIn(
   let published = 0
   for (const { position } of await inTransaction((run) => run(first))) {
     const [row] = await inTransaction((run) => run(one, [String(position)]))
-    // Without the row, another relay is at work.
+    // If the row is gone, another relay is publishing.
     if (row === undefined || signal?.aborted === true) break
     const message = messageOf(row)
     try {

@@ -19,7 +19,7 @@ export interface RelayOptions {
   readonly signal: Signal
   /** Is called with each failure. Without a message, the database has failed. */
   readonly failed?: (error: unknown, message?: OutgoingMessage) => void
-  /** How often in a row a message may fail before it becomes a dead letter. Default: `Infinity`. */
+  /** How many consecutive times a message may fail before it becomes a dead letter. Default: `Infinity`. */
   readonly attempts?: number
   /** Is called with each new dead letter and its last error. */
   readonly deadLettered?: (error: unknown, message: OutgoingMessage) => void

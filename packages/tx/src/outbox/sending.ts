@@ -27,7 +27,7 @@ export function sendingIn<Session, Value>(
 ): Promise<Value> {
   // The statements of a custom `SqlDatabase` cannot be observed.
   let mayHaveSavepoint = database.builtOn === undefined
-  const heard = (sql: string): void => void (mayHaveSavepoint ||= /\bsavepoint\b/i.test(sql))
+  const onStatement = (sql: string): void => void (mayHaveSavepoint ||= /\bsavepoint\b/i.test(sql))
   const sending = async (session: Session, run: Statement): Promise<Value> => {
     const pending: Pending[] = []
     let isOpen = true
@@ -45,7 +45,7 @@ export function sendingIn<Session, Value>(
         await storeMessage(database, run, row)
     return value
   }
-  return database.transaction(timeoutMs, sending, { heard })
+  return database.transaction(timeoutMs, sending, { heard: onStatement })
 }
 
 /** Adds a message at the end of the outbox, unless it is there already. */

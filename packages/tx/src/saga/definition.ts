@@ -20,7 +20,7 @@ export interface SagaCall<Input, Results> {
 export interface SagaStep<Input, Results, Result, After extends string> {
   /** The steps that must be done before. Default: all steps that were added so far. */
   readonly after?: readonly After[]
-  /** How often `run` may fail before the saga compensates. `Infinity` means never. Default: 1. */
+  /** How many times `run` may fail before the saga compensates. `Infinity` means never. Default: 1. */
   readonly attempts?: number
   /** Makes the change. After a crash it is called again with the same key. */
   run(call: SagaCall<Input, Results>): Promise<Result>
@@ -107,7 +107,7 @@ export class Saga<Input, Results extends object = object> {
       run: option.required(option.callback),
       undo: option.callback,
     })
-    const before = this.#before(name, step.after)
+    const before = this.#predecessors(name, step.after)
     const { attempts = 1 } = step
     const callOf = (call: StepCall): SagaCall<Input, Pick<Results, After>> => ({
       ...call,
@@ -140,7 +140,7 @@ export class Saga<Input, Results extends object = object> {
       after: option.any,
       ms: typeof ms === 'function' ? option.any : durationRule,
     })
-    return this.#waiting('time', name, step.after, async (waits, call) => {
+    return this.#addWaitStep('time', name, step.after, async (waits, call) => {
       const time = { ms: typeof ms === 'function' ? ms(call) : ms }
       checkTxOptions(time, { ms: durationRule })
       await waits.sleep(time.ms)
@@ -154,13 +154,13 @@ export class Saga<Input, Results extends object = object> {
     step: SignalStep<Result, After> = {},
   ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
     checkTxOptions(step, { after: option.any, timeoutMs: anyDuration, read: option.callback })
-    return this.#waiting('signal', name, step.after, async (waits) => {
+    return this.#addWaitStep('signal', name, step.after, async (waits) => {
       const value = await waits.signal(step.timeoutMs ?? Number.POSITIVE_INFINITY)
       return step.read === undefined ? (value as Result) : step.read(value)
     })
   }
 
-  #waiting<Name extends string, Result, After extends Names<Results>>(
+  #addWaitStep<Name extends string, Result, After extends Names<Results>>(
     waitsFor: 'time' | 'signal',
     name: Name,
     after: readonly After[] | undefined,
@@ -185,7 +185,7 @@ export class Saga<Input, Results extends object = object> {
     part: Saga<PartInput, PartResults>,
     options: PartOptions<Input, Pick<Results, After>, PartInput, After>,
   ): Saga<Input, Results & Readonly<Record<Name, PartResults>>> {
-    const before = this.#before(name, options.after)
+    const before = this.#predecessors(name, options.after)
     const prefix = `${name}/`
     const own = (results: StepCall['results']): StepCall['results'] =>
       Object.fromEntries(
@@ -227,7 +227,7 @@ export class Saga<Input, Results extends object = object> {
   }
 
   /** The members that a new one waits for. */
-  #before(name: string, after: readonly string[] | undefined): readonly Member[] {
+  #predecessors(name: string, after: readonly string[] | undefined): readonly Member[] {
     checkName(name)
     const known = this.#members.map((member) => member.name)
     if (known.includes(name))

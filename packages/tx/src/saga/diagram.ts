@@ -6,7 +6,7 @@ type DiagramStep = Pick<PlannedStep, 'name' | 'after' | 'undo'>
 export function diagramOf(steps: readonly DiagramStep[]): string {
   const ids = new Map(steps.map(({ name }, index) => [name, `s${index + 1}`]))
   const arrows = steps.flatMap(({ name, after }) =>
-    nearest(after, steps).map((before) => `  ${ids.get(before)} --> ${ids.get(name)}`),
+    directPredecessors(after, steps).map((before) => `  ${ids.get(before)} --> ${ids.get(name)}`),
   )
   const final = steps.flatMap(({ name, undo }) =>
     undo === undefined ? [`  style ${ids.get(name)} stroke-width:3px`] : [],
@@ -15,9 +15,12 @@ export function diagramOf(steps: readonly DiagramStep[]): string {
 }
 
 /** A step's direct predecessors, without those that another predecessor implies. */
-function nearest(after: readonly string[], steps: readonly DiagramStep[]): readonly string[] {
-  const far = new Set(steps.flatMap((step) => (after.includes(step.name) ? step.after : [])))
-  return after.filter((name) => !far.has(name))
+function directPredecessors(
+  after: readonly string[],
+  steps: readonly DiagramStep[],
+): readonly string[] {
+  const indirect = new Set(steps.flatMap((step) => (after.includes(step.name) ? step.after : [])))
+  return after.filter((name) => !indirect.has(name))
 }
 
 /** The steps of one sub-saga, and its nested sub-sagas. */

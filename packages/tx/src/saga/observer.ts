@@ -1,4 +1,4 @@
-/** Callbacks for saga events, for logs, metrics and alerts. Its errors are ignored. */
+/** Callbacks for saga events, for logs, metrics and alerts. Their errors are ignored. */
 export interface SagaObserver {
   /** A step or its compensation failed. It may be retried. */
   failed?(saga: string, step: string, error: unknown): void

@@ -188,7 +188,10 @@ export class SagaLog {
   }
 }
 
-/** A saga goes forwards, may turn once, and then goes only backwards. Stored records are never asserted. */
+/**
+ * Asserts the order of records: forward steps, at most one decision to compensate, then only compensations.
+ * Records read from the store are never asserted.
+ */
 function assertFollows(saga: UnfinishedSaga | undefined, one: SagaRecord): void {
   assert(saga !== undefined, 'a saga has no record after its end')
   const { results, undoing } = saga

@@ -69,7 +69,7 @@ export class SagaRun {
    */
   async forward(deadline: Signal): Promise<ForwardResult> {
     const { log, rules, closing } = this.#context
-    const next = this.#unannounced(this.#done)
+    const next = this.#newlyReady(this.#done)
     if (next.length > 0) await log.write({ type: 'resumed', id: this.#id, next })
     throwIfAborted(closing)
     const running = new Tasks()
@@ -135,7 +135,7 @@ export class SagaRun {
   }
 
   /** The steps that may begin once these are done, and that the log does not have in flight yet. */
-  #unannounced(done: ReadonlySet<string>): readonly string[] {
+  #newlyReady(done: ReadonlySet<string>): readonly string[] {
     const { log, rules } = this.#context
     const { inFlight = [] } = log.saga(this.#id)
     return rules.ready(this.#steps, done).filter((step) => !inFlight.includes(step))
@@ -177,7 +177,7 @@ export class SagaRun {
       return this.#forwardPhase.cancel(error)
     }
     const done = new Set([...Object.keys(log.saga(this.#id).results), step])
-    const next = this.#forwardPhase.aborted ? [] : this.#unannounced(done)
+    const next = this.#forwardPhase.aborted ? [] : this.#newlyReady(done)
     await log.write({ type: 'done', id: this.#id, step, result, next })
     this.#done.add(step)
   }

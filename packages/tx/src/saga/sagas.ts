@@ -123,11 +123,11 @@ export class Sagas {
     const log = new SagaLog(store)
     const closing = this.#closing
     this.#context = { log, clock, rules, observer, closing, tracer }
-    const left = log.sagas.map((saga) => ({ saga, steps: this.#stepsOf(saga) }))
-    for (const { saga, steps } of left) {
+    const unfinished = log.sagas.map((saga) => ({ saga, steps: this.#stepsOf(saga) }))
+    for (const { saga, steps } of unfinished) {
       // No caller awaits the result. The observer is notified.
       const resumed = { inFlight: saga.inFlight ?? [] }
-      this.#task(this.#execute(saga.id, steps, resumed)).catch(() => undefined)
+      this.#track(this.#execute(saga.id, steps, resumed)).catch(() => undefined)
     }
   }
 
@@ -189,7 +189,7 @@ export class Sagas {
     })
     const ended = begun.then(() => this.#execute(id, saga.steps, { inFlight: [], signal }))
     try {
-      return { id, results: saga.resultsOf(await this.#task(ended)) }
+      return { id, results: saga.resultsOf(await this.#track(ended)) }
     } catch (error) {
       throw this.#callerError(id, error)
     }
@@ -214,10 +214,10 @@ export class Sagas {
     start: Start,
   ): Promise<UnfinishedSaga['results']> {
     const { log, tracer } = this.#context
-    const about = { transaction: id, saga: log.saga(id).saga }
+    const details = { transaction: id, saga: log.saga(id).saga }
     // A saga outlives the transactions of its caller.
     return leavingTransactions(() =>
-      traced(tracer, 'saga', about, () => this.#forwardOrBackward(id, steps, start)),
+      traced(tracer, 'saga', details, () => this.#forwardOrBackward(id, steps, start)),
     )
   }
 
@@ -244,13 +244,13 @@ export class Sagas {
 
   /** Compensates a saga. Rejects once that is complete, or takes too long. */
   async #compensate(id: string, run: SagaRun, cause: unknown): Promise<never> {
-    const undone = this.#task(run.backward(cause).then(() => this.#end(id, 'undone')))
+    const undone = this.#track(run.backward(cause).then(() => this.#end(id, 'undone')))
     const { patienceMs = 5_000 } = this.#options
     const why = messageOf(cause)
-    const about = { cause, transaction: id }
+    const details = { cause, transaction: id }
     if (await endsWithin(undone, { clock: this.#clock, timeoutMs: patienceMs }))
-      throw new TxError('rolled-back', `every step was undone: ${why}`, about)
-    throw new TxError('rolling-back', `some steps are not undone yet: ${why}`, about)
+      throw new TxError('rolled-back', `every step was undone: ${why}`, details)
+    throw new TxError('rolling-back', `some steps are not undone yet: ${why}`, details)
   }
 
   /** A lost record only makes the next incarnation recheck a saga that has nothing left to do. */
@@ -259,7 +259,7 @@ export class Sagas {
     this.#context.observer.ended(id, end)
   }
 
-  #task<Value>(task: Promise<Value>): Promise<Value> {
+  #track<Value>(task: Promise<Value>): Promise<Value> {
     this.#tasks.add(task)
     const forget = (): void => void this.#tasks.delete(task)
     task.then(forget, forget)

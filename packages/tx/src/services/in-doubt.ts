@@ -25,8 +25,8 @@ export interface Doubts {
 /**
  * Lists the in-doubt branches of a database, or of a service and those downstream. It changes nothing.
  *
- * @throws {TxError} `invalid-option` for a service without a coordinator: it answers only for those that the
- * secret is for.
+ * @throws {TxError} `invalid-option` for a service without a coordinator: it lists only the coordinators that
+ * the secret is valid for.
  */
 export async function partsInDoubt(resource: Resource, coordinator?: string): Promise<Doubts> {
   if (resource instanceof ServiceResource) {

@@ -70,7 +70,7 @@ export class PhaseTwoHandler {
     const responses = await this.#callAll(forwarded, scan.ms, async (resource, name) =>
       resource instanceof ServiceResource
         ? await resource.list(coordinator, after, forwarded)
-        : { parts: await this.#ownIn(resource, name, prefixOf(coordinator)), silent: [] },
+        : { parts: await this.#ownBranchesIn(resource, name, prefixOf(coordinator)), silent: [] },
     )
     const parts = new Set(responses.flatMap((one) => ('failed' in one ? [] : one.parts)))
     const silent = new Set(
@@ -84,8 +84,10 @@ export class PhaseTwoHandler {
     const forwarded = passedOn(scan, this.#options.name)
     const ends = await this.#callAll(forwarded, scan.ms, async (resource, name) => {
       if (resource instanceof ServiceResource) return await resource.sweep(tx, forwarded)
-      // The names of one resource differ first in their time.
-      const latestFirst = (await this.#ownIn(resource, name, `${tx}/`)).toSorted().toReversed()
+      // Within one resource, branch names sort by their start time.
+      const latestFirst = (await this.#ownBranchesIn(resource, name, `${tx}/`))
+        .toSorted()
+        .toReversed()
       const keys = latestFirst.map((id) => ({ id, evidence: '' }))
       return await this.#finish(resource, keys, 'rollback')
     })
@@ -99,7 +101,9 @@ export class PhaseTwoHandler {
   ): Promise<EndResult> {
     const ends: BranchEnd[] = []
     for (const key of keys)
-      ends.push(await this.#shared(`${decision} ${key.id}`, () => resource.finish(key, decision)))
+      ends.push(
+        await this.#singleFlight(`${decision} ${key.id}`, () => resource.finish(key, decision)),
+      )
     return combinedOutcome(ends)
   }
 
@@ -110,16 +114,22 @@ export class PhaseTwoHandler {
    * 2. Each retry takes one more connection, until the pool has none left.
    * 3. The decision for the prepared branch finds no connection.
    */
-  #shared<Value>(task: string, work: () => Promise<Value>): Promise<Value> {
+  #singleFlight<Value>(task: string, work: () => Promise<Value>): Promise<Value> {
     const running = this.#inFlight.get(task) ?? work().finally(() => this.#inFlight.delete(task))
     this.#inFlight.set(task, running)
     return running as Promise<Value>
   }
 
   /** Other services, and other resources of this one, may have branches in the same database. */
-  async #ownIn(resource: Resource, name: string, prefix: string): Promise<readonly string[]> {
+  async #ownBranchesIn(
+    resource: Resource,
+    name: string,
+    prefix: string,
+  ): Promise<readonly string[]> {
     const { name: service, resources } = this.#options
-    const found = await this.#shared(`list ${name} ${prefix}`, () => resource.prepared(prefix))
+    const found = await this.#singleFlight(`list ${name} ${prefix}`, () =>
+      resource.prepared(prefix),
+    )
     return found.filter((id) => {
       const branch = parseBranchName(parseBranch(id)?.resource ?? '')
       return (

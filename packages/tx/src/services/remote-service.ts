@@ -75,7 +75,7 @@ export function remoteService(options: RemoteServiceOptions): RemoteService {
   return new ServiceResource(new HttpLink(options), options)
 }
 
-/** Without a window, `fetch` also keeps no copy of the body for a second request. */
+/** With `window: null`, `fetch` also keeps no copy of the body for a second request. */
 const noRedirects = { redirect: 'error', window: null }
 
 class HttpLink implements Link<ServiceSession> {
@@ -100,10 +100,13 @@ class HttpLink implements Link<ServiceSession> {
       const headers = new platform.Headers(init.headers)
       for (const header of Object.entries(traceHeaders(this.#options.traceContext)))
         headers.set(...header)
-      return await call(async (token, ending) => {
+      return await call(async (token, transactionSignal) => {
         headers.set(transactionHeader, token)
         const own = init.signal ?? undefined
-        const signal = own && ending ? platform.AbortSignal.any([own, ending]) : (own ?? ending)
+        const signal =
+          own && transactionSignal
+            ? platform.AbortSignal.any([own, transactionSignal])
+            : (own ?? transactionSignal)
         const reply = await this.#send(url, { ...init, headers, signal }).catch(withReason)
         const vote = reply.headers.get(voteHeader) ?? undefined
         return { isOk: reply.ok, vote, value: reply, describe: () => describeResponse(reply) }

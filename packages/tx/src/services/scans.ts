@@ -56,13 +56,13 @@ export class Scans {
   }
 
   /**
-   * Handles a scan unless another service has sent it before: that one gets the findings, and this one
-   * `nothing`. A repeated request of the same sender gets the same response.
+   * Handles a scan once. Its first sender gets the result, also on a retry, and other senders get
+   * `emptyResult`.
    */
   once<Result>(
     subject: string,
     scan: Scan,
-    nothing: Result,
+    emptyResult: Result,
     work: () => Promise<Result>,
   ): Promise<Result> {
     const id = idOf(scan)
@@ -77,7 +77,9 @@ export class Scans {
     const sender = scan.via.at(-1)
     const seen = this.#seen.get(id + subject)
     if (seen !== undefined) {
-      return seen.sender === sender ? (seen.response as Promise<Result>) : Promise.resolve(nothing)
+      return seen.sender === sender
+        ? (seen.response as Promise<Result>)
+        : Promise.resolve(emptyResult)
     }
     const response = work()
     this.#seen.set(id + subject, { sender, response: response, untilMs: now + scan.ms })

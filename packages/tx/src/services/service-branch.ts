@@ -30,14 +30,14 @@ export type Call = <Value>(
   send: (token: string, signal: AbortSignal | undefined) => Promise<CallResponse<Value>>,
 ) => Promise<Value>
 
-/** The resource's services for a branch. */
+/** The parts of the resource that a branch uses. */
 export interface BranchContext<Session> {
   readonly name: string
   readonly key: Key
   readonly clock: Clock
   readonly rules: ServiceRules
   sessionOf(call: Call): Session
-  end(ending: BranchDecision): Promise<BranchEnd>
+  end(branchDecision: BranchDecision): Promise<BranchEnd>
 }
 
 /** The calls of one transaction to one service. Each has prepared its branches before its response. */

@@ -48,32 +48,34 @@ const pagesMax = 500
 /** The longest time that a slow request delays the next batch. */
 const batchWaitMs: Milliseconds = 20
 
-/** A service as a participant of its caller. It stands for everything that its requests have prepared. */
+/** A service as a participant of its caller. It represents all branches that its requests have prepared. */
 export class ServiceResource<Session> implements Resource<Session> {
   readonly isComposite = true
   /** The `name` of the service. */
   readonly name: string
   readonly #link: Link<Session>
   readonly #context: BranchContext<Session>
-  readonly #ms: Milliseconds
+  readonly #timeoutMs: Milliseconds
   readonly #decisions: Batcher<BranchDecision, EndResult>
 
   constructor(link: Link<Session>, options: ServiceResourceOptions) {
     const { name, secret, clock = systemClock, orderTimeoutMs = 10_000 } = options
     this.name = name
     this.#link = link
-    this.#ms = orderTimeoutMs
+    this.#timeoutMs = orderTimeoutMs
     this.#context = {
       name,
       clock,
       key: new Key(name, secret),
       rules: options[labRules] ?? soundServiceRules,
       sessionOf: (call) => link.sessionOf(call),
-      end: (ending) => this.#end(ending),
+      end: (branchDecision) => this.#end(branchDecision),
     }
     this.#decisions = new Batcher({
-      send: (branches) => this.#send({ do: 'end', branches, ms: this.#ms }, endResponseSchema),
-      sizeOf: (ending) => Math.max(JSON.stringify(ending).length, branchesLengthMax / itemsMax),
+      send: (branches) =>
+        this.#send({ do: 'end', branches, ms: this.#timeoutMs }, endResponseSchema),
+      sizeOf: (branchDecision) =>
+        Math.max(JSON.stringify(branchDecision).length, branchesLengthMax / itemsMax),
       sizeMax: branchesLengthMax,
       waitMs: batchWaitMs,
       clock,
@@ -102,7 +104,7 @@ export class ServiceResource<Session> implements Resource<Session> {
       const page = await this.list(
         coordinator,
         parts.at(-1) ?? '',
-        newScan(this.#context.clock, this.#ms),
+        newScan(this.#context.clock, this.#timeoutMs),
       )
       parts.push(...page.parts)
       for (const one of page.silent) silent.add(one)
@@ -115,7 +117,7 @@ export class ServiceResource<Session> implements Resource<Session> {
   async finish({ id, evidence }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
     const tx = id.slice(0, id.lastIndexOf('/'))
     if (evidence === '' && decision === 'rollback')
-      return await this.sweep(tx, newScan(this.#context.clock, this.#ms))
+      return await this.sweep(tx, newScan(this.#context.clock, this.#timeoutMs))
     const parts = readStored('the decision log', branchesSchema, JSON.parse(evidence))
     return await this.#end({ tx, decision, parts })
   }
@@ -133,20 +135,20 @@ export class ServiceResource<Session> implements Resource<Session> {
   /** @internal */
   async sweep(tx: string, scan: Scan): Promise<BranchEnd> {
     const [end] = await this.#send({ do: 'sweep', tx, ...scan }, endResponseSchema)
-    return this.#known(end)
+    return this.#outcomeOrThrow(end)
   }
 
   /** Rejects instead of returning `open`, so that the callers of this service do not multiply the attempts. */
-  async #end(ending: BranchDecision): Promise<BranchEnd> {
+  async #end(branchDecision: BranchDecision): Promise<BranchEnd> {
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      const end = this.#known(await this.#decisions.add(ending))
+      const end = this.#outcomeOrThrow(await this.#decisions.add(branchDecision))
       if (end !== 'open') return end
     }
-    const text = `a part of ${ending.tx} in '${this.name}' is still tied to another replica`
+    const text = `a part of ${branchDecision.tx} in '${this.name}' is still tied to another replica`
     throw new TxError('outcome-unknown', text)
   }
 
-  #known(end: EndResult | undefined): BranchEnd {
+  #outcomeOrThrow(end: EndResult | undefined): BranchEnd {
     if (typeof end === 'string') return end
     throw new TxError('outcome-unknown', `'${this.name}' could not end a part: ${end?.failed}`)
   }

@@ -85,7 +85,7 @@ export type JoinedTransaction<All extends Resources, In extends Mode = Mode> = I
 /** A service cannot commit anything by itself. */
 const votingRules = { ...soundRules, mayCommitAlone: () => false }
 /** The fraction of a request's timeout that the resources get. The rest is for the response. */
-const share = 0.8
+const timeoutFraction = 0.8
 /** A failed request waits this long for its rollback. */
 const rollbackMs: Milliseconds = 5_000
 
@@ -153,9 +153,9 @@ export class Service<All extends Resources> {
     const requestVote = voteOf(request, response, (vote) =>
       caller.key.sign({ answers: token }, vote),
     )
-    const about = { transaction: join.tx, mode: join.mode, service: name }
+    const attributes = { transaction: join.tx, mode: join.mode, service: name }
     return await inTraceOf(traceContext, request, () =>
-      traced(tracer, 'join', about, () => this.#prepare(join, request, requestVote, work)),
+      traced(tracer, 'join', attributes, () => this.#prepare(join, request, requestVote, work)),
     )
   }
 
@@ -211,7 +211,7 @@ export class Service<All extends Resources> {
   }
 
   async #handle(request: PhaseTwoRequest, caller: Caller): Promise<EndResponse | ListResponse> {
-    const ms = Math.ceil(Math.min(request.ms, this.#options.timeoutMs ?? 60_000) * share)
+    const ms = Math.ceil(Math.min(request.ms, this.#options.timeoutMs ?? 60_000) * timeoutFraction)
     if (request.do === 'end') {
       // One request can carry the branches of several coordinators. A refused one must not hold up the
       // others.

@@ -36,10 +36,10 @@ export class Key {
   hasSigned(use: TokenUse, token: string): boolean {
     if (!tokenPattern.test(token)) return false
     const [payload = '', given = ''] = token.split('.')
-    const right = this.#macOf(use, payload)
+    const expected = this.#macOf(use, payload)
     let difference = 0
-    for (let at = 0; at < right.length; at++)
-      difference |= right.charCodeAt(at) ^ given.charCodeAt(at)
+    for (let at = 0; at < expected.length; at++)
+      difference |= expected.charCodeAt(at) ^ given.charCodeAt(at)
     return difference === 0
   }
 

@@ -118,14 +118,14 @@ export const joinSchema: v.GenericSchema<Join> = v.strictObject({
   call: name(64),
 })
 
-const ending: v.GenericSchema<BranchDecision> = v.strictObject({
+const branchDecision: v.GenericSchema<BranchDecision> = v.strictObject({
   tx,
   decision: v.picklist(['commit', 'rollback']),
   parts: branchesSchema,
 })
 
 export const phaseTwoSchema: v.GenericSchema<PhaseTwoRequest> = v.variant('do', [
-  v.strictObject({ do: v.literal('end'), ms, branches: upTo(ending, itemsMax) }),
+  v.strictObject({ do: v.literal('end'), ms, branches: upTo(branchDecision, itemsMax) }),
   v.strictObject({ do: v.literal('list'), ms, coordinator: name(24), after: text(129), via }),
   v.strictObject({ do: v.literal('sweep'), ms, tx, via }),
 ])

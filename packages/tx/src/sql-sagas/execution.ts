@@ -27,7 +27,7 @@ export interface ExecutionContext extends RowContext {
   readonly pollMs: Milliseconds
 }
 
-/** The time of a wait without a limit. */
+/** The due time of a wait without a timeout. */
 const never: Milliseconds = Number.MAX_SAFE_INTEGER
 /** The maximum number of characters that are stored of an error's message. */
 const messageMax = 1_000
@@ -75,13 +75,13 @@ export class Execution {
     const { tracer, observer, stalled } = this.#engine
     try {
       if (isTakeover) await this.#countCrash()
-      else if (this.#forgetCrashes()) await this.#save()
-      const about = { transaction, saga: origin.saga }
-      observer.ended(id, await traced(tracer, 'saga', about, () => this.#execute()))
+      else if (this.#resetCrashCount()) await this.#save()
+      const attributes = { transaction, saga: origin.saga }
+      observer.ended(id, await traced(tracer, 'saga', attributes, () => this.#execute()))
     } catch (error) {
       if (!this.owned.stopping.aborted) stalled(error)
       // A process that shuts down gracefully has not crashed.
-      if (this.#forgetCrashes()) await this.#save().catch(() => undefined)
+      if (this.#resetCrashCount()) await this.#save().catch(() => undefined)
     }
   }
 
@@ -94,8 +94,8 @@ export class Execution {
     throw this.owned.stopping.reason
   }
 
-  /** Returns whether there were any. */
-  #forgetCrashes(): boolean {
+  /** Resets the crash count. Returns whether it was set. */
+  #resetCrashCount(): boolean {
     if (!isCrash(this.#failure)) return false
     this.#failure = undefined
     return true
@@ -168,7 +168,7 @@ export class Execution {
     const short =
       record.type === 'undoing' ? { ...record, why: record.why.slice(0, messageMax) } : record
     this.#saga = applyRecord(this.#saga, short)
-    if (record.type === 'done' || record.type === 'undone') this.#forgetCrashes()
+    if (record.type === 'done' || record.type === 'undone') this.#resetCrashCount()
     // The last result is stored together with the end.
     const isLast =
       record.type === 'done' && Object.keys(this.#saga.results).length === this.#plan.steps.length
@@ -202,7 +202,7 @@ export class Execution {
   #failed(step: string, error: unknown): void {
     // A step that was only told to stop has not failed.
     if (this.owned.stopping.aborted || this.#interrupted.has(step)) return
-    this.#forgetCrashes()
+    this.#resetCrashCount()
     const attempts = this.#failure?.step === step ? this.#failure.attempts + 1 : 1
     this.#failure = { step, error: messageOf(error).slice(0, messageMax), attempts }
     this.#engine.observer.failed(this.owned.row.id, step, error)
@@ -260,7 +260,7 @@ export class Execution {
     } while (!isRetryRequested() && clock.elapsed() < endsAt)
   }
 
-  /** A limited number of attempts would start over with each owner, and ends by itself. */
+  /** A step with limited attempts stays in memory: a new owner would restart its count, and its retries end anyway. */
   #maySuspend(): boolean {
     const { inFlight = [], undoing } = this.#saga
     if (this.#calls > 0 || this.owned.stopping.aborted) return false

@@ -6,7 +6,7 @@ import type { Tracer } from '../core/tracing.ts'
 import type { SagaObserver } from '../saga/observer.ts'
 import type { Definition } from './plan.ts'
 
-/** Callbacks for one process's saga events, which name each saga by its id. Its errors are ignored. */
+/** Callbacks for one process's saga events, which name each saga by its id. Their errors are ignored. */
 export interface SqlSagaObserver extends SagaObserver {
   /** No running process has the definition with which this saga began, or its processes keep crashing. */
   parked?(saga: string): void

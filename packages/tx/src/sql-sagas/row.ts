@@ -23,7 +23,7 @@ export interface SagaFailure {
   readonly step: string
   /** The message of the error. */
   readonly error: string
-  /** How often in a row this has failed. */
+  /** The number of consecutive failures. */
   readonly attempts: number
 }
 
@@ -76,7 +76,7 @@ export function hasEnded({ state }: Pick<RowUpdate, 'state'>): boolean {
   return state === 'done' || state === 'undone'
 }
 
-/** A time that is past by every clock, and keeps waiting sagas in the order of their arrival. */
+/** A due time that is in the past despite any clock skew, and keeps waiting sagas in the order of their arrival. */
 export function dueImmediately(arrivedAt: Milliseconds): Milliseconds {
   return Math.max(0, arrivedAt - 2 ** 40)
 }

@@ -45,7 +45,7 @@ export class SagaTable {
   readonly #app: string
   readonly #incarnation: string
   /** In PostgreSQL, sagas that write at the same time share a statement and a commit. */
-  readonly #shared: Readonly<Record<'insert' | 'save', Batcher<Values, boolean>>> | undefined
+  readonly #batchers: Readonly<Record<'insert' | 'save', Batcher<Values, boolean>>> | undefined
 
   constructor(sql: Statements, app: string, incarnation: string, clock: InterruptibleClock) {
     const batches = (
@@ -68,7 +68,7 @@ export class SagaTable {
     this.#sql = sql
     this.#app = app
     this.#incarnation = incarnation
-    this.#shared = sql.isPostgres
+    this.#batchers = sql.isPostgres
       ? {
           insert: batches((all) => sql.run(insertAll, [app, all])),
           save: batches((all, runs) => sql.run(saveAll, [all, runs, incarnation])),
@@ -84,21 +84,21 @@ export class SagaTable {
       origin: asciiJson(row.origin),
       inbox: asciiJson(row.inbox),
     }
-    if (this.#shared === undefined) {
+    if (this.#batchers === undefined) {
       const names = Object.keys(values)
       const insert = `insert into lockstep_saga (app, ${names.join()}) values (?${', ?'.repeat(names.length)})`
       const unlessExists = this.#sql.dialect.unlessExists(
         this.#sql.dialect.isName ? 'id' : 'app, id',
       )
       await this.#sql.run(`${insert} ${unlessExists}`, [this.#app, ...Object.values(values)])
-    } else if (await this.#shared.insert.add(values)) return row
+    } else if (await this.#batchers.insert.add(values)) return row
     return await this.read(row.id)
   }
 
   /** Writes the next version. Returns false unless this incarnation owns the saga, and has seen its whole inbox. */
   async save(row: SagaRow): Promise<boolean> {
     const values = valuesOf(row)
-    if (this.#shared !== undefined) return await this.#shared.save.add(values)
+    if (this.#batchers !== undefined) return await this.#batchers.save.add(values)
     const { id, run, state, due, progress, owner, version, pokes } = values
     const where = [this.#app, id, run, this.#incarnation, version, pokes]
     return await this.#changes(saveOne, [state, due, progress, owner, version, ...where])

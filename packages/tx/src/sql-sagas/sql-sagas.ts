@@ -171,10 +171,11 @@ export class SqlSagas {
   }
 
   /**
-   * Resolves with the id once the saga is durable. From then on it ends, whatever becomes of this process.
+   * Resolves with the id once the saga is durable. From then on it runs to completion, even if this process
+   * dies.
    *
-   * @throws {TxError} `invalid-option` if the id belongs to another saga or input. After `outcome-unknown`, start
-   *   it again with the same id, which is the error's `transaction`.
+   * @throws {TxError} `invalid-option` if the id belongs to another saga or input. After `outcome-unknown`,
+   * start it again with the same id, which is the error's `transaction`.
    */
   async start<Input>(saga: Saga<Input>, input: Input, options: StartOptions = {}): Promise<string> {
     const row = this.#newRow(saga, input, options)

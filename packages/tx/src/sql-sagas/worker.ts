@@ -32,7 +32,7 @@ export class Worker {
   readonly #options: WorkerOptions
   readonly #hashes: readonly string[]
   /** A saga is added before this incarnation can own its row, so none is claimed twice. */
-  readonly #present = new Map<string, Execution | 'arriving'>()
+  readonly #executions = new Map<string, Execution | 'arriving'>()
   readonly #tasks = new Set<Promise<unknown>>()
   readonly #wakeup: Wakeup
   /** Ends the renewals of the lease, once no step runs any more. */
@@ -55,11 +55,11 @@ export class Worker {
     await renew()
     const pause = (ms: Milliseconds, signal: Cancellation) => () => clock.sleep(ms, { signal })
     this.#renewing = this.#repeat(renew, pause(leaseMs / 3, this.#leaving), this.#leaving)
-    void this.#task(this.#repeat(() => this.#cleanUp(), pause(leaseMs, this.closing)))
+    void this.#track(this.#repeat(() => this.#cleanUp(), pause(leaseMs, this.closing)))
     if (this.#hashes.length === 0) return
     this.pollNow()
     const untilNextPoll = (): Promise<void> => this.#wakeup.sleep(pollMs, this.closing)
-    void this.#task(this.#repeat(() => this.#poll(), untilNextPoll))
+    void this.#track(this.#repeat(() => this.#poll(), untilNextPoll))
   }
 
   /** Triggers a poll immediately. */
@@ -68,7 +68,7 @@ export class Worker {
   }
 
   runs(id: string): boolean {
-    return this.#present.get(id) instanceof Execution
+    return this.#executions.get(id) instanceof Execution
   }
 
   /** Whether a new saga may run here immediately. Otherwise it must be stored as waiting, and `queued` be called. */
@@ -79,12 +79,12 @@ export class Worker {
   /** Records that a new saga waits in the database. */
   queued(): void {
     this.#hasBacklog = true
-    if (this.#present.size < this.#options.runningMax) this.pollNow()
+    if (this.#executions.size < this.#options.runningMax) this.pollNow()
   }
 
   #hasCapacityFor(id: string): boolean {
-    const hasCapacity = this.#present.size + 1 <= this.#options.runningMax
-    return hasCapacity && !this.#present.has(id) && !this.closing.aborted
+    const hasCapacity = this.#executions.size + 1 <= this.#options.runningMax
+    return hasCapacity && !this.#executions.has(id) && !this.closing.aborted
   }
 
   /** Runs the saga that `own` acquires for this incarnation, if it returns one. Resolves as soon as that is known. */
@@ -93,21 +93,21 @@ export class Worker {
     own: () => Promise<SagaRow | undefined>,
     isTakeover = false,
   ): Promise<void> {
-    this.#present.set(id, 'arriving')
+    this.#executions.set(id, 'arriving')
     let execution: Execution | undefined
     try {
-      const row = await this.#task(own())
+      const row = await this.#track(own())
       const plan = this.#options.plans.get(row?.plan ?? '')
       if (row && plan && !this.closing.aborted)
         execution = new Execution(
           row,
           plan,
           this.#options,
-          () => this.#present.size >= this.#options.runningMax,
+          () => this.#executions.size >= this.#options.runningMax,
         )
     } finally {
-      if (execution === undefined) this.#present.delete(id)
-      else void this.#task(this.#run(id, execution, isTakeover))
+      if (execution === undefined) this.#executions.delete(id)
+      else void this.#track(this.#run(id, execution, isTakeover))
     }
   }
 
@@ -115,7 +115,7 @@ export class Worker {
   async close(reason: unknown): Promise<void> {
     const { engines, incarnation, stalled } = this.#options
     this.closing.cancel(reason)
-    for (const one of this.#present.values())
+    for (const one of this.#executions.values())
       if (one !== 'arriving') one.owned.stopping.cancel(reason)
     while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
     this.#leaving.cancel(reason)
@@ -124,25 +124,25 @@ export class Worker {
   }
 
   async #run(id: string, execution: Execution, isTakeover: boolean): Promise<void> {
-    this.#present.set(id, execution)
+    this.#executions.set(id, execution)
     await detached(() => execution.run(isTakeover))
-    this.#present.delete(id)
+    this.#executions.delete(id)
     if (this.#hasBacklog) this.pollNow()
     this.#options.left(execution.owned.row)
   }
 
   async #poll(): Promise<void> {
     const { table, clock, runningMax, stalled, incarnation } = this.#options
-    const before = new Map(this.#present)
+    const before = new Map(this.#executions)
     for (const one of before.values()) if (one !== 'arriving') one.checkDeadline()
     const owned = await table.owned()
     for (const [id, one] of before)
       if (
         one !== 'arriving' &&
-        this.#present.get(id) === one &&
+        this.#executions.get(id) === one &&
         owned.get(id) !== one.owned.row.pokes
       )
-        this.#task(one.owned.refresh()).catch(stalled)
+        this.#track(one.owned.refresh()).catch(stalled)
     // The response to an insert or a claim of this incarnation was lost.
     const forgotten = [...owned.keys()].filter((id) => !before.has(id))
     for (const id of forgotten)
@@ -152,7 +152,7 @@ export class Worker {
           ? row
           : undefined
       })
-    const capacity = Math.min(pageMax, Math.floor(runningMax - this.#present.size))
+    const capacity = Math.min(pageMax, Math.floor(runningMax - this.#executions.size))
     if (capacity <= 0) return
     let claimed = 0
     for (const found of await table.free(this.#hashes, clock.wall(), capacity))
@@ -164,7 +164,7 @@ export class Worker {
         )
       )
         claimed++
-    this.#hasBacklog = claimed === capacity || this.#present.size >= runningMax
+    this.#hasBacklog = claimed === capacity || this.#executions.size >= runningMax
     if (claimed === capacity) this.pollNow()
   }
 
@@ -214,7 +214,7 @@ export class Worker {
     })
   }
 
-  #task<Value>(task: Promise<Value>): Promise<Value> {
+  #track<Value>(task: Promise<Value>): Promise<Value> {
     this.#tasks.add(task)
     const forget = (): void => void this.#tasks.delete(task)
     task.then(forget, forget)

@@ -19,14 +19,14 @@ import { soundTccRules, type TccRules } from './rules.ts'
 
 /** A try request. */
 export interface Try {
-  /** Counts the tries of this part from 1. A repeated request has the same number. */
+  /** Counts the tries of this branch from 1. A repeated request has the same number. */
   readonly number: number
   readonly action: string
   readonly input: unknown
 }
 
 /** The database timeout of a confirm or cancel. After it, recovery retries. */
-const endMs: Milliseconds = 60_000
+const phaseTwoTimeoutMs: Milliseconds = 60_000
 /** The maximum number of characters of all calls of one branch, as JSON. */
 const callsLengthMax = 1 << 20
 
@@ -99,7 +99,7 @@ export class TccParticipant<Session> {
     branch: string,
     work: (session: Session, fence: Fence) => Promise<FenceChange<Fence['state']>>,
   ): Promise<Fence['state']> {
-    return leavingTransactions(() => this.#fences.change(branch, endMs, work))
+    return leavingTransactions(() => this.#fences.change(branch, phaseTwoTimeoutMs, work))
   }
 
   #action(name: string): AnyAction<Session> {

@@ -17,7 +17,7 @@ type Handling = 'run' | 'repeat' | 'refuse'
  * cancel leaves a fence that refuses the try.
  */
 export interface TccRules {
-  /** `number` counts the tries of this part from 1. */
+  /** `number` counts the tries of this branch from 1. */
   onTry(fence: Fence, number: number): Handling
   /** A confirm never follows a cancel, and never comes without a try. */
   onConfirm(fence: Fence): Handling

@@ -14,8 +14,8 @@ export function isSagaKey(key: string): boolean {
 }
 
 /**
- * The key by which to ask whether the saga of a confirmed fence has ended, or `undefined` if it has no saga.
- * Nobody can tell what a key was made of, so every key of a `Barrier` may be that of a step.
+ * The key to pass to `hasEnded` for a confirmed fence, or `undefined` if it has no saga. Keys are opaque, so
+ * any `Barrier` key may belong to a saga step.
  */
 export function sagaKeyOf(key: string, head: string): string | undefined {
   const [step, given] = stepHead.exec(head) ?? []

@@ -107,7 +107,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
     return this.#database.transaction(timeoutMs, async (session, run) => {
       const { value, fence } = await work(session, await this.#lock(branch, run))
       if (fence === undefined) {
-        // The lock may have made a row for a branch that nobody has tried.
+        // Locking may have inserted an empty row for a branch without a try.
         await run(
           "delete from lockstep_fence where branch = ? and calls = '[]' and state = 'trying'",
           [branch],

@@ -35,23 +35,23 @@ export class LastResource<Session extends SessionIn<Client>, Client extends Data
 
   begin(options: BranchOptions): Promise<Branch<Session>> {
     const { id, timeoutMs } = options
-    return new Promise((begun, failed) => {
+    return new Promise((resolve, reject) => {
       // The local transaction stays open until the coordinator has decided.
-      const untilChosen = async (session: Session, run: Statement): Promise<void> => {
-        const mayCommit = await new Promise<boolean>((choose) => {
-          const end = (choice: boolean): Promise<void> => {
-            choose(choice)
+      const untilDecided = async (session: Session, run: Statement): Promise<void> => {
+        const mayCommit = await new Promise<boolean>((decide) => {
+          const end = (decision: boolean): Promise<void> => {
+            decide(decision)
             return ended
           }
-          begun(branchOf(session, end))
+          resolve(branchOf(session, end))
         })
         if (!mayCommit) throw new TxError('rolled-back', `${id} was rolled back`)
         await this.#markers.open(run, id)
       }
-      const ended: Promise<void> = this.#database.transaction(timeoutMs, untilChosen, {
+      const ended: Promise<void> = this.#database.transaction(timeoutMs, untilDecided, {
         branch: options,
       })
-      ended.catch(failed)
+      ended.catch(reject)
     })
   }
 

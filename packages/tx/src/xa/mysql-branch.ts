@@ -11,7 +11,7 @@ import {
 } from '../local/mysql/mysql-session.ts'
 import { ownerLock } from './mysql-orphans.ts'
 
-/** The resource's services for a branch. */
+/** The parts of the resource that a branch uses. */
 interface BranchContext {
   readonly locks: GlobalLockCheck
   /** The connection belongs to the prepared branch from now on. */

@@ -1,5 +1,5 @@
 /**
- * Tracks when a prepared branch may be ended by another connection than its owner.
+ * Tracks when a prepared branch may be ended by a connection other than its owner.
  *
  * MariaDB can lose a commit that comes while the owner disconnects:
  *

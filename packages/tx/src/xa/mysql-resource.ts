@@ -112,7 +112,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
     return (await this.prepared(id)).includes(id) ? 'open' : 'unknown'
   }
 
-  /** A load balancer may send every decision to another replica, which cannot end the branch before this. */
+  /** Disconnects after `ownedMs`. The decision may go to another replica, which cannot end the branch until then. */
   async #disownLater(id: string): Promise<void> {
     await systemClock.sleep(ownedMs, { background: true })
     this.#owners.get(id)?.release(true)

@@ -22,8 +22,9 @@ import { hasNotifyingFunction, notifies, sendersIn } from '../local/postgres/not
 import { WriteDetector } from '../local/postgres/write-detector.ts'
 
 /**
- * A prepared transaction belongs to the current role, and the pool's role could not end one of another. So the
- * role of the work ends before the prepare. Its deferred triggers still run under it.
+ * A prepared transaction belongs to the current role, and the pool's role could not finish another role's. So
+ * the original role is restored before the prepare, once the deferred triggers have run under the work's
+ * role.
  */
 function restoreRole([row]: readonly unknown[]): string {
   const { role = 'none' } = Object(row) as { readonly role?: unknown }
@@ -58,7 +59,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   implements Resource<PostgresSession<Connection>>
 {
   readonly #driver: SqlDriver<Connection>
-  /** Ends and finds prepared branches, whose waiters may have taken all connections. */
+  /** Uses the reserve connection to list and finish prepared branches, whose waiters may have exhausted the pool. */
   readonly #urgent: SqlDriver
   readonly #kept: KeptConnections = new Map()
 
@@ -153,7 +154,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     // A read-only branch commits at its vote, which would deliver a notification before the decision.
     const isWriter =
       this.#writes.hasWritten || this.#hasNotified || (await sendersIn(this.#local)).length > 0
-    // After its end, the connection may serve another caller.
+    // Once the transaction has ended, its connection may serve another caller.
     if (this.#local.isEnded) throw this.#local.endedError()
     const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
     const { rows } = await this.#local.own.query(selectEvidence(xid))

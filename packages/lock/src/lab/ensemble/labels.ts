@@ -45,11 +45,11 @@ export function ensembleGlyph(message: Message): Glyph {
 }
 
 function codeOf(message: Message): string {
-  const { type, asks: [ask] = [], op, news = [] } = message as Request
-  const usual = codes.get(type)
-  if (usual === undefined) return 'consensus'
+  const { type, asks: [request] = [], op, news = [] } = message as Request
+  const fallback = codes.get(type)
+  if (fallback === undefined) return 'consensus'
   if (news.some((one) => one.type === 'event')) return 'notify'
-  if (ask?.watch === true) return 'watch'
-  const write = ask?.writes?.[0]
-  return codes.get(write?.mode ?? (write ?? ask ?? op)?.type) ?? usual
+  if (request?.watch === true) return 'watch'
+  const write = request?.writes?.[0]
+  return codes.get(write?.mode ?? (write ?? request ?? op)?.type) ?? fallback
 }

@@ -1,4 +1,4 @@
-/** The servers of `@lockstep/zab` and `@lockstep/raft` as they are. Only their view is this lab's: the queues. */
+/** The unmodified servers of `@lockstep/zab` and `@lockstep/raft`, with a view that shows the lock queues. */
 import type { Build, Milliseconds } from '@lockstep/process'
 import { prefixOf, replicatedStore, type StoreNode } from '@lockstep/raft'
 import { treeServer, type ZabNode } from '@lockstep/zab'

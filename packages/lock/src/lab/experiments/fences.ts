@@ -166,7 +166,7 @@ const forgets: LockExperiment = {
   expect: { is: 'violated', by: 'one holder' },
 }
 
-const slowAnswer: LockExperiment = {
+const slowResponse: LockExperiment = {
   id: 'lock-late-answer',
   chapter: 'expiry',
   pictures: ['lanes'],
@@ -238,4 +238,4 @@ const slowAnswer: LockExperiment = {
 }
 
 /** Lessons on lock expiry and fencing tokens. */
-export const fenceExperiments: readonly LockExperiment[] = [pause, fenced, slowAnswer, forgets]
+export const fenceExperiments: readonly LockExperiment[] = [pause, fenced, slowResponse, forgets]

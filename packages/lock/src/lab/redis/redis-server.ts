@@ -21,8 +21,8 @@ const entriesMax = 1_000
 export interface RedisSettings {
   readonly scripts: LockScripts
   /**
-   * Whether the disk has the changed keys of every script. The server then responds once they are durable, as
-   * with `appendfsync always`. Otherwise it forgets everything in a crash.
+   * Whether every script's changes are persisted. The server then responds once they are durable, as with
+   * `appendfsync always`. Otherwise it forgets everything in a crash.
    */
   readonly isDurable: boolean
   /** Gets a copy of all data after each change. The server does not wait for it. */
@@ -96,7 +96,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     const { scripts, isDurable, replica } = this.#settings
     const { answer, changes, published } = this.#redis.eval(scripts[script], keys, values)
     if (script === 'ask') this.#ttlMs = Number(values[1])
-    if (isDurable && changes.length > 0) this.#keep(changes)
+    if (isDurable && changes.length > 0) this.#persist(changes)
     if (replica !== undefined && changes.length > 0) {
       const number = this.#replication.next()
       const copy: Copy = { type: 'Copy', run: this.#run, number, states: this.#redis.all() }
@@ -112,7 +112,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     this.#context.sendOnceSynced(from, evalReply)
   }
 
-  #keep(changes: readonly KeyState[]): void {
+  #persist(changes: readonly KeyState[]): void {
     const position = this.#context.append(changes)
     if (++this.#entries < entriesMax) return
     this.#entries = 0

@@ -30,7 +30,7 @@ export interface CommandReply extends Message {
   readonly text: string
 }
 
-/** How long a reply is awaited. */
+/** The request timeout. */
 export const replyMs = 100
 
 /** The reply to a command that a port has numbered. */

@@ -64,7 +64,7 @@ export class Sentinel implements Process<Message, NodeId, never> {
       ])
       this.#missed = master === undefined ? this.#missed + 1 : 0
       if (this.#missed * pingMs >= downAfterMs && replica !== undefined) await this.#failOver()
-      // A server that restarts has its first role again.
+      // A restarted server reverts to its initial role.
       else if (master === 'replica') await this.#call(this.#master, { type: 'ReplicaOf' })
       else if (master === 'master' && replica === 'master')
         await this.#call(this.#replica, { type: 'ReplicaOf', master: this.#master })

@@ -129,7 +129,7 @@ export class Master {
     return this.#track(() => this.#scripts.run(...request))
   }
 
-  async #track<Result>(ask: () => Promise<Result>): Promise<Result> {
+  async #track<Result>(send: () => Promise<Result>): Promise<Result> {
     if (this.#inFlight === 0) this.#lastProgressAtMs = this.#clock.elapsed()
     if (
       this.#inFlight >= inFlightMax &&
@@ -139,7 +139,7 @@ export class Master {
     }
     this.#inFlight++
     try {
-      const response = await ask()
+      const response = await send()
       this.isSilent = false
       this.#lastProgressAtMs = this.#clock.elapsed()
       return response

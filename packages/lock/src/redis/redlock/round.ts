@@ -34,7 +34,7 @@ interface PendingRequest<Result> extends MasterRequest<Result> {
  */
 export function broadcast<Result>(
   masters: readonly Master[],
-  ask: (master: Master) => Promise<Result>,
+  send: (master: Master) => Promise<Result>,
   { clock, timeoutMs }: RoundTimeout,
   isEnough: (round: readonly MasterRequest<Result>[]) => boolean = () => false,
 ): Promise<readonly MasterRequest<Result>[]> {
@@ -43,7 +43,7 @@ export function broadcast<Result>(
   const requests = masters.map(
     (master): PendingRequest<Result> => ({
       master,
-      pending: ask(master),
+      pending: send(master),
       response: undefined,
       isOpen: true,
       isAwaited: needsAll || !master.isSilent,

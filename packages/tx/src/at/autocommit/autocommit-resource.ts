@@ -56,7 +56,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   /**
    * Installs the triggers on every table. Run this after each migration.
    *
-   * Returns why some changes will be refused, such as `note has no primary key`.
+   * Returns the reasons why some changes will be refused, such as `note has no primary key`.
    */
   async enable(): Promise<readonly string[]> {
     await this.check()

@@ -36,7 +36,7 @@ export function lockingReadIn(
   quotes: RegExp,
 ): LockingRead | undefined {
   const masked = maskSql(sql, quotes)
-  // A comment that is left is one that MariaDB would run.
+  // Any comment that survives masking is an executable comment, which MariaDB would run.
   if (!undoable.test(masked) || masked.includes('/*')) {
     const text =
       'only a single SELECT, INSERT, UPDATE, DELETE or REPLACE can be undone. DDL and TRUNCATE have no undo'

@@ -110,7 +110,7 @@ function triggersOf(engine: Engine, table: Table): readonly Trigger[] {
   })
 }
 
-/** A change of a locked row by another mode would keep its rollback from undoing anything. */
+/** Triggers that enforce global locks on the other modes, whose write to a locked row would block AT's rollback. */
 function guardsOf(engine: Engine, table: Table): readonly Trigger[] {
   if (keyOf(table).length === 0) return cascadeGuardsOf(engine, table)
   const [before, after] = [

@@ -70,7 +70,7 @@ cross join lateral (
 cross join concat('change_', md5(array_to_string(key, ',') || array_to_string('{""}'::text[] || fixed, ';'))) routine
 order by given.position`
 
-/** Why the changes of a table could not be undone, if that is so. */
+/** The reason why a table's changes could not be undone, if there is one. */
 function refusalOf(table: TableMetadata, enabled: readonly string[]): string | undefined {
   const { name, key, isTable, isLogged, hasRules, triggers, dependents } = table
   if (!isTable) return `${name} is not a table`
@@ -95,15 +95,15 @@ function refusalOf(table: TableMetadata, enabled: readonly string[]): string | u
  */
 export async function enableTables(driver: SqlDriver, tables: readonly string[]): Promise<void> {
   await driver.create(schema)
-  const facts = await jsonRows<TableMetadata>(driver, catalog, [JSON.stringify(tables)])
-  const names = facts.map(({ name }) => name)
-  for (const table of facts) {
+  const metadata = await jsonRows<TableMetadata>(driver, catalog, [JSON.stringify(tables)])
+  const names = metadata.map(({ name }) => name)
+  for (const table of metadata) {
     const refusal = refusalOf(table, names)
     if (refusal !== undefined) throw new TxError('cannot-undo', refusal)
   }
   // A table at a time, because a transaction that holds one and waits for the next would block both.
   await driver.create(
-    ...facts.map(
+    ...metadata.map(
       (table) => routineText(table) + guardText(table) + (table.isReady ? '' : triggersText(table)),
     ),
   )
@@ -117,8 +117,8 @@ function textOf(row: string, columns: readonly string[]): string {
 }
 
 /**
- * Lets the other modes respect the global locks. Their change of a locked row would keep its rollback from
- * undoing anything. It runs as its owner, because their role may have no privileges in our schema.
+ * The trigger function that enforces global locks on the other modes, whose write to a locked row would block
+ * AT's rollback. It is SECURITY DEFINER, because their role may have no privileges in our schema.
  */
 function guardText({ key, routine }: TableMetadata): string {
   const keyOf = (row: string, unless: string): string =>

@@ -27,7 +27,7 @@ const mayLock = (sql: string): boolean => /\bfor\b/i.test(sql) && /\b(?:update|s
  */
 export async function lockingSelectIn(sql: string): Promise<LockingSelect | undefined> {
   if (!mayLock(sql)) return undefined
-  // This is the parser of PostgreSQL, with 1.8 MB. Applications with other databases do not need it.
+  // PostgreSQL's parser is 1.8 MB, so it is loaded lazily. Applications with other databases do not need it.
   const { parse } = await import('libpg-query')
   // The database rejects whatever the parser rejects, with its own error.
   const { stmts = [] } = await parse(sql).catch(() => ({ stmts: [] }))

@@ -57,11 +57,11 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
 
   async changes(): Promise<string | undefined> {
     await this.#endWork()
-    // After its end, the connection may serve another caller.
+    // Once the transaction has ended, its connection may serve another caller.
     if (this.#local.isEnded) throw this.#local.endedError()
-    const promise = this.#local.own.query(selectEvidence(this.#prepareCall, isFlushed))
-    this.#ending = promise
-    const { rows } = await promise
+    const response = this.#local.own.query(selectEvidence(this.#prepareCall, isFlushed))
+    this.#ending = response
+    const { rows } = await response
     return rows[0]?.['xid'] ?? undefined
   }
 
@@ -108,7 +108,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   async rollback(): Promise<void> {
     await this.#local.rollback()
     if (this.#ending === undefined) return
-    // After a lost response the changes may be there.
+    // If the response was lost, the changes may have committed.
     await this.#ending.catch(() => undefined)
     await this.#undo().catch(() => undefined)
   }
@@ -124,7 +124,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
     const senders = await sendersIn(this.#local)
-    // After its end, the connection may serve another caller.
+    // Once the transaction has ended, its connection may serve another caller.
     if (this.#local.isEnded) throw this.#local.endedError()
     if (senders.length > 0) this.#refuseNotification(sql, senders)
     const run = await withGlobalLockCheck(this.#local, statement)
@@ -147,7 +147,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     return whenUnlocked(
       {
         run: async () => {
-          // After its end, the connection may serve another caller.
+          // Once the transaction has ended, its connection may serve another caller.
           if (isOutside && !local.isEnded) await local.beginAgain()
           if (!local.isOpen) throw local.endedError()
           return await run()

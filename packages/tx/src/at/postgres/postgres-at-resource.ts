@@ -32,7 +32,8 @@ const undoTimeoutMs: Milliseconds = 10_000
 const isolation = 'read committed' as const
 
 /**
- * A PostgreSQL database that commits its branch immediately, and can undo it later (AT). Version 13 or later.
+ * A PostgreSQL database that commits its branch immediately, and can undo it later (AT). Requires version 13
+ * or later.
  *
  * The database needs no prepared transactions, and keeps no locks for a coordinator that is down. In return,
  * others can read a change that is undone later. `enable` sets up tables.
@@ -44,7 +45,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   readonly #driver: SqlDriver<Connection>
   readonly #lockWait: AtOptions
   readonly #cleanups = new Semaphore()
-  readonly #forgetting: string[] = []
+  readonly #pendingCleanup: string[] = []
   #hasCheckedGuards = false
   #nextCleanup: Promise<ReadonlySet<string>> | undefined
 
@@ -142,7 +143,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   /** Removes a branch's undo records, batched with concurrent calls. Returns the branches that were open. */
   #forget(branch: string): Promise<ReadonlySet<string>> {
-    this.#forgetting.push(branch)
+    this.#pendingCleanup.push(branch)
     this.#nextCleanup ??= this.#cleanups.run(() => this.#cleanUp())
     return this.#nextCleanup
   }
@@ -150,11 +151,16 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
   async #cleanUp(): Promise<ReadonlySet<string>> {
     this.#nextCleanup = undefined
     const sql = 'select id from json_array_elements_text($1::json) id where lockstep.forget(id)'
-    const { rows } = await this.#query(sql, [JSON.stringify(this.#forgetting.splice(0).toSorted())])
+    const { rows } = await this.#query(sql, [
+      JSON.stringify(this.#pendingCleanup.splice(0).toSorted()),
+    ])
     return new Set(rows.map(({ id }) => String(id)))
   }
 
-  /** The waiters of a global lock or of a prepared branch may have taken all connections. */
+  /**
+   * Uses the reserve connection: transactions that wait for a global lock or a prepared branch may exhaust
+   * the pool.
+   */
   #query(sql: string, values: readonly string[]): ReturnType<SqlDriver['query']> {
     return withQueryTimeout(withReserve(this.#driver).query(sql, values))
   }

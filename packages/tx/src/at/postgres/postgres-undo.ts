@@ -24,7 +24,7 @@ const passesMax = 32
 /** An in-order pass may get past only one cascade, so a long transaction continues out of order. */
 const passesInOrderMax = 16
 
-/** The next number of records to try together: one fewer, and for many records a thirty-second fewer. */
+/** The next batch size to try: smaller by 1/32, rounded up. */
 const fewer = (count: number): number => count - Math.ceil(count / 32)
 
 type Images = ReadonlyMap<UndoRecord, Image>
@@ -247,8 +247,9 @@ function netChanges(records: readonly UndoRecord[]): readonly UndoRecord[] {
 }
 
 /**
- * The first image of a row is left once more than it is reached, and the last one is reached once more. The
- * order of the records does not tell, because a nested statement is recorded before the one around it.
+ * Finds a row's first and last image. The first occurs once more as a before image than as an after image,
+ * and the last the other way round. The order of the records does not show this, because a nested statement
+ * is recorded before the one around it.
  */
 function endsOf(changes: readonly RowChange[]): Pick<RowChange, 'before' | 'after'> {
   const balances = new Map<Image, number>()

@@ -57,7 +57,7 @@ const lostResponse: Scenario<TxLabConfig, TxOp> = {
   faults: [{ do: 'cut', from: 'west', to: 'n1', at: 45, for: 100 }],
 }
 
-const lostAnswer: TxExperiment = {
+const lostReply: TxExperiment = {
   ...staged,
   id: 'tx-saga-lost-answer',
   chapter: 'saga',
@@ -92,6 +92,6 @@ export const sagaExperiments: readonly TxExperiment[] = [
   steps,
   forward,
   backward,
-  lostAnswer,
+  lostReply,
   outbox,
 ]

@@ -210,7 +210,7 @@ const doubt: TxExperiment = {
   marks: ['promised', 'committed a part after a failure'],
 }
 
-const lostAnswer: TxExperiment = {
+const lostReply: TxExperiment = {
   ...staged,
   id: 'tx-lost-answer',
   chapter: 'xa',
@@ -239,7 +239,7 @@ const lostAnswer: TxExperiment = {
   marks: ['committed a part after a failure'],
 }
 
-/** The decision needs 300 ms more to the west. Two readers count the money of all banks. */
+/** The decision reaches the west bank 300 ms late. Two readers count the money of all banks. */
 const reader: TxExperiment = {
   ...staged,
   id: 'tx-reader-between',
@@ -280,7 +280,7 @@ export const xaExperiments: readonly TxExperiment[] = [
   completed,
   givenUp,
   doubt,
-  lostAnswer,
+  lostReply,
   reader,
   seataXa,
 ]

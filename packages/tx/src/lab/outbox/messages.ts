@@ -15,5 +15,5 @@ export interface Consumed {
   readonly type: 'Consumed'
 }
 
-/** How long a confirmation is awaited before a message is sent again. */
+/** The acknowledgement timeout, after which a message is resent. */
 export const confirmMs = 120

@@ -1,4 +1,4 @@
-/** How the textbook protocols are drawn. Each function returns `undefined` for what is the library's. */
+/** How the textbook protocols are drawn. Each function returns `undefined` for the library's own protocols. */
 import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
 import type { Glyph, Label, Portrait, Span, Summary } from '@lockstep/sim'
 import { modeOf, type TxLabConfig } from '../config.ts'

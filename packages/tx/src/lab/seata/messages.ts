@@ -4,7 +4,7 @@ import type { LabMode } from '../config.ts'
 /** Seata's server, the transaction coordinator. */
 export const tcId: NodeId = 'tc'
 
-/** One change of one account, as a part of a global transaction. */
+/** One change of one account, as a branch of a global transaction. */
 export interface Branch {
   readonly xid: string
   /** Counts the branches of a transaction from 1: T1, T2 and so on in a saga. */

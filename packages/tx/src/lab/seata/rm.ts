@@ -4,7 +4,10 @@ import { type Accounts, balanceOf, booking, handleInspection, undoing } from './
 import { type Branch, keyOf, type Result, type SeataRequest, tcId } from './messages.ts'
 import { result, retryMs, type Role, type StoredNode } from './stored-node.ts'
 
-/** An open record is AT's undo log, XA's prepared branch, or TCC's reservation. An ended one fences repeats. */
+/**
+ * An open record is AT's undo log, XA's prepared branch, or TCC's reservation. An ended one rejects duplicate
+ * requests.
+ */
 export interface BranchRecord extends Branch {
   readonly status: 'open' | 'committed' | 'rolled-back'
   /** The balance before the branch: AT's before image. */
@@ -24,7 +27,7 @@ export interface RmView extends Database {
   readonly hasAllModes: boolean
 }
 
-/** How often AT asks for a global lock before it rolls its local transaction back. */
+/** How many times AT requests a global lock before it rolls its local transaction back. */
 const lockAttemptsMax = 8
 
 /** Seata's resource manager with its database: one bank. */
@@ -68,7 +71,7 @@ export class ResourceManager implements Role {
       this.#updating.delete(branch)
       if (!hasSucceeded) {
         this.#node.context.mark('failed a branch', branch)
-        await this.#keep(branch, 'rolled-back', this.#node.state)
+        await this.#persist(branch, 'rolled-back', this.#node.state)
       }
       this.#running.delete(key)
     }
@@ -87,7 +90,7 @@ export class ResourceManager implements Role {
     // A rollback may have overtaken the response of the TC.
     if (this.#record(branch) !== undefined) return false
     const isVisible = mode === 'at' || mode === 'saga'
-    await this.#keep(
+    await this.#persist(
       branch,
       mode === 'saga' ? 'committed' : 'open',
       isVisible ? booking(this.#node.state, branch) : this.#node.state,
@@ -107,7 +110,7 @@ export class ResourceManager implements Role {
   async #commit(branch: Branch): Promise<Message> {
     if (this.#record(branch)?.status === 'open') {
       this.#node.context.mark(`committed ${branch.mode}`, branch)
-      await this.#keep(
+      await this.#persist(
         branch,
         'committed',
         branch.mode === 'at' ? this.#node.state : booking(this.#node.state, branch),
@@ -119,19 +122,19 @@ export class ResourceManager implements Role {
   async #rollBack(branch: Branch): Promise<Message> {
     const { mode, account, amount, xid } = branch
     const record = this.#record(branch)
-    if (record === undefined) await this.#keep(branch, 'rolled-back', this.#node.state)
+    if (record === undefined) await this.#persist(branch, 'rolled-back', this.#node.state)
     if (record === undefined || record.status === 'rolled-back') return result('ok', xid)
     // To restore the row, AT needs its lock. A waiter for the global lock may have it, and will give up.
     if (mode === 'at' && this.#isLocked(account)) return result('lock-conflict', xid)
     const balance = balanceOf(this.#node.state, account)
     const restored = { at: record.before, saga: balance - amount, xa: balance, tcc: balance }[mode]
     this.#node.context.mark(`undid ${mode}`, branch)
-    await this.#keep(branch, 'rolled-back', undoing(this.#node.state, branch, restored))
+    await this.#persist(branch, 'rolled-back', undoing(this.#node.state, branch, restored))
     return result('ok', xid)
   }
 
   /** One local transaction writes the accounts and the record of the branch. */
-  #keep(
+  #persist(
     branch: Branch,
     status: BranchRecord['status'],
     { balances, booked }: Accounts,

@@ -9,7 +9,7 @@ import {
 } from '@lockstep/process'
 import type { Numbered, Result, SeataRequest } from './messages.ts'
 
-/** How long a response is awaited. The TM's requests include retries for a global lock, or all of phase two. */
+/** The request timeouts. The TM's requests include retries for a global lock, or all of phase two. */
 const timeoutsMs = { usual: 150, long: 900 } as const
 /** The pause before a request is repeated. */
 export const retryMs: Milliseconds = 20

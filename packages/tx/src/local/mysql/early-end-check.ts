@@ -51,19 +51,19 @@ export class EarlyEndCheck {
     const header = Object(last) as { readonly serverStatus?: number }
     // A row could have a column of that name.
     if (header.constructor?.name !== 'ResultSetHeader') return
-    if (((header.serverStatus ?? inTransaction) & inTransaction) === 0) throw ended()
+    if (((header.serverStatus ?? inTransaction) & inTransaction) === 0) throw endedEarlyError()
   }
 
   /** @throws {TxError} `outcome-unknown`. */
   async beforeCommit(): Promise<void> {
-    if (await this.#hasEnded()) throw ended()
+    if (await this.#hasEnded()) throw endedEarlyError()
   }
 
   /** The error to report for work that has failed. Call this before the rollback. */
   async explain(failure: unknown): Promise<unknown> {
     // After a deadlock the server has rolled back by itself, and the caller may retry the work.
     if (sqlFailureOf(failure) === 'conflict') return failure
-    return (await this.#hasEnded().catch(() => false)) ? ended(failure) : failure
+    return (await this.#hasEnded().catch(() => false)) ? endedEarlyError(failure) : failure
   }
 
   async #hasEnded(): Promise<boolean> {
@@ -79,7 +79,7 @@ export class EarlyEndCheck {
   }
 }
 
-function ended(cause?: unknown): TxError {
+function endedEarlyError(cause?: unknown): TxError {
   const text =
     'a statement, such as the call of a procedure, has ended the local transaction of this session. Its changes so far may have committed'
   return new TxError('outcome-unknown', text, cause === undefined ? {} : { cause })

@@ -57,7 +57,7 @@ export async function endByEvidence(
   phase: BranchPhase,
 ): Promise<BranchEnd> {
   if (evidence === '') return 'unknown'
-  // The position of a checkpoint has a slash of its own.
+  // A checkpoint LSN contains a slash too.
   const [xid = '', timeline, ...rest] = evidence.split('/')
   try {
     const { rows } = await withQueryTimeout(own.query(selectStatus, [xid]))

@@ -80,7 +80,7 @@ export async function sendersIn(local: LocalTransaction): Promise<readonly strin
   let { rows } = await own.query(directSenders, [inBody])
   // One recursive query would take a second, because the server would compile it.
   while (rows.length > 0) {
-    // After its end, the connection may serve another caller.
+    // Once the transaction has ended, its connection may serve another caller.
     if (local.isEnded) throw local.endedError()
     for (const { oid, name } of rows) found.set(oid, String(name))
     const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))

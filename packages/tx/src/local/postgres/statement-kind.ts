@@ -61,7 +61,7 @@ function nameOf({ text, tokenName, keywordKind }: ScanToken): readonly string[] 
   return [text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase())]
 }
 
-/** Keeps keywords and semicolons. Every name, value and sign becomes the same word. */
+/** Keeps keywords and semicolons. Every identifier, literal and operator becomes the same word. */
 function outlineOf({ text, tokenName, keywordKind }: ScanToken): string {
   if (tokenName.endsWith('_COMMENT')) return ''
   return keywordKind > 0 || text === ';' ? `${text} ` : 'other '

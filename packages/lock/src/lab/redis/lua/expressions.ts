@@ -17,7 +17,7 @@ export interface Expression {
   readonly first: Operand
   /** The members of a library are looked up only once, while the script is compiled. */
   readonly library?: ReadonlyMap<string, Value>
-  /** Only a call and `...` can have another number of values than one. */
+  /** Only a call and `...` can yield zero or several values. */
   readonly all?: () => Results
   /** Only a variable and a field can be assigned. */
   readonly assign?: (value: Value) => undefined

@@ -10,7 +10,7 @@ interface Operator {
   readonly compile: (left: Operand, right: Operand) => Operand
 }
 
-/** The precedence of `not`, `#` and the sign. */
+/** The precedence of `not`, `#` and unary minus. */
 export const unaryPrecedence = 7
 
 export const unaryOperators: ReadonlyMap<string, (operand: Operand) => Operand> = new Map<

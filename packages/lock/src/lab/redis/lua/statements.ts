@@ -104,17 +104,17 @@ function functionBody(source: Source, own: readonly Variable[]): LuaFunction {
   source.expect(')')
   const parameters = names.map((name) => source.declare(name))
   const rest = parameters.find(({ name }) => name === '...')
-  const body = ended(source)
+  const body = blockWithEnd(source)
   let depth = 0
   return (...values) => {
-    const setAside = depth++ > 0 ? own.map(({ value }) => value) : undefined
+    const saved = depth++ > 0 ? own.map(({ value }) => value) : undefined
     bind(parameters, values)
     if (rest !== undefined) rest.value = new Table(values.slice(parameters.length - 1))
     try {
       return resultsOf(body())
     } finally {
       depth--
-      if (setAside !== undefined) bind(own, setAside)
+      if (saved !== undefined) bind(own, saved)
     }
   }
 }
@@ -126,14 +126,14 @@ function conditional(source: Source): Statement {
   if (source.accept('end')) return () => (isTrue(condition()) ? taken() : undefined)
   const isChained = source.accept('elseif')
   if (!isChained) source.expect('else')
-  const otherwise = isChained ? conditional(source) : ended(source)
+  const otherwise = isChained ? conditional(source) : blockWithEnd(source)
   return () => (isTrue(condition()) ? taken() : otherwise())
 }
 
 function whileLoop(source: Source): Statement {
   const { first: condition } = expression(source)
   source.expect('do')
-  const body = ended(source)
+  const body = blockWithEnd(source)
   return () => repeat(body, () => isTrue(condition()))
 }
 
@@ -145,7 +145,7 @@ function forLoop(source: Source): Statement {
   const header = valuesOf(expressions(source))
   source.expect('do')
   const variables = names.map((name) => source.declare(name))
-  const body = ended(source)
+  const body = blockWithEnd(source)
   return () => {
     const next = isCounting ? counter(header()) : functionOf(header()[0])
     return repeat(body, () => {
@@ -162,15 +162,15 @@ function counter([from, to, step]: readonly Value[]): LuaFunction {
   return () => (at <= numberOf(to) ? at++ : undefined)
 }
 
-function repeat(body: Statement, goesOn: () => boolean): Outcome {
-  while (goesOn()) {
+function repeat(body: Statement, condition: () => boolean): Outcome {
+  while (condition()) {
     const outcome = body()
     if (outcome !== undefined) return outcome === breakSignal ? undefined : outcome
   }
   return undefined
 }
 
-function ended(source: Source): Statement {
+function blockWithEnd(source: Source): Statement {
   const body = block(source)
   source.expect('end')
   return body

@@ -36,7 +36,7 @@ export function numberOf(value: Value): number {
   return number
 }
 
-/** Lua writes a number with 14 digits, so a token that is not formatted loses its end here too. */
+/** Lua writes a number with 14 digits, so a token that is not formatted loses its last digits here too. */
 export function textOf(value: Value): string {
   if (typeof value === 'string') return value
   if (typeof value !== 'number') throw misuse('a string', value)
