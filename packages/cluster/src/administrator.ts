@@ -69,7 +69,7 @@ export class Administrator {
     })
   }
 
-  /** Commands that the area adds to the prompt of a running cluster, by their first word. */
+  /** Commands that the lab adds to the prompt of a running cluster, by their first word. */
   get verbs(): Readonly<Record<string, Verb>> {
     return this.#administration?.verbs ?? {}
   }

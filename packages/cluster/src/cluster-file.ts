@@ -24,29 +24,29 @@ export interface ClusterFile {
   readonly nodes: readonly { readonly id: NodeId; readonly pid: number; readonly url: string }[]
 }
 
-const nameOf = (directory: string): string => join(directory, 'cluster.json')
+const pathOf = (directory: string): string => join(directory, 'cluster.json')
 
 /** Replaces the file atomically. */
 export async function writeClusterFile(directory: string, file: ClusterFile): Promise<void> {
-  const aside = `${nameOf(directory)}.${process.pid}.new`
-  await writeFile(aside, `${JSON.stringify(file, null, 2)}\n`)
-  await rename(aside, nameOf(directory))
+  const temporary = `${pathOf(directory)}.${process.pid}.new`
+  await writeFile(temporary, `${JSON.stringify(file, null, 2)}\n`)
+  await rename(temporary, pathOf(directory))
 }
 
 export async function removeClusterFile(directory: string): Promise<void> {
-  await rm(nameOf(directory), { force: true })
+  await rm(pathOf(directory), { force: true })
 }
 
 /** Reads a directory's cluster file; `undefined` if no cluster runs there. Throws if it is corrupt. */
 export async function readClusterFile(directory: string): Promise<ClusterFile | undefined> {
   let text: string
   try {
-    text = await readFile(nameOf(directory), 'utf8')
+    text = await readFile(pathOf(directory), 'utf8')
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
     throw error
   }
-  const damaged = `${nameOf(directory)} is damaged. Stop the cluster, remove the file, and start it again.`
+  const damaged = `${pathOf(directory)} is damaged. Stop the cluster, remove the file, and start it again.`
   try {
     const result = v.safeParse(schema, JSON.parse(text))
     if (result.success) return result.output

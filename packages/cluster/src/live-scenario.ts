@@ -61,7 +61,7 @@ export function serversOf(lab: Lab, scenario: ResolvedScenario): readonly Server
   return lab.processes(scenario).filter((one) => one.is !== 'client')
 }
 
-/** A setting without a default, such as a textbook's protocol, is known from the experiments that have it. */
+/** A setting without a default, such as the textbook variant of a protocol, is found in the experiments that set it. */
 function settingNamesOf({ config, experiments }: Lab): readonly string[] {
   const configs = [config, ...experiments.map(({ scenario }) => scenario.config ?? {})]
   return [...new Set(configs.flatMap((one) => Object.keys(one)))]

@@ -19,7 +19,7 @@ export interface Roster {
   readonly nodes: readonly { readonly id: NodeId; readonly joins: boolean }[]
 }
 
-const nameOf = (directory: string): string => join(directory, 'roster.json')
+const pathOf = (directory: string): string => join(directory, 'roster.json')
 
 /**
  * Reduces a directory's cluster to one node, from the next start. Moves the other nodes' folders aside, and
@@ -58,28 +58,28 @@ export async function setOthersAside(directory: string, id: NodeId): Promise<rea
   return aside
 }
 
-/** Node names must be valid folder names on every OS. */
+/** Whether a name is valid for a node. It must be a valid folder name on every OS. */
 export function isNodeName(name: string): boolean {
   return /^[a-z][a-z0-9-]{0,31}$/.test(name)
 }
 
 /** Replaces the roster atomically. */
 export async function writeRoster(directory: string, roster: Roster): Promise<void> {
-  const aside = `${nameOf(directory)}.${process.pid}.new`
+  const aside = `${pathOf(directory)}.${process.pid}.new`
   await writeFile(aside, `${JSON.stringify(roster, null, 2)}\n`)
-  await rename(aside, nameOf(directory))
+  await rename(aside, pathOf(directory))
 }
 
 /** The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is corrupt. */
 export async function readRoster(directory: string): Promise<Roster | undefined> {
   let text: string
   try {
-    text = await readFile(nameOf(directory), 'utf8')
+    text = await readFile(pathOf(directory), 'utf8')
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
     throw error
   }
-  const damaged = `${nameOf(directory)} is damaged. Write into it which nodes there are, or choose another directory.`
+  const damaged = `${pathOf(directory)} is damaged. Write into it which nodes there are, or choose another directory.`
   try {
     const result = v.safeParse(schema, JSON.parse(text))
     if (result.success) return result.output

@@ -12,7 +12,7 @@ export interface Secret {
 
 const bytesMax = 4_096
 /** The permissions of group and others. */
-const others = 0o077
+const groupAndOtherBits = 0o077
 
 /**
  * Reads the secret of a cluster from a file, without the white space around it. Without a name
@@ -22,10 +22,10 @@ const others = 0o077
 export async function readSecret(name: string | undefined): Promise<Secret | undefined> {
   if (name === undefined) return undefined
   const file = resolve(name)
-  const handle = await opened(file)
+  const handle = await openSecretFile(file)
   try {
     const { mode, size } = await handle.stat()
-    if ((mode & others) !== 0 && process.platform !== 'win32') {
+    if ((mode & groupAndOtherBits) !== 0 && process.platform !== 'win32') {
       throw new OptionError(
         'secretFile',
         `Other users may read ${file}, so it cannot hold a secret. Say: chmod 600 ${file}`,
@@ -41,7 +41,7 @@ export async function readSecret(name: string | undefined): Promise<Secret | und
     if (text !== '') return { file, text }
   } catch (error) {
     if (error instanceof OptionError) throw error
-    throw unreadable(file, error)
+    throw unreadableError(file, error)
   } finally {
     await handle.close()
   }
@@ -51,15 +51,15 @@ export async function readSecret(name: string | undefined): Promise<Secret | und
   )
 }
 
-async function opened(file: string): Promise<FileHandle> {
+async function openSecretFile(file: string): Promise<FileHandle> {
   try {
     return await open(file, 'r')
   } catch (error) {
-    throw unreadable(file, error)
+    throw unreadableError(file, error)
   }
 }
 
-function unreadable(file: string, error: unknown): OptionError {
+function unreadableError(file: string, error: unknown): OptionError {
   return new OptionError(
     'secretFile',
     `The secret cannot be read from ${file}: ${messageOf(error)}. Name a file that you may read.`,

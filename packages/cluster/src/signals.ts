@@ -16,11 +16,11 @@ export function endingSignal(
   signals: readonly EndingSignal[] = endingSignals,
 ): Promise<EndingSignal> {
   return new Promise((resolve) => {
-    let asked = false
+    let wasSignalled = false
     for (const signal of signals) {
       process.on(signal, () => {
-        if (asked) process.exit(exitCodeOfSignal(signal))
-        asked = true
+        if (wasSignalled) process.exit(exitCodeOfSignal(signal))
+        wasSignalled = true
         resolve(signal)
       })
     }

@@ -9,7 +9,7 @@ interface CachedBundle {
 }
 
 /** The cache size. Only a few new bundles appear while one is still being sent to peers and to the disk. */
-const knownMax = 4
+const cachedMax = 4
 
 /**
  * Caches the encodings of the last bundles (arrays of log entries in a message) that a node encoded or
@@ -21,7 +21,7 @@ const knownMax = 4
 export class BundleCache {
   readonly #codec: Codec
   /** The oldest bundle is first. */
-  readonly #known: CachedBundle[] = []
+  readonly #cache: CachedBundle[] = []
 
   constructor(codec: Codec) {
     this.#codec = codec
@@ -29,7 +29,7 @@ export class BundleCache {
 
   /** Returns the bytes of these items as one array, if they are known. */
   bytesOf(items: readonly unknown[]): Uint8Array | undefined {
-    return this.#known.find((known) => areSame(known.items, items))?.bytes
+    return this.#cache.find((cached) => areSame(cached.items, items))?.bytes
   }
 
   /** Returns the messages with their bundles encoded, ready to be sent to a peer. */
@@ -59,20 +59,20 @@ export class BundleCache {
       const field: unknown = message[name as keyof Message]
       if (!isBundle(field)) continue
       wrapped ??= { ...message }
-      wrapped[name] = new EncodedValue(this.bytesOf(field) ?? this.#encoded(field))
+      wrapped[name] = new EncodedValue(this.bytesOf(field) ?? this.#encode(field))
     }
     return (wrapped as unknown as Message | undefined) ?? message
   }
 
-  #encoded(items: readonly object[]): Uint8Array {
+  #encode(items: readonly object[]): Uint8Array {
     const bytes = this.#codec.encode(items)
     this.#remember(items, bytes)
     return bytes
   }
 
   #remember(items: readonly object[], bytes: Uint8Array): void {
-    if (this.#known.length === knownMax) this.#known.shift()
-    this.#known.push({ items, bytes })
+    if (this.#cache.length === cachedMax) this.#cache.shift()
+    this.#cache.push({ items, bytes })
   }
 }
 

@@ -107,7 +107,7 @@ interface Call {
 const turn = new Turn()
 
 /** The maximum number of addresses that a client learns from nodes. */
-const locatedMax = 100
+const discoveredMax = 100
 
 class Client implements LiveClient {
   readonly id: NodeId
@@ -121,7 +121,7 @@ class Client implements LiveClient {
   readonly #links = new Map<NodeId, Link>()
   #configured = new Map<NodeId, string>()
   /** Addresses learnt from the nodes, newest last. */
-  readonly #located = new Map<NodeId, string>()
+  readonly #discovered = new Map<NodeId, string>()
   /** The nodes that refused the last attempt to connect. */
   readonly #refusals = new Map<NodeId, Refusal>()
   /** With `idleMs`: the nodes that may have a link, and whether each was called since the last sweep. */
@@ -132,7 +132,7 @@ class Client implements LiveClient {
    * The last request ID. It starts at random, so that a late reply to an earlier client of this name does not
    * match. IDs from this range encode to five bytes for the next billion requests.
    */
-  #requests = randomInt(2 ** 29, 2 ** 30)
+  #lastRequestId = randomInt(2 ** 29, 2 ** 30)
   #sent = 0
   #closed = false
 
@@ -171,12 +171,12 @@ class Client implements LiveClient {
     return new Promise((resolve) => {
       if (this.#closed) return resolve(undefined)
       if (this.#sweepTimer !== undefined) this.#use(to)
-      const id = ++this.#requests
+      const id = ++this.#lastRequestId
       const timer = setTimeout(() => this.#settle(id, undefined), timeout)
       this.#calls.set(id, { to, timer, resolve })
       const message = { ...request, id }
       // Do not queue the request for the next attempt: the caller assumes that it was never sent.
-      if (this.#refusals.has(to)) this.#dropped(message)
+      if (this.#refusals.has(to)) this.#onDropped(message)
       else if (to === this.#options.beside?.id) this.#attachment?.send(++this.#sent, message)
       else this.#links.get(to)?.send(++this.#sent, message)
     })
@@ -192,17 +192,18 @@ class Client implements LiveClient {
 
   setNodes(nodes: Readonly<Record<NodeId, string>>): void {
     this.#configured = linkUrls(nodes)
-    this.#located.clear()
+    this.#discovered.clear()
     this.#dial()
   }
 
   locate(node: NodeId, address: string): void {
     const url = tryLinkUrl(address)
     if (url === undefined) return
-    this.#located.delete(node)
-    this.#located.set(node, url)
-    const [oldest] = this.#located.keys()
-    if (oldest !== undefined && this.#located.size > locatedMax) this.#located.delete(oldest)
+    this.#discovered.delete(node)
+    this.#discovered.set(node, url)
+    const [oldest] = this.#discovered.keys()
+    if (oldest !== undefined && this.#discovered.size > discoveredMax)
+      this.#discovered.delete(oldest)
     this.#dial()
   }
 
@@ -227,7 +228,7 @@ class Client implements LiveClient {
       node !== this.#options.beside?.id &&
       (this.#options.idleMs === undefined || this.#used.has(node))
     const nodes = new Map(
-      [...this.#configured, ...this.#located].filter(([node]) => isWanted(node)),
+      [...this.#configured, ...this.#discovered].filter(([node]) => isWanted(node)),
     )
     const { cluster, shapes } = this.#options
     const limits = limitsOf(this.#options)
@@ -258,14 +259,14 @@ class Client implements LiveClient {
     return {
       onMessages: (messages) => this.#receive(messages),
       onSent: () => undefined,
-      onDropped: (message) => this.#dropped(message),
+      onDropped: (message) => this.#onDropped(message),
       onUp: () => void this.#refusals.delete(node),
       onDown: (how) => {
         // An established link may have delivered requests, even if it ended with a refusal.
         if (refusal !== undefined && how === 'unreached') this.#refusals.set(node, refusal)
         else this.#refusals.delete(node)
         refusal = undefined
-        this.#down(node)
+        this.#onDown(node)
       },
       onRefused: (code, text) => {
         refusal = new Refusal(code, text)
@@ -299,7 +300,7 @@ class Client implements LiveClient {
    * Settles the call of a dropped request. Deferred to the next turn, so that a retry loop cannot starve the
    * event loop.
    */
-  #dropped(message: Message): void {
+  #onDropped(message: Message): void {
     const id: unknown = 'id' in message ? message.id : undefined
     if (typeof id === 'number') setImmediate(() => this.#settle(id, undefined))
   }
@@ -308,7 +309,7 @@ class Client implements LiveClient {
    * Settles the calls to a node after its connection closed. The node may have handled the requests, but its
    * responses cannot arrive.
    */
-  #down(node: NodeId): void {
+  #onDown(node: NodeId): void {
     for (const [id, { to }] of this.#calls) if (to === node) this.#settle(id, undefined)
   }
 

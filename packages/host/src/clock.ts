@@ -13,7 +13,7 @@ export class HostClock {
   #rate = 1
   #baseTrue: Milliseconds
   #baseLocal = 0
-  #jumped: Milliseconds = 0
+  #jumpOffset: Milliseconds = 0
   readonly #startedAt: Milliseconds
 
   constructor() {
@@ -32,7 +32,7 @@ export class HostClock {
 
   /** How far the wall clock is ahead of the machine's. */
   offset(): Milliseconds {
-    return this.local() - (performance.now() - this.#startedAt) + this.#jumped
+    return this.local() - (performance.now() - this.#startedAt) + this.#jumpOffset
   }
 
   /** Reads the wall clock: whole milliseconds since 1970. */
@@ -55,6 +55,6 @@ export class HostClock {
   }
 
   jump(by: Milliseconds): void {
-    this.#jumped += by
+    this.#jumpOffset += by
   }
 }

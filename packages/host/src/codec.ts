@@ -109,8 +109,8 @@ export const plain: Codec = new Codec([])
  * The size of the codec cache. All nodes and clients of one build share a codec. The limit keeps a peer that
  * sends ever new shapes from exhausting memory.
  */
-const knownMax = 16
-const known = new Map<string, Codec>([['[]', plain]])
+const cachedMax = 16
+const cache = new Map<string, Codec>([['[]', plain]])
 
 /**
  * Returns the codec for these shapes. Equal shapes get the same codec.
@@ -119,14 +119,14 @@ const known = new Map<string, Codec>([['[]', plain]])
  */
 export function codecOf(shapes: Shapes = []): Codec {
   const name = JSON.stringify(shapes)
-  const before = known.get(name)
-  if (before !== undefined) return before
+  const cached = cache.get(name)
+  if (cached !== undefined) return cached
   const checked = v.safeParse(ShapesSchema, shapes)
   if (!checked.success) {
     const text = `the shapes are not valid. Give at most 32 shapes, each a list of at most 32 different identifiers: ${v.summarize(checked.issues)}`
     throw new HostError('bad-shapes', text)
   }
   const codec = new Codec(checked.output)
-  if (known.size < knownMax) known.set(name, codec)
+  if (cache.size < cachedMax) cache.set(name, codec)
   return codec
 }

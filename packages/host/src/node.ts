@@ -185,8 +185,8 @@ export async function startNode(options: NodeOptions): Promise<HostedNode> {
   const { host = '127.0.0.1', tls } = options
   // Bad certificates must be refused before the directory is locked.
   if (tls !== undefined) listeningOptions(tls)
-  const isGuarded = secret !== undefined || requiresClientCert(tls)
-  if (!isGuarded && !isLoopback(host)) throw unauthenticatedError(options.id, host)
+  const requiresAuth = secret !== undefined || requiresClientCert(tls)
+  if (!requiresAuth && !isLoopback(host)) throw unauthenticatedError(options.id, host)
   const codec = codecOf(options.shapes)
   const limits = limitsOf(options)
   const lock = await createAndLock(options.directory)

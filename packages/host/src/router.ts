@@ -57,7 +57,7 @@ export class Router {
   readonly #traffic = new Map<NodeId, TrafficCount>()
   readonly #clients = new Map<NodeId, Client>()
   /** The newest connection that each peer dialled. */
-  readonly #dialled = new Map<NodeId, Connection>()
+  readonly #inbound = new Map<NodeId, Connection>()
   readonly #clientTraffic = new TrafficCount()
   readonly #droppedMessages: Record<DropReason, number> = {
     loss: 0,
@@ -243,14 +243,14 @@ export class Router {
     this.#links.get(from)?.onPeerHello(hello.bootId)
     const { connection } = accepted
     const codec = codecOf(hello.shapes)
-    this.#dialled.set(from, connection)
+    this.#inbound.set(from, connection)
     return {
       onFrame: (frame, bytes) => {
         const messages = this.#onFrame(from, codec, frame, refuse)
         if (messages > 0) this.#traffic.get(from)?.received(messages, bytes)
       },
       onClosed: () => {
-        if (this.#dialled.get(from) !== connection) return
+        if (this.#inbound.get(from) !== connection) return
         this.#hungUp(from)
         if (this.#addresses.advertise(from, undefined)) this.#dial()
       },
@@ -262,7 +262,7 @@ export class Router {
    * suppressed, because a real cut would hide the disconnect too.
    */
   #hungUp(peer: NodeId): void {
-    this.#dialled.delete(peer)
+    this.#inbound.delete(peer)
     if (this.#isClosed || !this.#links.has(peer) || this.#faults.incoming(peer)?.cut === true)
       return
     this.#options.hungUp(peer)
@@ -316,7 +316,7 @@ export class Router {
     if (link !== undefined) return link.send(number, message)
     const client = this.#clients.get(to)
     if (client !== undefined) return client.outbox.push(number, message)
-    this.#dropped(this.#options.id, to, message, number, 'unknown-peer')
+    this.#recordDrop(this.#options.id, to, message, number, 'unknown-peer')
   }
 
   /** Queues a message to this node itself, so that no step begins within another one. */
@@ -342,7 +342,7 @@ export class Router {
     const fault = this.#faults.incoming(from)
     for (const [number, message] of messages) {
       if (isPeer) this.#options.bundles.unwrap(message, codec)
-      if (!isKnown) this.#dropped(from, id, message, number, 'unknown-peer')
+      if (!isKnown) this.#recordDrop(from, id, message, number, 'unknown-peer')
       else if (fault === undefined) this.#deliver(from, number, message)
       else {
         // Between nodes, the sender already applies delay and loss.
@@ -363,9 +363,9 @@ export class Router {
     message: Message,
     onward: () => void,
   ): void {
-    if (fault.cut) return this.#dropped(from, to, message, number, 'cut')
+    if (fault.cut) return this.#recordDrop(from, to, message, number, 'cut')
     if (fault.lossShare > 0 && this.#lossDraws.next(`${from}>${to}`) < fault.lossShare)
-      return this.#dropped(from, to, message, number, 'loss')
+      return this.#recordDrop(from, to, message, number, 'loss')
     if (fault.slowMs <= 0) return onward()
     setTimeout(() => {
       if (!this.#isClosed) onward()
@@ -381,11 +381,17 @@ export class Router {
     return (message, number, reason, why) => {
       if (why !== undefined)
         this.#tracer.mark('could not send a message', { to, type: message.type, why })
-      this.#dropped(this.#options.id, to, message, number, reason)
+      this.#recordDrop(this.#options.id, to, message, number, reason)
     }
   }
 
-  #dropped(from: NodeId, to: NodeId, message: Message, number: number, reason: DropReason): void {
+  #recordDrop(
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    number: number,
+    reason: DropReason,
+  ): void {
     this.#droppedMessages[reason]++
     if (!this.#tracer.watched) return
     const value = dropReasons.indexOf(reason)

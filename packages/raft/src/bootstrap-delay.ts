@@ -6,8 +6,8 @@ interface BootstrapOptions {
 }
 
 /**
- * Adds an election timeout to the time in which an existing cluster connects. A cluster without a leader
- * sends nothing until one of its nodes asks for votes.
+ * Extends the bootstrap delay by an election timeout, because an existing cluster without a leader sends
+ * nothing until one of its nodes requests votes.
  */
 export function withElection(
   { bootstrap, bootstrapDelayMs }: BootstrapOptions,

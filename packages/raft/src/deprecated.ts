@@ -82,20 +82,20 @@ export function raft(options: StoreOptions, rules?: Rules): (context: StoreConte
 export class StoreMethods {
   readonly #port: Port
   readonly #options: StoreClientOptions
-  #made: { readonly connection: StoreConnection; readonly store: TryStoreClient } | undefined
+  #cached: { readonly connection: StoreConnection; readonly store: TryStoreClient } | undefined
 
   constructor(port: Port, options: StoreClientOptions) {
     this.#port = port
     this.#options = options
   }
 
-  /** Made at the first call, because the client of another machine never needs it. */
+  /** Created lazily, because a client of another state machine never needs it. */
   get #client(): { readonly connection: StoreConnection; readonly store: TryStoreClient } {
-    if (this.#made === undefined) {
+    if (this.#cached === undefined) {
       const connection = new StoreConnection(this.#port, this.#options)
-      this.#made = { connection, store: new TryStoreClient(connection) }
+      this.#cached = { connection, store: new TryStoreClient(connection) }
     }
-    return this.#made
+    return this.#cached
   }
 
   /** @deprecated Use `StoreClient.get(key, { from })`. */

@@ -22,12 +22,12 @@ export class SimDisk {
   #first = 0
   #entries: unknown[] = []
   #pending: Write[] = []
-  #covered = 0
+  #syncingWrites = 0
   #durableWrites = 0
   #next = 0
   #compaction: Compaction | undefined
   /** The compaction that the in-flight sync counts towards. */
-  #covering: Compaction | undefined
+  #syncingCompaction: Compaction | undefined
 
   /** Counts all writes ever made. */
   get writes(): number {
@@ -45,7 +45,7 @@ export class SimDisk {
 
   /** Whether a sync is in flight. */
   get syncing(): boolean {
-    return this.#covered > 0
+    return this.#syncingWrites > 0
   }
 
   /** The last durable position, or one below the first when the log is empty. */
@@ -69,25 +69,26 @@ export class SimDisk {
   }
 
   beginSync(): void {
-    this.#covered = this.#pending.length
-    this.#covering = this.#compaction
+    this.#syncingWrites = this.#pending.length
+    this.#syncingCompaction = this.#compaction
   }
 
   finishSync(): void {
-    this.#keep(this.#covered)
-    this.#covered = 0
-    const covering = this.#covering
-    this.#covering = undefined
-    if (covering === undefined || covering !== this.#compaction || --covering.syncs > 0) return
+    this.#makeDurable(this.#syncingWrites)
+    this.#syncingWrites = 0
+    const compaction = this.#syncingCompaction
+    this.#syncingCompaction = undefined
+    if (compaction === undefined || compaction !== this.#compaction || --compaction.syncs > 0)
+      return
     this.#compaction = undefined
-    this.#replace(covering.snapshot, covering.keepFrom)
+    this.#replace(compaction.snapshot, compaction.keepFrom)
   }
 
   /** Discards the unsynced writes except the first `kept`. */
   crash(kept: number): void {
-    this.#keep(kept)
+    this.#makeDurable(kept)
     this.#pending = []
-    this.#covered = 0
+    this.#syncingWrites = 0
     this.#compaction = undefined
     this.#next = this.#first + this.#entries.length
   }
@@ -98,7 +99,7 @@ export class SimDisk {
     this.#first = first
     this.#entries = [...entries]
     this.#pending = []
-    this.#covered = 0
+    this.#syncingWrites = 0
     this.#compaction = undefined
     this.#durableWrites = 0
     this.#next = first + entries.length
@@ -108,7 +109,7 @@ export class SimDisk {
     return { snapshot: this.#snapshot, first: this.#first, entries: this.#entries.slice() }
   }
 
-  #keep(count: number): void {
+  #makeDurable(count: number): void {
     const pending = this.#pending
     for (let i = 0; i < count; i++) {
       const write = pending[i] as Write
@@ -122,8 +123,8 @@ export class SimDisk {
 
   #replace(snapshot: unknown, keepFrom: number): void {
     this.#snapshot = snapshot
-    const gone = Math.min(Math.max(0, keepFrom - this.#first), this.#entries.length)
-    if (gone > 0) this.#entries = this.#entries.slice(gone)
-    this.#first += gone
+    const dropped = Math.min(Math.max(0, keepFrom - this.#first), this.#entries.length)
+    if (dropped > 0) this.#entries = this.#entries.slice(dropped)
+    this.#first += dropped
   }
 }

@@ -57,7 +57,7 @@ export class Stream {
   /** A number in [0, 1). */
   next(): number {
     const k = this.#count++
-    return this.#forced?.get(k) ?? finish(this.#base + Math.imul(k, 0x9e3779b9)) / 0x1_0000_0000
+    return this.#forced?.get(k) ?? mix(this.#base + Math.imul(k, 0x9e3779b9)) / 0x1_0000_0000
   }
 
   /** Returns true with that probability. A draw forced to 0 always does, even at probability 0. */
@@ -76,11 +76,11 @@ function mixName(seed: number, name: string): number {
   for (let i = 0; i < name.length; i++) {
     hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193)
   }
-  return finish(hash)
+  return mix(hash)
 }
 
-/** Spreads 32 bits over 32 bits: a bijection of full avalanche. */
-function finish(value: number): number {
+/** A bijective 32-bit mixer with full avalanche. */
+function mix(value: number): number {
   let x = value
   x = Math.imul(x ^ (x >>> 16), 0x21f0aaad)
   x = Math.imul(x ^ (x >>> 15), 0x735a2d97)

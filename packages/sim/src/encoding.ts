@@ -33,10 +33,10 @@ class Copy {
       case 'string':
         return this.#text(value)
       case 'number':
-        this.#take(Number.isInteger(value) && value >= -32 && value < 128 ? 1 : 5)
+        this.#addBytes(Number.isInteger(value) && value >= -32 && value < 128 ? 1 : 5)
         return value === 0 ? 0 : value
       case 'bigint':
-        this.#take(9)
+        this.#addBytes(9)
         if (BigInt.asIntN(64, value) !== value)
           throw new EncodingError('an integer of over 64 bits')
         return value
@@ -48,7 +48,7 @@ class Copy {
         return value === null ? null : this.#object(value, depth + 1)
       case 'boolean':
       case 'undefined':
-        this.#take(1)
+        this.#addBytes(1)
         return value
       default:
         return unreachable(value as never)
@@ -58,9 +58,9 @@ class Copy {
   #object(value: object, depth: number): unknown {
     if (depth > messageLevelsMax)
       throw new EncodingError(`data over ${messageLevelsMax} levels deep`)
-    this.#take(2)
+    this.#addBytes(2)
     if (value instanceof Uint8Array) {
-      this.#take(value.length)
+      this.#addBytes(value.length)
       return value.slice()
     }
     if (value instanceof Date) return new Date(value)
@@ -93,11 +93,11 @@ class Copy {
       hasSurrogates ||= isSurrogate
       bytes += unit < 0x80 ? 1 : unit < 0x800 || isSurrogate ? 2 : 3
     }
-    this.#take(bytes)
+    this.#addBytes(bytes)
     return hasSurrogates ? text.replace(/\p{Surrogate}/gu, '\ufffd') : text
   }
 
-  #take(bytes: number): void {
+  #addBytes(bytes: number): void {
     this.#bytes += bytes
     if (this.#bytes > encodedBytesMax) throw new EncodingError(`over ${encodedBytesMax} bytes`)
   }

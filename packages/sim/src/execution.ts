@@ -115,16 +115,16 @@ export class Execution<Config, Op, Value> {
   readonly #clients: RunningClient<Op>[] = []
   #nodes: readonly NodeId[] = []
   /** The disks of another cluster. */
-  readonly #foreign = new Map<NodeId, DetachedDisk>()
+  readonly #foreignDisks = new Map<NodeId, DetachedDisk>()
   readonly #turn: Turn
   readonly #finalAt: number
   readonly #until: number
   readonly #budget: typeof budget
   /** The limit that cut the run short. */
   #limit: WordedFact | undefined
-  #escaped: NodeId | undefined
+  #escapedClient: NodeId | undefined
   /** The number of unfinished clients. */
-  #busy = 0
+  #unfinishedClients = 0
   #started = false
   #ended = false
 
@@ -134,25 +134,25 @@ export class Execution<Config, Op, Value> {
     options: ExecutionOptions,
   ) {
     this.#lab = lab
-    const full = writeOut(lab, scenario)
-    checkRunnable(lab, full)
-    this.scenario = full
+    const resolved = writeOut(lab, scenario)
+    checkRunnable(lab, resolved)
+    this.scenario = resolved
     this.#turn = options.turn ?? platformTurn()
     const { onStep, stepsMax = budget.stepsMax, rowsMax = budget.rowsMax } = options
     this.#budget = { stepsMax, rowsMax }
-    this.#invariants = lab.invariants(full)
-    this.#schedule = full.schedule && new Schedule(full.schedule, lab.exploring)
+    this.#invariants = lab.invariants(resolved)
+    this.#schedule = resolved.schedule && new Schedule(resolved.schedule, lab.exploring)
     const invariants = this.#schedule?.combinedWith(this.#invariants) ?? this.#invariants
     this.#hasInvariants = options.invariants !== false && invariants !== noInvariants
     this.#world = new SimWorld({
-      seed: full.seed,
-      forced: full.forced,
-      net: full.net,
-      disk: full.disk,
-      encodes: full.encodes ?? false,
+      seed: resolved.seed,
+      forced: resolved.forced,
+      net: resolved.net,
+      disk: resolved.disk,
+      encodes: resolved.encodes ?? false,
       effort: lab.effort,
       delayOf: lab.delayOf,
-      clocks: full.clocks,
+      clocks: resolved.clocks,
       keeping: { rows: 'columns', hash: 'rows', ...options.keeping },
       freeze: options.freeze ?? false,
       ...(options.invariants === false ? {} : { invariants }),
@@ -165,8 +165,8 @@ export class Execution<Config, Op, Value> {
     this.#schedule?.plan(this.#world, this.#nodes)
     const reads =
       this.#clients.find(({ simClient }) => simClient.id === finalReaderId)?.operations ?? []
-    this.#finalAt = microseconds(full.healMs + full.quietMs)
-    this.#until = this.#finalAt + microseconds(full.work.timeoutMs * (reads.length + 2))
+    this.#finalAt = microseconds(resolved.healMs + resolved.quietMs)
+    this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads.length + 2))
   }
 
   get steps(): number {
@@ -219,10 +219,10 @@ export class Execution<Config, Op, Value> {
     let polledAt = world.steps
     while (!this.#ended && world.steps < steps) {
       const next = world.nextAt
-      const over = world.now >= this.#finalAt && this.#busy === 0
+      const over = world.now >= this.#finalAt && this.#unfinishedClients === 0
       this.#limit = this.#reachedLimit()
-      const isCut = this.#limit !== undefined || this.#escaped !== undefined
-      if (next === undefined || next > this.#until || over || isCut) {
+      const isCutShort = this.#limit !== undefined || this.#escapedClient !== undefined
+      if (next === undefined || next > this.#until || over || isCutShort) {
         this.#end()
         break
       }
@@ -237,7 +237,10 @@ export class Execution<Config, Op, Value> {
     return this.#ended
   }
 
-  /** Sets a timer of a server that is up, for input from outside. The scenario then no longer decides the run. */
+  /**
+   * Injects external input by setting a timer on a running server. The scenario alone then no longer
+   * determines the run.
+   */
   interrupt(id: NodeId, timer: string, atMs: Milliseconds): void {
     const world = this.#world
     const running = world.nodes.get(id)?.running
@@ -266,7 +269,7 @@ export class Execution<Config, Op, Value> {
       violations: world.violations,
       steps: world.steps,
       hasInvariants: this.#hasInvariants,
-      escaped: this.#escaped,
+      escaped: this.#escapedClient,
       limit: this.#limit,
       impossible: this.#schedule?.impossible,
       unfinished: this.#clients.filter(({ done }) => !done).map(({ simClient }) => simClient.id),
@@ -298,7 +301,7 @@ export class Execution<Config, Op, Value> {
       roleOf: (role) => lab.role(role, viewsOf(world)),
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
-      foreign: this.#foreign,
+      foreign: this.#foreignDisks,
       areSpare: (disks, fault) => {
         if (this.#invariants.survives?.(fault) === false) return false
         const down = this.#nodes.filter((id) => !world.processes.has(id))
@@ -334,8 +337,8 @@ export class Execution<Config, Op, Value> {
     const options = { keeping: { rows: 'none', hash: 'none' }, invariants: false } as const
     const other = new Execution(this.#lab, scenario, { ...options, turn: this.#turn })
     await other.advance({ untilMs: healMs })
-    for (const [id, { disk: its, incarnation }] of other.#world.nodes) {
-      this.#foreign.set(id, { kept: its.saved(), incarnation })
+    for (const [id, { disk: nodeDisk, incarnation }] of other.#world.nodes) {
+      this.#foreignDisks.set(id, { kept: nodeDisk.saved(), incarnation })
     }
   }
 
@@ -345,7 +348,7 @@ export class Execution<Config, Op, Value> {
     const client = { simClient, recorder, operations, done: operations.length === 0 }
     this.#clients.push(client)
     if (client.done) return
-    this.#busy++
+    this.#unfinishedClients++
     simClient.crashed = () => recorder.crashed()
     simClient.begin = () => {
       if (!client.done) this.#begin(client)
@@ -360,8 +363,8 @@ export class Execution<Config, Op, Value> {
       .slice(recorder.begun)
       .map(([at, op]) => [Math.max(0, at - elapsedMs), op] as const)
     const record = recorder as Recorder<Op, Value>
-    const seat = { scenario: this.scenario, port, nodes: this.#nodes, operations, record }
-    void this.#lab.client(seat).then(
+    const clientContext = { scenario: this.scenario, port, nodes: this.#nodes, operations, record }
+    void this.#lab.client(clientContext).then(
       () => this.#finished(client),
       (error: unknown) => {
         this.#finished(client)
@@ -374,7 +377,7 @@ export class Execution<Config, Op, Value> {
 
   #finished(client: RunningClient<Op>): void {
     client.done = true
-    this.#busy--
+    this.#unfinishedClients--
   }
 
   /** Drains the microtask queue, and detects a client that awaits something outside the simulation. */
@@ -384,7 +387,7 @@ export class Execution<Config, Op, Value> {
     const idle = this.#clients.find(
       ({ done, simClient }) => !done && simClient.state !== 'down' && simClient.waiting === 0,
     )
-    this.#escaped = idle?.simClient.id
+    this.#escapedClient = idle?.simClient.id
   }
 
   #reachedLimit(): WordedFact | undefined {

@@ -5,7 +5,7 @@ import { Hash } from './hash.ts'
 import type { Scenario } from './scenario.ts'
 import { ScenarioError } from './scenario-error.ts'
 
-/** The most that a link may unpack to, in bytes. */
+/** The maximum decompressed size of a link, in bytes. */
 const bytesMax = 4 << 20
 
 /** A packed link is never longer than this: base64 takes a third more than bytes that cannot shrink. */
@@ -15,8 +15,8 @@ const charactersMax = 6 << 20
 const pieceBytes = 1024
 
 /**
- * A scenario, or the answer to a challenge, as the fragment of a link: a checksum, a dot, and deflated JSON in base64url. Nobody can
- * mistype such a link and see another run.
+ * A scenario, or the answer to a challenge, as the fragment of a link: a checksum, a dot, and deflated JSON
+ * in base64url. The checksum keeps a mistyped link from opening a different run.
  */
 export function encodeLink(scenario: Scenario | { readonly code: string }): string {
   const packed = base64urlnopad.encode(deflateSync(strToU8(JSON.stringify(scenario)), { level: 9 }))

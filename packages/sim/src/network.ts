@@ -71,12 +71,12 @@ export class Network {
       this.#drop(from.index, link.to.index, row, message, 'loss')
       return
     }
-    const carried = this.#encodes ? carriedOf(message) : message
-    if (carried === undefined) {
+    const delivered = this.#encodes ? encodedCopyOf(message) : message
+    if (delivered === undefined) {
       this.#drop(from.index, link.to.index, row, message, 'refused')
       return
     }
-    runtime.arrive(this.arrival(link), link, carried, row)
+    runtime.arrive(this.arrival(link), link, delivered, row)
     if (link.duplicate.chance(this.calm ? 0 : net.duplicate)) {
       this.accidents.push(`${link.duplicate.name}#${link.duplicate.count - 1}`)
       const again = trace.add(
@@ -90,7 +90,7 @@ export class Network {
         0,
         message,
       )
-      runtime.arrive(this.arrival(link), link, carried, again)
+      runtime.arrive(this.arrival(link), link, delivered, again)
     }
   }
 
@@ -145,7 +145,7 @@ export class Network {
 }
 
 /** The message as it arrives, or `undefined` if no host could send it. */
-function carriedOf(message: Message): Message | undefined {
+function encodedCopyOf(message: Message): Message | undefined {
   try {
     return decodedCopy(message)
   } catch (error) {

@@ -151,7 +151,7 @@ export interface Scenario<Config = object, Op = unknown> {
   /**
    * The first events of the run, in order and 10 ms apart. Until the last one, the servers' clocks are
    * frozen, no other timer fires, no other sync ends, and all other messages between servers are lost. Then
-   * the run continues normally. `explore` writes its counterexamples so.
+   * the run continues normally. `explore` writes its counterexamples in this form.
    */
   readonly schedule?: readonly ScheduledEvent[]
   /** Draws whose outcome is set, by name, such as `loss n3>n1#8`. */

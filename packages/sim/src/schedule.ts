@@ -40,7 +40,7 @@ export class Schedule {
   /** The messages that the schedule delivers, by link and number. Each is `undefined` until it is sent. */
   readonly #wanted = new Map<string, Arrival | undefined>()
   readonly #sent = new Map<Link, number>()
-  readonly #past = new Map<string, unknown>()
+  readonly #checkerState = new Map<string, unknown>()
   /** The last result of `look` for each incarnation. */
   readonly #looks = new Map<number, unknown>()
   #nodes: readonly NodeId[] = []
@@ -61,10 +61,10 @@ export class Schedule {
   combinedWith(own: Invariants): Invariants {
     return {
       stepped: (process, id, incarnation) => {
-        const broken =
+        const violation =
           own.stepped(process, id, incarnation) ?? this.#check(process, id, incarnation)
-        if (broken !== undefined) this.#isChecking = false
-        return broken
+        if (violation !== undefined) this.#isChecking = false
+        return violation
       },
       starting: (state, id) => own.starting?.(state, id),
       given: (id, disk) => own.given?.(id, disk),
@@ -150,7 +150,7 @@ export class Schedule {
         return true
       }
       case 'timeout':
-        return fires(world, running, event.timer, event.passesMs ?? 0)
+        return tryFire(world, running, event.timer, event.passesMs ?? 0)
       case 'request': {
         const client = world.clients.get(scheduledClientId)
         const requests = this.#exploring?.requests?.(running.process, this.#nodes)
@@ -211,11 +211,11 @@ export class Schedule {
     this.#looks.set(incarnation, look)
     this.#replies.delete(node)
     if (isSame && request === undefined && replies.length === 0) return undefined
-    return this.#exploring.judge({ node, look, before, request, replies }, this.#past)
+    return this.#exploring.judge({ node, look, before, request, replies }, this.#checkerState)
   }
 }
 
-function fires(world: SimWorld, running: Incarnation, timer: string, passesMs: number): boolean {
+function tryFire(world: SimWorld, running: Incarnation, timer: string, passesMs: number): boolean {
   const alarm = running.timers.get(timer)
   if (alarm === undefined) return false
   running.node.clock.pass(microseconds(passesMs))

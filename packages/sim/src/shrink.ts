@@ -26,7 +26,7 @@ export interface Size {
 
 /** How far a search for the smallest failing scenario may go. */
 export interface ShrinkOptions extends ExecutionOptions {
-  /** The most runs that the search may take. 5,000 by default. */
+  /** The maximum number of runs. 5,000 by default. */
   readonly runsMax?: number
   /** Whether a violation of the same checker is still the same failure. By default each is. */
   readonly isSame?: (verdict: Verdict) => boolean
@@ -234,7 +234,7 @@ class Shrinker<Config, Op, Value> {
     return best
   }
 
-  /** Halves the time from the last fault to the heal, and the quiet after it, while it may. */
+  /** Halves the time from the last fault to the heal, and the quiet after it, as long as the violation remains. */
   async shorter(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
     let best = scenario
     for (const field of ['healMs', 'quietMs'] as const) {

@@ -48,9 +48,14 @@ export function drawFaults(
       (isForClient ? drawClientFault(chosen.kind, draw, targets.clients) : undefined) ??
       drawFault(chosen.kind, draw, possible)
     const timed = { ...fault, at: rounded }
-    const isMoment = fault.do === 'intrude' || (fault.do === 'clock' && fault.rate === undefined)
+    const isInstantaneous =
+      fault.do === 'intrude' || (fault.do === 'clock' && fault.rate === undefined)
     const takesDisk = fault.do === 'lose-disk' || fault.do === 'swap-disk'
-    faults.push({ ...timed, ...(!isMoment && { for: span }), ...(takesDisk && { ifSpare: true }) })
+    faults.push({
+      ...timed,
+      ...(!isInstantaneous && { for: span }),
+      ...(takesDisk && { ifSpare: true }),
+    })
   }
 }
 

@@ -61,9 +61,9 @@ export function swarmScenario<Config, Op, Value>(
   flaws: readonly string[],
   more: readonly FaultKind[] = [],
 ): Scenario<Config, Op> {
-  const places = lab.flaws.filter(({ name }) => flaws.includes(name)).map(({ where }) => where)
+  const overrides = lab.flaws.filter(({ name }) => flaws.includes(name)).map(({ where }) => where)
   const broken = flaws.length === 0 ? {} : { flaws }
-  const scenario = Object.assign({}, lab.scenario, ...places, broken) as Scenario<Config, Op>
+  const scenario = Object.assign({}, lab.scenario, ...overrides, broken) as Scenario<Config, Op>
   if (more.length === 0 || !isProfile(scenario.faults)) return scenario
   const { kinds } = scenario.faults
   const weight = Object.values(kinds).reduce((sum, one) => sum + one, 0) / 5

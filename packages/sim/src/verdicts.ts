@@ -37,15 +37,15 @@ export function judge<Config, Op, Value>(
   const judged = judgeHistory(lab, history)
   const others = [
     ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
-    ...[ofLiveness(history, evidence) ?? []].flat(),
+    ...[livenessVerdict(history, evidence) ?? []].flat(),
   ]
   // The first verdict summarizes a passing run, so it must not hide that safety was not checked.
   return judged.length === 0 && !evidence.hasInvariants
-    ? [ofInvariants(evidence, 'nothing-judged'), ...others]
+    ? [invariantsVerdict(evidence, 'nothing-judged'), ...others]
     : [
         ...judged,
         ...others,
-        ofInvariants(evidence, evidence.hasInvariants ? 'invariants-held' : 'nothing-threw'),
+        invariantsVerdict(evidence, evidence.hasInvariants ? 'invariants-held' : 'nothing-threw'),
       ]
 }
 
@@ -74,7 +74,7 @@ export function worstOf(verdicts: readonly Verdict[]): Verdict {
   )
 }
 
-function ofInvariants({ violations, steps }: Evidence, say: string): Verdict {
+function invariantsVerdict({ violations, steps }: Evidence, say: string): Verdict {
   const first = violations[0]
   if (first === undefined) {
     return { is: 'holds', ...english.stated({ say, steps }) }
@@ -87,7 +87,7 @@ function ofInvariants({ violations, steps }: Evidence, say: string): Verdict {
  * After the heal every client must finish, and every final read must succeed. `undefined` if the cluster has
  * lost its quorum, because no progress is promised then.
  */
-function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
+function livenessVerdict(history: History, evidence: Evidence): Verdict | undefined {
   const { escaped, limit, impossible, unfinished, steps } = evidence
   const by = 'liveness'
   if (limit !== undefined) return { is: 'unknown', by, ...english.stated(limit) }
@@ -111,25 +111,30 @@ function ofLiveness(history: History, evidence: Evidence): Verdict | undefined {
   const ends = new Map(history.map(({ id, type }) => [id, type]))
   const invoked = history.filter(({ type }) => type === 'invoke')
   if (unfinished.length > 0) {
-    const said = english.stated({ say: 'unanswered', clients: unfinished })
+    const description = english.stated({ say: 'unanswered', clients: unfinished })
     const waiting = invoked.filter(
-      ({ id, client }) => ends.get(id) === 'invoke' && unfinished.some((one) => isOf(client, one)),
+      ({ id, client }) =>
+        ends.get(id) === 'invoke' && unfinished.some((one) => belongsTo(client, one)),
     )
     // A client can also hang between two operations.
-    if (waiting.length === 0) return { is: 'violated', by, ...said, step: steps - 1 }
-    return { is: 'violated', by, ...said, operations: waiting.map(({ id }) => id) }
+    if (waiting.length === 0) return { is: 'violated', by, ...description, step: steps - 1 }
+    return { is: 'violated', by, ...description, operations: waiting.map(({ id }) => id) }
   }
-  const reads = invoked.filter(({ client }) => isOf(client, finalReaderId))
+  const reads = invoked.filter(({ client }) => belongsTo(client, finalReaderId))
   const failed = reads.filter(({ id }) => ends.get(id) !== 'ok')
   if (failed.length > 0) {
-    const said = english.stated({ say: 'reads-failed', reads: failed.length, all: reads.length })
-    return { is: 'violated', by, ...said, operations: failed.map(({ id }) => id) }
+    const description = english.stated({
+      say: 'reads-failed',
+      reads: failed.length,
+      all: reads.length,
+    })
+    return { is: 'violated', by, ...description, operations: failed.map(({ id }) => id) }
   }
   if (reads.length === 0) return { is: 'holds', ...english.stated({ say: 'clients-finished' }) }
   return { is: 'holds', ...english.stated({ say: 'live', reads: reads.length, all: reads.length }) }
 }
 
 /** Whether a name in the history belongs to a client. Its operations can have names such as c1.2. */
-function isOf(name: NodeId, client: NodeId): boolean {
+function belongsTo(name: NodeId, client: NodeId): boolean {
   return name === client || name.startsWith(`${client}.`)
 }

@@ -85,7 +85,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   #order = 0
   #incarnations = 0
   /** The event whose throttling delay has just ended. */
-  #worked: NodeEvent | undefined
+  #unthrottledEvent: NodeEvent | undefined
 
   constructor(options: WorldOptions) {
     this.#options = options
@@ -159,17 +159,17 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     })
   }
 
-  /** The node loses its memory and a part of what it had not synced; under a schedule all of that. */
+  /** The node loses its memory and some of its unsynced writes; under a schedule, all of them. */
   crash(node: SimNode): void {
     if (node.state === 'down') return
     const { disk } = node
     const draw = this.draws.stream(`crash ${node.id}`)
     const loseAll = this.isScheduled || draw.next() < this.#options.disk.loseAll
     const kept = loseAll ? 0 : Math.floor(draw.next() * (disk.unsynced + 1))
-    this.#down(node, '', disk.unsynced - kept)
+    this.#takeDown(node, '', disk.unsynced - kept)
   }
 
-  #down(node: SimNode, name: string, lost: number): void {
+  #takeDown(node: SimNode, name: string, lost: number): void {
     node.disk.crash(node.disk.unsynced - lost)
     if (node.running !== undefined) node.running.effectsLeft = -1
     node.running = undefined
@@ -313,9 +313,9 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
         return
       case 'work':
         if (event.running.node.running !== event.running) return
-        this.#worked = event.event
+        this.#unthrottledEvent = event.event
         this.reach(event.event)
-        this.#worked = undefined
+        this.#unthrottledEvent = undefined
         return
       case 'planned':
       case 'scheduled':
@@ -355,7 +355,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   #defer(node: SimNode, event: NodeEvent): boolean {
     const { running, throttle } = node
     const isFree = throttle === 0 && node.freeAt <= this.now
-    if (node.state !== 'paused' && (isFree || this.#worked === event)) return false
+    if (node.state !== 'paused' && (isFree || this.#unthrottledEvent === event)) return false
     if (event.kind === 'arrival') event.received = true
     if (node.state === 'paused' || running === undefined) {
       node.backlog.push(event)
@@ -464,7 +464,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.show(node, this.cause)
     const { disk } = node
     if (running.finishedWrites !== undefined && disk.durableWrites >= running.finishedWrites)
-      this.#down(node, 'stopped', disk.unsynced)
+      this.#takeDown(node, 'stopped', disk.unsynced)
     else if (!this.isScheduled) this.beginSync(node, running)
   }
 
@@ -473,11 +473,11 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     if (node.disk.unsynced === 0 || node.disk.syncing) return
     const { syncMinMs, syncSpreadMs } = this.#options.disk
     const drawn = node.syncs.next()
-    const takes = Math.round((syncMinMs + syncSpreadMs * drawn) * 1000) + node.stall
+    const duration = Math.round((syncMinMs + syncSpreadMs * drawn) * 1000) + node.stall
     node.disk.beginSync()
     this.push({
       kind: 'sync',
-      at: this.now + takes,
+      at: this.now + duration,
       order: 0,
       running,
       row: this.cause,

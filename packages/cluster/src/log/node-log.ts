@@ -102,8 +102,8 @@ export class NodeLog {
   }
 
   #log(level: LogLevel, text: string, facts: Facts = {}): void {
-    const { id, write, level: least } = this.#options
-    if (logLevels.indexOf(level) < logLevels.indexOf(least)) return
+    const { id, write, level: levelMin } = this.#options
+    if (logLevels.indexOf(level) < logLevels.indexOf(levelMin)) return
     const now = performance.now()
     const rate = this.#buckets.get(text) ?? {
       bucket: new TokenBucket(burst, 1 / secondsPerLine, now),
@@ -123,9 +123,9 @@ export class NodeLog {
     const view = node.view()
     if (view === undefined) return
     const standing = this.#options.journal?.standing(view)
-    const seen = JSON.stringify(standing) ?? ''
-    if (seen === this.#lastStatus) return
-    this.#lastStatus = seen
+    const status = JSON.stringify(standing) ?? ''
+    if (status === this.#lastStatus) return
+    this.#lastStatus = status
     if (standing !== undefined) this.#log('info', standing.text, standing.facts)
   }
 }

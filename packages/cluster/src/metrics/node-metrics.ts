@@ -15,12 +15,12 @@ export class NodeMetrics {
   /** Records a WAL write. */
   readonly onSync: (took: Milliseconds, bytes: number) => void
   readonly #lab: Lab
-  readonly #own = new Registry()
+  readonly #registry = new Registry()
 
   constructor(lab: Lab) {
     this.#lab = lab
-    const registers = [this.#own]
-    collectDefaultMetrics({ register: this.#own })
+    const registers = [this.#registry]
+    collectDefaultMetrics({ register: this.#registry })
     const syncs = new Histogram({
       name: 'lockstep_wal_sync_duration_seconds',
       help: 'Latency of a log write until it is durable.',
@@ -40,7 +40,7 @@ export class NodeMetrics {
 
   /** The media type of the text. */
   get contentType(): string {
-    return this.#own.contentType
+    return this.#registry.contentType
   }
 
   /** Whether the node can serve now. */
@@ -50,25 +50,25 @@ export class NodeMetrics {
 
   /** All current values, in the Prometheus text format. */
   async text(node: RunningNode): Promise<string> {
-    const seen = new Registry()
-    for (const measure of this.#measures(node)?.values ?? []) record(seen, measure)
+    const scrape = new Registry()
+    for (const measure of this.#measures(node)?.values ?? []) record(scrape, measure)
     const state = node.look()
     const { unsynced, incarnation, refusedLinks, traffic, clientTraffic, disk } = state
     const gauge = (name: string, text: string, value: number): void =>
-      record(seen, { name, text, type: 'gauge', value })
+      record(scrape, { name, text, type: 'gauge', value })
     gauge('unsynced_writes', 'Writes that are not durable yet.', unsynced)
     gauge('incarnation', 'How often the node was started on its disk.', incarnation)
     gauge('wal_bytes', 'What the log holds on the disk.', disk.logBytes)
     gauge('snapshot_bytes', 'What the newest snapshot holds on the disk.', disk.snapshotBytes)
     for (const [peer, count] of Object.entries(traffic)) {
       for (const [name, text, value] of countersOf(count, 'a peer'))
-        record(seen, { name: `link_${name}`, text, type: 'counter', value, labels: { peer } })
+        record(scrape, { name: `link_${name}`, text, type: 'counter', value, labels: { peer } })
     }
     for (const [name, text, value] of countersOf(clientTraffic, 'clients'))
-      record(seen, { name: `client_${name}`, text, type: 'counter', value })
+      record(scrape, { name: `client_${name}`, text, type: 'counter', value })
     for (const [reason, value] of Object.entries(state.droppedMessages)) {
       const text = 'Messages that the node knows to be lost.'
-      record(seen, {
+      record(scrape, {
         name: 'dropped_messages_total',
         text,
         type: 'counter',
@@ -76,13 +76,13 @@ export class NodeMetrics {
         labels: { reason },
       })
     }
-    record(seen, {
+    record(scrape, {
       name: 'refused_links_total',
       text: 'Connections that were refused.',
       type: 'counter',
       value: refusedLinks,
     })
-    return Registry.merge([seen, this.#own]).metrics()
+    return Registry.merge([scrape, this.#registry]).metrics()
   }
 
   #measures(node: RunningNode): Measures | undefined {
@@ -93,13 +93,13 @@ export class NodeMetrics {
 
 function countersOf(
   count: Traffic,
-  whom: string,
+  peer: string,
 ): readonly (readonly [name: string, text: string, value: number])[] {
   return [
-    ['sent_messages_total', `Messages that were sent to ${whom}.`, count.sentMessages],
-    ['sent_bytes_total', `Bytes that were sent to ${whom}.`, count.sentBytes],
-    ['received_messages_total', `Messages that came from ${whom}.`, count.receivedMessages],
-    ['received_bytes_total', `Bytes that came from ${whom}.`, count.receivedBytes],
+    ['sent_messages_total', `Messages that were sent to ${peer}.`, count.sentMessages],
+    ['sent_bytes_total', `Bytes that were sent to ${peer}.`, count.sentBytes],
+    ['received_messages_total', `Messages that came from ${peer}.`, count.receivedMessages],
+    ['received_bytes_total', `Bytes that came from ${peer}.`, count.receivedBytes],
   ]
 }
 

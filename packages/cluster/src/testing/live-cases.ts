@@ -27,15 +27,15 @@ export function liveCases(lab: Lab, program: NodeProgram): readonly LabCase[] {
   return [
     {
       name: 'as OS processes it does what a person types',
-      run: () => withCluster(lab, program, (live) => answersExamples(lab, live)),
+      run: () => withCluster(lab, program, (live) => checkExamples(lab, live)),
     },
     {
       name: 'as OS processes it goes on after kill -9 of each of them',
-      run: () => withCluster(lab, program, (live) => survives(lab, live)),
+      run: () => withCluster(lab, program, (live) => checkCrashRecovery(lab, live)),
     },
     {
       name: 'as OS processes it goes on after all its connections fall silent',
-      run: () => withCluster(lab, program, (live) => outlastsSilence(lab, live)),
+      run: () => withCluster(lab, program, (live) => checkReconnection(lab, live)),
     },
   ]
 }
@@ -88,12 +88,12 @@ async function withCluster(
 }
 
 /** Retries each example, because a node whose own request times out under load may never respond. */
-async function answersExamples(lab: Lab, { client }: LiveCluster): Promise<void> {
-  const you = client('you', attemptMs)
+async function checkExamples(lab: Lab, { client }: LiveCluster): Promise<void> {
+  const user = client('you', attemptMs)
   for (const line of lab.views.console.examples) {
-    const op = lab.views.console.parse(line, you.nodes)
+    const op = lab.views.console.parse(line, user.nodes)
     const deadline = performance.now() + timeoutMs
-    while ((await you.operate(op)).type === 'info') {
+    while ((await user.operate(op)).type === 'info') {
       if (performance.now() > deadline) throw new Error(`nobody answered '${line}'`)
       await sleep(retryAfterMs)
     }
@@ -101,7 +101,7 @@ async function answersExamples(lab: Lab, { client }: LiveCluster): Promise<void>
 }
 
 /** Runs a workload while each process is killed and restarted, then checks the history. */
-async function survives(lab: Lab, live: LiveCluster): Promise<void> {
+async function checkCrashRecovery(lab: Lab, live: LiveCluster): Promise<void> {
   const { cluster, history, client } = live
   const operations = operationsOf(lab)
   const workload = client('c1').run(operations, history.recorder('c1'))
@@ -114,7 +114,7 @@ async function survives(lab: Lab, live: LiveCluster): Promise<void> {
 }
 
 /** Blackholes all connections without closing them. Nodes and client must detect this and reconnect. */
-async function outlastsSilence(lab: Lab, live: LiveCluster): Promise<void> {
+async function checkReconnection(lab: Lab, live: LiveCluster): Promise<void> {
   const { cluster, history, client } = live
   const operations = operationsOf(lab)
   const left = operations.map(([, op]) => op).values()
@@ -152,9 +152,9 @@ async function checkHistory(
 ): Promise<void> {
   const reads = lab.finalReads(done.map(([, op]) => op)).map((op) => [0, op] as const)
   await client(finalReaderId).run(reads, history.recorder(finalReaderId))
-  const answered = countOf(history.events, finalReaderId)
-  if (answered < reads.length) {
-    throw new Error(`${reads.length - answered} of ${reads.length} final reads had no answer`)
+  const succeeded = countOf(history.events, finalReaderId)
+  if (succeeded < reads.length) {
+    throw new Error(`${reads.length - succeeded} of ${reads.length} final reads had no answer`)
   }
   for (const verdict of judgeHistory(lab, history.events)) {
     if (verdict.is !== 'holds') throw new Error(`${verdict.by}: ${verdict.text}`)

@@ -132,7 +132,7 @@ class ControlLink implements Control {
   readonly #pending = new Map<number, PendingRequest>()
   #listener: EventListener = () => undefined
   #resolveClosed: () => void = () => undefined
-  #requests = 0
+  #lastRequestId = 0
 
   constructor(connection: Connection, welcome: Welcome) {
     this.id = welcome.id
@@ -184,7 +184,7 @@ class ControlLink implements Control {
         reject(new HostError('unreachable', `the connection to ${this.id} is closed`))
         return
       }
-      const request = ++this.#requests
+      const request = ++this.#lastRequestId
       this.#pending.set(request, { resolve, reject })
       this.#connection.send(plain.encode({ ...body, request }))
     })

@@ -116,9 +116,9 @@ export class Connection {
 
   #beat(): void {
     const readBytes = this.#transport?.bytesRead ?? 0
-    const hasHeard = readBytes !== this.#readBytes && !this.#isSilenced
+    const hasReceived = readBytes !== this.#readBytes && !this.#isSilenced
     this.#readBytes = readBytes
-    this.#silentBeats = hasHeard ? 0 : this.#silentBeats + 1
+    this.#silentBeats = hasReceived ? 0 : this.#silentBeats + 1
     if (this.#silentBeats >= beatsPerSilence) this.#onTimeout()
     else if (this.#isIdle) this.#ping()
   }

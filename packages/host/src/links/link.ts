@@ -26,7 +26,7 @@ import {
   WelcomeSchema,
 } from './wire.ts'
 
-/** How a connection of a link ended. It is `unreached` if it never got a welcome. */
+/** How a connection of a link ended. `unreached` means that its handshake never completed. */
 export type LinkEnd = ConnectionEnd | 'unreached'
 
 /** The dialler's identity and credentials. */
@@ -87,9 +87,9 @@ export class Link {
   #bootId: string | undefined
   #handshake: DiallerHandshake | undefined
   #remoteCodec: Codec = plain
-  #welcomed = false
-  #held: (readonly [frame: Uint8Array, messages: number])[] = []
-  #heldBytes = 0
+  #isEstablished = false
+  #queued: (readonly [frame: Uint8Array, messages: number])[] = []
+  #queuedBytes = 0
   #attempts = 0
   #retry: NodeJS.Timeout | undefined
   #handshakeTimer: NodeJS.Timeout | undefined
@@ -111,7 +111,8 @@ export class Link {
     const sink = {
       write: (frame: Uint8Array, messages: number): void => this.#write(frame, messages),
       prepared: (messages: readonly NumberedMessage[]) => events.prepared?.(messages) ?? messages,
-      waitingBytes: (): number => this.#heldBytes + (this.#connection?.socket.bufferedAmount ?? 0),
+      waitingBytes: (): number =>
+        this.#queuedBytes + (this.#connection?.socket.bufferedAmount ?? 0),
       codec: this.#codec,
       turn,
       stage: 'links' as const,
@@ -135,7 +136,7 @@ export class Link {
     const isNew = bootId !== undefined && bootId !== this.#bootId
     this.#bootId = bootId
     const attempt = this.#connection
-    if (isNew && this.#welcomed) this.#drop('broken')
+    if (isNew && this.#isEstablished) this.#drop('broken')
     else if (isNew && attempt?.socket.readyState === WebSocket.CONNECTING) {
       this.#connection = undefined
       attempt.cut()
@@ -145,7 +146,7 @@ export class Link {
 
   /** The connection, if it is up. */
   get established(): Connection | undefined {
-    return this.#welcomed ? this.#connection : undefined
+    return this.#isEstablished ? this.#connection : undefined
   }
 
   /** Closes the link permanently, and drops the queued messages. */
@@ -209,12 +210,12 @@ export class Link {
 
   #receive(connection: Connection, bytes: Uint8Array): void {
     const frame = tryDecode(bytes, this.#remoteCodec)
-    if (this.#welcomed && Array.isArray(frame)) {
+    if (this.#isEstablished && Array.isArray(frame)) {
       const messages = readMessages(frame)
       if (typeof messages === 'string') connection.socket.close(1007, messages)
       else this.#events.onMessages(messages)
     } else if (v.is(RefusedSchema, frame)) this.#events.onRefused(frame.code, frame.text)
-    else if (!this.#welcomed) this.#onHandshakeFrame(connection, frame)
+    else if (!this.#isEstablished) this.#onHandshakeFrame(connection, frame)
     else connection.socket.close(1002, 'frames were expected')
   }
 
@@ -235,45 +236,45 @@ export class Link {
     connection.startHeartbeat(this.#limits.silenceMs)
     this.#bootId = bootId
     this.#remoteCodec = codecOf(shapes)
-    this.#welcomed = true
+    this.#isEstablished = true
     this.#attempts = 0
-    const held = this.#held
-    this.#held = []
-    this.#heldBytes = 0
-    for (const [frame, messages] of held) this.#write(frame, messages)
+    const queued = this.#queued
+    this.#queued = []
+    this.#queuedBytes = 0
+    for (const [frame, messages] of queued) this.#write(frame, messages)
     this.#events.onUp()
   }
 
   #write(frame: Uint8Array, messages: number): void {
     const connection = this.#connection
     if (connection === undefined) return
-    if (this.#welcomed) {
+    if (this.#isEstablished) {
       if (!connection.isOpen) return
       connection.send(frame)
       this.#events.onSent(messages, frame.length)
     } else {
-      this.#held.push([frame, messages])
-      this.#heldBytes += frame.length
+      this.#queued.push([frame, messages])
+      this.#queuedBytes += frame.length
     }
   }
 
   #drop(how: LinkEnd): void {
     clearTimeout(this.#handshakeTimer)
     const socket = this.#connection?.socket
-    const wasUp = this.#welcomed
+    const wasUp = this.#isEstablished
     this.#connection = undefined
     this.#handshake = undefined
-    this.#welcomed = false
+    this.#isEstablished = false
     this.#remoteCodec = plain
     if (socket !== undefined && how !== 'silent') closeGracefully(socket)
     this.#outbox.clear('receiver-down')
-    for (const [frame] of this.#held.splice(0)) {
+    for (const [frame] of this.#queued.splice(0)) {
       const messages = readMessages(tryDecode(frame, this.#codec))
       if (typeof messages === 'string') continue
       for (const [number, message] of messages)
         this.#events.onDropped(message, number, 'receiver-down')
     }
-    this.#heldBytes = 0
+    this.#queuedBytes = 0
     this.#events.onDown(wasUp ? how : 'unreached')
   }
 }

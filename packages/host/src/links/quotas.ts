@@ -22,7 +22,7 @@ export class Quotas {
   readonly #clientsMax: number
   readonly #isMember: (id: NodeId) => boolean
   readonly #byKey = new Map<string, Set<Connection>>()
-  readonly #held = new Map<Connection, { readonly key: string; readonly role: Hello['role'] }>()
+  readonly #admitted = new Map<Connection, { readonly key: string; readonly role: Hello['role'] }>()
 
   constructor(clientsMax: number, isMember: (id: NodeId) => boolean) {
     this.#clientsMax = clientsMax
@@ -31,7 +31,7 @@ export class Quotas {
 
   /** The links of peers and clients. */
   get dataLinks(): readonly Connection[] {
-    return [...this.#held].flatMap(([link, { role }]) => (role === 'control' ? [] : [link]))
+    return [...this.#admitted].flatMap(([link, { role }]) => (role === 'control' ? [] : [link]))
   }
 
   /** Counts a link against its quota, or returns the rejection message if that is exhausted. */
@@ -44,14 +44,14 @@ export class Quotas {
       oldest?.cut()
     }
     this.#byKey.set(key, links.add(connection))
-    this.#held.set(connection, { key, role: hello.role })
+    this.#admitted.set(connection, { key, role: hello.role })
     return undefined
   }
 
   release(connection: Connection): void {
-    const key = this.#held.get(connection)?.key
+    const key = this.#admitted.get(connection)?.key
     if (key === undefined) return
-    this.#held.delete(connection)
+    this.#admitted.delete(connection)
     const links = this.#byKey.get(key)
     links?.delete(connection)
     if (links?.size === 0) this.#byKey.delete(key)

@@ -135,7 +135,7 @@ export class LinkServer {
       response.writeHead(426, { 'content-type': 'text/plain' })
       response.end('This is a Lockstep node. It speaks WebSocket.\n')
     })
-    this.#http.on('connection', (transport) => this.#enter(transport))
+    this.#http.on('connection', (transport) => this.#onTcpConnection(transport))
     this.#http.on('upgrade', (request, socket, head) => this.#upgrade(request, socket, head))
   }
 
@@ -187,7 +187,7 @@ export class LinkServer {
     await endsWithin(Promise.all(closed), { timeoutMs: graceMs })
   }
 
-  #enter(transport: Socket): void {
+  #onTcpConnection(transport: Socket): void {
     const ends = endpointsOf(transport)
     this.#transports.set(ends, transport)
     transport.once('close', () => {
@@ -214,14 +214,14 @@ export class LinkServer {
     if (request.headers.origin !== undefined) return rejectUpgrade(socket, '403 Forbidden')
     if (path !== linkPath && path !== controlPath) return rejectUpgrade(socket, '404 Not Found')
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) =>
-      this.#connected(webSocket, path, request.socket),
+      this.#onWebSocket(webSocket, path, request.socket),
     )
   }
 
-  #connected(socket: WebSocket, path: string, transport: Socket): void {
+  #onWebSocket(socket: WebSocket, path: string, transport: Socket): void {
     const events = {
       onFrame: (bytes: Buffer) => this.#receive(inbound, bytes),
-      onEnd: (how: ConnectionEnd) => this.#ended(inbound, how),
+      onEnd: (how: ConnectionEnd) => this.#onEnd(inbound, how),
     }
     const deadline = setTimeout(() => {
       if (inbound.hello === undefined)
@@ -245,7 +245,7 @@ export class LinkServer {
       return this.#refuse(inbound, 'too-large', 'the first frame must be a hello')
     const frame = tryDecode(bytes)
     if (inbound.hello === undefined) {
-      const checked = this.#check(frame, inbound.path)
+      const checked = this.#validateHello(frame, inbound.path)
       if (!('role' in checked)) return this.#refuse(inbound, checked.code, checked.text)
       inbound.hello = checked
       inbound.handshake = this.#handshake(checked)
@@ -289,7 +289,7 @@ export class LinkServer {
     this.#options.onRefused(code, text, hello)
   }
 
-  #ended({ connection, deadline, hello, handler }: InboundConnection, how: ConnectionEnd): void {
+  #onEnd({ connection, deadline, hello, handler }: InboundConnection, how: ConnectionEnd): void {
     clearTimeout(deadline)
     this.#quotas.release(connection)
     if (how === 'silent' && hello !== undefined) this.#options.onSilent(hello)
@@ -301,7 +301,7 @@ export class LinkServer {
     return secret && new ListenerHandshake(id, hello, secret)
   }
 
-  #check(
+  #validateHello(
     frame: unknown,
     path: string,
   ): Hello | { readonly code: RefusalCode; readonly text: string } {

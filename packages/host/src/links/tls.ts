@@ -58,7 +58,7 @@ function pemStringsOf(tls: Pems): SecureContextOptions {
   return texts
 }
 
-function checked(credentials: SecureContextOptions): SecureContextOptions {
+function validateCredentials(credentials: SecureContextOptions): SecureContextOptions {
   for (const [name, pem] of Object.entries(credentials)) {
     // Node would silently accept such a `ca`, and trust no certificate.
     if (!String(pem).includes('-----BEGIN '))
@@ -76,13 +76,14 @@ function checked(credentials: SecureContextOptions): SecureContextOptions {
 
 /** Throws a `HostError` with code `bad-tls` if the certificates are invalid. */
 export function credentialsOf(tls: TlsOptions): Credentials {
-  let current = checked(pemStringsOf(tls))
+  let current = validateCredentials(pemStringsOf(tls))
   let failure = ''
   return () => {
     try {
       // Fields that a renewal omits are kept. Without its `ca`, a server would trust the public CAs.
       const renewed = { ...current, ...pemStringsOf(tls.renew?.() ?? {}) }
-      if (pems.some((name) => renewed[name] !== current[name])) current = checked(renewed)
+      if (pems.some((name) => renewed[name] !== current[name]))
+        current = validateCredentials(renewed)
       failure = ''
     } catch (error) {
       if (failure !== messageOf(error))
@@ -123,7 +124,7 @@ export function listeningOptions(tls: TlsOptions): ServerOptions {
   const requestCert = requiresClientCert(tls)
   if (requestCert && tls.ca === undefined)
     throw badTls('clientCertAuth needs the ca that signs the certificates of clients')
-  return { ...checked(pemStringsOf(tls)), requestCert, rejectUnauthorized: false }
+  return { ...validateCredentials(pemStringsOf(tls)), requestCert, rejectUnauthorized: false }
 }
 
 /**

@@ -129,10 +129,10 @@ function writeOnce(fd: number, parts: readonly Uint8Array[], at: number): Promis
 
 /** Returns the parts without their first `count` bytes. */
 function skipBytes(parts: readonly Uint8Array[], count: number): readonly Uint8Array[] {
-  let gone = count
+  let toSkip = count
   for (const [index, part] of parts.entries()) {
-    if (gone < part.length) return [part.subarray(gone), ...parts.slice(index + 1)]
-    gone -= part.length
+    if (toSkip < part.length) return [part.subarray(toSkip), ...parts.slice(index + 1)]
+    toSkip -= part.length
   }
   return []
 }

@@ -107,7 +107,7 @@ export class WriteAheadLog {
   #isClosed = false
   /** The newest background snapshot, queued or in progress. */
   #compaction: Compaction | undefined
-  /** The running work of `#compactAll`. */
+  /** The running `#compactAll`, if any. */
   #compacting: Promise<void> | undefined
   /** The marker of a background snapshot whose file is ready. */
   #pendingMarker: PendingMarker | undefined
@@ -115,7 +115,7 @@ export class WriteAheadLog {
   #obsolete: string[] = []
   /** The number of `saveSnapshot` calls. */
   #saves = 0
-  #idle: (() => void)[] = []
+  #idleWaiters: (() => void)[] = []
 
   /**
    * Opens a directory: recovers its content, cuts off a torn tail, and begins a segment for this
@@ -199,7 +199,7 @@ export class WriteAheadLog {
   /** Waits until all writes are durable, then closes the files. */
   async close(): Promise<void> {
     while (this.#running && !this.#isClosed)
-      await new Promise<void>((resolve) => this.#idle.push(resolve))
+      await new Promise<void>((resolve) => this.#idleWaiters.push(resolve))
     await this.abandon()
     for (const name of [...this.#segments.unused, ...this.#obsolete]) await this.#files.remove(name)
   }
@@ -207,7 +207,7 @@ export class WriteAheadLog {
   /** Closes the files at once. Writes that are not durable yet may be lost. */
   async abandon(): Promise<void> {
     this.#isClosed = true
-    while (this.#running) await new Promise<void>((resolve) => this.#idle.push(resolve))
+    while (this.#running) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve))
     await Promise.allSettled([this.#compacting])
     await this.#segments.close()
   }
@@ -246,7 +246,7 @@ export class WriteAheadLog {
     } finally {
       this.#running = false
       if (this.#pending.length > 0 || this.#pendingMarker !== undefined) this.#schedule()
-      if (!this.#running) for (const idle of this.#idle.splice(0)) idle()
+      if (!this.#running) for (const idle of this.#idleWaiters.splice(0)) idle()
     }
   }
 
@@ -360,9 +360,9 @@ export class WriteAheadLog {
     const position = this.#durablePosition + 1
     const { segment, file } = await this.#segments.forFrame(frame.length, position)
     sealFrame(frame, segment.mark, kind, position)
-    const begun = performance.now()
+    const startedAt = performance.now()
     await this.#rules.makeDurable(file, [frame], segment.bytes)
-    this.#options.onSync?.(performance.now() - begun, frame.length)
+    this.#options.onSync?.(performance.now() - startedAt, frame.length)
     segment.bytes += frame.length
     this.#syncs++
   }

@@ -28,7 +28,9 @@ export async function readSnapshotFile(
   if (expected !== undefined && expected !== checksum)
     throw new CorruptLogError(name, 0, 'the checksum of the snapshot does not match')
   const chunks = chunksOf(files, name)
-  const snapshot = await (firstByte === slicesMark ? ofSlices(chunks) : ofDocument(chunks, bytes))
+  const snapshot = await (firstByte === slicesMark
+    ? decodeSlices(chunks)
+    : decodeDocument(chunks, bytes))
   return { snapshot, bytes }
 }
 
@@ -41,14 +43,14 @@ async function* chunksOf(files: Files, name: string): AsyncGenerator<Uint8Array>
   }
 }
 
-async function ofSlices(chunks: AsyncIterable<Uint8Array>): Promise<unknown> {
+async function decodeSlices(chunks: AsyncIterable<Uint8Array>): Promise<unknown> {
   const decoder = new SliceDecoder()
   for await (const chunk of chunks) decoder.push(chunk)
   return decoder.value
 }
 
 /** A snapshot from before format 7. */
-async function ofDocument(chunks: AsyncIterable<Uint8Array>, bytes: number): Promise<unknown> {
+async function decodeDocument(chunks: AsyncIterable<Uint8Array>, bytes: number): Promise<unknown> {
   const document = Buffer.allocUnsafe(bytes)
   let at = 0
   for await (const chunk of chunks) {

@@ -105,7 +105,7 @@ export async function recover(files: Files, rules: WalRules): Promise<RecoveredL
         ? undefined
         : { name: snapshotName, bytes: content.bytes },
     torn: reader.torn,
-    stale: names.filter((name) => isOurs(name) && !used.has(name) && name !== snapshotName),
+    stale: names.filter((name) => isLogFile(name) && !used.has(name) && name !== snapshotName),
   }
 }
 
@@ -119,7 +119,7 @@ function contiguousEnd(numbers: readonly number[]): readonly number[] {
   return numbers.slice(Math.max(0, start))
 }
 
-function isOurs(name: string): boolean {
+function isLogFile(name: string): boolean {
   return segmentNumber(name) !== undefined || isSnapshotName(name) || name.endsWith('.new')
 }
 
@@ -238,12 +238,12 @@ class LogReader {
       const text = `the file ends here, but it had at least ${fileBytesMin} bytes`
       throw new CorruptLogError(file, bytes.length, text)
     }
-    const behind = findFrame(bytes, offset + 1, mark, this.#rules.isIntact)
-    if (behind !== -1)
+    const nextFrameOffset = findFrame(bytes, offset + 1, mark, this.#rules.isIntact)
+    if (nextFrameOffset !== -1)
       throw new CorruptLogError(
         file,
         offset,
-        `${found}, but a whole frame follows at byte ${behind}`,
+        `${found}, but a whole frame follows at byte ${nextFrameOffset}`,
       )
     const rest = bytes.subarray(offset)
     const isUnused = isReused ? !beginsWith(rest, mark) : isZero(rest)

@@ -117,16 +117,16 @@ export interface DecodedHeader {
  */
 export function decodeSegmentHeader(file: string, segment: Uint8Array): DecodedHeader | string {
   const bytes = Buffer.from(segment.buffer, segment.byteOffset, segment.byteLength)
-  const isCut = 'the file ends inside its header'
-  if (bytes.length < magic.length + 4) return isCut
+  const truncatedReason = 'the file ends inside its header'
+  if (bytes.length < magic.length + 4) return truncatedReason
   if (!bytes.subarray(0, magic.length).equals(magic)) return 'this is not a segment of a log'
   const found = bytes.readUInt32LE(magic.length)
   const end = checksumOffsets.get(found)
-  if (end === undefined && everyChecksumOffset.some((covered) => isWhole(bytes, covered)))
-    throw otherFormat(file, found)
+  if (end === undefined && everyChecksumOffset.some((covered) => hasValidChecksum(bytes, covered)))
+    throw formatError(file, found)
   if (end === undefined) return `a header of unknown version ${found}`
-  if (bytes.length < end + checksumBytes) return isCut
-  if (!isWhole(bytes, end)) return 'the checksum of the header does not match'
+  if (bytes.length < end + checksumBytes) return truncatedReason
+  if (!hasValidChecksum(bytes, end)) return 'the checksum of the header does not match'
   return {
     header: {
       number: bytes.readUInt32LE(12),
@@ -141,12 +141,12 @@ export function decodeSegmentHeader(file: string, segment: Uint8Array): DecodedH
   }
 }
 
-function isWhole(header: Buffer, covered: number): boolean {
+function hasValidChecksum(header: Buffer, covered: number): boolean {
   if (header.length < covered + checksumBytes) return false
   return header.readUInt32LE(covered) === checksum(header.subarray(0, covered))
 }
 
-function otherFormat(file: string, found: number): HostError {
+function formatError(file: string, found: number): HostError {
   return new HostError(
     'wal-format',
     `${file} has format ${found}, and this version of Lockstep reads the formats ${Math.min(...checksumOffsets.keys())} to ${version}. Start the node with the version that wrote the file.`,

@@ -89,8 +89,8 @@ export class Segments {
   }
 
   /**
-   * Returns the segment for a frame of this length. `first` is the position of the next entry, in
-   * case that a new segment begins.
+   * Returns the segment for a frame of this length. `first` is the position of the next entry, in case a new
+   * segment begins.
    */
   async forFrame(bytes: number, first: number): Promise<OpenSegment> {
     const last = this.#open?.segment

@@ -107,7 +107,7 @@ interface OpenContainer {
 
 /** Decodes what `encodeInSlices` yielded, from chunks of any size. */
 export class SliceDecoder {
-  readonly #whole: OpenContainer = { values: [], keys: undefined }
+  readonly #root: OpenContainer = { values: [], keys: undefined }
   readonly #open: OpenContainer[] = []
   /** The chunks of an incomplete slice. */
   #pending: Uint8Array[] = []
@@ -118,7 +118,7 @@ export class SliceDecoder {
 
   /** @throws `Error` if the chunks ended before the value did. */
   get value(): unknown {
-    const { values } = this.#whole
+    const { values } = this.#root
     if (values.length !== 1 || this.#pendingBytes > 0) throw new Error('the value is incomplete')
     return values[0]
   }
@@ -142,7 +142,7 @@ export class SliceDecoder {
   }
 
   #consume(slice: Slice): void {
-    const { values, keys } = this.#open.at(-1) ?? this.#whole
+    const { values, keys } = this.#open.at(-1) ?? this.#root
     if (slice[0] === 'value') values.push(slice[1])
     else if (slice[0] === 'elements') for (const element of slice[1]) values.push(element)
     else if (slice[0] === 'key') keys?.push(slice[1])

@@ -56,7 +56,7 @@ export async function writeSnapshotFile(
     let parts: Uint8Array[] = []
     let size = 0
     let slice = 0
-    let begun = performance.now()
+    let startedAt = performance.now()
     const flush = async (): Promise<void> => {
       reserve(content.bytes + size)
       await file.write(parts, content.bytes)
@@ -66,11 +66,11 @@ export async function writeSnapshotFile(
     }
     for (const part of slicesOf(snapshot)) {
       const isFull = slice > 0 && slice + part.length > sliceBytes
-      if (isFull || performance.now() - begun > sliceMs) {
+      if (isFull || performance.now() - startedAt > sliceMs) {
         slice = 0
-        await pause(performance.now() - begun)
+        await pause(performance.now() - startedAt)
         if (size >= writeBytes) await flush()
-        begun = performance.now()
+        startedAt = performance.now()
       }
       if (!isNeeded()) return content
       content.checksum = checksumOn(content.checksum, part)

@@ -31,14 +31,14 @@ export class Batcher<Item> {
   /** The size of the in-flight batch; 0 without one. */
   #inFlight = 0
   /** How many requests the next batch waits for. */
-  #awaited = 1
+  #targetSize = 1
   #isOverdue = false
   /** What the timer limits, if it is set: the wait for the in-flight batch, or for more requests. */
-  #timed: 'batch' | 'requests' | undefined
+  #waitingFor: 'batch' | 'requests' | undefined
   /** How many requests were queued when the timer was set to wait for more. */
-  #seen = 0
+  #sizeAtTimerStart = 0
   /** When the wait for more requests began. */
-  #waitsSince: Milliseconds = 0
+  #waitStartedAt: Milliseconds = 0
 
   /**
    * No request waits longer than `lingerMs`. It waits for others only while they keep coming, each
@@ -62,14 +62,14 @@ export class Batcher<Item> {
   /** Returns all queued requests if the batch is due. Otherwise returns none, and sets the timer. */
   take(): readonly Item[] {
     if (this.#items.length === 0) return this.#items
-    const isTime = this.#inFlight === 0 && this.#items.length >= this.#awaited
-    if (isTime || this.#isOverdue || this.#lingerMs === 0) return this.#drain()
+    const isDue = this.#inFlight === 0 && this.#items.length >= this.#targetSize
+    if (isDue || this.#isOverdue || this.#lingerMs === 0) return this.#drain()
     const waitsFor = this.#inFlight > 0 ? 'batch' : 'requests'
-    if (this.#timed === waitsFor) return []
-    this.#timed = waitsFor
+    if (this.#waitingFor === waitsFor) return []
+    this.#waitingFor = waitsFor
     if (waitsFor === 'batch') this.#context.setTimer(this.#timer, this.#lingerMs)
     else {
-      this.#waitsSince = this.#context.elapsed()
+      this.#waitStartedAt = this.#context.elapsed()
       this.#awaitNext()
     }
     return []
@@ -77,16 +77,16 @@ export class Batcher<Item> {
 
   /** The last batch was committed or served. */
   done(): void {
-    this.#awaited = Math.max(1, awaitedFraction * (this.#inFlight + this.#items.length))
+    this.#targetSize = Math.max(1, awaitedFraction * (this.#inFlight + this.#items.length))
     this.#inFlight = 0
   }
 
   /** The timer fired: the next `take` takes all, unless more requests came meanwhile. */
   timedOut(): void {
-    const waited = this.#context.elapsed() - this.#waitsSince
-    const isComing = this.#timed === 'requests' && this.#items.length > this.#seen
-    if (isComing && waited < this.#lingerMs) return this.#awaitNext()
-    this.#timed = undefined
+    const waited = this.#context.elapsed() - this.#waitStartedAt
+    const isGrowing = this.#waitingFor === 'requests' && this.#items.length > this.#sizeAtTimerStart
+    if (isGrowing && waited < this.#lingerMs) return this.#awaitNext()
+    this.#waitingFor = undefined
     this.#isOverdue = true
   }
 
@@ -94,12 +94,12 @@ export class Batcher<Item> {
   clear(): readonly Item[] {
     const items = this.#drain()
     this.#inFlight = 0
-    this.#awaited = 1
+    this.#targetSize = 1
     return items
   }
 
   #awaitNext(): void {
-    this.#seen = this.#items.length
+    this.#sizeAtTimerStart = this.#items.length
     this.#context.setTimer(this.#timer, gapFraction * this.#lingerMs)
   }
 
@@ -108,8 +108,8 @@ export class Batcher<Item> {
     this.#items = []
     this.#inFlight = items.length
     this.#isOverdue = false
-    if (this.#timed !== undefined) this.#context.clearTimer(this.#timer)
-    this.#timed = undefined
+    if (this.#waitingFor !== undefined) this.#context.clearTimer(this.#timer)
+    this.#waitingFor = undefined
     return items
   }
 }

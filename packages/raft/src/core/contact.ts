@@ -60,8 +60,8 @@ export class ContactTracker {
   /** The time since this leader last had contact with a majority of every group, counting itself. */
   silence(groups: Groups): Milliseconds {
     const now = this.#context.elapsed()
-    const heard = (id: NodeId): Milliseconds =>
+    const lastContactAt = (id: NodeId): Milliseconds =>
       id === this.#context.id ? now : (this.#respondedAt.get(id) ?? this.#trackedSince.get(id) ?? 0)
-    return now - quorumIndex(groups, heard, 0)
+    return now - quorumIndex(groups, lastContactAt, 0)
   }
 }

@@ -24,7 +24,7 @@ export class Deadline {
   readonly #machine: StateMachine
   readonly #raft: Raft
   /** The next deadline, in the time of the log. */
-  #awaited: Milliseconds | undefined
+  #nextDeadline: Milliseconds | undefined
   /** The last entry that this node proposed for a deadline. */
   #tick: { readonly index: LogIndex; readonly term: Term } | undefined
 
@@ -41,15 +41,15 @@ export class Deadline {
   /** As the leader, waits for the next deadline. Called at the end of a turn. */
   flush(): void {
     const due = this.#raft.role === 'leader' ? this.#machine.deadline : undefined
-    if (due === this.#awaited) return
-    this.#awaited = due
+    if (due === this.#nextDeadline) return
+    this.#nextDeadline = due
     if (due === undefined) this.#context.clearTimer(deadlineTimer)
     else this.#setTimer(due)
   }
 
   /** The timer fired, possibly before the deadline. */
   timedOut(): void {
-    const due = this.#awaited
+    const due = this.#nextDeadline
     if (due === undefined) return
     const raft = this.#raft
     // More entries would only lengthen the queue of a cluster that is slow to commit the last one.

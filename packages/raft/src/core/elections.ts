@@ -58,7 +58,7 @@ export class Elections {
   /** Whether this node asks for pre-votes because the connection to its leader closed. */
   #isEarly = false
   /** The term in which the connection to a leader closed last. */
-  #closedIn: Term | undefined
+  #disconnectTerm: Term | undefined
 
   constructor(
     context: Runtime,
@@ -119,17 +119,20 @@ export class Elections {
   get isEarlyWanted(): boolean {
     const { role, leader, term } = this.#state
     return (
-      role === 'follower' && leader === undefined && term === this.#closedIn && this.mayCampaign
+      role === 'follower' &&
+      leader === undefined &&
+      term === this.#disconnectTerm &&
+      this.mayCampaign
     )
   }
 
   /** The connection to the leader closed. The delay is random, so that one follower asks first. */
   scheduleEarly(leader: NodeId): void {
     const { term } = this.#state
-    this.#closedIn = term
+    this.#disconnectTerm = term
     this.#context.mark('missed its leader', { leader, term })
-    const most = earlyShare * this.#config.electionTimeoutMinMs
-    this.#context.setTimer(earlyTimer, most * this.#context.random(earlyTimer))
+    const delayMaxMs = earlyShare * this.#config.electionTimeoutMinMs
+    this.#context.setTimer(earlyTimer, delayMaxMs * this.#context.random(earlyTimer))
   }
 
   /** As a pre-candidate, requests pre-votes. They promise nothing, so the request does not wait for the disk. */
@@ -140,7 +143,7 @@ export class Elections {
     const term = asTerm(this.#state.term + 1)
     this.#context.mark('asked for pre-votes', { term })
     const request: RequestPreVote = { type: 'RequestPreVote', term, ...this.#candidacy }
-    for (const id of this.#voters()) this.#context.send(id, request)
+    for (const id of this.#otherVoters()) this.#context.send(id, request)
     return this.count(this.#context.id, { granted: true, disk: this.#identity.ownDisk })
   }
 
@@ -153,7 +156,7 @@ export class Elections {
     this.#context.mark('started an election', { term })
     const base: RequestVote = { type: 'RequestVote', term, ...this.#candidacy }
     const request = isTransfer || base.lastIndex === noIndex ? { ...base, isTransfer } : base
-    for (const id of this.#voters()) this.#context.sendOnceSynced(id, request)
+    for (const id of this.#otherVoters()) this.#context.sendOnceSynced(id, request)
   }
 
   #newBallot(): Ballot {
@@ -178,8 +181,8 @@ export class Elections {
   /** As a pre-candidate, counts a response to the pre-vote of its current term. */
   onPreVote(from: NodeId, response: PreVote): ElectionResult {
     const { role, term: own } = this.#state
-    const isAnswer = !response.granted || response.term === own + 1
-    return role === 'pre-candidate' && isAnswer ? this.count(from, response) : undefined
+    const isCurrent = !response.granted || response.term === own + 1
+    return role === 'pre-candidate' && isCurrent ? this.count(from, response) : undefined
   }
 
   /** Counts a voter's response, or this node's own vote once it is durable. */
@@ -208,7 +211,7 @@ export class Elections {
     return this.count(this.#context.id, { granted: true, disk: this.#identity.ownDisk })
   }
 
-  /** This node is not a candidate and not a leader any more. */
+  /** Called when this node is no longer a candidate or leader. */
   close(): void {
     this.#ballot = undefined
   }
@@ -239,8 +242,8 @@ export class Elections {
   voteFor(request: RequestVote, granted: boolean): Vote {
     const vote: Vote = { type: 'Vote', term: this.#state.term, granted }
     if (!granted) return vote
-    const asksVersion = request.lastIndex === noIndex && request.isTransfer === false
-    return this.#withDisk(asksVersion ? { ...vote, version: logVersion } : vote, request)
+    const wantsVersion = request.lastIndex === noIndex && request.isTransfer === false
+    return this.#withDisk(wantsVersion ? { ...vote, version: logVersion } : vote, request)
   }
 
   /** Counts a response to this candidate's `RequestVote`. */
@@ -310,9 +313,7 @@ export class Elections {
     if (!isRival || this.#context.id > rival) return false
     return log.last === lastIndex && log.lastTerm === lastTerm
   }
-
-  /** The other voters. */
-  #voters(): readonly NodeId[] {
+  #otherVoters(): readonly NodeId[] {
     return votersOf(this.#state.log.configuration).filter((id) => id !== this.#context.id)
   }
 

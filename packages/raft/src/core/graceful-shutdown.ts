@@ -19,43 +19,43 @@ type ShutdownTarget = Pick<Raft, 'role' | 'leader' | 'log' | 'transferTarget' | 
 export class GracefulShutdown {
   readonly #raft: ShutdownTarget
   /** This node, and the members that have sent a message since they last disconnected. */
-  readonly #present: Set<NodeId>
+  readonly #connected: Set<NodeId>
   /** Set once the node was asked to stop. */
-  #finished: (() => void) | undefined
+  #onFinished: (() => void) | undefined
   #hasLed = false
 
   constructor(id: NodeId, raft: ShutdownTarget) {
     this.#raft = raft
-    this.#present = new Set([id])
+    this.#connected = new Set([id])
   }
 
   heard(peer: NodeId): void {
-    if (!this.#present.has(peer) && isMember(this.#raft.log.configuration, peer))
-      this.#present.add(peer)
+    if (!this.#connected.has(peer) && isMember(this.#raft.log.configuration, peer))
+      this.#connected.add(peer)
   }
 
   hungUp(peer: NodeId): void {
-    this.#present.delete(peer)
+    this.#connected.delete(peer)
   }
 
   /** Whether the node was asked to stop. */
   get hasBegun(): boolean {
-    return this.#finished !== undefined
+    return this.#onFinished !== undefined
   }
 
-  /** The node was asked to stop. */
+  /** Starts the shutdown. `finished` is called once the node may exit. */
   begin(finished: () => void): void {
-    this.#finished = finished
+    this.#onFinished = finished
   }
 
   /** Called at the end of every turn. */
   flush(): void {
-    if (this.#finished === undefined) return
+    if (this.#onFinished === undefined) return
     const { role, leader, log, transferTarget } = this.#raft
-    if (!hasQuorum(log.groups, (id) => this.#present.has(id))) this.#finished()
+    if (!hasQuorum(log.groups, (id) => this.#connected.has(id))) this.#onFinished()
     else if (role === 'leader') {
       this.#hasLed = true
-      if (transferTarget === undefined && !this.#raft.transfer()) this.#finished()
-    } else if (!this.#hasLed || leader !== undefined || role !== 'follower') this.#finished()
+      if (transferTarget === undefined && !this.#raft.transfer()) this.#onFinished()
+    } else if (!this.#hasLed || leader !== undefined || role !== 'follower') this.#onFinished()
   }
 }

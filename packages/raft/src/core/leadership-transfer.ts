@@ -30,10 +30,10 @@ export class LeadershipTransfer {
   readonly #replication: Replication
   readonly #state: NodeState
   #target: NodeId | undefined
-  #hasElected = false
+  #hasSentTimeoutNow = false
   /** The durable end of the leader's log at the last check, and the time of its last change. */
   #durable = 0
-  #movedAt: Milliseconds = 0
+  #advancedAt: Milliseconds = 0
 
   constructor(
     context: Runtime,
@@ -56,13 +56,13 @@ export class LeadershipTransfer {
 
   /** Whether this leader has sent `TimeoutNow`. Others vote for its recipient despite this leader being active. */
   get hasSentTimeoutNow(): boolean {
-    return this.#hasElected
+    return this.#hasSentTimeoutNow
   }
 
   /** Called on becoming leader. */
   lead(): void {
-    this.#hasElected = false
-    this.#movedAt = this.#context.elapsed()
+    this.#hasSentTimeoutNow = false
+    this.#advancedAt = this.#context.elapsed()
   }
 
   /** Starts or retargets a transfer. The leader's own ID cancels it. Returns `false` if there is no such voter. */
@@ -83,7 +83,7 @@ export class LeadershipTransfer {
     if (follower !== this.#target) return
     const { log, term } = this.#state
     if (this.#replication.matchOf(follower) !== log.last) return
-    this.#hasElected = true
+    this.#hasSentTimeoutNow = true
     const { founding } = log.configuration
     this.#context.send(follower, { type: 'TimeoutNow', term, founding })
   }
@@ -148,9 +148,9 @@ export class LeadershipTransfer {
     const now = this.#context.elapsed()
     if (log.durable === log.last || log.durable !== this.#durable) {
       this.#durable = log.durable
-      this.#movedAt = now
+      this.#advancedAt = now
     }
-    return now - this.#movedAt >= this.#config.electionTimeoutMaxMs
+    return now - this.#advancedAt >= this.#config.electionTimeoutMaxMs
   }
 
   get #unsynced(): number {

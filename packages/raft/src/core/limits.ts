@@ -41,7 +41,12 @@ export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
   return isOfVersion4(limits) ? earlier : limits
 }
 
-const ofSessions = ['sessionsMax', 'sessionTimeoutMs', 'sessionWindow', 'sessionBytesMax'] as const
+const sessionLimitNames = [
+  'sessionsMax',
+  'sessionTimeoutMs',
+  'sessionWindow',
+  'sessionBytesMax',
+] as const
 
 /** The maximum number of limits, and the maximum length of a name. */
 const limitsMax = 64
@@ -59,7 +64,7 @@ export const replicaLimits: Check = (value) => {
     if (!isLimit && (name !== 'negatedVersion' || limit !== version4[name]))
       return `.${name} must be a number that is not negative`
   }
-  const missing = ofSessions.find((name) => !(Number(value[name]) >= 1))
+  const missing = sessionLimitNames.find((name) => !(Number(value[name]) >= 1))
   return missing === undefined ? undefined : `.${missing} must be at least 1`
 }
 
@@ -71,7 +76,7 @@ export const replicaLimits: Check = (value) => {
 export function limitsOf(sessions: SessionLimits, machine: Limits = {}): ReplicaLimits {
   const all = [
     ...Object.entries(machine),
-    ...ofSessions.map((name) => [name, sessions[name]] as const),
+    ...sessionLimitNames.map((name) => [name, sessions[name]] as const),
   ]
   const limits = Object.fromEntries(
     all.map(([name, limit]) => [name, Math.min(limit, Number.MAX_SAFE_INTEGER)]),

@@ -128,7 +128,7 @@ export class Membership {
       return to
     }
     this.#planned = to
-    const behind = this.#awaitedFor(to)
+    const behind = this.#laggingVoters(to)
     if (behind.length === 0) return undefined
     this.#context.mark('held a change back', { behind })
     this.#replication.setFollowers(this.#receivers, true)
@@ -139,7 +139,7 @@ export class Membership {
   /** The planned configuration, once it may be appended. */
   takePlanned(): Configuration | undefined {
     const to = this.planned
-    if (to === undefined || this.#awaitedFor(to).length > 0 || !this.#lastLeader.release())
+    if (to === undefined || this.#laggingVoters(to).length > 0 || !this.#lastLeader.release())
       return undefined
     this.#planned = undefined
     const promoted = this.#state.log.configuration.learners.filter((id) => to.voters.includes(id))
@@ -161,7 +161,7 @@ export class Membership {
   }
 
   /** The future voters that have not caught up; none if the others are a quorum. */
-  #awaitedFor({ voters }: Configuration): readonly NodeId[] {
+  #laggingVoters({ voters }: Configuration): readonly NodeId[] {
     const counts = (id: NodeId): boolean =>
       id === this.#context.id || this.#replication.hasCaughtUp(id)
     return hasQuorum([voters], counts) ? [] : voters.filter((id) => !counts(id))

@@ -42,7 +42,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly #deadline: Deadline
   readonly #shutdown: GracefulShutdown
   readonly #upgrade: Upgrade
-  #located:
+  #addressCache:
     | {
         readonly by: Configuration
         readonly before: Configuration | undefined
@@ -71,12 +71,12 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     const { log, planned } = this.raft
     const by = planned ?? log.configuration
     const before = planned === undefined ? log.configurationBefore : log.configuration
-    if (this.#located?.by !== by || this.#located.before !== before) {
+    if (this.#addressCache?.by !== by || this.#addressCache.before !== before) {
       const all = [...(before?.addresses ?? []), ...by.addresses]
       const addresses = new Map(all.map(({ id, address }) => [id, address]))
-      this.#located = { by, before, addresses }
+      this.#addressCache = { by, before, addresses }
     }
-    return this.#located.addresses
+    return this.#addressCache.addresses
   }
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {

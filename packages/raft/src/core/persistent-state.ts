@@ -196,7 +196,7 @@ export class PersistentState {
     this.writeVote()
   }
 
-  /** A node of another cluster has this node as a member. */
+  /** Records a split brain: a node of another cluster has this node as a member. */
   yieldTo(rival: NodeId): void {
     this.#rival = rival
     this.writeVote()

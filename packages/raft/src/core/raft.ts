@@ -1,4 +1,4 @@
-// Just below 500 lines: each handler is here with everything that it causes. Other parts have own files.
+// Just below 500 lines: each handler is here with everything that it causes. Components have their own files.
 /**
  * Raft: what a node does with each message, timer and sync, in one readable order. The parts of the algorithm
  * have files of their own, such as `elections.ts`, `replication.ts` for a leader, and `follower.ts` for its

@@ -110,7 +110,7 @@ export class Replica {
     this.#setLimits(limits, configuration)
   }
 
-  /** The result of a command that must not be applied, or not again; `undefined` for one that may. */
+  /** Deduplicates a command: returns its cached result or a rejection; `undefined` if it may be applied. */
   settled(session: Session): ClientResult | undefined {
     const uses = this.sessions.get(session.client)
     if (uses === undefined) return expired

@@ -238,8 +238,8 @@ export class Replication {
         this.#context.mark('sent an append again', { to: follower.id })
         this.#replicate(follower)
       } else {
-        const isSure = follower.state === 'replicate' && follower.flights > 0
-        const prev = isSure ? Math.max(follower.match, log.base) : follower.next - 1
+        const isPipelining = follower.state === 'replicate' && follower.flights > 0
+        const prev = isPipelining ? Math.max(follower.match, log.base) : follower.next - 1
         this.#sendAppend(follower, asIndex(prev), none)
       }
     }
@@ -275,8 +275,8 @@ export class Replication {
     const next = asIndex(this.#state.log.last + 1)
     this.#disks.lose(id, result, next)
     if (!refused.isNew) this.#context.mark('found a lost disk', { follower: id })
-    const anew = new Progress(id, next, this.#limits)
-    this.#followers = this.#followers.map((follower) => (follower.id === id ? anew : follower))
+    const reset = new Progress(id, next, this.#limits)
+    this.#followers = this.#followers.map((follower) => (follower.id === id ? reset : follower))
     const { groups, configuration } = this.#state.log
     if (!this.#lastLeader.isIrreplaceable && !hasQuorum(groups, (voter) => !this.isBlank(voter))) {
       const lost = votersOf(configuration).filter((voter) => this.isBlank(voter))
@@ -406,8 +406,8 @@ export class Replication {
   #offerSnapshot(follower: Progress): void {
     const { snapshot, term } = this.#state
     if (snapshot === undefined) return
-    const begun = follower.transfer?.hasBegun === true ? follower.transfer : undefined
-    const transfer = begun ?? new SnapshotTransfer(snapshot, this.#replica.format)
+    const running = follower.transfer?.hasBegun === true ? follower.transfer : undefined
+    const transfer = running ?? new SnapshotTransfer(snapshot, this.#replica.format)
     follower.transfer = transfer
     transfer.waited()
     const probe = probeChunkOf(transfer.snapshot)

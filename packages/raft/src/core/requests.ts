@@ -339,10 +339,10 @@ export class Requests {
     } else this.#submitRead(read, query)
   }
 
-  #submitRead(read: PendingRequest, query: unknown, onAnswered?: () => void): void {
+  #submitRead(read: PendingRequest, query: unknown, onReady?: () => void): void {
     this.#raft.read((mayRead) => {
       this.#pendingReads.delete(read.key)
-      onAnswered?.()
+      onReady?.()
       if (mayRead) this.#serveRead(read.client, read.id, query)
       else this.#reply(read.client, read.id, { type: 'deposed' })
     })

@@ -27,12 +27,13 @@ export function retainedBase(
     const { transfer, match } = follower
     follower.isCatchingUp &&= match < defaultBase
     if (transfer?.hasBegun !== true && !follower.isCatchingUp) continue
-    const has = transfer?.snapshot.index ?? match
+    const followerIndex = transfer?.snapshot.index ?? match
     const state = (transfer?.snapshot ?? snapshot)?.state
-    if (state === undefined || has < log.base || has >= base) continue
+    if (state === undefined || followerIndex < log.base || followerIndex >= base) continue
     const entriesMax = 2 * Math.max(config.snapshotEntries, sizeOf(state, format))
     const bytesMax = Math.max(4 * logBytesMax, (machine.stateBytes ?? 0) / 2)
-    if (newest - has <= entriesMax && log.bytesBetween(has, newest) <= bytesMax) base = has
+    if (newest - followerIndex <= entriesMax && log.bytesBetween(followerIndex, newest) <= bytesMax)
+      base = followerIndex
   }
   return base
 }

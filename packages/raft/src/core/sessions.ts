@@ -32,7 +32,7 @@ export interface SessionState {
   readonly at: Milliseconds
 }
 
-/** A session that no saved table holds, which may be changed in place. */
+/** A session that no snapshot shares, so it may be modified in place (copy-on-write). */
 interface MutableSession {
   received: number
   results: CachedResult[]
@@ -80,8 +80,8 @@ export class Sessions {
   readonly #byUse: TreeMap<number, LogIndex> = new TreeMap()
   #limits: SessionLimits
   /** The sessions that changed since the table was saved last. */
-  #own = new Map<LogIndex, MutableSession>()
-  /** The newest use of any session; 0 without sessions. */
+  #mutable = new Map<LogIndex, MutableSession>()
+  /** The newest LRU stamp; 0 without sessions. */
   #lastUsed = 0
   /** No session expires before this time. */
   #expiresFrom: Milliseconds = 0
@@ -95,10 +95,7 @@ export class Sessions {
     return this.#sessions.size
   }
 
-  /**
-   * No session that has ended was used after this time. It is this node's own estimate, and no part of
-   * the replicated state.
-   */
+  /** An upper bound on the last use of any expired or evicted session. It is a local estimate, and not replicated. */
   get endedUse(): Milliseconds {
     return this.#endedUse
   }
@@ -120,13 +117,13 @@ export class Sessions {
 
   /** An immutable snapshot of the sessions. */
   save(): SessionTable {
-    this.#own = new Map()
+    this.#mutable = new Map()
     return { uses: this.#sessions.save(), byUse: this.#byUse.save() }
   }
 
   /** Restores sessions that were saved at this time of the log. */
   restore({ uses, byUse }: SessionTable, now: Milliseconds = 0): void {
-    this.#own = new Map()
+    this.#mutable = new Map()
     this.#sessions.restore(uses)
     this.#byUse.restore(byUse)
     this.#lastUsed = 0
@@ -141,7 +138,7 @@ export class Sessions {
 
   /** Opens a session, and evicts the oldest one if there are too many. */
   open(session: LogIndex, now: Milliseconds): void {
-    this.#use(session, now)
+    this.#touch(session, now)
     this.#expiresFrom = Math.min(this.#expiresFrom, now + this.#limits.sessionTimeoutMs)
     if (this.size > this.#limits.sessionsMax) this.#evictOldest()
   }
@@ -162,7 +159,7 @@ export class Sessions {
 
   /** The state of a session; `undefined` if there is no such session. */
   get(session: LogIndex): SessionState | undefined {
-    return this.#own.get(session) ?? this.#sessions.get(session)
+    return this.#mutable.get(session) ?? this.#sessions.get(session)
   }
 
   /** Whether a session would keep too many results if this command were applied. */
@@ -181,7 +178,7 @@ export class Sessions {
     now: Milliseconds,
     bytes: number = 0,
   ): void {
-    const uses = this.#use(client, now)
+    const uses = this.#touch(client, now)
     const { results } = uses
     uses.received = Math.max(uses.received, received)
     let kept = 0
@@ -197,20 +194,20 @@ export class Sessions {
     results.length = kept + 1
   }
 
-  #use(session: LogIndex, now: Milliseconds): MutableSession {
+  #touch(session: LogIndex, now: Milliseconds): MutableSession {
     const used = ++this.#lastUsed
-    const own = this.#own.get(session)
-    if (own !== undefined) {
-      own.used = used
-      own.at = now
-      return own
+    const mutable = this.#mutable.get(session)
+    if (mutable !== undefined) {
+      mutable.used = used
+      mutable.at = now
+      return mutable
     }
     const before = this.#sessions.get(session)
     if (before === undefined) this.#byUse.set(used, session)
     const { received = 0, results = [] } = before ?? {}
     const uses: MutableSession = { received, results: [...results], used, at: now }
     this.#sessions.set(session, uses)
-    this.#own.set(session, uses)
+    this.#mutable.set(session, uses)
     return uses
   }
 
@@ -238,7 +235,7 @@ export class Sessions {
     this.#endedUse = Math.max(this.#endedUse, uses.at)
     this.#sessions.delete(session)
     this.#byUse.delete(uses.used)
-    this.#own.delete(session)
+    this.#mutable.delete(session)
     if (this.size === 0) this.#lastUsed = 0
   }
 }

@@ -43,27 +43,27 @@ export class SnapshotTransfer {
 
   /** The follower has `received` pieces and sessions. Returns `undefined` if the next chunk was sent already. */
   answered(received: number, bytesMax: number): NextChunk | undefined {
-    const awaited = this.#sentUpTo
-    if (awaited !== undefined && received < awaited && this.#heartbeats < 2) return undefined
+    const expected = this.#sentUpTo
+    if (expected !== undefined && received < expected && this.#heartbeats < 2) return undefined
     const { snapshot, format, text } = (this.#payload ??= payloadOf(this.snapshot, this.#format))
     const chunk = chunkOf(snapshot, received, bytesMax, format, text)
     this.#sentUpTo = received + lengthOf(chunk)
     this.#heartbeats = 0
-    if (received > 0 && received !== awaited) return { chunk, is: 'resumed' }
-    return { chunk, is: awaited === undefined ? 'first' : 'next' }
+    if (received > 0 && received !== expected) return { chunk, is: 'resumed' }
+    return { chunk, is: expected === undefined ? 'first' : 'next' }
   }
 }
 
 /** Reassembles a snapshot on a follower. The work per chunk depends only on that chunk's size. */
 export class SnapshotAssembly {
-  readonly #of: Chunk
+  readonly #firstChunk: Chunk
   #machine: Assembly
   readonly #sessions: SavedSession[] = []
   #received = 0
 
   /** Starts on the snapshot that this chunk belongs to. */
   constructor(chunk: Chunk, { pieces }: Format) {
-    this.#of = chunk
+    this.#firstChunk = chunk
     this.#machine = (chunk.text === undefined ? pieces : slicePieces).assemble()
   }
 
@@ -74,7 +74,7 @@ export class SnapshotAssembly {
 
   /** Whether a chunk belongs to the same snapshot. Two leaders may serialize one state differently. */
   isOf(chunk: Chunk): boolean {
-    const { index, lastTerm, text } = this.#of
+    const { index, lastTerm, text } = this.#firstChunk
     const isSameText = text === chunk.text || lengthOf(chunk) === 0
     return index === chunk.index && lastTerm === chunk.lastTerm && isSameText
   }
@@ -94,7 +94,7 @@ export class SnapshotAssembly {
 
   /** `undefined` if the slices do not match their hash. The transfer then restarts. */
   #content(): Pick<ReplicaState, 'machine' | 'sessions'> | undefined {
-    const { text } = this.#of
+    const { text } = this.#firstChunk
     const machine = this.#machine.build()
     if (text === undefined) return { sessions: tableOf(this.#sessions), machine }
     this.#machine = slicePieces.assemble()

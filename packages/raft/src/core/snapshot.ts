@@ -33,7 +33,7 @@ export interface SavedSnapshot<State = unknown> extends Snapshot<State> {
   readonly baseTerm: Term
   /** The machine's state as slices of JSON, if the disk's encoding would alter it. */
   readonly slices?: readonly string[]
-  /** The machine's state as its packed pieces, if it has such. */
+  /** The machine's state as its packed pieces, if its format has them. */
   readonly pieces?: Iterable<unknown>
 }
 
@@ -106,13 +106,13 @@ export function chunkOf(
   }
   if (offset + pieces.length >= count) {
     for (const [session, uses] of pairsOf(table.uses, Math.max(0, offset - count))) {
-      if (!hasRoom(usesBytes(uses, format))) break
+      if (!hasRoom(sessionBytes(uses, format))) break
       sessions.push({ session, uses })
     }
   }
   const done = offset + pieces.length + sessions.length >= sizeOf(snapshot.state, format)
-  return sealed({
-    ...headOf(snapshot),
+  return withChecksum({
+    ...headerOf(snapshot),
     offset,
     pieces,
     sessions,
@@ -123,7 +123,7 @@ export function chunkOf(
 
 /** An empty chunk, which probes how much a follower has. */
 export function probeChunkOf(snapshot: Snapshot): Chunk {
-  return sealed({ ...headOf(snapshot), offset: 0, pieces: [], sessions: [], done: false })
+  return withChecksum({ ...headerOf(snapshot), offset: 0, pieces: [], sessions: [], done: false })
 }
 
 /** Verifies a chunk's checksum. */
@@ -131,7 +131,7 @@ export function isIntact(chunk: Chunk): boolean {
   return chunk.checksum === checksumOf(chunk)
 }
 
-function headOf({
+function headerOf({
   index,
   term,
   configuration,
@@ -141,11 +141,11 @@ function headOf({
   return { index, lastTerm: term, configuration, time, ...(limits !== undefined && { limits }) }
 }
 
-function usesBytes({ results }: SessionState, format: Format): number {
+function sessionBytes({ results }: SessionState, format: Format): number {
   return results.reduce((sum, { value }) => sum + 8 + format.resultBytes(value), 64)
 }
 
-function sealed(parts: Omit<Chunk, 'checksum'>): Chunk {
+function withChecksum(parts: Omit<Chunk, 'checksum'>): Chunk {
   return { ...parts, checksum: checksumOf(parts) }
 }
 

@@ -61,7 +61,7 @@ export class SplitBrainGuard {
       this.#yieldTo(from, founding)
   }
 
-  /** A voter was a part of this cluster, so it is the one with the wrong disk. A learner may never have been. */
+  /** A voter has belonged to this cluster, so it is the one with the wrong disk. A learner may never have. */
   #isRival(from: NodeId, founding: number | undefined): boolean {
     const { id: own } = this.#identity
     const { rival, hasBootstrapped } = this.#persistent

@@ -59,10 +59,10 @@ export const emptyTree: Tree<never, never> = { keys: [], values: [], size: 0, ow
  */
 export class TreeMap<K extends Key, V> {
   #root: Tree<K, V> = emptyTree
-  /** The mark of the nodes that may be changed in place. */
+  /** The ownership token of the nodes that may be changed in place. */
   #owner: Owner = {}
   /** The existing value that `add` found. */
-  #held: V | undefined
+  #existing: V | undefined
 
   get size(): number {
     return this.#root.size
@@ -110,9 +110,9 @@ export class TreeMap<K extends Key, V> {
 
   /** Inserts a value unless the key exists. Returns the key's resulting value. */
   add(key: K, value: V): V {
-    this.#held = undefined
+    this.#existing = undefined
     this.#put(key, value, false)
-    return this.#held ?? value
+    return this.#existing ?? value
   }
 
   /** Removes a key. Returns whether it was there. */
@@ -168,7 +168,7 @@ export class TreeMap<K extends Key, V> {
     const at = firstNotBelow(leaf.keys, key)
     if (leaf.keys[at] === key) {
       if (replaces) leaf.values[at] = value
-      else this.#held = leaf.values[at]
+      else this.#existing = leaf.values[at]
       return undefined
     }
     leaf.keys.splice(at, 0, key)

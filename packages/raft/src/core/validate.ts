@@ -297,10 +297,10 @@ function isOperation(m: Fields, format: Format): boolean {
 
 /** A fast path for the most frequent follower response. */
 function isSuccess(m: Fields): boolean {
-  const { type, term, success: isTaken, match } = m
+  const { type, term, success: succeeded, match } = m
   return (
     type === 'AppendResult' &&
-    isTaken === true &&
+    succeeded === true &&
     isPositive(term) &&
     isCount(match) &&
     hasFields(m, 4)

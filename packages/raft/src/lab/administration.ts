@@ -24,9 +24,9 @@ export function administer(fleet: Fleet): Administration {
         arity: [0, 0],
         run: () => members.rows(),
       },
-      promote: ofNode('promote n4', 'gives a learner a vote', (id) => members.promote(id)),
-      demote: ofNode('demote n4', 'makes a voter a learner', (id) => members.demote(id)),
-      transfer: ofNode('transfer n3', 'transfers leadership to a voter', (id) =>
+      promote: nodeCommand('promote n4', 'gives a learner a vote', (id) => members.promote(id)),
+      demote: nodeCommand('demote n4', 'makes a voter a learner', (id) => members.demote(id)),
+      transfer: nodeCommand('transfer n3', 'transfers leadership to a voter', (id) =>
         members.transfer(id),
       ),
     },
@@ -34,7 +34,7 @@ export function administer(fleet: Fleet): Administration {
 }
 
 /** A command that takes one node and returns one sentence. */
-function ofNode(usage: string, text: string, run: (id: NodeId) => Promise<string>): Verb {
+function nodeCommand(usage: string, text: string, run: (id: NodeId) => Promise<string>): Verb {
   return { usage, text, arity: [1, 1], run: async ([id = '']) => [[await run(id)]] }
 }
 
@@ -63,7 +63,7 @@ class Members {
     const members = await this.#members()
     const isMember = membersOf(members).includes(id)
     if (!isMember && !this.#isKnown(id)) throw refusal('unknown-node', { id })
-    this.#keepMajority(members.voters, id)
+    this.#checkMajority(members.voters, id)
     if (isMember) await this.#step({ type: 'remove', id }, 'admin-not-removed')
     if (this.#isKnown(id)) await this.#fleet.end(id)
     return `${id} is no longer a member, and has ended. Its disk stays.`
@@ -121,7 +121,7 @@ class Members {
    * leader only knows which nodes it heard within an election timeout. So soon after a crash the
    * leader would accept a change that cannot be committed.
    */
-  #keepMajority(voters: readonly NodeId[], without: NodeId): void {
+  #checkMajority(voters: readonly NodeId[], without: NodeId): void {
     const running = new Map(this.#fleet.nodes().map(({ id, isRunning }) => [id, isRunning]))
     const silent = missingWithout(voters, without, (id) => running.get(id) ?? true)
     if (silent.length === 0) return

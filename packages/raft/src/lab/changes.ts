@@ -44,7 +44,7 @@ export function drawChanges(
     } else if (draw('several') < setShare) {
       const wanted = ids.filter(() => draw('member') < 0.6)
       if (wanted.length > 0) {
-        steps = between(expected, wanted)
+        steps = stepsBetween(expected, wanted)
         expected = wanted
       }
     }
@@ -57,12 +57,12 @@ export function drawChanges(
 }
 
 /** The steps from some voters to others. */
-function between(from: readonly NodeId[], to: readonly NodeId[]): MembershipStep[] {
-  const gone = from.filter((id) => !to.includes(id))
-  const come = to.filter((id) => !from.includes(id))
+function stepsBetween(from: readonly NodeId[], to: readonly NodeId[]): MembershipStep[] {
+  const removed = from.filter((id) => !to.includes(id))
+  const added = to.filter((id) => !from.includes(id))
   return [
-    ...gone.map((id): MembershipStep => ({ type: 'remove', id })),
-    ...come.map((id): MembershipStep => ({ type: 'add-voter', id })),
+    ...removed.map((id): MembershipStep => ({ type: 'remove', id })),
+    ...added.map((id): MembershipStep => ({ type: 'add-voter', id })),
   ]
 }
 

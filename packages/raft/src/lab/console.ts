@@ -47,12 +47,12 @@ export function parseOperation(line: string): StoreOp {
   if (usage === undefined) {
     throw english.error({ say: 'no-such-verb', verb, examples: consoleExamples })
   }
-  const op = operationOf(verb, words) ?? countedOf(verb, words.map(plainWord).map(Number))
+  const op = operationOf(verb, words) ?? numericOperationOf(verb, words.map(plainWord).map(Number))
   if (op === undefined) throw english.error({ say: 'bad-usage', usage })
   return op
 }
 
-/** An operation whose words are keys and values. */
+/** An operation whose arguments are keys and values. */
 function operationOf(verb: string, words: readonly string[]): StoreOp | undefined {
   const [key, second, third] = words
   if (key === undefined) return undefined
@@ -64,8 +64,8 @@ function operationOf(verb: string, words: readonly string[]): StoreOp | undefine
   return { type: 'cas', key, from: plainWord(second) === '-' ? null : second, to: third }
 }
 
-/** An operation whose words are numbers from 1 on. */
-function countedOf(verb: string, numbers: readonly number[]): StoreOp | undefined {
+/** An operation whose arguments are positive integers. */
+function numericOperationOf(verb: string, numbers: readonly number[]): StoreOp | undefined {
   const [first, second] = numbers
   if (first === undefined || !numbers.every((one) => Number.isSafeInteger(one) && one > 0)) {
     return undefined

@@ -32,11 +32,11 @@ function change(type: MembershipStep['type'], ...ids: readonly string[]): LabOp 
   return { type: 'change', change: { steps: ids.map((id) => ({ type, id })) } }
 }
 
-function lose(node: string, at: Milliseconds): TimedFault {
+function loseDisk(node: string, at: Milliseconds): TimedFault {
   return { do: 'lose-disk', node, at, for: 20, ifSpare: true }
 }
 
-function apart(
+function partition(
   one: readonly string[],
   other: readonly string[],
   at: Milliseconds,
@@ -58,12 +58,12 @@ const uncommittedRemoval = flawScenario({
     // A response of n2 waits for n1, which therefore passes its quorum check when it resumes.
     { do: 'slow', from: 'n2', to: 'n1', by: 60, at: 900, for: 200 },
     { do: 'cut', from: 'n1', to: 'n2', at: 1000, for: 100 },
-    apart(['n1'], ['n3'], 1000, 5000),
+    partition(['n1'], ['n3'], 1000, 5000),
     { do: 'cut', from: 'n2', to: 'n1', at: 1100, for: 1500 },
     { do: 'cut', from: 'c1', to: 'n1', at: 1000, for: 1600 },
     { do: 'pause', node: 'n1', at: 1012, for: 1988 },
     { do: 'isolate', node: 'n3', at: 2600, for: 2400 },
-    lose('n2', 2600),
+    loseDisk('n2', 2600),
   ],
   healMs: 5000,
 })
@@ -82,9 +82,9 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
   'blank-vote-after-removing': {
     ...uncommittedRemoval,
     faults: [
-      apart(['n1'], ['n2', 'n3'], 1000, 2600),
+      partition(['n1'], ['n2', 'n3'], 1000, 2600),
       { do: 'isolate', node: 'n3', at: 2600, for: 2400 },
-      lose('n2', 2600),
+      loseDisk('n2', 2600),
     ],
   },
   // n2 misses the promotion of n3, and then meets only the blank n1.
@@ -99,7 +99,7 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
     faults: [
       { do: 'isolate', node: 'n2', at: 1000, for: 600 },
       { do: 'isolate', node: 'n3', at: 1600, for: 1400 },
-      lose('n1', 1600),
+      loseDisk('n1', 1600),
     ],
     healMs: 3000,
   }),
@@ -115,9 +115,9 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
       [1, 4000, get('x')],
     ],
     faults: [
-      apart(['n1'], ['n2', 'n3'], 1008, 2800),
-      lose('n1', 2800),
-      apart(['n1', 'c2'], ['n4', 'n5'], 2800, 5400),
+      partition(['n1'], ['n2', 'n3'], 1008, 2800),
+      loseDisk('n1', 2800),
+      partition(['n1', 'c2'], ['n4', 'n5'], 2800, 5400),
     ],
     healMs: 5500,
   }),
@@ -134,8 +134,8 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
     ],
     faults: [
       { do: 'isolate', node: 'n2', at: 1000, for: 1600 },
-      lose('n1', 2600),
-      apart(['n1', 'c2'], ['n3', 'n4'], 2600, 4400),
+      loseDisk('n1', 2600),
+      partition(['n1', 'c2'], ['n3', 'n4'], 2600, 4400),
     ],
     healMs: 4500,
   }),
@@ -149,11 +149,11 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
     ],
     faults: [
       { do: 'slow', from: 'n1', to: 'n2', by: 100, at: 600, for: 400 },
-      lose('n2', 700),
+      loseDisk('n2', 700),
       { do: 'cut', from: 'n2', to: 'n1', at: 900, for: 100 },
-      apart(['n1'], ['n2', 'n3', 'c2'], 1000, 2200),
+      partition(['n1'], ['n2', 'n3', 'c2'], 1000, 2200),
       { do: 'isolate', node: 'n3', at: 2200, for: 1300 },
-      lose('n2', 2200),
+      loseDisk('n2', 2200),
     ],
     healMs: 3500,
   }),
@@ -161,7 +161,7 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
   'bootstrap-again': flawScenario({
     config: { voters: 1 },
     script: [...growth(400, ['n2', 'n3']), [0, 1400, put('x', '1')], [1, 2400, get('x')]],
-    faults: [lose('n1', 1800), apart(['n1', 'c2'], ['n2', 'n3'], 1800, 3000)],
+    faults: [loseDisk('n1', 1800), partition(['n1', 'c2'], ['n2', 'n3'], 1800, 3000)],
     healMs: 3000,
   }),
   // n3 cannot reach the leader. n2 confirms the lease, restarts, and is asked by n3.
@@ -180,9 +180,9 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
       [0, 5950, get('x')],
     ],
     faults: [
-      apart(['n1'], ['n3'], 2000, 7000),
-      apart(['n1'], ['n2'], 5050, 7000),
-      apart(['n1'], ['c2'], 0, 7000),
+      partition(['n1'], ['n3'], 2000, 7000),
+      partition(['n1'], ['n2'], 5050, 7000),
+      partition(['n1'], ['c2'], 0, 7000),
       { do: 'crash', node: 'n2', at: 5050, for: 200 },
     ],
     healMs: 7000,

@@ -99,18 +99,18 @@ export class RaftInvariants implements Invariants {
     const { raft } = process
     this.#diskFaults.stepped(id, raft)
     const lastCheck = this.#lastCheckOf(id, incarnation)
-    const text =
-      this.#terms(lastCheck, raft, id) ??
-      this.#leadership(lastCheck, raft, id) ??
-      this.#log(lastCheck, raft, id) ??
-      this.#commitment(lastCheck, raft, id) ??
-      this.#machine(lastCheck, raft, id) ??
-      this.#state(lastCheck, process)
+    const violation =
+      this.#checkTerm(lastCheck, raft, id) ??
+      this.#checkLeadership(lastCheck, raft, id) ??
+      this.#checkLog(lastCheck, raft, id) ??
+      this.#checkCommit(lastCheck, raft, id) ??
+      this.#checkApplied(lastCheck, raft, id) ??
+      this.#checkState(lastCheck, process)
     lastCheck.role = raft.role
     lastCheck.term = raft.term
     lastCheck.commit = raft.commit
     lastCheck.compared = raft.applied
-    return this.#once(text)
+    return this.#reportOnce(violation)
   }
 
   starting(saved: RecoveredState<unknown, unknown>, id: NodeId): InvariantViolation | undefined {
@@ -130,7 +130,7 @@ export class RaftInvariants implements Invariants {
       fact = { say: 'restarted-in-earlier-term', node: id, term, before }
     }
     this.#diskTerms.set(id, term)
-    return fact && this.#once(broken('terms never go back on disk', fact))
+    return fact && this.#reportOnce(violationOf('terms never go back on disk', fact))
   }
 
   given(id: NodeId, disk: GivenDisk): void {
@@ -172,9 +172,9 @@ export class RaftInvariants implements Invariants {
     return lastCheck
   }
 
-  #terms(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkTerm(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     if (raft.term >= lastCheck.term) return undefined
-    return broken('a term never goes back', {
+    return violationOf('a term never goes back', {
       say: 'term-went-back',
       node: id,
       before: lastCheck.term,
@@ -182,14 +182,14 @@ export class RaftInvariants implements Invariants {
     })
   }
 
-  #leadership(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkLeadership(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     if (raft.role !== 'leader') return undefined
     const { term } = raft
     if (lastCheck.role === 'leader' && lastCheck.term === term) return undefined
     const other = this.#leaders.get(term)
     if (other !== undefined && (other.id !== id || other.raft !== raft)) {
       const say = other.id === id ? 'led-twice' : 'two-leaders'
-      return broken('election safety', { say, node: id, other: other.id, term })
+      return violationOf('election safety', { say, node: id, other: other.id, term })
     }
     this.#leaders.set(term, { id, raft })
     if (term > this.#newestTerm) this.#newestTerm = term
@@ -199,9 +199,9 @@ export class RaftInvariants implements Invariants {
     return undefined
   }
 
-  #log(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkLog(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     const { log } = raft
-    const wrongBase = this.#base(lastCheck, raft, id)
+    const wrongBase = this.#checkCompaction(lastCheck, raft, id)
     if (wrongBase !== undefined) return wrongBase
     const { base, log: seen } = lastCheck
     const before = seen.length
@@ -215,7 +215,11 @@ export class RaftInvariants implements Invariants {
       lastCheck.role === 'leader' &&
       lastCheck.term === raft.term
     ) {
-      return broken('leader append-only', { say: 'leader-truncated', node: id, term: raft.term })
+      return violationOf('leader append-only', {
+        say: 'leader-truncated',
+        node: id,
+        term: raft.term,
+      })
     }
     if (needless !== undefined) return needless
     while (base + seen.length < log.last) {
@@ -224,7 +228,7 @@ export class RaftInvariants implements Invariants {
       seen.push(entry)
       const differs = this.#differs(entry, previous)
       if (differs !== undefined) {
-        return broken('log matching', {
+        return violationOf('log matching', {
           ...differs,
           node: id,
           index: entry.index,
@@ -242,11 +246,15 @@ export class RaftInvariants implements Invariants {
     const { role, term: led, log } = leader.raft
     if (role !== 'leader' || led !== term || log.termAt(cut.index) !== cut.term) return undefined
     const fact = { say: 'needless-truncation', node: id, index: cut.index, term: cut.term }
-    return broken('cut at a conflict', { ...fact, leader: leader.id })
+    return violationOf('cut at a conflict', { ...fact, leader: leader.id })
   }
 
   /** Drops the entries that the log has dropped. */
-  #base(lastCheck: LastCheck, { log }: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkCompaction(
+    lastCheck: LastCheck,
+    { log }: Raft,
+    id: NodeId,
+  ): InvariantViolation | undefined {
     const { base, baseTerm } = log
     if (base === lastCheck.base) return undefined
     lastCheck.log = base < lastCheck.base ? [] : lastCheck.log.slice(base - lastCheck.base)
@@ -254,7 +262,7 @@ export class RaftInvariants implements Invariants {
     const applied = this.#applied[base - 1]
     if (applied === undefined || applied.term === baseTerm) return undefined
     const fact = { say: 'compacted-another', node: id, index: base, term: baseTerm }
-    return broken('log matching', { ...fact, other: applied.term })
+    return violationOf('log matching', { ...fact, other: applied.term })
   }
 
   /** Says how an entry differs from the first one with the same index and term. */
@@ -275,11 +283,11 @@ export class RaftInvariants implements Invariants {
     return other
   }
 
-  #commitment(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkCommit(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     const { commit, term, log } = raft
     if (commit === lastCheck.commit) return undefined
     if (commit < lastCheck.commit) {
-      return broken('a commit index never goes back', {
+      return violationOf('a commit index never goes back', {
         say: 'commit-went-back',
         node: id,
         commit,
@@ -298,7 +306,7 @@ export class RaftInvariants implements Invariants {
     return undefined
   }
 
-  #machine(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkApplied(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     while (lastCheck.applied < raft.applied) {
       lastCheck.applied = asIndex(lastCheck.applied + 1)
       const entry = raft.log.at(lastCheck.applied)
@@ -312,13 +320,13 @@ export class RaftInvariants implements Invariants {
           index: lastCheck.applied,
           term: entry.term,
         }
-        return broken('state-machine safety', { ...fact, other: first.term })
+        return violationOf('state-machine safety', { ...fact, other: first.term })
       }
     }
     return undefined
   }
 
-  #state(
+  #checkState(
     lastCheck: LastCheck,
     { id, raft, store, node }: StoreNode,
   ): InvariantViolation | undefined {
@@ -328,10 +336,10 @@ export class RaftInvariants implements Invariants {
     const state = digestOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined
-    return broken('equal states', { say: 'state-differs', node: id, index: applied })
+    return violationOf('equal states', { say: 'state-differs', node: id, index: applied })
   }
 
-  #once(found: InvariantViolation | undefined): InvariantViolation | undefined {
+  #reportOnce(found: InvariantViolation | undefined): InvariantViolation | undefined {
     if (found === undefined || this.#reported.has(found.invariant)) return undefined
     this.#reported.add(found.invariant)
     return found
@@ -344,7 +352,13 @@ function lacks(raft: Raft, { index, entryTerm }: Committed): boolean {
 
 function incomplete(id: NodeId, term: Term, since: Term, committed: Committed): InvariantViolation {
   const { index } = committed
-  return broken('leader completeness', { say: 'leader-incomplete', node: id, term, index, since })
+  return violationOf('leader completeness', {
+    say: 'leader-incomplete',
+    node: id,
+    term,
+    index,
+    since,
+  })
 }
 
 /** Whether two entries of one index are equal. Entries that were read from disk are other objects. */
@@ -356,6 +370,6 @@ function isSame(a: Entry, b: Entry): boolean {
   )
 }
 
-function broken(invariant: string, fact: Fact): InvariantViolation {
+function violationOf(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
 }

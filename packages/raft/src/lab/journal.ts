@@ -47,8 +47,8 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
 /** Raft's log output in a live node. A leader needs no status line, because a mark reports its election. */
 export const journal: Journal = {
   levels,
-  standing: (seen) => {
-    const { role, leader, term } = seen as RaftView
+  standing: (view) => {
+    const { role, leader, term } = view as RaftView
     if (role === 'leader') return undefined
     if (leader === null) return { text: 'knows no leader', facts: { term } }
     return { text: 'follows a leader', facts: { leader, term } }

@@ -60,12 +60,12 @@ function checkStore(history: History<LabOp, LabValue>): Verdict | undefined {
   const ops = opsOf(history)
   const keys = new Set<string>()
   for (const event of history) for (const key of keysIn(event)) if (!isLeased(key)) keys.add(key)
-  const [unclear] = [...ops].find(([, op]) => op.type === 'txn' && !isUnderstood(op)) ?? []
-  if (unclear !== undefined) {
+  const [unsupported] = [...ops].find(([, op]) => op.type === 'txn' && !isModelled(op)) ?? []
+  if (unsupported !== undefined) {
     return {
       is: 'unknown',
       by: 'linearizability',
-      ...english.stated({ say: 'txn-not-judged', id: unclear }),
+      ...english.stated({ say: 'txn-not-judged', id: unsupported }),
     }
   }
   const modelOps = new Map<number, SeveralKeysOp>()
@@ -113,7 +113,7 @@ function keysIn(event: HistoryEvent<LabOp, LabValue>): readonly string[] {
 }
 
 /** Whether `modelTxn` captures all that a transaction does to the keys without leases. */
-function isUnderstood({ compare, success, failure }: TxnOp): boolean {
+function isModelled({ compare, success, failure }: TxnOp): boolean {
   if (failure.length > 0 || success.some(({ type }) => type !== 'put')) return false
   const writesNone = success.every((step) => step.type === 'put' && isLeased(step.key))
   return compare.every(({ key, target, is, than }) => {

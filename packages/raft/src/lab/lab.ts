@@ -40,7 +40,7 @@ export { memberRows } from './administration.ts'
 export { experiments, newcomer } from './deprecated.ts'
 export type { RaftLabConfig } from './work.ts'
 
-/** The most nodes that a live cluster has. */
+/** The maximum size of a live cluster. */
 const nodesMax = 25
 
 /** The leader of the latest term, according to the nodes themselves. */
@@ -110,9 +110,9 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     healMs: 5000,
     quietMs: 2000,
   },
-  flaws: flaws.map(({ name, text: said }) => {
+  flaws: flaws.map(({ name, text: description }) => {
     const where = flawScenarios[name]
-    return where === undefined ? { name, text: said } : { name, text: said, where }
+    return where === undefined ? { name, text: description } : { name, text: description, where }
   }),
   marks: [...marks, ...storeMarks, ...textbookMarks],
   shapes: storeShapes,

@@ -5,8 +5,8 @@ import type { StoreView } from '../store/view.ts'
 const roles: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader']
 
 /** A node's metrics. It is ready once it knows the leader. */
-export function measuresOf(seen: unknown): Measures {
-  const view = seen as StoreView
+export function measuresOf(untyped: unknown): Measures {
+  const view = untyped as StoreView
   return {
     isReady: view.leader !== null,
     values: [

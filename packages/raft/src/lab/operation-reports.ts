@@ -1,4 +1,4 @@
-/** Operations, their results and log entries as facts. What a person can type stays a string. */
+/** Operations, their results and log entries as facts. Console commands stay untranslated strings. */
 import { type Fact, unreachable } from '@lockstep/process'
 import { type Label, withResult } from '@lockstep/sim'
 import type { Failure } from '../core/client/outcome.ts'

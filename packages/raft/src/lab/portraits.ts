@@ -9,8 +9,8 @@ const keysShown = { beside: 3, inBox: 8 } as const
 const textMax = 16
 
 /** A node's role and term, its state machine, its indexes, its snapshot and its configuration. */
-export function portrait(any: unknown): Portrait {
-  const view = any as StoreView
+export function portrait(untyped: unknown): Portrait {
+  const view = untyped as StoreView
   const { base, snapshot } = view
   if ('textbook' in view) {
     const { spans = [], boxes = [], pointers = [] } = (view as TextbookView).textbook

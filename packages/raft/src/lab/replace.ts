@@ -1,10 +1,10 @@
 /** Replaces a method. The new method may call the original one. */
-export function replace<Thing extends object, Name extends keyof Thing>(
-  thing: Thing,
+export function replace<Target extends object, Name extends keyof Target>(
+  target: Target,
   name: Name,
-  make: (original: Thing[Name]) => Thing[Name],
+  make: (original: Target[Name]) => Target[Name],
 ): void {
-  const original = thing[name]
+  const original = target[name]
   if (typeof original !== 'function') throw new TypeError(`${String(name)} is not a method`)
-  thing[name] = make(original.bind(thing) as Thing[Name])
+  target[name] = make(original.bind(target) as Target[Name])
 }

@@ -41,7 +41,7 @@ function withText(before: number, text: string): number {
   return hash
 }
 
-/** For each `word`, different hashes stay different. */
+/** Mixes a word into a hash. For a given `word`, distinct hashes stay distinct. */
 function mixed(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e3779b1)
   return product ^ (product >>> 15)

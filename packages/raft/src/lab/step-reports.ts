@@ -15,11 +15,11 @@ import { wokenFacts } from './step-reports/timers.ts'
 export function reportStep(events: readonly TraceEvent[]): readonly Fact[] {
   const [first, ...rest] = events
   if (first === undefined) return []
-  const said = factsOf(new Step([first, ...rest])).filter((fact) => fact !== undefined)
-  if (said.length === 0) return commonStep(events, { glyph, report })
-  const broken = events.find(({ kind }) => kind === 'violation')
-  const violation = broken && report(broken)
-  return violation === undefined ? said : [...said.slice(0, 1), violation]
+  const facts = factsOf(new Step([first, ...rest])).filter((fact) => fact !== undefined)
+  if (facts.length === 0) return commonStep(events, { glyph, report })
+  const violationEvent = events.find(({ kind }) => kind === 'violation')
+  const violation = violationEvent && report(violationEvent)
+  return violation === undefined ? facts : [...facts.slice(0, 1), violation]
 }
 
 /** Empty for a step with nothing specific to Raft. */

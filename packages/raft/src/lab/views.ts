@@ -28,13 +28,13 @@ export const legend: Legend = {
 export function summary(view: unknown): Summary {
   const { role, membership, term, last, durable, commit, applied, base, votes } = view as StoreView
   const isObserver = role === 'follower' && membership !== 'voter'
-  const isStanding = role === 'candidate' || role === 'pre-candidate'
+  const isCampaigning = role === 'candidate' || role === 'pre-candidate'
   return {
     shape: shapeOf(role, isObserver),
     role: isObserver ? membership : role,
     epoch: term,
     log: { end: last, synced: durable, commit, applied, compacted: base },
-    ...(isStanding && votes !== null ? { votes } : {}),
+    ...(isCampaigning && votes !== null ? { votes } : {}),
     ...(isObserver ? { isJoining: true } : { timer: role === 'leader' ? 'heartbeat' : 'election' }),
   }
 }

@@ -115,8 +115,10 @@ function survivesChanges({ preVote, checkQuorum }: RaftLabConfig): boolean {
 }
 
 /** Runs the operations of one client. */
-export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>): Promise<void> {
-  const { scenario, port, nodes, operations, record } = seat
+export async function runClient(
+  clientContext: ClientSeat<RaftLabConfig, LabOp, LabValue>,
+): Promise<void> {
+  const { scenario, port, nodes, operations, record } = clientContext
   const { attemptTimeoutMs, pipelineMax, readsFrom, textbook } = scenario.config
   const connection = new StoreConnection(port, {
     nodes,
@@ -158,14 +160,14 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
       record.fail(id, outcome.text, reportFailure(outcome, textbook))
     else record.info(id, outcome.text, reportFailure(outcome, textbook))
   }
-  const reading = readsFrom === 'any' ? { from: readsFrom } : undefined
-  const began = port.elapsed()
+  const readOptions = readsFrom === 'any' ? { from: readsFrom } : undefined
+  const startedAt = port.elapsed()
   const operate = async (op: LabOp): Promise<void> => {
     if (op.type === 'watch') return watch(op)
-    if (op.type === 'leases-end') return awaitEndOfLeases(seat, client)
+    if (op.type === 'leases-end') return awaitEndOfLeases(clientContext, client)
     if (op.type === 'change') return change(op)
     const id = record.invoke(op)
-    const outcome = await client.operate(op, reading)
+    const outcome = await client.operate(op, readOptions)
     if (outcome.type === 'ok') record.ok(id, outcome.value)
     // If the network duplicates messages, a node may accept a copy of a write that it refused before.
     else if (
@@ -178,7 +180,7 @@ export async function runClient(seat: ClientSeat<RaftLabConfig, LabOp, LabValue>
   const left = operations.values()
   const work = async (): Promise<void> => {
     for (const [notBefore, op] of left) {
-      const wait = began + notBefore - port.elapsed()
+      const wait = startedAt + notBefore - port.elapsed()
       if (wait > 0) await port.sleep(wait)
       await operate(op)
     }

@@ -121,7 +121,7 @@ export class HashIndex {
   }
 }
 
-/** Where a bucket begins in its segment, whose first bucket has the number of the segment's buckets. */
+/** The offset of a bucket in its segment. A segment of n buckets starts with bucket n. */
 function beginOf(bucket: number): number {
   return bucket === 0 ? 0 : (bucket - (1 << (31 - Math.clz32(bucket)))) * bucketNumbers
 }

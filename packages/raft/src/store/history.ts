@@ -190,7 +190,7 @@ export class History {
     }
   }
 
-  /** Adds a change to the bytes, or takes it out. */
+  /** Adds a change's size to the byte counts, or subtracts it. */
   #count(block: Block, at: number, sign: 1 | -1): void {
     if (this.#bytes === undefined) return
     this.#bytes.all += sign * bytesAt(block, at)

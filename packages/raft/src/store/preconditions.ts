@@ -18,10 +18,13 @@ interface StepContext {
 }
 
 /** The refusal of a range whose revision is missing. */
-export function checkRevision({ revision = 0 }: RangeOp, held: Revisions): RefusalCode | undefined {
+export function checkRevision(
+  { revision = 0 }: RangeOp,
+  current: Revisions,
+): RefusalCode | undefined {
   if (revision === 0) return undefined
-  if (revision > held.revision) return 'future-revision'
-  return revision < held.compacted ? 'compacted' : undefined
+  if (revision > current.revision) return 'future-revision'
+  return revision < current.compacted ? 'compacted' : undefined
 }
 
 /** The refusal of a step whose revision, key or lease is missing. */
@@ -32,10 +35,10 @@ export function checkPreconditions(
   if (step.type === 'range') return checkRevision(step, revisions)
   if (step.type === 'delete-range') return undefined
   const { key, lease = 0, ignoreValue, ignoreLease } = step
-  const held = keys.get(key)
+  const current = keys.get(key)
   const mustExist = ignoreValue === true || ignoreLease === true
-  if (mustExist && held === undefined) return 'key-not-found'
-  if (lease === 0 || held?.lease === lease) return undefined
+  if (mustExist && current === undefined) return 'key-not-found'
+  if (lease === 0 || current?.lease === lease) return undefined
   if (leases.get(lease) === undefined) return 'lease-not-found'
   return leases.keyCount(lease) < removedKeysMax ? undefined : 'lease-full'
 }

@@ -76,7 +76,7 @@ export function sortAndLimit(
 
 const noChanges: ReadonlyMap<string, KeyValue | null> = new Map()
 
-/** How many keys more there were before some changes. */
+/** The number of keys before some changes, minus the current number. */
 function gainOf(keys: KeyTable, previous: ReadonlyMap<string, KeyValue | null>): number {
   let gain = 0
   for (const [key, kv] of previous) gain += (kv === null ? 0 : 1) - countIn(keys, { key })

@@ -23,7 +23,10 @@ export interface SharedChange {
 /** The current state of a key. */
 export type CurrentState = (key: string) => KeyValue | undefined
 
-/** `oldest` is the revision of the first change in the history, which may lack other changes of that revision. */
+/**
+ * Converts a change to its snapshot form. `oldest` is the revision of the first change in the history, which
+ * may lack other changes of that revision.
+ */
 export function sharedChange(
   change: Change,
   oldest: Revision,

@@ -239,13 +239,13 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     switch (op.type) {
       case 'put':
         this.#put(op.key, op.value, 0)
-        return this.#committed(done)
+        return this.#commit(done)
       case 'delete':
-        return this.#committed(this.#remove(op.key) ? deleted : notThere)
+        return this.#commit(this.#remove(op.key) ? deleted : notThere)
       case 'cas':
         if ((this.#keys.get(op.key)?.value ?? null) !== op.from) return notSwapped
         this.#put(op.key, op.to, 0)
-        return this.#committed(swapped)
+        return this.#commit(swapped)
       case 'txn':
         return this.#txn(op)
       case 'increment':
@@ -326,7 +326,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Ends the revision if something was written under it. */
-  #committed<Value>(value: Value): Value {
+  #commit<Value>(value: Value): Value {
     if (!this.#isWriting) return value
     this.#isWriting = false
     this.#revision++
@@ -346,7 +346,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
       after.createRevision = before.createRevision
       after.version = before.version + 1
     }
-    this.#changed({ revision, before, after })
+    this.#recordChange({ revision, before, after })
     return before
   }
 
@@ -355,18 +355,18 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const count = Number(value) + by
     if (!/^-?\d+$/.test(value) || !isWhole(count)) return this.#refused('not-a-counter')
     this.#put(key, String(count), lease)
-    return this.#committed({ type: 'increment', count })
+    return this.#commit({ type: 'increment', count })
   }
 
   #remove(key: string): boolean {
     const before = this.#keys.delete(key)
     if (before === undefined) return false
-    this.#changed({ revision: this.#revision + 1, before, after: null })
+    this.#recordChange({ revision: this.#revision + 1, before, after: null })
     return true
   }
 
   /** Adds a change to the revision that has begun. */
-  #changed(change: Change): void {
+  #recordChange(change: Change): void {
     const { before, after } = change
     this.#history.add(change)
     this.#leases.moved(keyOf(change), before?.lease ?? 0, after?.lease ?? 0)
@@ -399,7 +399,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const state = { keys: this.#keys.table, history: this.#history, revision: this.#revision }
     const excess = checkStepCost(steps, state, this.#limits)
     if (excess !== undefined) return this.#refused(excess)
-    return this.#committed(this.#execute(op, succeeds))
+    return this.#commit(this.#execute(op, succeeds))
   }
 
   /** Whether all conditions of a transaction hold now. */
@@ -458,10 +458,10 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return { type: 'compact', revision: this.#revision }
   }
 
-  #grant(wanted: number, ttlMs: Milliseconds, unused: number): StoreValue {
+  #grant(wanted: number, ttlMs: Milliseconds, defaultId: number): StoreValue {
     if (ttlMs > ttlMaxMs) return this.#refused('ttl-too-large')
     if (this.#leases.get(wanted) !== undefined) return this.#refused('lease-exists')
-    let id = wanted === 0 ? unused : wanted
+    let id = wanted === 0 ? defaultId : wanted
     while (this.#leases.get(id) !== undefined) id++
     const granted = Math.max(ttlMs, this.#limits.leaseTtlMinMs)
     this.#leases.set({ id, ttlMs: granted, expiresAt: this.#now + granted })
@@ -488,7 +488,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const keys = this.#leases.keysOf(lease.id)
     for (const key of keys) this.#remove(key)
     this.#leases.delete(lease)
-    return this.#committed(keys.length)
+    return this.#commit(keys.length)
   }
 
   #refused(code: RefusalCode): Refused {

@@ -49,7 +49,7 @@ export class VectorList<V> {
   #root: Node<V> = emptyPage
   #height = 0
   #size = 0
-  /** The mark of the nodes that may be changed in place. */
+  /** The ownership token of the nodes that may be changed in place. */
   #owner: Owner = {}
 
   get size(): number {

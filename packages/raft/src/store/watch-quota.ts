@@ -12,8 +12,8 @@ export class WatchQuota<Client> {
   }
 
   admits(client: Client): boolean {
-    const isModest = (this.#counts.get(client) ?? 0) < this.#max / 100
-    return this.#total < this.#max * (isModest ? 1.5 : 1)
+    const mayUseReserve = (this.#counts.get(client) ?? 0) < this.#max / 100
+    return this.#total < this.#max * (mayUseReserve ? 1.5 : 1)
   }
 
   /** Records that a client has one watch more, or one less. */

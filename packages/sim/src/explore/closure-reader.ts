@@ -9,7 +9,7 @@ export interface InspectorSession {
 
 /** A function's location and captured values. */
 export interface Captured {
-  /** Where its code is written; `bound` for the result of `bind`. */
+  /** Its source location; `bound` for the result of `bind`. */
   readonly place: string
   readonly values: readonly unknown[]
 }
@@ -19,7 +19,7 @@ interface Remote {
   readonly value?: unknown
 }
 
-/** The fields that are used of an inspector response. */
+/** The fields of an inspector response that are used here. */
 interface InspectorResponse {
   readonly result?: Remote
   readonly internalProperties?: readonly { readonly name: string; readonly value: Remote }[]
@@ -55,14 +55,14 @@ export class ClosureReader {
     Reflect.deleteProperty(globalThis, name)
   }
 
-  /** `undefined` if the inspector does not say, as for a function that is built in. */
+  /** Returns `undefined` if the inspector cannot read the function, such as a built-in one. */
   read(code: object): Captured | undefined {
     this.#box.value = code
     const { objectId } = this.#call('function () { return this.value }', []) ?? {}
     const { internalProperties = [] } =
       this.#post('Runtime.getProperties', { objectId, ownProperties: true }) ?? {}
-    const parts = new Map(internalProperties.map(({ name, value }) => [name, value]))
-    const captured = this.#capturedIn(parts)
+    const properties = new Map(internalProperties.map(({ name, value }) => [name, value]))
+    const captured = this.#capturedIn(properties)
     if (++this.#reads % readsPerRelease === 0)
       this.#post('Runtime.releaseObjectGroup', { objectGroup })
     this.#box.value = undefined
@@ -73,13 +73,19 @@ export class ClosureReader {
     this.#session.disconnect()
   }
 
-  #capturedIn(parts: ReadonlyMap<string, Remote>): Captured | undefined {
-    if (parts.has('[[TargetFunction]]')) {
-      const values = this.#fetch(parts, ['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'])
+  #capturedIn(properties: ReadonlyMap<string, Remote>): Captured | undefined {
+    if (properties.has('[[TargetFunction]]')) {
+      const values = this.#fetch(properties, [
+        '[[TargetFunction]]',
+        '[[BoundThis]]',
+        '[[BoundArgs]]',
+      ])
       return values && { place: 'bound', values }
     }
-    const place = JSON.stringify(parts.get('[[FunctionLocation]]')?.value) as string | undefined
-    const [scopes] = this.#fetch(parts, ['[[Scopes]]']) ?? []
+    const place = JSON.stringify(properties.get('[[FunctionLocation]]')?.value) as
+      | string
+      | undefined
+    const [scopes] = this.#fetch(properties, ['[[Scopes]]']) ?? []
     if (place === undefined || scopes === undefined) return undefined
     const values = Array.from(scopes as ArrayLike<Scope>)
       .filter(({ description }) => !outerScopes.has(description))
@@ -89,10 +95,10 @@ export class ClosureReader {
 
   /** The values themselves; `undefined` if one is missing. */
   #fetch(
-    parts: ReadonlyMap<string, Remote>,
+    properties: ReadonlyMap<string, Remote>,
     names: readonly string[],
   ): readonly unknown[] | undefined {
-    const remotes = names.flatMap((name) => parts.get(name) ?? [])
+    const remotes = names.flatMap((name) => properties.get(name) ?? [])
     this.#box.value = undefined
     if (remotes.length === names.length)
       this.#call('function (...all) { this.value = all }', remotes)
@@ -111,10 +117,10 @@ export class ClosureReader {
 
   /** `undefined` after an error. */
   #post(method: string, parameters: object): InspectorResponse | undefined {
-    let answer: unknown
+    let response: unknown
     this.#session.post(method, parameters, (_, result) => {
-      answer = result
+      response = result
     })
-    return answer as InspectorResponse | undefined
+    return response as InspectorResponse | undefined
   }
 }

@@ -32,10 +32,10 @@ export async function confirmByReplay<Config, Op, Value>(
   const { verdict, verdicts } = execution.finish()
   const isFollowed = !verdicts.some((one) => one.is === 'unknown' && one.by === 'schedule')
   if (!isFollowed || verdict.is !== 'violated' || (verdict.step ?? Infinity) > steps) {
-    const said = verdicts.filter(({ is }) => is !== 'holds').map((one) => one.text)
+    const reasons = verdicts.filter(({ is }) => is !== 'holds').map((one) => one.text)
     throw new ExploreError(
       'replay-mismatch',
-      `The search found a violation of '${invariant}' (${text}), but the simulator does not: ${said.join('; ') || verdict.text}. A process or the lab's exploring may depend on more than its inputs. The scenario: ${JSON.stringify(scenario)}`,
+      `The search found a violation of '${invariant}' (${text}), but the simulator does not: ${reasons.join('; ') || verdict.text}. A process or the lab's exploring may depend on more than its inputs. The scenario: ${JSON.stringify(scenario)}`,
     )
   }
   return { counterexample: { scenario, rounds: path.slice(1).map(lineOf) }, verdict }
@@ -69,11 +69,16 @@ function scheduleOf(path: Path): readonly ScheduledEvent[] {
 
 /** 'n1: the timer election fires; n2 gets RequestVote; n1 gets Vote'. */
 function lineOf(moves: readonly Move[]): string {
-  const got = new Map<NodeId, string[]>()
+  const received = new Map<NodeId, string[]>()
   for (const { input } of moves.slice(1)) {
-    got.set(input.event.node, [...(got.get(input.event.node) ?? []), input.message?.type ?? ''])
+    received.set(input.event.node, [
+      ...(received.get(input.event.node) ?? []),
+      input.message?.type ?? '',
+    ])
   }
-  const messages = [...got].map(([node, types]) => `${node} gets ${[...new Set(types)].join(', ')}`)
+  const messages = [...received].map(
+    ([node, types]) => `${node} gets ${[...new Set(types)].join(', ')}`,
+  )
   return [...moves.slice(0, 1).map(({ input }) => stimulusText(input)), ...messages].join('; ')
 }
 

@@ -14,13 +14,13 @@ import { type Space, spaceOf } from './space.ts'
 export interface ExploreOptions<Config = object> extends SearchSpace<Config> {
   /** Names of rules that are broken on purpose. */
   readonly flaws?: readonly string[]
-  /** The most rounds of a run. No limit by default. */
+  /** The maximum number of rounds in a run. No limit by default. */
   readonly depthMax?: number
   /** The limit on the total number of rounds tried. Unlike a timeout, it is deterministic. */
   readonly roundsMax?: number
   /** 60,000 by default. */
   readonly timeoutMs?: Milliseconds
-  /** The most resident memory of the whole process. 2 GiB by default. */
+  /** The limit on the whole process's resident memory. 2 GiB by default. */
   readonly memoryBytesMax?: number
   /** Called about ten times a second. */
   readonly onProgress?: (progress: ExploreProgress) => void
@@ -132,8 +132,8 @@ async function runSearch(
   const { timeoutMs = 60_000, memoryBytesMax = 2 ** 31 } = options
   const { promises } = search.common
   const turn = platformTurn()
-  const began = systemClock.elapsed()
-  let nextCheckAt = began
+  const startedAt = systemClock.elapsed()
+  let nextCheckAt = startedAt
   let rounds = 0
   let hasChecked = false
   let limit: Exploration['limit']
@@ -144,10 +144,10 @@ async function runSearch(
     }
     const now = rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
     if (now < nextCheckAt) return false
-    nextCheckAt = Math.min(now + progressEveryMs, began + timeoutMs)
+    nextCheckAt = Math.min(now + progressEveryMs, startedAt + timeoutMs)
     hasChecked = true
     const bytes = residentBytes() + search.states.growthBytes(statesAhead)
-    if (now - began >= timeoutMs) limit = 'time'
+    if (now - startedAt >= timeoutMs) limit = 'time'
     else if (bytes > memoryBytesMax || isHeapFull()) limit = 'memory'
     else onProgress?.(progressOf(search))
     return limit !== undefined
@@ -177,6 +177,6 @@ function verdictOf(
       ? `Exhausted: no violation in all ${states} states within the bounds`
       : `Complete up to depth ${depth}: no violation found in ${states} states. The limit of ${limit} ended the search, so longer runs are not decided`
   if (limit === undefined && unreached.length === 0) return { is: 'holds', text }
-  const but = unreached.length === 0 ? '' : `. It never reached ${unreached.join(', ')}`
-  return { is: 'unknown', by: 'explore', text: text + but }
+  const caveat = unreached.length === 0 ? '' : `. It never reached ${unreached.join(', ')}`
+  return { is: 'unknown', by: 'explore', text: text + caveat }
 }

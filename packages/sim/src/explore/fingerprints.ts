@@ -17,7 +17,7 @@ import { capturesThis, classSourcesOf, sourceOf, usesOnlyThis } from './source-t
 /** Cached metadata of one prototype. */
 interface PrototypeInfo {
   readonly privateKeys: readonly symbol[]
-  /** `undefined` if such objects cannot be seen. */
+  /** The source code of its class and base classes; `undefined` if its instances cannot be inspected. */
   readonly sources: readonly string[] | undefined
   /** Whether a function is written in these sources, by its own source. */
   readonly declared: Map<string, boolean>
@@ -107,7 +107,7 @@ export class Fingerprints {
     return String.fromCharCode(...new Uint16Array(lanes.buffer))
   }
 
-  /** Each lane takes every word with a multiplier of its own, and gets a part of its neighbour. */
+  /** Mixes a word into all four lanes. Each has its own multiplier, and takes bits from its neighbour. */
   #add(tag: number, word: number): void {
     const lanes = this.#lanes
     const a = Math.imul((lanes[0] as number) ^ word, 0x9e3779b1) + tag
@@ -140,8 +140,8 @@ export class Fingerprints {
   }
 
   #object(object: object): void {
-    const place = this.#seen.get(object)
-    if (place !== undefined) return this.#add(tags.seen, place)
+    const visitIndex = this.#seen.get(object)
+    if (visitIndex !== undefined) return this.#add(tags.seen, visitIndex)
     const frozen = this.#data.frozenNumberOf(object)
     if (frozen !== undefined) return this.#add(tags.frozen, frozen)
     const constant = this.#constants.get(object)

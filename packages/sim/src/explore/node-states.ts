@@ -38,7 +38,7 @@ export interface NodeState {
   /** `down` after a `Refusal`, and `beyond` if the step exceeds a bound. */
   is: 'up' | 'down' | 'beyond'
   thrown: InvariantViolation | undefined
-  /** By the number of the input, twice: with a disk that works, and with one that stalls. */
+  /** The successor states, keyed by `2 * input.number`, plus 1 if the disk stalls. */
   next: Map<number, NodeState> | undefined
   interned: InternedState | undefined
 }
@@ -72,7 +72,7 @@ const viewsMax = 200
 const none: readonly never[] = []
 
 export class NodeStates {
-  /** By their numbers. */
+  /** Indexed by `InternedState.number`. */
   readonly interned: InternedState[] = []
   readonly #server: Server
   readonly #common: SearchContext

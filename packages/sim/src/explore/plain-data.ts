@@ -8,7 +8,7 @@ export class PlainData {
 
   /** The number of a value as it is now. */
   numberOf(value: unknown): number {
-    return this.#numbered(this.#textOf(value, false))
+    return this.#intern(this.#serialize(value, false))
   }
 
   /** Freezes what a process sends or stores, and returns its number. */
@@ -16,7 +16,7 @@ export class PlainData {
     if (typeof value !== 'object' || value === null) return this.numberOf(value)
     let number = this.#frozen.get(value)
     if (number === undefined) {
-      number = this.#numbered(this.#textOf(value, true))
+      number = this.#intern(this.#serialize(value, true))
       this.#frozen.set(Object.freeze(value), number)
     }
     return number
@@ -27,7 +27,7 @@ export class PlainData {
     return this.#frozen.get(value)
   }
 
-  #numbered(text: string): number {
+  #intern(text: string): number {
     let number = this.#numbers.get(text)
     if (number === undefined) {
       number = this.#numbers.size
@@ -36,24 +36,25 @@ export class PlainData {
     return number
   }
 
-  #textOf(value: unknown, freezes: boolean): string {
-    if (typeof value !== 'object' || value === null) return this.#partOf(value, freezes)
+  #serialize(value: unknown, freezes: boolean): string {
+    if (typeof value !== 'object' || value === null) return this.#serializeElement(value, freezes)
     if (Array.isArray(value)) {
       if (!isDense(value)) throw notPlain('sparse array, or one with named properties')
       let text = '['
-      for (const item of value as readonly unknown[]) text += `${this.#partOf(item, freezes)},`
+      for (const item of value as readonly unknown[])
+        text += `${this.#serializeElement(item, freezes)},`
       return text
     }
     const prototype: unknown = Object.getPrototypeOf(value)
     if (prototype !== Object.prototype && prototype !== null) throw notPlain(value.constructor.name)
     let text = '{'
     for (const key in value) {
-      text += `${key.length}:${key}${this.#partOf(value[key as keyof object], freezes)},`
+      text += `${key.length}:${key}${this.#serializeElement(value[key as keyof object], freezes)},`
     }
     return text
   }
 
-  #partOf(value: unknown, freezes: boolean): string {
+  #serializeElement(value: unknown, freezes: boolean): string {
     if (typeof value === 'string') return `"${value.length}:${value}`
     if (typeof value === 'function' || typeof value === 'symbol') throw notPlain(typeof value)
     if (typeof value !== 'object' || value === null) {

@@ -19,10 +19,13 @@ export interface Move {
   readonly to: NodeState
 }
 
-/** Called at the end of each round, whose state is in the arrays of `Rounds`. It returns `true` to stop. */
+/**
+ * Called at the end of each round, whose state is in the arrays of `Rounds`. `past` is the ID of the
+ * checker's state, or a violation. Returns `true` to stop.
+ */
 export type OnEnd = (past: number | InvariantViolation) => boolean
 
-/** The most inputs of one round. */
+/** The maximum number of inputs in one round. */
 const movesMax = 500
 
 export class Rounds {

@@ -32,7 +32,7 @@ interface Finding {
   readonly moves: readonly Move[]
 }
 
-/** A breadth-first search over rounds. Its caller takes it forward, one state at a time. */
+/** A breadth-first search over rounds. The caller advances it, one state at a time. */
 export class Search {
   readonly common: SearchContext
   readonly states: ClusterStates
@@ -43,7 +43,7 @@ export class Search {
   readonly #rounds: Rounds
   /** The ID of each server's state, followed by that of the checker's state. */
   readonly #row: Int32Array
-  /** The most of each bound that a round with an effect has used. */
+  /** The highest usage of each bound by a round that changed the state. */
   readonly #usedMax: Uint8Array
   /** The state whose rounds are next, and the first state of the next depth. */
   #at = -1
@@ -77,7 +77,7 @@ export class Search {
     return this.#at === this.states.size
   }
 
-  /** The most of each bound that the search has used or reached. */
+  /** The highest usage or level that the search has reached for each bound. */
   get reached(): Bounds {
     const reached = new Map(this.#rounds.counted.map((name, at) => [name, this.#usedMax[at] ?? 0]))
     for (const { levels, isWithin } of this.common.checker.looks) {

@@ -26,7 +26,7 @@ export function usesOnlyThis(source: string): boolean {
   return namesIn(body).every((name) => keywords.has(name) || parameters.includes(name))
 }
 
-/** Whether a function takes `this` from the place where it was made. */
+/** Whether a function takes `this` from its enclosing scope. */
 export function capturesThis(source: string): boolean {
   return /^(?:async\s*)?(?:\(|[\w$]+\s*=>)/.test(source) && /\b(?:this|super)\b/.test(source)
 }
@@ -38,9 +38,10 @@ export function capturesThis(source: string): boolean {
 export function classSourcesOf(prototype: object): readonly string[] | undefined {
   const sources: string[] = []
   for (let at: unknown = prototype; at !== Object.prototype; at = Object.getPrototypeOf(at)) {
-    const made: unknown = at && Object.getOwnPropertyDescriptor(at, 'constructor')?.value
-    if (typeof made !== 'function') return undefined
-    const source = sourceOf(made)
+    const classConstructor: unknown =
+      at && Object.getOwnPropertyDescriptor(at, 'constructor')?.value
+    if (typeof classConstructor !== 'function') return undefined
+    const source = sourceOf(classConstructor)
     if (/\[native code\]|_(?:classPrivateField|private(?:Add|Get))/.test(source)) return undefined
     sources.push(source)
   }

@@ -49,7 +49,7 @@ export class StandaloneNode implements Context {
   readonly #environment: NodeEnvironment
   readonly #clock = new SimClock(1, 0)
   readonly #draws: Draws
-  readonly #drawn = new Map<string, number>()
+  readonly #drawCounts = new Map<string, number>()
   /** How many properties this context has of its own. A process may add more. */
   readonly #keys: number
   /** The messages that wait for the next sync. */
@@ -70,12 +70,19 @@ export class StandaloneNode implements Context {
   /** Everything that determines this node's future behaviour. */
   get state(): unknown {
     const { disks, incarnation, clock } = this.origin
-    const drawn = [...this.#drawn].map(([label, count]) => `${count} ${label}`).sort()
-    const world = [disks, incarnation, clock, this.#clock.local(0), [...this.timers].sort(), drawn]
+    const drawn = [...this.#drawCounts].map(([label, count]) => `${count} ${label}`).sort()
+    const runtime = [
+      disks,
+      incarnation,
+      clock,
+      this.#clock.local(0),
+      [...this.timers].sort(),
+      drawn,
+    ]
     const added = Reflect.ownKeys(this)
       .slice(this.#keys)
       .map((key): unknown => [key, Reflect.get(this, key)])
-    return [world, this.#held, this.disk, this.process, added]
+    return [runtime, this.#held, this.disk, this.process, added]
   }
 
   /** The next incarnation's initial state, after a crash or a lost disk. */
@@ -109,9 +116,9 @@ export class StandaloneNode implements Context {
   }
 
   random(label: string): number {
-    this.#drawn.set(label, (this.#drawn.get(label) ?? 0) + 1)
-    const drawer = scheduledStreamPrefix(this.id, this.origin.disks, this.incarnation)
-    return this.#draws.next(`${drawer}/${label}`)
+    this.#drawCounts.set(label, (this.#drawCounts.get(label) ?? 0) + 1)
+    const streamPrefix = scheduledStreamPrefix(this.id, this.origin.disks, this.incarnation)
+    return this.#draws.next(`${streamPrefix}/${label}`)
   }
 
   send(to: NodeId, message: Message): void {

@@ -25,38 +25,38 @@ export class StepChecker {
   readonly #exploring: Exploring
   readonly #bounds: Bounds
   readonly #data: PlainData
-  readonly #looks = new Map<number, Projection>()
+  readonly #projections = new Map<number, Projection>()
   readonly #observations = new Map<string, CachedObservation>()
-  readonly #pasts: (readonly (readonly [string, unknown])[])[] = [[]]
-  readonly #pastNumbers = new Map<number, number>()
+  readonly #states: (readonly (readonly [string, unknown])[])[] = [[]]
+  readonly #stateIds = new Map<number, number>()
 
   constructor(exploring: Exploring, bounds: Bounds, data: PlainData) {
     this.#exploring = exploring
     this.#bounds = bounds
     this.#data = data
-    this.#pastNumbers.set(data.numberOf([]), 0)
+    this.#stateIds.set(data.numberOf([]), 0)
   }
 
   lookAt(process: Process): Projection {
-    const seen = this.#exploring.look(process)
-    const number = this.#data.numberOf(seen)
-    let look = this.#looks.get(number)
+    const projected = this.#exploring.look(process)
+    const number = this.#data.numberOf(projected)
+    let look = this.#projections.get(number)
     if (look === undefined) {
-      const value = decodedCopy(seen)
+      const value = decodedCopy(projected)
       deepFreeze(value)
       const levels = this.#exploring.levels?.(value) ?? {}
       const isWithin = Object.entries(levels).every(
         ([name, level]) => level <= boundOf(this.#bounds, name),
       )
       look = { number, value, levels, isWithin }
-      this.#looks.set(number, look)
+      this.#projections.set(number, look)
     }
     return look
   }
 
   /** All projections so far, including those beyond the bounds. */
   get looks(): Iterable<Projection> {
-    return this.#looks.values()
+    return this.#projections.values()
   }
 
   cachedObservation(
@@ -81,21 +81,21 @@ export class StepChecker {
   judge(past: number, { observation, results }: CachedObservation): number | InvariantViolation {
     let result = results.get(past)
     if (result === undefined) {
-      const memory = new Map(this.#pasts[past])
-      result = this.#exploring.judge(observation, memory) ?? this.#numberOf(memory)
+      const state = new Map(this.#states[past])
+      result = this.#exploring.judge(observation, state) ?? this.#numberOf(state)
       results.set(past, result)
     }
     return result
   }
 
-  #numberOf(memory: ReadonlyMap<string, unknown>): number {
-    const entries = [...memory].sort(([a], [b]) => (a < b ? -1 : 1))
+  #numberOf(state: ReadonlyMap<string, unknown>): number {
+    const entries = [...state].sort(([a], [b]) => (a < b ? -1 : 1))
     for (const [, value] of entries) this.#data.freeze(value)
     const content = this.#data.numberOf(entries)
-    let number = this.#pastNumbers.get(content)
+    let number = this.#stateIds.get(content)
     if (number === undefined) {
-      number = this.#pasts.push(entries) - 1
-      this.#pastNumbers.set(content, number)
+      number = this.#states.push(entries) - 1
+      this.#stateIds.set(content, number)
     }
     return number
   }

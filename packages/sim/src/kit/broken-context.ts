@@ -21,7 +21,7 @@ export function brokenContext<World extends Context>(
       const found: unknown = Reflect.get(broken, name) ?? Reflect.get(target, name)
       return typeof found === 'function' ? (found.bind(target) as unknown) : found
     },
-    set: (_target, name, promise) => Reflect.set(broken, name, promise),
+    set: (_target, name, override) => Reflect.set(broken, name, override),
   })
   brokenParts.set(proxy, [context, broken])
   return proxy

@@ -152,7 +152,7 @@ const scenario: Omit<Scenario, 'lab'> = {
   quietMs: 1000,
 }
 
-/** Slow disks and slow messages: most flaws hide where both are quick. */
+/** Generates slow disks and links, because most flaws stay hidden when both are fast. */
 function slowSettings(draw: Draw): Pick<GeneratedSettings<never>, 'net' | 'disk'> {
   return {
     net: { delaySpreadMs: Math.round(2 + 30 * draw('delay') ** 2) },

@@ -4,7 +4,7 @@ import type { Fact, NodeId, TraceEvent } from '@lockstep/process'
 export function linksReport(events: readonly TraceEvent[]): Fact {
   const isCut = events[0]?.kind === 'cut'
   const links = events.map(({ node = '', peer = '' }) => [node, peer] as const)
-  const [nodes, others, ...more] = partsOf(links).toSorted((a, b) => a.length - b.length)
+  const [nodes, others, ...more] = groupsOf(links).toSorted((a, b) => a.length - b.length)
   // A participant that reaches nobody is cut off from nodes and clients: too many to name.
   if (nodes?.length === 1 && others !== undefined && others.length > 4) {
     return { say: isCut ? 'isolated' : 'rejoined', node: nodes }
@@ -16,21 +16,20 @@ export function linksReport(events: readonly TraceEvent[]): Fact {
   return { say: isCut ? 'links-cut' : 'links-restored', links: named }
 }
 
-/**
- * The groups of a partition. Empty if the links are not those of a partition, in which all links
- * between two groups are concerned, in both directions, and no link within a group.
- */
-function partsOf(links: readonly (readonly [NodeId, NodeId])[]): readonly (readonly NodeId[])[] {
-  const concerned = new Set(links.map(([from, to]) => `${from} ${to}`))
-  const parts: NodeId[][] = []
+/** The groups of a partition; empty unless the links are exactly those between groups, in both directions. */
+function groupsOf(links: readonly (readonly [NodeId, NodeId])[]): readonly (readonly NodeId[])[] {
+  const affected = new Set(links.map(([from, to]) => `${from} ${to}`))
+  const groups: NodeId[][] = []
   for (const id of new Set(links.flat())) {
-    const own = parts.find(([first]) => !concerned.has(`${id} ${first}`))
-    if (own === undefined) parts.push([id])
+    const own = groups.find(([first]) => !affected.has(`${id} ${first}`))
+    if (own === undefined) groups.push([id])
     else own.push(id)
   }
-  const between = parts.flatMap((part) =>
-    parts.flatMap((other) => (other === part ? [] : part.flatMap((a) => other.map((b) => [a, b])))),
+  const between = groups.flatMap((group) =>
+    groups.flatMap((other) =>
+      other === group ? [] : group.flatMap((a) => other.map((b) => [a, b])),
+    ),
   )
-  const isPartition = between.every(([a, b]) => concerned.has(`${a} ${b}`))
-  return isPartition && between.length === concerned.size ? parts : []
+  const isPartition = between.every(([a, b]) => affected.has(`${a} ${b}`))
+  return isPartition && between.length === affected.size ? groups : []
 }

@@ -9,7 +9,7 @@ export type Bounds = Readonly<Record<string, number>>
 
 /** A request that a client may send to a node now. */
 export interface PossibleRequest {
-  /** Unique among the requests of this moment, such as `remove n3`. A schedule names the request so. */
+  /** Unique among the requests of this moment, such as `remove n3`. A schedule refers to the request by this name. */
   readonly name: string
   readonly message: Message
   /** The bound that counts this request. */
@@ -39,7 +39,7 @@ export interface Observation<Look = unknown> {
 /** The default bounds and settings of a search. */
 export interface SearchSpace<Config = object> {
   readonly bounds?: Bounds
-  /** Settings in place of the lab's defaults. */
+  /** Settings that override the lab's defaults. */
   readonly config?: Partial<Config>
 }
 

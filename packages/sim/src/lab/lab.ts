@@ -128,7 +128,7 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   readonly shapes?: Shapes
   /** Every mark that the processes can make. */
   readonly marks: readonly string[]
-  /** The most messages per client operation that a quiet run may need. */
+  /** The message budget per client operation in a fault-free run. */
   readonly messagesPerOperationMax: number
   /** Draws settings for one run of a swarm. Those that are `given` win, so the drawn ones must fit them. */
   settings(draw: Draw, given?: Partial<Config>): GeneratedSettings<Config>

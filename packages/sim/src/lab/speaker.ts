@@ -46,9 +46,9 @@ export class Speaker {
       this.#sentences.get(label.say) ?? ('text' in label ? '{text}' : `{${label.say}}`)
     const filled = template.replace(
       sentencePlaceholder,
-      (hole, at: string, field: string, one?: string, many?: string, separator?: string) => {
+      (placeholder, at: string, field: string, one?: string, many?: string, separator?: string) => {
         const value = Object.hasOwn(label, field) ? label[field] : undefined
-        if (value === undefined) return hole
+        if (value === undefined) return placeholder
         const items: readonly FactValue[] = [value].flat()
         const count = Array.isArray(value) ? items.length : value
         if (one !== undefined) return count === 1 ? one : (many ?? '')

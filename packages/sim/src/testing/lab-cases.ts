@@ -33,7 +33,7 @@ export interface LabCaseOptions {
   readonly runs?: number
   /** Runs within which each flaw must be found. 300 by default. */
   readonly flawRuns?: number
-  /** The most runs that the shrinking of one flaw may take. 12 by default. */
+  /** The maximum number of runs for shrinking one flaw. 12 by default. */
   readonly shrinkRuns?: number
   /** Marks that a search of this length may miss, because a test of their own reaches them. */
   readonly rareMarks?: readonly string[]
@@ -91,7 +91,7 @@ export function labCases<Config, Op, Value>(
   ]
 }
 
-/** One flaw for each scenario that flaws have. The others use that of the swarm. */
+/** One flaw for each distinct `where` scenario. Flaws without one use the swarm's scenario. */
 function flawsWithScenarios({ flaws }: Pick<Lab, 'flaws'>): readonly string[] {
   return flaws
     .filter(
@@ -114,7 +114,7 @@ class Cases<Config, Op, Value> {
     return all.flatMap(({ id }) => (id === finalReaderId ? [] : [id]))
   }
 
-  /** Frozen and not: a process that changes what it sent would run differently. */
+  /** Runs each seed with and without freezing: a process that mutates what it sent would run differently. */
   async repeats(): Promise<void> {
     for (let seed = 0; seed < 5; seed++) {
       const scenario = { ...this.#lab.scenario, seed }
@@ -204,15 +204,17 @@ class Cases<Config, Op, Value> {
     must(unknown === undefined, `${unknown?.runs} runs ended unknown: ${unknown?.text}`)
     const missing = marks.filter((mark) => !(mark in report.marks) && !rareMarks.includes(mark))
     must(missing.length === 0, `${runs} runs never reached: ${missing.join(', ')}`)
-    const spared = survives.filter((kind) => (report.faults?.kinds[kind]?.injected ?? 0) === 0)
-    must(spared.length === 0, `${runs} runs never injected: ${spared.join(', ')}`)
+    const neverInjected = survives.filter(
+      (kind) => (report.faults?.kinds[kind]?.injected ?? 0) === 0,
+    )
+    must(neverInjected.length === 0, `${runs} runs never injected: ${neverInjected.join(', ')}`)
   }
 
   /** With its flaws the experiment reaches its verdict; without them every rule holds. */
   async reaches({ scenario, expect, marks = [] }: Experiment<Config, Op>): Promise<void> {
-    const reaching = await run(this.#lab, this.#fromFile(scenario), { freeze: true })
-    const { verdict, marks: reached } = reaching
-    mustBeProven(reaching)
+    const finished = await run(this.#lab, this.#fromFile(scenario), { freeze: true })
+    const { verdict, marks: reached } = finished
+    mustBeLocated(finished)
     const by = 'by' in verdict ? verdict.by : undefined
     must(verdict.is === expect.is, `the verdict is '${verdict.is}': ${verdict.text}`)
     must(expect.by === undefined || by === expect.by, `it is violated by '${by}': ${verdict.text}`)
@@ -237,7 +239,7 @@ class Cases<Config, Op, Value> {
     must(after.operations <= before.operations, 'the shrunk scenario is larger than the first one')
     const again = await run(this.#lab, scenario)
     must(again.verdict.is === 'violated', `the shrunk scenario holds: ${again.verdict.text}`)
-    mustBeProven(again)
+    mustBeLocated(again)
   }
 
   async isSoundAt(flaw: string, runs: number): Promise<void> {
@@ -257,7 +259,7 @@ class Cases<Config, Op, Value> {
     const result = await run(this.#lab, { ...scenario, faults }, { keeping: { rows: 'columns' } })
     must(result.verdict.is === 'holds', result.verdict.text)
     const seen = new Set(
-      [...result.trace.events()].flatMap((one) => (isOf(one, node) ? [one.kind] : [])),
+      [...result.trace.events()].flatMap((one) => (involves(one, node) ? [one.kind] : [])),
     )
     for (const kind of ['crash', 'start', 'pause', 'resume', 'cut', 'mend'] as const) {
       must(seen.has(kind), `the trace shows no ${kind} of ${node}`)
@@ -276,16 +278,16 @@ class Cases<Config, Op, Value> {
     const op = views.console.parse(line, ['n1'])
     must(views.operation(op) !== '', 'the operation has no text')
     const hand = [[Math.round(scenario.healMs / 2), op]] as const
-    const asking = this.#fromFile({ ...scenario, faults: [], hand })
-    const { verdict, history } = await run(this.#lab, asking)
+    const withRequest = this.#fromFile({ ...scenario, faults: [], hand })
+    const { verdict, history } = await run(this.#lab, withRequest)
     must(verdict.is === 'holds', verdict.text)
-    const asked = history.find(({ type, client }) => type === 'invoke' && client === personId)
-    const answer = history.find(({ type, id }) => type !== 'invoke' && id === asked?.id)
-    must(answer !== undefined && answer.type !== 'info', 'nobody answered')
+    const request = history.find(({ type, client }) => type === 'invoke' && client === personId)
+    const response = history.find(({ type, id }) => type !== 'invoke' && id === request?.id)
+    must(response !== undefined && response.type !== 'info', 'nobody answered')
   }
 }
 
-function isOf({ node, peer }: TraceEvent, id: NodeId): boolean {
+function involves({ node, peer }: TraceEvent, id: NodeId): boolean {
   return node === id || peer === id
 }
 
@@ -294,12 +296,12 @@ function isMessage(data: unknown): data is { readonly type: string } {
 }
 
 /** Every violation must name its step or its operations, so that the playground can show it. */
-function mustBeProven({ verdicts, history }: Pick<Run, 'verdicts' | 'history'>): void {
+function mustBeLocated({ verdicts, history }: Pick<Run, 'verdicts' | 'history'>): void {
   const known = new Set(history.map(({ id }) => id))
   for (const verdict of verdicts) {
     if (verdict.is !== 'violated' || verdict.step !== undefined) continue
     const { operations = [], by, text } = verdict
-    const isProven = operations.length > 0 && operations.every((id) => known.has(id))
-    must(isProven, `'${by}' names no step and no operations: ${text}`)
+    const isLocated = operations.length > 0 && operations.every((id) => known.has(id))
+    must(isLocated, `'${by}' names no step and no operations: ${text}`)
   }
 }

@@ -95,7 +95,7 @@ function isEnglish(sentence: string): boolean {
 /** Collects missing translations. */
 class Gaps {
   readonly found = new Set<string>()
-  /** All that the page has for the facts of a run. */
+  /** The sentences that the playground uses for a run's facts. */
   readonly #sentences: Sentences
   /** Ids and errors are also looked up in the lab's translations. */
   readonly #translations: Sentences

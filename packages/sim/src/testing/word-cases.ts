@@ -49,14 +49,14 @@ function mustFitSteps(
   language: string,
 ): void {
   const missing = steps.filter((step) => {
-    const said = own.steps[step.id]
-    return said === undefined || (step.ask !== undefined && said.ask === undefined)
+    const texts = own.steps[step.id]
+    return texts === undefined || (step.ask !== undefined && texts.ask === undefined)
   })
   const text = missing.map((step) => step.id).join(', ')
   must(missing.length === 0, `${id} has no words in ${language} for: ${text}`)
   const named = [...Object.keys(own.steps), ...(own.topics ?? []).flatMap(({ step }) => step ?? [])]
-  const spare = named.filter((name) => !steps.some((one) => one.id === name))
-  must(spare.length === 0, `${id} has no steps for these words in ${language}: ${spare.join()}`)
+  const unused = named.filter((name) => !steps.some((one) => one.id === name))
+  must(unused.length === 0, `${id} has no steps for these words in ${language}: ${unused.join()}`)
 }
 
 function mustFitKnobs(
@@ -67,11 +67,11 @@ function mustFitKnobs(
   const { id, scenario, knobs = [] } = experiment
   for (const knob of knobs) {
     const name = `the knob ${knob.id} of ${id}`
-    const said = own.knobs?.[knob.id]
+    const texts = own.knobs?.[knob.id]
     must(knobPosition(scenario, knob) >= 0, `${name} lacks the value of its scenario`)
-    must(said !== undefined, `${name} has no words in ${language}`)
-    const isSlider = said.choices === undefined && knob.values.every(Number.isFinite)
-    const hasChoices = said.choices?.length === knob.values.length
+    must(texts !== undefined, `${name} has no words in ${language}`)
+    const isSlider = texts.choices === undefined && knob.values.every(Number.isFinite)
+    const hasChoices = texts.choices?.length === knob.values.length
     must(isSlider || hasChoices, `${name} needs a choice for each value in ${language}`)
   }
 }

@@ -39,7 +39,7 @@ export class Channel {
   #inFlightBytes = 0
   #sent = 0
   #received = 0
-  readonly #early = new Map<number, Packet>()
+  readonly #outOfOrder = new Map<number, Packet>()
   #receivedAt: Milliseconds
   #progressAt: Milliseconds
 
@@ -111,12 +111,13 @@ export class Channel {
     const { link } = message
     this.#peerEnd = link.from
     this.#receivedAt = this.#runtime.elapsed()
-    this.#confirm(link.received)
-    const isLate = link.number <= this.#received
-    const isTooEarly = link.number > this.#received + this.#config.inFlightMax
-    if (message.type === 'Ping' || message.type === 'Closed' || isLate || isTooEarly) return []
-    if (link.number === this.#received + 1) return this.#from(message)
-    this.#early.set(link.number, message)
+    this.#onAck(link.received)
+    const isDuplicate = link.number <= this.#received
+    const isBeyondWindow = link.number > this.#received + this.#config.inFlightMax
+    if (message.type === 'Ping' || message.type === 'Closed' || isDuplicate || isBeyondWindow)
+      return []
+    if (link.number === this.#received + 1) return this.#drainFrom(message)
+    this.#outOfOrder.set(link.number, message)
     return []
   }
 
@@ -130,32 +131,32 @@ export class Channel {
     }
     // A first packet must open the channel, so nothing else goes before it.
     if (lost.length === 0 && this.#peerEnd !== 0) {
-      this.#runtime.send(this.peer, { type: 'Ping', link: this.#link(0) })
+      this.#runtime.send(this.peer, { type: 'Ping', link: this.#header(0) })
     }
   }
 
   /** Notifies the other end, so that it need not wait for a timeout. */
   close(): void {
     if (this.#peerEnd === 0) return
-    this.#runtime.send(this.peer, { type: 'Closed', link: this.#link(0) })
+    this.#runtime.send(this.peer, { type: 'Closed', link: this.#header(0) })
   }
 
   /** The next expected packet, and the buffered ones that follow it. */
-  #from(first: Packet): readonly Packet[] {
+  #drainFrom(first: Packet): readonly Packet[] {
     const packets: Packet[] = []
     for (
       let next: Packet | undefined = first;
       next !== undefined;
-      next = this.#early.get(this.#received + 1)
+      next = this.#outOfOrder.get(this.#received + 1)
     ) {
-      this.#early.delete(++this.#received)
+      this.#outOfOrder.delete(++this.#received)
       packets.push(next)
     }
     this.#progressAt = this.#receivedAt
     return packets
   }
 
-  #confirm(received: number): void {
+  #onAck(received: number): void {
     while (this.#inFlight[0] !== undefined && this.#inFlight[0].number <= received) {
       this.#inFlightBytes -= this.#inFlight[0].bytes
       this.#inFlight.shift()
@@ -165,10 +166,10 @@ export class Channel {
   }
 
   #transmit({ packet, number }: InFlightPacket): void {
-    this.#runtime.send(this.peer, { ...packet, link: this.#link(number) })
+    this.#runtime.send(this.peer, { ...packet, link: this.#header(number) })
   }
 
-  #link(number: number): Link {
+  #header(number: number): Link {
     return { from: this.own, to: this.#peerEnd, number, received: this.#received }
   }
 }

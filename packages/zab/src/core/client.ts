@@ -102,7 +102,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   #connection: number | undefined
   /** When the server last showed that it knows the connection. */
   #confirmedAt: Milliseconds = 0
-  #seen: Zxid = noZxid
+  #lastZxidSeen: Zxid = noZxid
   readonly #mutex = new Semaphore()
 
   constructor(port: Port, options: ZabClientOptions) {
@@ -135,7 +135,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   read(query: Query, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
     return this.#serialized({ signal, isInFlight: false }, async (left) => {
       if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
-      const read = { type: 'Read', seen: this.#seen, query }
+      const read = { type: 'Read', seen: this.#lastZxidSeen, query }
       return (await this.#request(read, left)) ?? { type: 'refused', code: 'no-answer' }
     })
   }
@@ -166,7 +166,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
       if (this.#port.isClosed === true) return closed
       const result = await attempt(deadline - this.#port.elapsed())
       if (result.type === 'ok') {
-        if (compareZxids(result.zxid, this.#seen) > 0) this.#seen = result.zxid
+        if (compareZxids(result.zxid, this.#lastZxidSeen) > 0) this.#lastZxidSeen = result.zxid
         return result as Outcome<Answer>
       }
       if (result.type !== 'refused') return unknown

@@ -41,7 +41,7 @@ export class Election {
   readonly #votes = new Map<NodeId, Vote>()
   /** Notifications from servers that already follow or lead. */
   readonly #outOfElection = new Map<NodeId, Notification>()
-  #pauseMs: Milliseconds = 0
+  #resendMs: Milliseconds = 0
   /** The voters known to belong to another ensemble. */
   readonly #foreignVoters = new Set<NodeId>()
 
@@ -165,11 +165,11 @@ export class Election {
     if (vote === null) return undefined
     // The server has decided already, and this one may have missed its vote.
     if (round === this.#round) this.#record(from, vote)
-    const isOf = ({ vote: other }: Notification): boolean =>
+    const agrees = ({ vote: other }: Notification): boolean =>
       other?.leader === vote.leader && other.epoch === vote.epoch
     const { voters } = this.#config
     const agreeing = [...this.#outOfElection].filter(
-      ([id, one]) => voters.includes(id) && isOf(one),
+      ([id, one]) => voters.includes(id) && agrees(one),
     )
     if (agreeing.length < this.needed) return undefined
     if (this.#outOfElection.get(vote.leader)?.standing !== 'leading') return undefined
@@ -192,7 +192,7 @@ export class Election {
   #adopt(vote: Vote | null): void {
     this.#vote = vote
     if (this.#own !== null && vote !== null) this.#votes.set(this.#context.id, vote)
-    this.#pauseMs = this.#config.voteMs
+    this.#resendMs = this.#config.voteMs
     this.#context.clearTimer(decideTimer)
   }
 
@@ -203,9 +203,9 @@ export class Election {
   #announce(): void {
     const { voters, voteMaxMs, finalizeWaitMs } = this.#config
     for (const id of voters) if (id !== this.#context.id) this.answer(id, 'looking')
-    this.#context.setTimer(voteTimer, this.#pauseMs)
+    this.#context.setTimer(voteTimer, this.#resendMs)
     // A server without a vote only asks whether the others have a leader by now.
-    if (this.#own !== null) this.#pauseMs = Math.min(voteMaxMs, this.#pauseMs * 2)
+    if (this.#own !== null) this.#resendMs = Math.min(voteMaxMs, this.#resendMs * 2)
     if (this.#isAgreed) this.#context.setTimer(decideTimer, finalizeWaitMs)
   }
 

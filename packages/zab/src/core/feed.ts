@@ -40,7 +40,7 @@ export class Feed {
   readonly #target: number
   #isNewLeaderSent = false
   #commitSent: number | undefined
-  /** The follower commits up to this index by itself, once its disk has that. */
+  /** The follower commits up to this index by itself, once it is durable there. */
   #earlyCommit = 0
 
   constructor(

@@ -14,7 +14,7 @@ export interface Follower {
   /** After disk loss, it may rejoin once this transaction is committed. */
   returnsAt: number | undefined
   hasLeaderInfo: boolean
-  /** The last transaction that it got in the last epoch of this leader, in which it served clients. */
+  /** The last index sent to it before an epoch rollover. It served clients in that epoch. */
   sentBefore: number | undefined
   /** Its response to the new epoch. */
   ackEpoch: AckEpoch | undefined

@@ -38,17 +38,17 @@ export class Following {
   /** The operations of clients that are not sent yet, the urgent ones first. */
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
   /** How many of these are urgent. */
-  #urgent = 0
+  #urgentCount = 0
   #incoming: IncomingState | undefined
   /**
    * After a snapshot that this server did not need: the index up to which the leader has sent its history.
    * `undefined` once this server has nothing after that.
    */
-  #compared: number | undefined
+  #comparedUpTo: number | undefined
   #committed: number
   #servingFrom: number | undefined
   #isInEpoch = false
-  /** The index up to which the leader knows that this disk has everything. */
+  /** The last index acknowledged to the leader. */
   #acked = 0
   /** The index up to which this server's own sync completes the quorum. */
   #earlyCommit = 0
@@ -136,9 +136,9 @@ export class Following {
     const { channel } = this
     const { initLimitMs, syncLimitMs } = this.#config
     channel.tick()
-    const isLate =
+    const hasTimedOut =
       this.#servingFrom !== undefined ? channel.silence > syncLimitMs : channel.idle > initLimitMs
-    return isLate ? 'it does not hear its leader' : undefined
+    return hasTimedOut ? 'it does not hear its leader' : undefined
   }
 
   /** Stops following. */
@@ -149,7 +149,7 @@ export class Following {
   /** Forwards an operation to the leader, at the end of the turn. */
   forward(request: Forwarded): void {
     const unsent = { request, bytes: sizeOf(request.op) }
-    if (this.#replica.isUrgent(request.op)) this.#unsent.splice(this.#urgent++, 0, unsent)
+    if (this.#replica.isUrgent(request.op)) this.#unsent.splice(this.#urgentCount++, 0, unsent)
     else this.#unsent.push(unsent)
   }
 
@@ -162,7 +162,7 @@ export class Following {
       const count = countWithin(this.#unsent, this.#config.batchBytesMax, (one) => one.bytes)
       const batch = this.#unsent.splice(0, count)
       const bytes = batch.reduce((sum, one) => sum + one.bytes, 0)
-      this.#urgent = Math.max(0, this.#urgent - count)
+      this.#urgentCount = Math.max(0, this.#urgentCount - count)
       this.channel.send({ type: 'Request', requests: batch.map(({ request }) => request) }, bytes)
     }
   }
@@ -230,7 +230,7 @@ export class Following {
     const use = this.#rules.useOfSnapshot(this.#storage.history, this.#committed, at)
     if (use === 'refuse') return lacksCommitted
     if (use === 'skip') {
-      this.#compared = at.index
+      this.#comparedUpTo = at.index
       this.#context.mark('kept its history', { at: zxidText(at.zxid) })
       return undefined
     }
@@ -254,18 +254,18 @@ export class Following {
 
   /** Whether the history that this server kept has the next transaction of the leader too. */
   #hasNext(zxid: Zxid): boolean {
-    if (this.#compared === undefined) return false
+    if (this.#comparedUpTo === undefined) return false
     const { history } = this.#storage
-    const index = this.#compared + 1
+    const index = this.#comparedUpTo + 1
     const has = index < history.base.index || history.placeOf(zxid)?.index === index
-    if (has) this.#compared = index
+    if (has) this.#comparedUpTo = index
     return has
   }
 
   /** Truncates the rest of the kept history, which the leader does not have. */
   #endComparison(): ExitReason {
-    const compared = this.#compared
-    this.#compared = undefined
+    const compared = this.#comparedUpTo
+    this.#comparedUpTo = undefined
     const isLonger = compared !== undefined && compared < this.#storage.history.last.index
     return isLonger ? this.#truncate(compared) : undefined
   }

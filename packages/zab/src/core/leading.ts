@@ -44,7 +44,7 @@ export class Leading {
   readonly #epochJumps: Leaps
   readonly #followers = new Map<NodeId, Follower>()
   /** The last view of each disconnected follower, and when it was taken. */
-  readonly #gone = new Map<NodeId, { readonly view: FollowerView; readonly at: Milliseconds }>()
+  readonly #departed = new Map<NodeId, { readonly view: FollowerView; readonly at: Milliseconds }>()
   #phase: Phase = 'discovery'
   #epoch = 0
   /** The ID of the ensemble that this server leads or bootstraps. */
@@ -56,7 +56,7 @@ export class Leading {
   #committed: number
   #servingFrom: number | undefined
   #isRetired = false
-  #movedAt: Milliseconds
+  #phaseAt: Milliseconds
   readonly #proposer: Proposer
   /** When the epoch ran out of zxid counters. */
   #exhaustedAt: Milliseconds | undefined
@@ -75,7 +75,7 @@ export class Leading {
     this.#epochJumps = leaps
     this.#proposer = new Proposer(context, config, rules, { storage, replica })
     this.#isBootstrap = clusterIdOf(storage.memory) === null
-    this.#movedAt = context.elapsed()
+    this.#phaseAt = context.elapsed()
     this.#committed = replica.applied.index
   }
 
@@ -99,12 +99,12 @@ export class Leading {
 
   /** The followers, including disconnected ones, which matter most to an operator. */
   get followers(): readonly FollowerView[] {
-    const gone = Array.from(this.#gone.values(), ({ view, at }) => ({
+    const departed = Array.from(this.#departed.values(), ({ view, at }) => ({
       ...view,
       isInEpoch: false,
       silenceMs: view.silenceMs + this.#context.elapsed() - at,
     }))
-    return [...Array.from(this.#followers.values(), viewOfFollower), ...gone]
+    return [...Array.from(this.#followers.values(), viewOfFollower), ...departed]
   }
 
   /** How many more voters may fail before this leader has no majority; negative if it has none. */
@@ -121,7 +121,7 @@ export class Leading {
     return silences.toSorted((a, b) => a - b)[majority(silences.length) - 1] ?? 0
   }
 
-  /** The index up to which every follower has got the history. */
+  /** The lowest index that was sent to any follower. */
   get sentToAll(): number {
     let sent = Number.POSITIVE_INFINITY
     for (const { feed, sentBefore } of this.#followers.values()) {
@@ -142,7 +142,7 @@ export class Leading {
   /** Registers a server's new channel, replacing any earlier one. */
   open(channel: Channel): void {
     const { peer: id } = channel
-    this.#gone.delete(id)
+    this.#departed.delete(id)
     this.#followers.set(id, {
       id,
       isVoter: this.#config.voters.includes(id),
@@ -168,7 +168,7 @@ export class Leading {
   close(id: NodeId): void {
     const follower = this.#followers.get(id)
     if (follower === undefined) return
-    this.#gone.set(id, { view: viewOfFollower(follower), at: this.#context.elapsed() })
+    this.#departed.set(id, { view: viewOfFollower(follower), at: this.#context.elapsed() })
     this.#followers.delete(id)
   }
 
@@ -226,8 +226,8 @@ export class Leading {
     if (this.#isBootstrap && this.#epoch === 0) this.#chooseEpoch()
     const busy = [...this.#followers.values()].filter(({ feed }) => feed !== undefined)
     const idle = busy.map(({ channel }) => channel.idle)
-    const isLate = Math.min(this.#context.elapsed() - this.#movedAt, ...idle) > initLimitMs
-    if (!isLate) return undefined
+    const hasTimedOut = Math.min(this.#context.elapsed() - this.#phaseAt, ...idle) > initLimitMs
+    if (!hasTimedOut) return undefined
     const blank = this.#isBootstrap ? undefined : [...this.#followers.values()].find(this.#isBlank)
     return blank === undefined
       ? 'no majority came in time'
@@ -306,9 +306,9 @@ export class Leading {
       return follower.isVoter ? `${follower.id} has a later history` : onlyObserverHas(follower.id)
     }
     if (this.#epoch === 0) return this.#chooseEpoch()
-    // This server could never follow here. In the next epoch it can.
-    const isLost = follower.isVoter && acceptedEpoch > this.#epoch
-    return isLost ? `${follower.id} has accepted a later epoch` : undefined
+    // That voter would reject this epoch, so a new election must choose a later one.
+    const hasLaterEpoch = follower.isVoter && acceptedEpoch > this.#epoch
+    return hasLaterEpoch ? `${follower.id} has accepted a later epoch` : undefined
   }
 
   /** Chooses the epoch once enough voters have said which epochs they accepted. */
@@ -321,7 +321,7 @@ export class Leading {
     const isEnough =
       founding === null
         ? this.#rules.mayFound(voters) &&
-          !awaitsObservers(this.#config, this.#followers, this.#context.elapsed() - this.#movedAt)
+          !awaitsObservers(this.#config, this.#followers, this.#context.elapsed() - this.#phaseAt)
         : present.filter((one) => this.#rules.remembers(one, founding)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
@@ -344,7 +344,7 @@ export class Leading {
     for (const follower of invited) resetForEpoch(follower, this.#storage.memory)
     this.#exhaustedAt = undefined
     this.#phase = 'discovery'
-    this.#movedAt = now
+    this.#phaseAt = now
     return this.#proposeEpochAfter([this.#epoch])
   }
 
@@ -381,16 +381,16 @@ export class Leading {
   /** Proposes an empty transaction for voters that lost their disks. They wait until it is committed. */
   #readmit(): void {
     if (!this.#proposer.hasZxid) return
-    const back = [...this.#followers.values()].filter(
+    const rejoining = [...this.#followers.values()].filter(
       (one) =>
         !one.hasLeaderInfo &&
         one.memory !== undefined &&
         one.returnsAt === undefined &&
         !this.#mayJoin(one),
     )
-    if (back.length === 0) return
+    if (rejoining.length === 0) return
     this.#proposer.proposeEmpty()
-    for (const one of back) {
+    for (const one of rejoining) {
       one.returnsAt = this.#storage.history.last.index
       this.#context.mark('found a lost disk', { follower: one.id })
     }
@@ -415,7 +415,7 @@ export class Leading {
     const { length } = this.#config.voters
     if (acks < (this.#isBootstrap ? length : majority(length))) return
     this.#phase = 'synchronization'
-    this.#movedAt = this.#context.elapsed()
+    this.#phaseAt = this.#context.elapsed()
     this.#epochAt = this.#storage.enterEpoch(this.#epoch)
     for (const one of this.#followers.values()) {
       if (one.ackEpoch !== undefined) this.#feed(one, one.ackEpoch)
@@ -487,8 +487,8 @@ export class Leading {
   #ackedBy(id: NodeId): number {
     if (id !== this.#context.id) return this.#followers.get(id)?.acked ?? -1
     const { durable, syncedTo, history } = this.#storage
-    const isIn = this.#rules.mayAnswer(this.#epochAt, syncedTo)
-    return isIn ? this.#rules.acknowledged(durable, history.last.index) : -1
+    const isInEpoch = this.#rules.mayAnswer(this.#epochAt, syncedTo)
+    return isInEpoch ? this.#rules.acknowledged(durable, history.last.index) : -1
   }
 
   #countVoters(isCounted: (follower: Follower) => boolean): number {

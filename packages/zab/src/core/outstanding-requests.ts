@@ -6,7 +6,7 @@ import { sizeOf } from './size.ts'
 /** Request IDs start below this, so that they remain safe integers. */
 const numbersMax = 2 ** 51
 
-interface Open<Pending> {
+interface OutstandingRequest<Pending> {
   readonly waiting: Pending
   readonly client: Load
   readonly bytes: number
@@ -16,29 +16,29 @@ interface Open<Pending> {
 export class OutstandingRequests<Pending> {
   readonly #serverContext: ServerContext
   readonly #admission: Admission
-  readonly #open = new Map<number, Open<Pending>>()
-  #last: number
+  readonly #outstanding = new Map<number, OutstandingRequest<Pending>>()
+  #lastId: number
 
   constructor(serverContext: ServerContext) {
     this.#serverContext = serverContext
     this.#admission = serverContext.admission
     // Each incarnation starts at a random ID. Otherwise a server that lost its disk would reuse IDs, and
     // could mistake an old response for a new one.
-    this.#last = Math.floor(serverContext.context.random('requests') * numbersMax)
+    this.#lastId = Math.floor(serverContext.context.random('requests') * numbersMax)
   }
 
   get size(): number {
-    return this.#open.size
+    return this.#outstanding.size
   }
 
   /** The last ID that was assigned. */
   get last(): number {
-    return this.#last
+    return this.#lastId
   }
 
   /** An ID that this server has never used. */
   nextNumber(): number {
-    return ++this.#last
+    return ++this.#lastId
   }
 
   /** Forwards a client's operation to the leader. Returns the reason if this server rejects it. */
@@ -52,15 +52,15 @@ export class OutstandingRequests<Pending> {
     const code = zab.submit(op, request)
     if (code !== undefined) return code
     this.#admission.open(client, bytes)
-    this.#open.set(request, { waiting, client, bytes })
+    this.#outstanding.set(request, { waiting, client, bytes })
     return undefined
   }
 
   /** Completes a request. Returns its context, if it was outstanding. */
   take(request: number): Pending | undefined {
-    const open = this.#open.get(request)
+    const open = this.#outstanding.get(request)
     if (open === undefined) return undefined
-    this.#open.delete(request)
+    this.#outstanding.delete(request)
     this.#admission.close(open.client, open.bytes)
     return open.waiting
   }
@@ -68,6 +68,6 @@ export class OutstandingRequests<Pending> {
   /** The server lost its leader. Returns the requests whose outcome is now unknown. */
   abandoned(): readonly number[] {
     if (this.size > 0) this.#serverContext.context.mark('left requests open', { open: this.size })
-    return [...this.#open.keys()]
+    return [...this.#outstanding.keys()]
   }
 }

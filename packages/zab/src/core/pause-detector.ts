@@ -15,7 +15,7 @@ export class PauseDetector {
     this.#tickedAt = now
   }
 
-  /** A stall counts as soon as it is over, also if its tick has not come yet. */
+  /** The total pause time up to `now`. A pause counts as soon as it is over, even before the next tick. */
   upTo(now: Milliseconds): Milliseconds {
     return this.#totalMs + Math.max(0, now - (this.#tickedAt ?? now) - this.#allowedMs)
   }

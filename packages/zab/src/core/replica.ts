@@ -115,7 +115,7 @@ export class Replica {
     return isPlain && this.#machine.isQuery?.(query) !== false
   }
 
-  /** Begins to turn operations into changes; `undefined` if they are the changes themselves. */
+  /** Creates the machine's primary, which turns operations into changes; `undefined` if they need no conversion. */
   lead(now: Now): Primary | undefined {
     return this.#machine.lead?.(now)
   }

@@ -53,8 +53,8 @@ export interface StateMachine<
   /** Applies one committed change. Its client gets the result. */
   apply(change: Change, zxid: Zxid): Answer
   /**
-   * Begins the work that only a leader does. The state now has everything that earlier leaders
-   * committed. Each new leader calls this once, even if it goes on to lead further epochs.
+   * Creates the leader's primary. The state now has everything that earlier leaders committed. Each new
+   * leader calls this once, even if it goes on to lead further epochs.
    */
   lead?(now: Now): Primary<Operation, Change>
   /** Serves a read-only query from this server's state. */

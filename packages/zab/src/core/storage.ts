@@ -42,7 +42,7 @@ export interface SavedSnapshot extends MachineState {
   readonly base: Position
 }
 
-const replace = 'records are lost, so this server must get an empty disk'
+const lostRecordsAdvice = 'records are lost, so this server must get an empty disk'
 
 const recordTypes: ReadonlySet<unknown> = new Set<DiskRecord['type']>([
   'accepted-epoch',
@@ -216,14 +216,18 @@ export class Storage {
       const { zxid } = record
       const { zxid: last } = this.history.last
       if (!follows(zxid, last)) {
-        throw new Error(`the disk has ${zxidText(zxid)} after ${zxidText(last)}: ${replace}`)
+        throw new Error(
+          `the disk has ${zxidText(zxid)} after ${zxidText(last)}: ${lostRecordsAdvice}`,
+        )
       }
       this.history.append(record)
       this.#positions.push(this.#end)
     } else {
       const at = this.history.placeOf(record.after)
       if (at === undefined)
-        throw new Error(`the disk cuts after ${zxidText(record.after)}, which it lacks: ${replace}`)
+        throw new Error(
+          `the disk cuts after ${zxidText(record.after)}, which it lacks: ${lostRecordsAdvice}`,
+        )
       this.#cut(at.index)
     }
   }

@@ -11,7 +11,7 @@ export type ZabErrorCode =
   | 'closed'
   | 'refused'
 
-/** The kinds of the codes that the tree has too. */
+/** The error kind of each code, shared with the znode tree's errors. */
 export const zabKinds: Readonly<Record<ZabErrorCode, ErrorKind>> = {
   'not-serving': 'unavailable',
   'not-connected': 'unavailable',

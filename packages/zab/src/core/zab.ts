@@ -62,12 +62,12 @@ export class Zab {
   /** The current role; `undefined` while LOOKING. */
   #role: Leading | Following | undefined
   /** The first packets of servers that chose this one before it knew that it won. */
-  readonly #early = new Map<NodeId, ChannelMessage>()
+  readonly #earlyPackets = new Map<NodeId, ChannelMessage>()
   #needsSnapshot = false
-  #channels: number
+  #lastChannelId: number
   #delivered: Delivered[] = []
   #isRetired = false
-  #gaveUp: ExitReason
+  #leaderExitReason: ExitReason
 
   constructor(
     context: NodeContext,
@@ -85,7 +85,7 @@ export class Zab {
     this.election = new Election(context, config, rules)
     // Incarnation numbers restart after disk loss, so each incarnation starts at a random offset.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
-    this.#channels = context.incarnation * channelsMax + first
+    this.#lastChannelId = context.incarnation * channelsMax + first
   }
 
   get standing(): ServerState {
@@ -104,9 +104,9 @@ export class Zab {
     return this.#role instanceof Following ? this.#role.channel.peer : undefined
   }
 
-  /** Why this server failed as a leader, if that is the last thing that it tried. */
+  /** Why this server stopped leading, if its last role was leader. */
   get gaveUp(): ExitReason {
-    return this.#gaveUp
+    return this.#leaderExitReason
   }
 
   /** Whether clients may use this server: it has a leader, and the leader's history. */
@@ -232,7 +232,7 @@ export class Zab {
     return this.#config.voters.includes(this.#context.id)
   }
 
-  get #parts(): Components {
+  get #components(): Components {
     return { storage: this.storage, replica: this.#replica, leaps: this.#epochJumps }
   }
 
@@ -240,7 +240,7 @@ export class Zab {
     const { currentEpoch: epoch, history, memory } = this.storage
     const { zxid } = history.last
     const own: Vote = { leader: this.#context.id, epoch, zxid, founding: clusterIdOf(memory) }
-    this.#early.clear()
+    this.#earlyPackets.clear()
     this.#context.clearTimer(tickTimer)
     this.election.begin(this.#isVoter ? own : null)
   }
@@ -252,16 +252,16 @@ export class Zab {
     this.#context.mark('chose a leader', { leader, round: this.election.round })
     this.#context.setTimer(tickTimer, this.#config.tickMs)
     if (leader === this.#context.id) {
-      this.#role = new Leading(this.#context, this.#config, this.#rules, this.#parts)
+      this.#role = new Leading(this.#context, this.#config, this.#rules, this.#components)
       if (this.#isRetired) this.#role.retire()
-      // Without others, this server is a majority.
+      // A sole voter is a quorum by itself.
       this.#end(this.#role.begin())
-      for (const [from, first] of this.#early) this.onLinked(from, first)
+      for (const [from, first] of this.#earlyPackets) this.onLinked(from, first)
       return
     }
     const channel = this.#open(leader, 0)
     const link = { channel, needsSnapshot: this.#needsSnapshot }
-    this.#role = new Following(this.#context, this.#config, this.#rules, this.#parts, link)
+    this.#role = new Following(this.#context, this.#config, this.#rules, this.#components, link)
   }
 
   /** Leaves the leader, or stops leading, and looks for a leader again. */
@@ -269,7 +269,7 @@ export class Zab {
     const role = this.#role
     if (reason === undefined || role === undefined) return
     if (role instanceof Following) this.#needsSnapshot = role.needsSnapshot
-    this.#gaveUp = role instanceof Leading ? reason : undefined
+    this.#leaderExitReason = role instanceof Leading ? reason : undefined
     const name = role instanceof Leading ? 'stopped leading' : 'left its leader'
     this.#context.mark(name, { reason: reason })
     role.end()
@@ -280,7 +280,7 @@ export class Zab {
   // Channels
 
   #open(peer: NodeId, theirs: number): Channel {
-    const own = ++this.#channels
+    const own = ++this.#lastChannelId
     assert(own < (this.#context.incarnation + 1) * channelsMax, 'a server has numbers for channels')
     return new Channel(this.#context, this.#config, peer, { own, theirs })
   }
@@ -298,7 +298,7 @@ export class Zab {
       role.open(channel)
       return channel
     }
-    if (isFirst && role === undefined) this.#early.set(from, message)
+    if (isFirst && role === undefined) this.#earlyPackets.set(from, message)
     else if (type !== 'Closed') this.#refuse(from, link)
     return undefined
   }

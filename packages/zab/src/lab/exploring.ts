@@ -55,9 +55,9 @@ function look(process: Process): ZabLook {
   }
 }
 
-function judge(seen: Step, past: CheckerState): InvariantViolation | undefined {
-  if (!isWithinFaultModel(seen, past)) return undefined
-  return leadership(seen, past) ?? delivery(seen, past) ?? durability(seen, past)
+function judge(step: Step, past: CheckerState): InvariantViolation | undefined {
+  if (!isWithinFaultModel(step, past)) return undefined
+  return checkLeadership(step, past) ?? checkDelivery(step, past) ?? checkDurability(step, past)
 }
 
 /** Nothing is guaranteed once half of the voters are without their disks at the same time. */
@@ -79,7 +79,7 @@ function deliveredIn(past: CheckerState): readonly (Zxid | null)[] {
 }
 
 /** An epoch has one established leader, which has all that was delivered in earlier epochs. */
-function leadership(
+function checkLeadership(
   { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {
@@ -100,7 +100,7 @@ function leadership(
 }
 
 /** All servers deliver the same transactions in the same order, and have equal states after them. */
-function delivery(
+function checkDelivery(
   { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {
@@ -112,8 +112,8 @@ function delivery(
   if (!now.isServing || index === 0) return undefined
   for (let at = Math.min(index, now.compacted + 1); at <= index; at++) {
     const zxid = at === index ? last : now.zxids[at - now.compacted - 1]
-    const broken = zxid && deliver(node, zxid, at, past)
-    if (broken !== undefined) return broken
+    const violation = zxid && deliver(node, zxid, at, past)
+    if (violation !== undefined) return violation
   }
   const state = past.get(`state ${index}`) ?? now.state
   past.set(`state ${index}`, state)
@@ -159,7 +159,7 @@ type Stored = Pick<ZabLook, 'compacted' | 'zxids'>
  * A transaction is on the disks of a majority when it is delivered (step l.3.2). Clients notice a breach only
  * after further crashes, which would take the search four more rounds. A lost disk may have had it.
  */
-function durability(
+function checkDurability(
   { node, look: now, before }: Step,
   past: CheckerState,
 ): InvariantViolation | undefined {

@@ -52,9 +52,9 @@ export class ZabInvariants implements Invariants {
       this.#lastChecks.set(id, lastCheck)
     }
     const found =
-      this.#leadership(process, lastCheck) ??
-      this.#delivery(process, lastCheck) ??
-      this.#state(process, lastCheck)
+      this.#checkLeadership(process, lastCheck) ??
+      this.#checkDelivery(process, lastCheck) ??
+      this.#checkState(process, lastCheck)
     if (process.zab.isServing) lastCheck.applied = process.replica.applied.index
     lastCheck.compared = process.replica.applied.index
     if (found === undefined || this.#reported.has(found.invariant)) return undefined
@@ -62,7 +62,7 @@ export class ZabInvariants implements Invariants {
     return found
   }
 
-  #leadership({ id, zab }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
+  #checkLeadership({ id, zab }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
     const { leading, storage } = zab
     if (leading?.phase !== 'broadcast') return undefined
     const { epoch } = leading
@@ -85,7 +85,10 @@ export class ZabInvariants implements Invariants {
     return undefined
   }
 
-  #delivery({ id, zab, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
+  #checkDelivery(
+    { id, zab, replica }: ZabNode,
+    lastCheck: LastCheck,
+  ): InvariantViolation | undefined {
     const { history } = zab.storage
     const { index: applied, zxid } = replica.applied
     if (applied < lastCheck.compared) {
@@ -101,7 +104,7 @@ export class ZabInvariants implements Invariants {
     const first = this.#delivered[applied - 1]
     return first === undefined || isSameZxid(first.zxid, zxid)
       ? undefined
-      : differs(id, applied, zxidText(zxid), zxidText(first.zxid))
+      : totalOrderViolation(id, applied, zxidText(zxid), zxidText(first.zxid))
   }
 
   #deliver(id: NodeId, txn: Txn, before: number): InvariantViolation | undefined {
@@ -109,7 +112,7 @@ export class ZabInvariants implements Invariants {
     const first = this.#delivered[before]
     if (first !== undefined) {
       const isSame = first === txn || JSON.stringify(first) === JSON.stringify(txn)
-      return isSame ? undefined : differs(id, before + 1, name, zxidText(first.zxid))
+      return isSame ? undefined : totalOrderViolation(id, before + 1, name, zxidText(first.zxid))
     }
     this.#delivered[before] = txn
     // A server that delivered and compacted in one step shows only the end. Others show the rest.
@@ -127,7 +130,7 @@ export class ZabInvariants implements Invariants {
     return { invariant: 'integrity', ...english.stated(fact) }
   }
 
-  #state({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
+  #checkState({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
     const { index } = replica.applied
     if (index === lastCheck.compared || index === 0) return undefined
     if (index > statesMax && index % statesEvery !== 0) return undefined
@@ -139,7 +142,12 @@ export class ZabInvariants implements Invariants {
   }
 }
 
-function differs(id: NodeId, index: number, own: string, first: string): InvariantViolation {
+function totalOrderViolation(
+  id: NodeId,
+  index: number,
+  own: string,
+  first: string,
+): InvariantViolation {
   const fact = { say: 'other-txn', node: id, zxid: own, index, first }
   return { invariant: 'total order', ...english.stated(fact) }
 }

@@ -6,8 +6,8 @@ import type { ZabView } from '../core/view.ts'
 const serverStates: readonly ServerState[] = ['looking', 'following', 'leading', 'observing']
 
 /** A server's metrics. It is ready while it serves clients. */
-export function measuresOf(seen: unknown): Measures {
-  const view = seen as ZabView
+export function measuresOf(untyped: unknown): Measures {
+  const view = untyped as ZabView
   return {
     isReady: view.isServing,
     values: [
@@ -27,7 +27,7 @@ export function measuresOf(seen: unknown): Measures {
       gauge('zab_applied_index', 'Transactions that the machine has applied.', view.applied),
       gauge('zab_open_requests', 'Operations that wait for their answer.', view.openRequests),
       // Only a leader knows its followers' progress.
-      ...(view.phase === null ? [] : leadership(view)),
+      ...(view.phase === null ? [] : leaderMeasures(view)),
       {
         name: 'zab_refused_messages_total',
         text: 'Messages that were refused, because they had a wrong form.',
@@ -39,7 +39,7 @@ export function measuresOf(seen: unknown): Measures {
 }
 
 /** How many voters the leader can lose, and each follower's lag. */
-function leadership({ followers, voters, leader, last, spare }: ZabView): readonly Measure[] {
+function leaderMeasures({ followers, voters, leader, last, spare }: ZabView): readonly Measure[] {
   const others = new Set([
     ...voters.filter((id) => id !== leader),
     ...followers.map(({ id }) => id),

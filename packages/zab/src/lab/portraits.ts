@@ -8,31 +8,36 @@ const zxidsMax = 4
 
 /** A server with its ballot or its queues, and its key-value store. */
 export function portrait(view: unknown): Portrait {
-  const seen = view as LabView<readonly Pair[]>
-  const pairs = seen.machine.map(([key, value]) => ({
+  const server = view as LabView<readonly Pair[]>
+  const pairs = server.machine.map(([key, value]) => ({
     name: shortLabel(key),
     value: shortLabel(value),
   }))
   const log: Box = {
     title: { say: 'log' },
     rows: [
-      { name: 'currentEpoch', value: `${seen.currentEpoch}` },
-      { name: { say: 'last-zxid' }, value: seen.lastZxid },
+      { name: 'currentEpoch', value: `${server.currentEpoch}` },
+      { name: { say: 'last-zxid' }, value: server.lastZxid },
     ],
     isDurable: true,
   }
   return {
-    ...protocolPortrait(seen),
+    ...protocolPortrait(server),
     machine: pairs.map(({ name, value }) => `${name} = ${value}`).join(', ') || '–',
-    boxes: [log, { title: { say: 'machine' }, rows: pairs }, ...ballotOf(seen), ...queuesOf(seen)],
+    boxes: [
+      log,
+      { title: { say: 'machine' }, rows: pairs },
+      ...ballotOf(server),
+      ...queuesOf(server),
+    ],
   }
 }
 
 /** What does not depend on the state machine: the server's state, its zxids, and a leader's window. */
-export function protocolPortrait(seen: LabView): Portrait {
-  const { standing, window, compacted, committed, txns } = seen
+export function protocolPortrait(server: LabView): Portrait {
+  const { standing, window, compacted, committed, txns } = server
   return {
-    spans: [spanOf(seen)],
+    spans: [spanOf(server)],
     bits: txns.slice(-zxidsMax).map(({ zxid }) => bitsOf(zxid)),
     ...(standing === 'leading' &&
       window !== null && {

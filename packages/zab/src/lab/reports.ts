@@ -31,7 +31,7 @@ const codes: Readonly<Record<Mark, string>> = {
 }
 
 /** The usual reasons for an election have sentences of their own. */
-const endings: ReadonlyMap<unknown, string> = new Map([
+const exitReasonCodes: ReadonlyMap<unknown, string> = new Map([
   ['it does not hear its leader', 'leader-silent'],
   ['its leader hung up', 'leader-hung-up'],
   ['it hears no majority', 'majority-lost'],
@@ -44,7 +44,12 @@ export function report(event: TraceEvent): Fact | undefined {
   if (kind !== 'mark' || !isMark(name)) return commonReport(event)
   const fields = (data ?? {}) as Readonly<Record<string, string | number>>
   const { reason, way = '' } = fields
-  return { ...fields, say: endings.get(reason) ?? codes[name], node, way: `${way}`.toUpperCase() }
+  return {
+    ...fields,
+    say: exitReasonCodes.get(reason) ?? codes[name],
+    node,
+    way: `${way}`.toUpperCase(),
+  }
 }
 
 function isMark(name: string): name is Mark {

@@ -10,7 +10,7 @@ export interface Peek {
   readonly key: string
 }
 
-/** The most keys in one part of a snapshot. */
+/** The maximum number of keys in one part of a snapshot. */
 const partKeys = 1
 
 const operation = oneOfTypes({

@@ -44,15 +44,15 @@ const roles: Readonly<Record<ServerState, string>> = {
 
 /** The summary of a server on the stage. */
 export function summary(view: unknown): Summary {
-  const seen = view as LabView
-  const { standing, currentEpoch, last, durable, committed, applied, supporters, needed } = seen
+  const server = view as LabView
+  const { standing, currentEpoch, last, durable, committed, applied, supporters, needed } = server
   return {
     shape: shapes[standing],
     role: roles[standing],
     epoch: currentEpoch,
-    log: { end: last, synced: durable, commit: committed, applied, compacted: seen.compacted },
+    log: { end: last, synced: durable, commit: committed, applied, compacted: server.compacted },
     // An observer that looks for a leader needs no votes.
-    ...(standing === 'looking' && seen.vote !== null
+    ...(standing === 'looking' && server.vote !== null
       ? { votes: { granted: supporters, needed } }
       : {}),
   }

@@ -54,11 +54,11 @@ export function generate(work: GeneratedWork, _nodes: unknown, draw: Draw): Scri
   })
 }
 
-type Seat = ClientSeat<ZabLabConfig, LabOp, LabValue>
+type ClientContext = ClientSeat<ZabLabConfig, LabOp, LabValue>
 
 /** Runs the operations of one client, one after the other. */
-export function client(seat: Seat): Promise<void> {
-  const { port, nodes, scenario } = seat
+export function client(context: ClientContext): Promise<void> {
+  const { port, nodes, scenario } = context
   const { timeoutMs } = scenario.work
   const { attemptTimeoutMs } = scenario.config
   const zab = new ZabClient<KvOp, KvValue, Peek>(port, { nodes, timeoutMs, attemptTimeoutMs })
@@ -73,7 +73,7 @@ export function client(seat: Seat): Promise<void> {
       return { type: 'ok', value: { answer: outcome.value, zxid: outcome.zxid } }
     }
     return failureOf(outcome)
-  })(seat)
+  })(context)
 }
 
 /** Reads every key once more. */

@@ -40,12 +40,12 @@ export async function lead<Value>(
   const own = await enter(client, path, '', { signal })
   const deposed = new Cancellation()
   const onEvent: Listener = ({ type }) => {
-    if (type === 'deleted') deposed.cancel(gone(own))
+    if (type === 'deleted') deposed.cancel(deletedError(own))
   }
   try {
     orThrow(await retry(() => client.watch(own, onEvent), { signal }))
     const czxid = orThrow(await retry(() => client.exists(own), { signal }))?.czxid
-    if (czxid === undefined) throw gone(own)
+    if (czxid === undefined) throw deletedError(own)
     const disconnected = await untilFirst(client, path, own, signal)
     const depose = (): void => deposed.cancel(disconnected.reason)
     disconnected.addEventListener('abort', depose)
@@ -73,7 +73,7 @@ async function untilFirst(
     const { disconnected } = client
     const candidates = await entriesOf(client, path, { signal })
     const index = candidates.indexOf(nameOf(own))
-    if (index === -1) throw gone(own)
+    if (index === -1) throw deletedError(own)
     if (index > 0) await untilGone(client, `${path}/${candidates[index - 1]}`, signal)
     else if (disconnected?.aborted === false) return shared(disconnected)
   }
@@ -92,7 +92,7 @@ async function untilGone(
   })
 }
 
-function gone(own: string): TreeError {
+function deletedError(own: string): TreeError {
   const text = `somebody has deleted the candidate's znode ${own}`
   return new TreeError({ type: 'failed', code: 'no-node', text, write: 0 })
 }

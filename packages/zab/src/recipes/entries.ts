@@ -72,19 +72,19 @@ async function createProtected(
   data: string,
   limits: RetryLimits,
 ): Promise<string> {
-  const start = `${uniqueName(client)}-`
+  const prefix = `${uniqueName(client)}-`
   const options = { mode: 'ephemeral', sequential: true } as const
   for (;;) {
     let isDecided = false
     try {
-      const creating = client.create(`${parent}/${start}`, data, options)
-      const made = await orAborted(creating, limits.signal)
-      isDecided = !isTransient(made)
-      const own = isDecided ? orThrow(made).path : await find(client, parent, start, limits)
+      const creating = client.create(`${parent}/${prefix}`, data, options)
+      const created = await orAborted(creating, limits.signal)
+      isDecided = !isTransient(created)
+      const own = isDecided ? orThrow(created).path : await find(client, parent, prefix, limits)
       if (own !== undefined) return own
     } catch (error) {
       // The node may still be created, and must not keep others waiting.
-      if (!isDecided) void withdraw(client, parent, start)
+      if (!isDecided) void withdraw(client, parent, prefix)
       throw error
     }
   }
@@ -94,19 +94,19 @@ async function createProtected(
 async function find(
   client: TreeClient,
   parent: string,
-  start: string,
+  prefix: string,
   limits: RetryLimits,
 ): Promise<string | undefined> {
   // The leader may have the write, and the server of this client not yet.
   orThrow(await retry(() => client.sync(), limits))
-  const first = { after: start, limit: 1 }
+  const first = { after: prefix, limit: 1 }
   const [name] = orThrow(await retry(() => client.childrenPage(parent, first), limits)).names
-  return name?.startsWith(start) === true ? `${parent}/${name}` : undefined
+  return name?.startsWith(prefix) === true ? `${parent}/${name}` : undefined
 }
 
-async function withdraw(client: TreeClient, parent: string, start: string): Promise<void> {
+async function withdraw(client: TreeClient, parent: string, prefix: string): Promise<void> {
   try {
-    const own = await find(client, parent, start, {})
+    const own = await find(client, parent, prefix, {})
     if (own !== undefined) await leave(client, own)
   } catch (error) {
     // The session or the parent is gone, and the node with it.

@@ -22,7 +22,7 @@ export async function acrossSessions<Value>(
   }
 }
 
-/** `undefined` if the session ended by itself or by the signal, whatever the work made of that. */
+/** Returns `undefined` if the session expired or the signal was aborted, whatever the work returned. */
 async function inSession<Value>(
   client: TreeClient,
   work: (client: TreeClient) => Promise<Value>,

@@ -17,24 +17,24 @@ export interface RetryLimits {
 }
 
 /** How many names each client has used. */
-const named = new WeakMap<TreeClient, number>()
+const nameCounts = new WeakMap<TreeClient, number>()
 
 /** A name that no other call ever gets. The client must have its session. */
 export function uniqueName(client: TreeClient): string {
-  const count = (named.get(client) ?? 0) + 1
-  named.set(client, count)
+  const count = (nameCounts.get(client) ?? 0) + 1
+  nameCounts.set(client, count)
   return `${client.session}-${count}`
 }
 
-const sharing = new WeakMap<Signal, Cancellation>()
+const sharedSignals = new WeakMap<Signal, Cancellation>()
 
 /** A signal of a client, for any number of listeners. Node 20 warns of more than ten on an `AbortSignal`. */
 export function shared(signal: Signal): Signal {
-  const known = sharing.get(signal)
+  const known = sharedSignals.get(signal)
   if (known !== undefined) return known
   const follower = new Cancellation()
   signal.addEventListener('abort', () => follower.cancel(signal.reason))
-  sharing.set(signal, follower)
+  sharedSignals.set(signal, follower)
   return follower
 }
 
@@ -63,8 +63,8 @@ export async function retry<Value>(
 export async function ensure(client: TreeClient, path: string, limits: RetryLimits): Promise<void> {
   if (orThrow(await retry(() => client.exists(path), limits)) !== null) return
   await ensure(client, parentOf(path), limits)
-  const made = await retry(() => client.create(path), limits)
-  if (!failedWith(made, 'node-exists')) orThrow(made)
+  const created = await retry(() => client.create(path), limits)
+  if (!failedWith(created, 'node-exists')) orThrow(created)
 }
 
 /** Reads with a watch, and again after each event, until the read returns a value. */

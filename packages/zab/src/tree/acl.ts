@@ -35,7 +35,7 @@ export interface Identity {
   readonly address: string | null
   /** Whether one of the digests is the `superDigest` of the servers. */
   readonly isSuper: boolean
-  /** The client uses a gateway. Its protocol has digests of another form, which the gateway checks. */
+  /** Whether the client is external and uses a gateway. Its digests have another form, which the gateway checks. */
   readonly isOutside?: true
 }
 
@@ -62,9 +62,9 @@ export function isDigest(id: string): boolean {
 }
 
 /** Whether an ACL allows a client something. `null` stands for the open ACL. */
-export function allows(acl: Acl | null, who: Identity, permission: Permission): boolean {
-  if (acl === null || who.isSuper) return true
-  return acl.some((entry) => entry.permissions.includes(permission) && names(entry, who))
+export function allows(acl: Acl | null, identity: Identity, permission: Permission): boolean {
+  if (acl === null || identity.isSuper) return true
+  return acl.some((entry) => entry.permissions.includes(permission) && matches(entry, identity))
 }
 
 /** The ACL as a node keeps it, without `auth`; `undefined` if it is not valid. */
@@ -84,8 +84,8 @@ export function resolveAcl(acl: Acl, { digests, isOutside }: Identity): Acl | un
 }
 
 /** The ACL as a client may see it. Only administrators see hashes, because these help to guess passwords. */
-export function aclSeenBy(acl: Acl | null, who: Identity): Acl {
-  if (acl === null || allows(acl, who, 'admin')) return acl ?? openAcl
+export function aclSeenBy(acl: Acl | null, identity: Identity): Acl {
+  if (acl === null || allows(acl, identity, 'admin')) return acl ?? openAcl
   return acl.map((entry) =>
     entry.scheme === 'digest' ? { ...entry, id: `${userOf(entry.id)}:x` } : entry,
   )
@@ -107,7 +107,7 @@ function isNetwork(id: string): boolean {
   return (id.includes(':') && !last.includes('.')) || ipaddr.IPv4.isValidFourPartDecimal(last)
 }
 
-function names({ scheme, id }: AclEntry, { digests, address }: Identity): boolean {
+function matches({ scheme, id }: AclEntry, { digests, address }: Identity): boolean {
   if (scheme !== 'ip') return scheme === 'world' || digests.includes(id)
   if (address === null || !ipaddr.isValid(address)) return false
   // An IPv6 socket reports an IPv4 client as ::ffff:10.0.0.7.

@@ -49,7 +49,7 @@ export interface Stamp {
   readonly wall: Milliseconds
 }
 
-/** The stamp of a transaction without a time. No node keeps that of a deletion, and reserved nodes have none. */
+/** A stamp without a time, for deletions and reserved znodes, which store none. */
 export function timeless(zxid: Zxid): Stamp {
   return { zxid, wall: 0 }
 }
@@ -109,7 +109,7 @@ export function changed(
   }
 }
 
-/** A node with other fields. A spread of both records would take several times as long. */
+/** Copies a znode with some fields replaced. A spread of both records would take several times as long. */
 function copyOf(node: Znode, other: Partial<Znode>, content: Content = node): Znode {
   const copy = {
     data: content.data,

@@ -10,13 +10,13 @@ export class Draft {
   readonly stamp: Stamp
   /** The changes so far, in their order. */
   readonly changes: NodeChange[] = []
-  readonly #below: TreeView
+  readonly #base: TreeView
   readonly #nodes = new Map<string, Znode | undefined>()
   #ephemeralUsages: Map<SessionId, Usage> | undefined
 
-  constructor(below: TreeView, stamp: Stamp) {
+  constructor(base: TreeView, stamp: Stamp) {
     this.stamp = stamp
-    this.#below = below
+    this.#base = base
   }
 
   /** Every node that was changed, as it is now. */
@@ -25,12 +25,12 @@ export class Draft {
   }
 
   node(path: string): Znode | undefined {
-    return this.#nodes.has(path) ? this.#nodes.get(path) : this.#below.node(path)
+    return this.#nodes.has(path) ? this.#nodes.get(path) : this.#base.node(path)
   }
 
   /** A node and all nodes below it. */
   *subtree(top: string): Iterable<readonly [string, Znode]> {
-    for (const one of this.#below.subtree(top)) if (!this.#nodes.has(one[0])) yield one
+    for (const one of this.#base.subtree(top)) if (!this.#nodes.has(one[0])) yield one
     for (const [path, node] of this.#nodes) {
       if (node !== undefined && isWithin(path, top)) yield [path, node]
     }
@@ -42,7 +42,7 @@ export class Draft {
   }
 
   ephemeralUsageOf(session: SessionId): Usage {
-    return this.#ephemeralUsages?.get(session) ?? this.#below.ephemeralUsageOf(session)
+    return this.#ephemeralUsages?.get(session) ?? this.#base.ephemeralUsageOf(session)
   }
 
   change(change: NodeChange): void {

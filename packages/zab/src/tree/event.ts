@@ -12,7 +12,7 @@ export interface TreeEvent {
     /** The client was disconnected for too long, and events may be lost. It should read again. */
     | 'missed'
   readonly path: string
-  /** The transaction that did it. */
+  /** The transaction that caused the event. */
   readonly zxid: Zxid
 }
 

@@ -19,7 +19,7 @@ export function problemOfPath(path: string): string | undefined {
   return violatedPathRule(path)?.text
 }
 
-/** The same as a fact. */
+/** Like `problemOfPath`, as a translatable fact. */
 export function violatedPathRule(path: string): WordedFact | undefined {
   if (path === root) return undefined
   if (!path.startsWith('/')) return worded('path.relative', "a path begins with '/'")

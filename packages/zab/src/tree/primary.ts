@@ -13,7 +13,7 @@ import type { Tree } from './tree.ts'
 import { applyWrite, removeFrom, reserve } from './write.ts'
 import type { SessionId } from './znode.ts'
 
-type OfSession = Extract<TreeOperation, { readonly connection: string }>
+type SessionOperation = Extract<TreeOperation, { readonly connection: string }>
 
 const refused = (code: TreeRefusal, write = 0): TreeChange => ({ type: 'refused', code, write })
 
@@ -29,7 +29,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   /** The last transaction that the tree has. */
   readonly #applied: () => Zxid
   readonly #outstanding: OutstandingChanges
-  readonly #clocks: SessionTracker
+  readonly #sessionTracker: SessionTracker
   readonly #reaper: Reaper
 
   constructor(tree: Tree, applied: () => Zxid, config: TreeConfig, now: Now) {
@@ -37,7 +37,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     this.#config = config
     this.#applied = applied
     this.#outstanding = new OutstandingChanges(tree)
-    this.#clocks = new SessionTracker(tree.sessions.keys(), sessionTime(now))
+    this.#sessionTracker = new SessionTracker(tree.sessions.keys(), sessionTime(now))
     this.#reaper = new Reaper(config.reapEveryMs, now.elapsed)
   }
 
@@ -45,7 +45,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     this.#outstanding.settle(this.#applied())
     switch (op.type) {
       case 'touch':
-        for (const id of op.sessions) this.#clocks.touch(id, sessionTime(now))
+        for (const id of op.sessions) this.#sessionTracker.touch(id, sessionTime(now))
         return undefined
       case 'sync':
         return undefined
@@ -70,7 +70,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
 
   /** The expired sessions, empty containers and expired TTL nodes. */
   due(now: Now): readonly DueOperation[] {
-    const silent = this.#clocks.silent(
+    const silent = this.#sessionTracker.silent(
       sessionTime(now),
       (id) => this.#outstanding.session(id)?.timeoutMs,
     )
@@ -86,9 +86,9 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #open(op: Extract<TreeOperation, { type: 'open' }>, zxid: Zxid, now: Now): TreeChange {
     const { sessionsMax } = this.#config
     if (this.#outstanding.sessionsBound >= sessionsMax) return refused('too-many-sessions')
-    const timeoutMs = this.#granted(op.timeoutMs)
+    const timeoutMs = this.#negotiateTimeout(op.timeoutMs)
     const id = zxidText(zxid)
-    this.#clocks.touch(id, sessionTime(now))
+    this.#sessionTracker.touch(id, sessionTime(now))
     const session = { timeoutMs, secret: op.secret, connection: id, who: op.who }
     return this.#session(id, session, zxid, op.reserved)
   }
@@ -96,13 +96,14 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #attach(op: Extract<TreeOperation, { type: 'attach' }>, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined || session.secret !== op.secret) return refused('session-expired')
-    this.#clocks.touch(op.session, sessionTime(now))
-    const timeoutMs = op.timeoutMs === undefined ? session.timeoutMs : this.#granted(op.timeoutMs)
+    this.#sessionTracker.touch(op.session, sessionTime(now))
+    const timeoutMs =
+      op.timeoutMs === undefined ? session.timeoutMs : this.#negotiateTimeout(op.timeoutMs)
     const moved = { ...session, timeoutMs, connection: zxidText(zxid), who: op.who }
     return this.#session(op.session, moved, zxid)
   }
 
-  #granted(timeoutMs: Milliseconds): Milliseconds {
+  #negotiateTimeout(timeoutMs: Milliseconds): Milliseconds {
     const { sessionMinMs, sessionMaxMs } = this.#config
     return Math.min(sessionMaxMs, Math.max(sessionMinMs, timeoutMs))
   }
@@ -123,17 +124,17 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #end(id: SessionId, zxid: Zxid): TreeChange {
     const draft = new Draft(this.#outstanding, timeless(zxid))
     for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path)
-    this.#clocks.forget(id)
+    this.#sessionTracker.forget(id)
     this.#outstanding.add(zxid, draft, new Map([[id, undefined]]))
     return { type: 'session', id, session: null, nodes: draft.changes }
   }
 
-  #serve(op: OfSession, zxid: Zxid, now: Now): TreeChange {
+  #serve(op: SessionOperation, zxid: Zxid, now: Now): TreeChange {
     const session = this.#outstanding.session(op.session)
     if (session === undefined) return refused('session-expired')
     // A client that moved may have left requests in flight. They must not overtake its later ones.
     if (session.connection !== op.connection) return refused('session-moved')
-    this.#clocks.touch(op.session, sessionTime(now))
+    this.#sessionTracker.touch(op.session, sessionTime(now))
     if (op.type === 'close') return this.#end(op.session, zxid)
     const { who } = session
     return op.type === 'read'

@@ -2,7 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import { type Zxid, zxidText } from '../core/zxid.ts'
 import type { Tree } from './tree.ts'
 
-/** A node without children, since when, and its last write. */
+/** A childless TTL node: since when it has been idle, and its last write. */
 interface Unused {
   readonly since: Milliseconds
   readonly written: string

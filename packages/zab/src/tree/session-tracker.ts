@@ -26,10 +26,10 @@ export class SessionTracker {
     timeoutOf: (id: SessionId) => Milliseconds | undefined,
   ): readonly SessionId[] {
     const silent: SessionId[] = []
-    for (const [id, heardAt] of this.#receivedAt) {
+    for (const [id, receivedAt] of this.#receivedAt) {
       const timeoutMs = timeoutOf(id)
       if (timeoutMs === undefined) this.#receivedAt.delete(id)
-      else if (now - heardAt > timeoutMs) silent.push(id)
+      else if (now - receivedAt > timeoutMs) silent.push(id)
     }
     return silent
   }

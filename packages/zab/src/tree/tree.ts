@@ -105,10 +105,10 @@ export class Tree implements TreeView {
     this.#nodes.set(path, node)
     this.#bytes += sizeOfNode(path, node) - (before === undefined ? 0 : sizeOfNode(path, before))
     if (before?.lifetime === node.lifetime) return
-    if (before !== undefined) this.#unlist(path, before)
-    if (path !== root) this.#adopt(path)
+    if (before !== undefined) this.#unindex(path, before)
+    if (path !== root) this.#addToParent(path)
     const { lifetime } = node
-    if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, 1)
+    if (lifetime.type === 'ephemeral') this.#trackEphemeral(lifetime.session, path, 1)
     else if (lifetime.type !== 'persistent') this.#reapable.add(path)
   }
 
@@ -120,30 +120,28 @@ export class Tree implements TreeView {
   #delete(path: string): void {
     const node = this.#nodes.get(path)
     if (node === undefined) return
-    this.#unlist(path, node)
+    this.#unindex(path, node)
     this.#nodes.delete(path)
     this.#bytes -= sizeOfNode(path, node)
     const siblings = this.#children.get(parentOf(path))
     siblings?.delete(path)
     if (siblings?.isEmpty === true) this.#children.delete(parentOf(path))
   }
-
-  /** Lists a node among the children of its parent. */
-  #adopt(path: string): void {
+  #addToParent(path: string): void {
     const parent = parentOf(path)
     const siblings = this.#children.get(parent) ?? new SortedSet()
     siblings.add(path)
     this.#children.set(parent, siblings)
   }
 
-  /** Removes a node from the lists of its lifetime. */
-  #unlist(path: string, { lifetime }: Znode): void {
-    if (lifetime.type === 'ephemeral') this.#own(lifetime.session, path, -1)
+  /** Removes a znode from the index of ephemeral or reapable nodes. */
+  #unindex(path: string, { lifetime }: Znode): void {
+    if (lifetime.type === 'ephemeral') this.#trackEphemeral(lifetime.session, path, -1)
     else this.#reapable.delete(path)
   }
 
   /** A session gains or loses an ephemeral node. */
-  #own(session: SessionId, path: string, change: 1 | -1): void {
+  #trackEphemeral(session: SessionId, path: string, change: 1 | -1): void {
     const owned = this.#ephemerals.get(session) ?? { paths: new Set(), usage: noEphemerals }
     owned.usage = withEphemeral(owned.usage, path, change)
     if (change === 1) owned.paths.add(path)

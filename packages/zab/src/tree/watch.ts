@@ -12,8 +12,8 @@ const eventsOf: Readonly<Record<WatchKind, readonly TreeEvent['type'][]>> = {
 
 /** Whether a watch gets an event. */
 export function concerns({ kind, path }: Watch, event: TreeEvent): boolean {
-  const isThere = kind === 'recursive' ? isWithin(event.path, path) : event.path === path
-  return isThere && (event.type === 'missed' || eventsOf[kind].includes(event.type))
+  const matchesPath = kind === 'recursive' ? isWithin(event.path, path) : event.path === path
+  return matchesPath && (event.type === 'missed' || eventsOf[kind].includes(event.type))
 }
 
 /** Whether a watch ends with its first event. */

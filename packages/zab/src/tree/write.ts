@@ -29,9 +29,9 @@ export function applyWrite(draft: Draft, write: Write, writer: Writer): WriteRef
   const path = isSequential ? numbered(write.path, 0) : write.path
   const isPath = problemOfPath(path) === undefined
   // For its own clients, ZooKeeper looks at the parent before it looks at the name.
-  const isLate =
+  const checksParentFirst =
     writer.who.isOutside === true && (write.type === 'create' || write.type === 'delete')
-  if (!isPath && !isLate) return 'bad-arguments'
+  if (!isPath && !checksParentFirst) return 'bad-arguments'
   switch (write.type) {
     case 'create':
       return create(draft, write, writer, isPath)
@@ -44,7 +44,7 @@ export function applyWrite(draft: Draft, write: Write, writer: Writer): WriteRef
     case 'set-quota':
       return setQuota(draft, write, writer.who)
     case 'check': {
-      const node = versioned(guarded(draft, path, writer.who, 'read'), write.version)
+      const node = checkVersion(checkAcl(draft, path, writer.who, 'read'), write.version)
       if ('code' in node) return node.code
       draft.change({ type: 'check', path })
       return undefined
@@ -64,7 +64,7 @@ function create(
   const acl = given === undefined ? null : resolveAcl(given, who)
   if (acl === undefined) return 'invalid-acl'
   const parentPath = parentOf(requested)
-  const parent = guarded(draft, parentPath, who, 'create')
+  const parent = checkAcl(draft, parentPath, who, 'create')
   if ('code' in parent) return parent.code
   if (!isPath) return 'bad-arguments'
   const path = sequential ? numbered(requested, parent.created) : requested
@@ -99,7 +99,7 @@ export function reserve(draft: Draft, { path, acl }: Reserved): void {
 
 function set(draft: Draft, write: Extract<Write, { type: 'set' }>, { who }: Writer): WriteRefusal {
   const { path, data } = write
-  const node = versioned(guarded(draft, path, who, 'write'), write.version)
+  const node = checkVersion(checkAcl(draft, path, who, 'write'), write.version)
   if ('code' in node) return node.code
   const bytes = lengthOf(write) - lengthOf(node)
   if (!charge(draft, path, { nodes: 0, bytes })) return 'quota-exceeded'
@@ -116,7 +116,7 @@ function setAcl(
   const { path, version } = write
   const acl = resolveAcl(write.acl, who)
   if (acl === undefined) return 'invalid-acl'
-  const node = guarded(draft, path, who, 'admin')
+  const node = checkAcl(draft, path, who, 'admin')
   if ('code' in node) return node.code
   if (version !== null && version !== node.aversion) return 'bad-version'
   draft.change({ type: 'set-acl', path, acl, aversion: node.aversion + 1 })
@@ -129,7 +129,7 @@ function setQuota(
   { path, limits }: Extract<Write, { type: 'set-quota' }>,
   who: Identity,
 ): WriteRefusal {
-  const node = childOfGuarded(draft, path, who, 'admin')
+  const node = checkParentAcl(draft, path, who, 'admin')
   if ('code' in node) return node.code
   if (limits === null) draft.change({ type: 'set-quota', path, quota: null })
   else {
@@ -152,7 +152,7 @@ function remove(
 ): WriteRefusal {
   const { path } = write
   if (path === root) return 'bad-arguments'
-  const node = versioned(childOfGuarded(draft, path, who, 'delete'), write.version)
+  const node = checkVersion(checkParentAcl(draft, path, who, 'delete'), write.version)
   if ('code' in node) return node.code
   if (node.children > 0) return 'not-empty'
   removeFrom(draft, path)
@@ -173,20 +173,20 @@ export function removeFrom(draft: Draft, path: string): void {
 type Lookup = Znode | { readonly code: TreeRefusal }
 
 /** The node, if its ACL gives the client a permission. */
-function guarded(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
+function checkAcl(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
   const node = draft.node(path)
   if (node === undefined) return { code: 'no-node' }
   return allows(node.acl, who, permission) ? node : { code: 'no-auth' }
 }
 
 /** The node, if the ACL of its parent gives the client a permission. */
-function childOfGuarded(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
-  const parent = guarded(draft, parentOf(path), who, permission)
+function checkParentAcl(draft: Draft, path: string, who: Identity, permission: Permission): Lookup {
+  const parent = checkAcl(draft, parentOf(path), who, permission)
   return 'code' in parent ? parent : (draft.node(path) ?? { code: 'no-node' })
 }
 
 /** The node, if it has the version that the client expects. */
-function versioned(node: Lookup, version: number | null): Lookup {
+function checkVersion(node: Lookup, version: number | null): Lookup {
   return 'code' in node || version === null || version === node.version
     ? node
     : { code: 'bad-version' }

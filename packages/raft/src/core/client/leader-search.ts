@@ -62,8 +62,8 @@ export class LeaderSearch {
     let result: ClientResult | undefined
     const backoff = new Backoff(this.#port, this.#retry.backoffMs, deadline)
     for (;;) {
-      const begun = this.#port.elapsed()
-      const left = deadline - begun
+      const startedAt = this.#port.elapsed()
+      const left = deadline - startedAt
       if (!(left > 0) || stopConditions.to(signal) !== undefined) return { result, maybeProposed }
       const target = this.#target
       const request = typeof source === 'function' ? source() : source
@@ -91,7 +91,7 @@ export class LeaderSearch {
       } else if (result === undefined) {
         maybeProposed ||= !stopConditions.isRefusedBy(target)
         // An immediate connection failure does not mean that the timeout was too short.
-        if (this.#port.elapsed() - begun >= timeoutMs / 2) timeoutMs *= 2
+        if (this.#port.elapsed() - startedAt >= timeoutMs / 2) timeoutMs *= 2
       } else if (result.type === 'deposed') maybeProposed = true
       else return { result, maybeProposed }
       hints = 0

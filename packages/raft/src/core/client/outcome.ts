@@ -81,7 +81,7 @@ type Failed = Outcome<never> & { readonly type: 'failed' }
 /** The outcome of a command that was not applied. */
 export function failureOf({ result, maybeProposed }: CallResult): Failed {
   if (result === undefined || result.type === 'not-leader')
-    return unanswered(result?.leader, maybeProposed)
+    return noLeaderFailure(result?.leader, maybeProposed)
   if (result.type === 'overloaded') {
     return failed(
       'overloaded',
@@ -104,7 +104,7 @@ export function failureOf({ result, maybeProposed }: CallResult): Failed {
       'the client has the answer to this command already: ask again as a new command',
     )
   }
-  return unanswered(undefined, maybeProposed)
+  return noLeaderFailure(undefined, maybeProposed)
 }
 
 /** The outcome of an invalid request. */
@@ -116,14 +116,14 @@ export function malformed(problem: string): Failed {
 }
 
 /** The outcome when no leader responded in time. `leader` is the last node's hint, or `null` if it had none. */
-function unanswered(leader: NodeId | null | undefined, maybeProposed: boolean): Failed {
+function noLeaderFailure(leader: NodeId | null | undefined, maybeProposed: boolean): Failed {
   const remedy = 'see that a majority of the nodes is up and reachable, and ask again'
   if (leader === undefined && maybeProposed)
     return failed('timeout', `no answer came in time: ${remedy}`)
   if (leader === undefined)
     return failed('not-leader', 'there was no time to ask a node: give it more time')
-  const said = `the last node that was asked knew ${leader ?? 'no leader'}`
-  const failure = failed('not-leader', `no leader answered in time, and ${said}: ${remedy}`)
+  const hint = `the last node that was asked knew ${leader ?? 'no leader'}`
+  const failure = failed('not-leader', `no leader answered in time, and ${hint}: ${remedy}`)
   return leader === null ? failure : { ...failure, leader }
 }
 

@@ -377,7 +377,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     return { session, seq: session.window.begin() }
   }
 
-  /** Waits for a free slot; `undefined` if the session has expired. */
+  /** Waits for a free slot; `undefined` if the session has expired, `left` if the call timed out or was aborted. */
   #waitForSlot(
     queue: Waiter[],
     deadline: Milliseconds,

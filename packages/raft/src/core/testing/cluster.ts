@@ -118,22 +118,22 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
   }
 
   /** Delivers the matching messages, and those that follow from them, until there are none. */
-  deliver(isMeant: Match = every): void {
+  deliver(matches: Match = every): void {
     for (;;) {
-      const matching = this.#pull(isMeant)
+      const matching = this.#pull(matches)
       if (matching.length === 0) return
       for (const sent of matching) this.#deliver(sent)
     }
   }
 
   /** Delivers the matching messages that are in flight now, and none that follow. */
-  deliverOnce(isMeant: Match = every): void {
-    for (const sent of this.#pull(isMeant)) this.#deliver(sent)
+  deliverOnce(matches: Match = every): void {
+    for (const sent of this.#pull(matches)) this.#deliver(sent)
   }
 
   /** Drops the matching in-flight messages. Returns how many. */
-  drop(isMeant: Match = every): number {
-    const lost = this.#pull(isMeant)
+  drop(matches: Match = every): number {
+    const lost = this.#pull(matches)
     for (const sent of lost) this.#lose(sent)
     return lost.length
   }
@@ -209,9 +209,9 @@ export class Cluster<Node extends DrivenNode = RaftNode> {
   }
 
   /** Removes and returns the matching in-flight messages. */
-  #pull(isMeant: Match): Sent[] {
+  #pull(matches: Match): Sent[] {
     const all = this.onTheirWay
-    const matching = all.filter(isMeant)
+    const matching = all.filter(matches)
     this.#inFlight = all.filter((sent) => !matching.includes(sent))
     return matching
   }

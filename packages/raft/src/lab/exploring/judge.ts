@@ -36,23 +36,23 @@ interface Committed {
   readonly entryTerm: number
 }
 
-export function judge(seen: Step, past: CheckerState): MaybeViolation {
+export function judge(step: Step, past: CheckerState): MaybeViolation {
   return (
-    monotonicity(seen) ??
-    leadership(seen, past) ??
-    logMatching(seen, past) ??
-    commitment(seen, past) ??
-    machine(seen, past) ??
-    reads(seen, past)
+    checkMonotonicity(step) ??
+    checkLeadership(step, past) ??
+    checkLogMatching(step, past) ??
+    checkCommit(step, past) ??
+    checkStateMachine(step, past) ??
+    checkReads(step, past)
   )
 }
 
-function broken(invariant: string, fact: Fact): InvariantViolation {
+function violationOf(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
 }
 
 /** Stores a value unless the key has one, and returns the stored value. */
-function first<Value>(past: CheckerState, key: string, value: Value): Value {
+function putIfAbsent<Value>(past: CheckerState, key: string, value: Value): Value {
   if (!past.has(key)) past.set(key, value)
   return past.get(key) as Value
 }
@@ -65,11 +65,11 @@ function leads(look: RaftLook | undefined, term: number): boolean {
   return look?.role === 'leader' && look.term === term
 }
 
-function monotonicity({ node, look, before }: Step): MaybeViolation {
+function checkMonotonicity({ node, look, before }: Step): MaybeViolation {
   if (before === undefined) return undefined
   const { term, commit } = look
   if (term < before.term) {
-    return broken('a term never goes back', {
+    return violationOf('a term never goes back', {
       say: 'term-went-back',
       node,
       before: before.term,
@@ -77,41 +77,52 @@ function monotonicity({ node, look, before }: Step): MaybeViolation {
     })
   }
   if (commit < before.commit) {
-    return broken('a commit index never goes back', { say: 'commit-went-back', node, commit, term })
+    return violationOf('a commit index never goes back', {
+      say: 'commit-went-back',
+      node,
+      commit,
+      term,
+    })
   }
   const last = before.base + before.entries.length
   const isCut = last >= look.base && termAt(look, last) !== termAt(before, last)
   if (!isCut || !leads(before, term) || !leads(look, term)) return undefined
-  return broken('leader append-only', { say: 'leader-truncated', node, term })
+  return violationOf('leader append-only', { say: 'leader-truncated', node, term })
 }
 
-function leadership({ node, look, before }: Step, past: CheckerState): MaybeViolation {
+function checkLeadership({ node, look, before }: Step, past: CheckerState): MaybeViolation {
   const { term, base, baseTerm, entries } = look
   if (!leads(look, term) || leads(before, term)) return undefined
   const other = past.get(`leader ${term}`) as Leader | undefined
   if (other !== undefined) {
     const say = other.node === node ? 'led-twice' : 'two-leaders'
-    return broken('election safety', { say, node, other: other.node, term })
+    return violationOf('election safety', { say, node, other: other.node, term })
   }
   past.set(`leader ${term}`, { node, base, terms: [baseTerm, ...entries.map((one) => one.term)] })
-  return completeness(past)
+  return checkCompleteness(past)
 }
 
-function commitment({ look, before }: Step, past: CheckerState): MaybeViolation {
+function checkCommit({ look, before }: Step, past: CheckerState): MaybeViolation {
   const { term, commit } = look
   if (!leads(look, term) || commit === before?.commit) return undefined
   past.set(`commit ${term}`, { index: commit, entryTerm: termAt(look, commit) })
-  return completeness(past)
+  return checkCompleteness(past)
 }
 
 /** Each leader had all entries that earlier terms commit, whichever of the two happens first. */
-function completeness(past: CheckerState): MaybeViolation {
+function checkCompleteness(past: CheckerState): MaybeViolation {
   for (const [term, leader] of byTerm(past, 'leader ')) {
     const { node, base, terms } = leader as Leader
     for (const [since, committed] of byTerm(past, 'commit ')) {
       const { index, entryTerm } = committed as Committed
       if (since >= term || index < base || terms[index - base] === entryTerm) continue
-      return broken('leader completeness', { say: 'leader-incomplete', node, term, index, since })
+      return violationOf('leader completeness', {
+        say: 'leader-incomplete',
+        node,
+        term,
+        index,
+        since,
+      })
     }
   }
   return undefined
@@ -123,38 +134,38 @@ function byTerm(past: CheckerState, prefix: string): readonly (readonly [number,
     .map(([key, value]) => [Number(key.slice(prefix.length)), value])
 }
 
-function logMatching({ node, look }: Step, past: CheckerState): MaybeViolation {
+function checkLogMatching({ node, look }: Step, past: CheckerState): MaybeViolation {
   for (const { index, term, command } of look.entries) {
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
-    const known = first(past, `entry ${index} ${term}`, own)
+    const known = putIfAbsent(past, `entry ${index} ${term}`, own)
     if (known.command !== own.command) {
-      return broken('log matching', { say: 'entry-differs', node, index, term })
+      return violationOf('log matching', { say: 'entry-differs', node, index, term })
     }
     if (known.before !== own.before) {
       const terms = { term, before: own.before, other: known.before }
-      return broken('log matching', { say: 'predecessor-differs', node, index, ...terms })
+      return violationOf('log matching', { say: 'predecessor-differs', node, index, ...terms })
     }
   }
   return undefined
 }
 
-function machine({ node, look }: Step, past: CheckerState): MaybeViolation {
+function checkStateMachine({ node, look }: Step, past: CheckerState): MaybeViolation {
   const { applied, base, state } = look
   for (let index = Math.max(1, base); index <= applied; index++) {
     const term = termAt(look, index) ?? 0
-    const other = first(past, `applied ${index}`, term)
+    const other = putIfAbsent(past, `applied ${index}`, term)
     if (other === term) continue
-    return broken('state-machine safety', { say: 'applied-another', node, index, term, other })
+    return violationOf('state-machine safety', { say: 'applied-another', node, index, term, other })
   }
-  if (applied === 0 || first(past, `state ${applied}`, state) === state) return undefined
-  return broken('equal states', { say: 'state-differs', node, index: applied })
+  if (applied === 0 || putIfAbsent(past, `state ${applied}`, state) === state) return undefined
+  return violationOf('equal states', { say: 'state-differs', node, index: applied })
 }
 
 /** A read returns no value that is older than a put which was acknowledged before the read began. */
-function reads({ node, request, replies }: Step, past: CheckerState): MaybeViolation {
+function checkReads({ node, request, replies }: Step, past: CheckerState): MaybeViolation {
   const written = (past.get('written') as number | undefined) ?? 0
   const op = (request as Partial<ClientRequest<StoreOp>> | undefined)?.op
-  if (op?.type === 'get') first(past, `read ${node}`, written)
+  if (op?.type === 'get') putIfAbsent(past, `read ${node}`, written)
   for (const { re, result } of replies as readonly ClientReply<StoreValue>[]) {
     if (result.type !== 'applied') continue
     if (re !== plainId) past.set('written', Math.max(re, written))

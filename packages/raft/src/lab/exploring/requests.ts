@@ -39,15 +39,18 @@ function operations({ raft, node }: StoreNode): readonly PossibleRequest[] {
     return [request('open a session', 'writes', { type: 'OpenSession', id: plainId })]
   }
   const index = raft.log.last + 1
-  const asked = { type: 'ClientRequest', session: { client, seq: index, received: 0 } } as const
+  const base = { type: 'ClientRequest', session: { client, seq: index, received: 0 } } as const
   const put = { type: 'put', key: 'x', value: String(index) }
   return [
-    request(`put x ${index}`, 'writes', { ...asked, id: index, op: put }),
-    request('get x', 'gets', { ...asked, id: plainId, op: get }),
+    request(`put x ${index}`, 'writes', { ...base, id: index, op: put }),
+    request('get x', 'gets', { ...base, id: plainId, op: get }),
   ]
 }
 
-/** Changes of one member, and of two voters at once. They are forced, which allows the most. */
+/**
+ * Changes of one member, and of two voters at once. They are forced, so that the leader accepts as many as
+ * possible.
+ */
 function changes(
   { voters, learners }: Configuration,
   nodes: readonly NodeId[],

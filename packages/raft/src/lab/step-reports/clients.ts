@@ -8,13 +8,13 @@ import type { LabMessage, StepFacts, Step } from './step.ts'
 /** Describes a client's step: a request, a response or a timeout. */
 export function clientFacts(step: Step): StepFacts {
   const { first, events, node } = step
-  const asks = requestFact(step)
-  if (first.kind === 'invoke' || first.kind === 'send') return [asks]
+  const nextRequest = requestFact(step)
+  if (first.kind === 'invoke' || first.kind === 'send') return [nextRequest]
   const ended = events.find(({ kind }) => kind === 'ok' || kind === 'fail' || kind === 'info')
-  if (ended === undefined) return [replyFact(step), asks]
+  if (ended === undefined) return [replyFact(step), nextRequest]
   return [
     ended.kind === 'ok' ? valueFact(node, ended.data as LabValue) : commonStep([ended])[0],
-    asks,
+    nextRequest,
   ]
 }
 

@@ -27,13 +27,13 @@ export function sentFact(step: Step): Fact | undefined {
 
 function votesFact(step: Step): Fact | undefined {
   const { node } = step
-  const ordered = step.sent('TimeoutNow')
-  if (ordered !== undefined) return { say: 'sends-timeout-now', node, peers: ordered.peers }
-  const asked = step.sent('RequestVote')
-  if (asked !== undefined)
-    return { say: 'requests-votes', node, peers: asked.peers, term: asked.message.term }
-  const asking = step.sent('RequestPreVote')
-  if (asking !== undefined) return { say: 'requests-pre-votes', node, peers: asking.peers }
+  const timeoutNow = step.sent('TimeoutNow')
+  if (timeoutNow !== undefined) return { say: 'sends-timeout-now', node, peers: timeoutNow.peers }
+  const request = step.sent('RequestVote')
+  if (request !== undefined)
+    return { say: 'requests-votes', node, peers: request.peers, term: request.message.term }
+  const preVote = step.sent('RequestPreVote')
+  if (preVote !== undefined) return { say: 'requests-pre-votes', node, peers: preVote.peers }
   const vote = step.sent('Vote')
   if (vote === undefined) return undefined
   const { granted, term } = vote.message
@@ -78,10 +78,18 @@ function replicationFact(step: Step): Fact | undefined {
 
 function readingFact(step: Step): Fact | undefined {
   const { node } = step
-  const question = step.sent('ConfirmLeader')
-  if (question !== undefined) return { say: 'asks-confirmation', node, peers: question.peers }
-  const asked = step.sent('ReadIndex')
-  if (asked !== undefined) return { say: 'asks-read-index', node, peers: asked.peers }
-  const told = step.sent('ReadIndexResult')
-  return told && { say: 'announces-commit', node, peers: told.peers, index: told.message.index }
+  const confirmation = step.sent('ConfirmLeader')
+  if (confirmation !== undefined)
+    return { say: 'asks-confirmation', node, peers: confirmation.peers }
+  const request = step.sent('ReadIndex')
+  if (request !== undefined) return { say: 'asks-read-index', node, peers: request.peers }
+  const response = step.sent('ReadIndexResult')
+  return (
+    response && {
+      say: 'announces-commit',
+      node,
+      peers: response.peers,
+      index: response.message.index,
+    }
+  )
 }

@@ -54,13 +54,13 @@ export class Step {
 
   /** The commit of this step, if it has applied an operation of a client. */
   get commit(): Fact | undefined {
-    const answered = this.events.filter(
+    const replies = this.events.filter(
       ({ kind, name, data }) =>
         kind === 'send' &&
         name === 'ClientReply' &&
         ['applied', 'opened', 'changed'].includes((data as ClientReply).result.type),
     )
-    const clients = [...new Set(answered.map(({ peer }) => String(peer)))]
+    const clients = [...new Set(replies.map(({ peer }) => String(peer)))]
     return clients.length === 0
       ? undefined
       : { say: 'commits-and-answers', node: this.node, clients }

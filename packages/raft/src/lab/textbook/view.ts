@@ -4,7 +4,7 @@ import type { StoreView } from '../../store/view.ts'
 import type { Figure2, Follower } from './figure-2.ts'
 import type { SlowMachine } from './machine.ts'
 
-/** The library's view of a node, so that the lab draws it alike, and what only the textbook's node has. */
+/** The library's node view, so that the lab draws both alike, plus the textbook node's own fields. */
 export interface TextbookView extends StoreView {
   readonly textbook: Pick<Portrait, 'spans' | 'pointers' | 'boxes'>
 }

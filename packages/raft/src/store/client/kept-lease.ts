@@ -50,7 +50,8 @@ export class KeptLease {
     // A grant that waited for an election would leave its holder little time, or none.
     if (clock.elapsed() - sentAt > grant.ttlMs / 3) {
       sentAt = clock.elapsed()
-      if (orThrow(await store.keepAlive(grant.lease, left())) === 0) throw lost(grant.lease, ended)
+      if (orThrow(await store.keepAlive(grant.lease, left())) === 0)
+        throw leaseLostError(grant.lease, endedByStore)
     }
     return new KeptLease(store, clock, grant, sentAt)
   }
@@ -107,21 +108,21 @@ export class KeptLease {
         signal,
         background: true,
       })
-      if (this.#leftMs <= 0) throw lost(this.id, why)
+      if (this.#leftMs <= 0) throw leaseLostError(this.id, why)
       const sentAt = this.#clock.elapsed()
       // An unresponsive node must not use up the whole TTL: the next call tries another one.
       const timeoutMs = Math.min(this.#leftMs, this.ttlMs / 3)
       const outcome = await this.#store.keepAlive(this.id, { signal, timeoutMs })
       if (outcome.type !== 'ok') why = `a renewal failed (${outcome.text})`
-      else if (outcome.value === 0) throw lost(this.id, ended)
+      else if (outcome.value === 0) throw leaseLostError(this.id, endedByStore)
       else if (this.#leftMs > 0) this.#renewedAt = sentAt
     }
   }
 }
 
-const ended = 'the store has ended it'
+const endedByStore = 'the store has ended it'
 
-function lost(lease: number, why: string): RaftError {
+function leaseLostError(lease: number, why: string): RaftError {
   const text = `lease ${lease} is lost, because ${why}: take a new lease, and write its keys again`
   return new RaftError({ type: 'failed', code: 'lease-lost', text })
 }

@@ -52,7 +52,7 @@ export class SharedWatcher {
   readonly #problem: string | undefined
   readonly #group: Group
   #next: Revision
-  #settle: ((response: WatchAnswer | undefined) => void) | undefined
+  #resolve: ((response: WatchAnswer | undefined) => void) | undefined
 
   constructor(group: Group, range: KeyRange, options: WatchFilter, from: Revision) {
     const { noPut = false, noDelete = false, prevKv = false } = options
@@ -70,12 +70,12 @@ export class SharedWatcher {
     return this.#next
   }
 
-  /** Waits for the next response. `undefined` says nothing about the keys. */
+  /** Waits for the next response. `undefined` means that the poll brought no information; poll again. */
   ask(): Promise<WatchAnswer | undefined> {
     if (this.#problem !== undefined)
       return Promise.resolve({ type: 'refused', text: this.#problem })
     return new Promise((settle) => {
-      this.#settle = settle
+      this.#resolve = settle
       this.#group.wait(this)
     })
   }
@@ -86,17 +86,19 @@ export class SharedWatcher {
 
   /** Receives its part of a response that covers all revisions before `next`. */
   take(response: WatchAnswer | undefined, next: Revision): void {
-    const own = response === undefined ? undefined : this.#partOf(response, next)
+    const own = response === undefined ? undefined : this.#filterResponse(response, next)
     this.#next = Math.max(this.#next, next)
-    this.#settle?.(own)
+    this.#resolve?.(own)
   }
 
-  #partOf(response: WatchAnswer, next: Revision): WatchAnswer | undefined {
+  #filterResponse(response: WatchAnswer, next: Revision): WatchAnswer | undefined {
     if (response.type === 'refused') return response
     if (response.type === 'compacted') return this.#next < response.compacted ? response : undefined
     if (next <= this.#next) return undefined
     const all = response.type === 'events' ? response.events : []
-    const events = all.flatMap((event) => (revisionOf(event) < this.#next ? [] : this.#own(event)))
+    const events = all.flatMap((event) =>
+      revisionOf(event) < this.#next ? [] : this.#filterEvent(event),
+    )
     const revision = next - 1
     return events.length === 0
       ? { type: 'progress', revision }
@@ -104,7 +106,7 @@ export class SharedWatcher {
   }
 
   /** Applies this watcher's range and filter to an event. */
-  #own(event: WatchEvent): readonly WatchEvent[] {
+  #filterEvent(event: WatchEvent): readonly WatchEvent[] {
     const { noPut, noDelete, prevKv } = this.filter
     const key = event.type === 'put' ? event.kv.key : event.key
     if ((event.type === 'put' ? noPut : noDelete) === true || !isIn(key, this.range)) return []
@@ -125,7 +127,7 @@ class Group {
   readonly #waiting = new Set<SharedWatcher>()
   #isPolling = false
   /** Abandons the current poll, because it does not include a new watcher. */
-  #joined: () => void = () => {}
+  #onJoined: () => void = () => {}
 
   constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
     this.founding = pollOptions.nodes.founding
@@ -142,7 +144,7 @@ class Group {
 
   wait(watcher: SharedWatcher): void {
     this.#waiting.add(watcher)
-    this.#joined()
+    this.#onJoined()
     if (!this.#isPolling) void this.#poll()
   }
 
@@ -156,7 +158,7 @@ class Group {
     while (this.#waiting.size > 0) {
       await this.#port.sleep(lingerMs)
       const joined = new Promise<'joined'>((resolve) => {
-        this.#joined = () => resolve('joined')
+        this.#onJoined = () => resolve('joined')
       })
       await this.#pollFor([...this.#waiting], joined)
     }
@@ -164,20 +166,20 @@ class Group {
   }
 
   /** Polls until there is a response for these watchers, or another one joins them. */
-  async #pollFor(sharers: readonly SharedWatcher[], joined: Promise<'joined'>): Promise<void> {
-    const [first, ...others] = sharers
+  async #pollFor(watchers: readonly SharedWatcher[], joined: Promise<'joined'>): Promise<void> {
+    const [first, ...others] = watchers
     if (first === undefined) return
-    const from = Math.min(...sharers.map(({ next }) => next))
+    const from = Math.min(...watchers.map(({ next }) => next))
     const more = others.map(({ range }) => range)
-    const filter = widest(sharers.map((sharer) => sharer.filter))
+    const filter = widest(watchers.map((member) => member.filter))
     const poller = new WatchPoller(this.#port, this.#pollOptions, first.range, filter, from, more)
     for (;;) {
       const response = await Promise.race([poller.ask(), joined])
       if (response === 'joined') return
       if (response === undefined && this.#signal?.aborted !== true && this.#waiting.size > 0)
         continue
-      for (const sharer of sharers) {
-        if (this.#waiting.delete(sharer)) sharer.take(response, poller.next)
+      for (const member of watchers) {
+        if (this.#waiting.delete(member)) member.take(response, poller.next)
       }
       return
     }

@@ -52,7 +52,7 @@ export interface Grant {
 type ResultOf<Step extends TxnStep> = Extract<TxnStepResult, Pick<Step, 'type'>>
 
 const nothing = (): undefined => undefined
-const whole = <Response>(response: Response): Response => response
+const identity = <Response>(response: Response): Response => response
 
 /** The calls of `StoreClient`, returning outcomes instead of rejecting. They are documented there. */
 export class TryStoreClient {
@@ -148,10 +148,14 @@ export class TryStoreClient {
     const { signal, timeoutMs, ...rest } = options
     let op: RangeOp = { type: 'range', ...range, ...rest }
     for (;;) {
-      const part: StoreOutcome<RangeResult> = await this.#execute(op, { signal, timeoutMs }, whole)
-      yield part
-      if (part.type !== 'ok' || part.value.next === undefined) return
-      op = { ...op, key: part.value.next, revision: op.revision ?? part.value.revision }
+      const page: StoreOutcome<RangeResult> = await this.#execute(
+        op,
+        { signal, timeoutMs },
+        identity,
+      )
+      yield page
+      if (page.type !== 'ok' || page.value.next === undefined) return
+      op = { ...op, key: page.value.next, revision: op.revision ?? page.value.revision }
     }
   }
 
@@ -197,12 +201,12 @@ export class TryStoreClient {
     op: Op,
     options?: ReadOptions,
   ): Promise<StoreOutcome<AnswerTo[Op['type']]>> {
-    if (op.type !== 'range') return this.#execute(op, options, whole)
+    if (op.type !== 'range') return this.#execute(op, options, identity)
     const left = countdown(options ?? {}, this.#connection.port)
     // Another node may not know the revision of the first page yet, so a later page is never stale.
     const from = options?.from === undefined ? undefined : 'any'
-    const fetchPage = (part: RangeOp): Promise<StoreOutcome<RangeResult>> =>
-      this.#execute(part, part === op ? options : { ...left(), from }, whole)
+    const fetchPage = (page: RangeOp): Promise<StoreOutcome<RangeResult>> =>
+      this.#execute(page, page === op ? options : { ...left(), from }, identity)
     return wholeRange(op, fetchPage) as Promise<StoreOutcome<AnswerTo[Op['type']]>>
   }
 

@@ -50,13 +50,13 @@ export class WatchPoller {
   readonly #port: Port
   readonly #pollOptions: PollOptions
   readonly #range: KeyRange
-  readonly #more: readonly KeyRange[]
+  readonly #moreRanges: readonly KeyRange[]
   readonly #filter: WatchFilter
   readonly #backoff: Backoff
   #target: number
   #next: Revision
   /** The events of the revision `next` that have arrived, if it comes in parts. */
-  #part: WatchEvent[] = []
+  #partialRevision: WatchEvent[] = []
   /** How many changes of that revision were seen. */
   #skip = 0
 
@@ -73,7 +73,7 @@ export class WatchPoller {
     this.#port = port
     this.#pollOptions = pollOptions
     this.#range = range
-    this.#more = more
+    this.#moreRanges = more
     this.#filter = { noPut, noDelete, prevKv }
     this.#backoff = new Backoff(port, pollOptions.backoffMs)
     this.#next = from
@@ -104,7 +104,7 @@ export class WatchPoller {
         waitMs,
         ...(founding === undefined ? {} : { founding }),
         ...(this.#skip === 0 ? {} : { skip: this.#skip }),
-        ...(this.#more.length === 0 ? {} : { more: this.#more }),
+        ...(this.#moreRanges.length === 0 ? {} : { more: this.#moreRanges }),
       } as const
       const problem = validateWatch(request)
       const result = problem === undefined ? await this.#call(request) : malformed(problem)
@@ -139,10 +139,10 @@ export class WatchPoller {
 
   /** Collects events. Returns `undefined` while a revision is not complete. */
   #take({ events, next, skip = 0 }: WatchResult & { type: 'watched' }): WatchAnswer | undefined {
-    const all = [...this.#part, ...events]
+    const all = [...this.#partialRevision, ...events]
     this.#next = next
     this.#skip = skip
-    this.#part = skip === 0 ? [] : all
+    this.#partialRevision = skip === 0 ? [] : all
     if (skip > 0) return undefined
     const revision = next - 1
     return all.length === 0

@@ -17,13 +17,13 @@ export async function wholeRange(
   for (let attempt = 1; ; attempt++) {
     const first = await fetchPage(op)
     if (first.type !== 'ok' || first.value.next === undefined) return first
-    const whole = await withTheRest(op, first.value, fetchPage)
-    const isLate = whole.type === 'failed' && whole.code === 'compacted' && !isPast(op)
-    if (!isLate || attempt === attemptsMax) return whole
+    const whole = await fetchRemainingPages(op, first.value, fetchPage)
+    const wasCompacted = whole.type === 'failed' && whole.code === 'compacted' && !isPast(op)
+    if (!wasCompacted || attempt === attemptsMax) return whole
   }
 }
 
-async function withTheRest(
+async function fetchRemainingPages(
   op: RangeOp,
   first: RangeResult,
   fetchPage: FetchRange,
@@ -32,24 +32,24 @@ async function withTheRest(
   const { sort, limit = 0, keysOnly: _, ...unsorted } = op
   const plain = sort === undefined ? op : unsorted
   const kvs: KeyValue[] = [...first.kvs]
-  let part = first
-  while (part.next !== undefined) {
+  let page = first
+  while (page.next !== undefined) {
     const isLimited = sort === undefined && limit > 0
     const response = await fetchPage({
       ...plain,
-      key: part.next,
+      key: page.next,
       revision: isPast(op) ? op.revision : revision,
       // One extra key shows whether there are more.
       ...(isLimited ? { limit: limit - kvs.length + 1 } : {}),
     })
     if (response.type !== 'ok') return response
-    part = response.value
-    for (const kv of part.kvs) kvs.push(kv)
+    page = response.value
+    for (const kv of page.kvs) kvs.push(kv)
     if (isLimited && kvs.length > limit) break
   }
   return {
     type: 'ok',
-    value: { type: 'range', revision, count, ...sortAndLimit(kvs, op, part.more) },
+    value: { type: 'range', revision, count, ...sortAndLimit(kvs, op, page.more) },
   }
 }
 

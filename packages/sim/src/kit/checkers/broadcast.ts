@@ -17,7 +17,7 @@ export interface BroadcastOperation {
 
 type Read = CompletedOperation<BroadcastOperation, readonly string[]>
 
-function partsOf(history: History<BroadcastOperation>): {
+function splitHistory(history: History<BroadcastOperation>): {
   readonly sent: ReadonlyMap<string | undefined, InvokedOperation<BroadcastOperation>>
   readonly acknowledged: readonly CompletedOperation<BroadcastOperation, unknown>[]
   readonly reads: readonly Read[]
@@ -39,10 +39,10 @@ function partsOf(history: History<BroadcastOperation>): {
 export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
   name: 'integrity',
   judge(history) {
-    const { sent, reads } = partsOf(history)
+    const { sent, reads } = splitHistory(history)
     if (reads.length === 0) return undefined
-    const odd = unexpectedType('integrity', reads, 'string[]')
-    if (odd !== undefined) return odd
+    const typeMismatch = unexpectedType('integrity', reads, 'string[]')
+    if (typeMismatch !== undefined) return typeMismatch
     for (const read of reads) {
       for (const [at, value] of read.value.entries()) {
         const isSent = (sent.get(value)?.began ?? read.ended) < read.ended
@@ -59,12 +59,12 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
 export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
   name: 'delivery',
   judge(history) {
-    const { acknowledged, reads } = partsOf(history)
+    const { acknowledged, reads } = splitHistory(history)
     const finals = reads.filter(({ isFinal }) => isFinal)
     const from = finals[0]?.began
     if (from === undefined) return undefined
-    const odd = unexpectedType('delivery', reads, 'string[]')
-    if (odd !== undefined) return odd
+    const typeMismatch = unexpectedType('delivery', reads, 'string[]')
+    if (typeMismatch !== undefined) return typeMismatch
     const due = new Set([
       ...acknowledged.flatMap(({ op, ended }) => (ended < from ? (op.value ?? []) : [])),
       ...reads.flatMap(({ value, isFinal, ended }) => (isFinal || ended < from ? value : [])),
@@ -85,10 +85,10 @@ export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
 export const causalOrder: Judge<BroadcastOperation, unknown> = {
   name: 'causal order',
   judge(history) {
-    const { sent, acknowledged, reads } = partsOf(history)
+    const { sent, acknowledged, reads } = splitHistory(history)
     if (reads.length === 0) return undefined
-    const odd = unexpectedType('causal order', reads, 'string[]')
-    if (odd !== undefined) return odd
+    const typeMismatch = unexpectedType('causal order', reads, 'string[]')
+    if (typeMismatch !== undefined) return typeMismatch
     const before = <One extends CompletedOperation<BroadcastOperation, unknown>>(
       all: readonly One[],
       { op, began }: InvokedOperation<BroadcastOperation>,
@@ -110,11 +110,11 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
         if (cause === undefined) continue
         return violated('causal order', { say: 'before-its-cause', node, value, cause }, read)
       }
-      const undone = before(reads, read).find(({ value }) =>
+      const reordered = before(reads, read).find(({ value }) =>
         value.some((one, at) => read.value[at] !== one),
       )
-      if (undone !== undefined) {
-        return violated('causal order', { say: 'order-changed', node }, undone, read)
+      if (reordered !== undefined) {
+        return violated('causal order', { say: 'order-changed', node }, reordered, read)
       }
     }
     return holds({ say: 'causally-ordered', count: reads.length })

@@ -20,19 +20,19 @@ const sumOf = (adds: readonly InvokedOperation<CounterOperation>[]): number =>
 /** Larger or fractional amounts are checked only against their bounds. */
 const sumMax = 100_000
 
-/** Whether a count is the sum of all `certain` additions and of some of the others that were `asked`. */
+/** Whether a count is the sum of all `certain` additions and of some of the other `requested` ones. */
 function isSum(
   count: number,
   certain: readonly InvokedOperation<CounterOperation>[],
-  asked: readonly InvokedOperation<CounterOperation>[],
+  requested: readonly InvokedOperation<CounterOperation>[],
 ): boolean {
-  const amounts = asked.map(({ op }) => op.amount ?? 0)
-  if (sumOf(asked) > sumMax || !amounts.every((one) => Number.isInteger(one) && one >= 0))
+  const amounts = requested.map(({ op }) => op.amount ?? 0)
+  if (sumOf(requested) > sumMax || !amounts.every((one) => Number.isInteger(one) && one >= 0))
     return true
   const ids = new Set(certain.map(({ id }) => id))
   // Bit n says that n is a possible sum.
   let sums = 1n << BigInt(sumOf(certain))
-  for (const { id, op } of asked) if (!ids.has(id)) sums |= sums << BigInt(op.amount ?? 0)
+  for (const { id, op } of requested) if (!ids.has(id)) sums |= sums << BigInt(op.amount ?? 0)
   return Number.isInteger(count) && count >= 0 && ((sums >> BigInt(count)) & 1n) === 1n
 }
 
@@ -43,17 +43,17 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
     const { invoked, answered } = operationsIn(history)
     const reads = answered.filter(({ op }) => op.amount === undefined)
     if (reads.length === 0) return undefined
-    const odd = unexpectedType('bounds', reads, 'number')
-    if (odd !== undefined) return odd
+    const mismatch = unexpectedType('bounds', reads, 'number')
+    if (mismatch !== undefined) return mismatch
     for (const read of reads) {
       const { node } = read.op
       const own = answered.filter(({ op, ended }) => op.node === node && ended < read.began)
-      const asked = invoked.filter(({ began }) => began < read.ended)
-      const [least, most, value] = [sumOf(own), sumOf(asked), Number(read.value)]
+      const requested = invoked.filter(({ began }) => began < read.ended)
+      const [least, most, value] = [sumOf(own), sumOf(requested), Number(read.value)]
       if (!(value >= least && value <= most)) {
         return violated('bounds', { say: 'out-of-bounds', node, value, least, most }, read)
       }
-      if (isSum(value, own, asked)) continue
+      if (isSum(value, own, requested)) continue
       return violated('bounds', { say: 'count-impossible', node, value }, read)
     }
     return holds({ say: 'within-bounds', count: reads.length })
@@ -68,8 +68,8 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
     const reads = answered.filter(({ op, isFinal }) => isFinal && op.amount === undefined)
     const [first] = reads
     if (first === undefined) return undefined
-    const strange = unexpectedType('convergence', reads, 'number')
-    if (strange !== undefined) return strange
+    const typeMismatch = unexpectedType('convergence', reads, 'number')
+    if (typeMismatch !== undefined) return typeMismatch
     const acknowledged = answered.filter(({ ended }) => ended < first.began)
     const least = sumOf(acknowledged)
     const [node, value] = [first.op.node, Number(first.value)]
@@ -79,10 +79,16 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
     if (!isSum(value, acknowledged, invoked)) {
       return violated('convergence', { say: 'count-impossible', node, value }, first)
     }
-    const odd = reads.find((read) => read.value !== value)
-    if (odd === undefined) return holds({ say: 'converged', value })
-    const fact = { say: 'diverged', node, value, peer: odd.op.node, other: Number(odd.value) }
-    return violated('convergence', fact, first, odd)
+    const mismatch = reads.find((read) => read.value !== value)
+    if (mismatch === undefined) return holds({ say: 'converged', value })
+    const fact = {
+      say: 'diverged',
+      node,
+      value,
+      peer: mismatch.op.node,
+      other: Number(mismatch.value),
+    }
+    return violated('convergence', fact, first, mismatch)
   },
 }
 
@@ -95,8 +101,8 @@ export const countedOnce: Judge<{ readonly node: NodeId }, number> = {
   judge(history) {
     const { invoked, answered } = operationsIn(history)
     if (answered.length === 0) return undefined
-    const odd = unexpectedType('bounds', answered, 'number')
-    if (odd !== undefined) return odd
+    const mismatch = unexpectedType('bounds', answered, 'number')
+    if (mismatch !== undefined) return mismatch
     for (const one of answered) {
       const { op, value } = one
       const earlier = answered.filter(({ ended }) => ended < one.began)

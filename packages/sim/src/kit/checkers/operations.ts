@@ -67,13 +67,13 @@ const types: Readonly<Record<'number' | 'string[]', (value: unknown) => boolean>
 /** An `unknown` verdict for the first response of an unexpected type, which the checker cannot compare. */
 export function unexpectedType(
   by: string,
-  answers: readonly CompletedOperation<unknown, unknown>[],
+  responses: readonly CompletedOperation<unknown, unknown>[],
   type: keyof typeof types,
 ): Verdict | undefined {
-  const odd = answers.find(({ value }) => !types[type](value))
-  if (odd === undefined) return undefined
-  const value = textOf(odd.value).slice(0, 60)
-  return unknown(by, { say: 'not-understood', id: odd.id, value, type })
+  const mismatch = responses.find(({ value }) => !types[type](value))
+  if (mismatch === undefined) return undefined
+  const value = textOf(mismatch.value).slice(0, 60)
+  return unknown(by, { say: 'not-understood', id: mismatch.id, value, type })
 }
 
 export function violated(by: string, fact: Fact, ...culprits: { readonly id: number }[]): Verdict {

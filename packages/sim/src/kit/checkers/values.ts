@@ -1,7 +1,7 @@
 import type { Judge } from '../../lab/lab.ts'
 import { type CompletedOperation, holds, operationsIn, textOf, violated } from './operations.ts'
 
-const said = (value: string | number): string | number =>
+const displayValue = (value: string | number): string | number =>
   typeof value === 'string' || typeof value === 'number' ? value : textOf(value)
 
 /** No two operations return the same value. */
@@ -15,7 +15,7 @@ export const uniqueAnswers: Judge<unknown, string | number> = {
       if (before !== undefined) {
         return violated(
           'uniqueness',
-          { say: 'answered-twice', value: said(one.value) },
+          { say: 'answered-twice', value: displayValue(one.value) },
           before,
           one,
         )
@@ -33,13 +33,13 @@ export const agreement: Judge<{ readonly value: string }, string> = {
     const { invoked, answered } = operationsIn(history)
     const [first] = answered
     if (first === undefined) return undefined
-    const [chosen, value] = [textOf(first.value), said(first.value)]
+    const [chosen, value] = [textOf(first.value), displayValue(first.value)]
     if (!invoked.some(({ op, began }) => textOf(op.value) === chosen && began < first.ended)) {
       return violated('agreement', { say: 'never-proposed', value }, first)
     }
     const other = answered.find((one) => textOf(one.value) !== chosen)
     if (other === undefined) return holds({ say: 'agreed', value })
-    const fact = { say: 'disagreed', one: value, other: said(other.value) }
+    const fact = { say: 'disagreed', one: value, other: displayValue(other.value) }
     return violated('agreement', fact, first, other)
   },
 }

@@ -90,12 +90,12 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
   #self(context: Context, nodes: readonly NodeId[], servers: readonly NodeId[]): AsyncNode {
     const requests = this.#requests
     const majority = Math.floor(nodes.length / 2) + 1
-    const known = (to: NodeId): NodeId => {
+    const checkReceiver = (to: NodeId): NodeId => {
       if (servers.includes(to)) return to
       throw new RangeError(`Messages go to one of ${servers.join(', ')}, not to ${to}`)
     }
-    const one = <Reply>(to: NodeId, request: Envelope, timeoutMs?: number): Promise<Reply> =>
-      requests.collect([known(to)], 1, request, timeoutMs).then(([reply]) => reply as Reply)
+    const callOne = <Reply>(to: NodeId, request: Envelope, timeoutMs?: number): Promise<Reply> =>
+      requests.collect([checkReceiver(to)], 1, request, timeoutMs).then(([reply]) => reply as Reply)
     const every = (ms: number, task: () => unknown): void =>
       requests.after(Math.max(1, ms), () => {
         every(ms, task)
@@ -107,9 +107,9 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
       peers: nodes.filter((id) => id !== context.id),
       majority,
       on: (type, handler) => void this.#handlers.set(type, handler),
-      send: (to, type, body) => requests.send(known(to), envelope(type, body)),
-      call: (to, type, body, timeoutMs = resendMs) => one(to, envelope(type, body), timeoutMs),
-      ask: (to, type, body) => one(to, envelope(type, body)),
+      send: (to, type, body) => requests.send(checkReceiver(to), envelope(type, body)),
+      call: (to, type, body, timeoutMs = resendMs) => callOne(to, envelope(type, body), timeoutMs),
+      ask: (to, type, body) => callOne(to, envelope(type, body)),
       quorum: <Reply>(type: string, body?: unknown, count = majority) => {
         if (!(Number.isInteger(count) && count >= 1 && count <= nodes.length)) {
           throw new RangeError(`A quorum has 1 to ${nodes.length} nodes, not ${count}`)

@@ -32,8 +32,10 @@ export function drawnOperations<Op extends NodeOperation, Value = unknown>(
         return operationAt({ ...turn, node, draw })
       }),
     operation: ({ type, node, ...body }, value) => {
-      const asked = [type, abbreviate(body, 40), `@${node}`].filter(Boolean).join(' ')
-      return value === undefined || value === null ? asked : `${asked} → ${abbreviate(value, 40)}`
+      const request = [type, abbreviate(body, 40), `@${node}`].filter(Boolean).join(' ')
+      return value === undefined || value === null
+        ? request
+        : `${request} → ${abbreviate(value, 40)}`
     },
     console: {
       examples: [example],

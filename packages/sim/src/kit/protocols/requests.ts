@@ -18,7 +18,7 @@ interface PendingRequest {
 /** The messages and timers of one async node: it matches replies with requests, and sends requests again. */
 export class Requests {
   readonly #context: Context<Envelope>
-  readonly #open = new Map<number, PendingRequest>()
+  readonly #pending = new Map<number, PendingRequest>()
   readonly #timers = new Map<string, () => void>()
   #last = 0
   #effects = 0
@@ -33,7 +33,7 @@ export class Requests {
   }
 
   send(to: NodeId, envelope: Envelope): void {
-    this.#count()
+    this.#countEffect()
     const body = plainCopy(envelope.body ?? null, `The message '${envelope.type}'`)
     this.#context.send(to, { ...envelope, body })
   }
@@ -56,21 +56,21 @@ export class Requests {
       this.after(timeoutMs ?? resendMs, next, number)
     }
     sendToRest()
-    return new Promise((done) => this.#open.set(id, { to, count, replies, done }))
+    return new Promise((done) => this.#pending.set(id, { to, count, replies, done }))
   }
 
   replied(from: NodeId, id: number, body: unknown): void {
-    const open = this.#open.get(id)
-    if (open === undefined || !open.to.includes(from) || open.replies.has(from)) return
-    open.replies.set(from, plainCopy(body, 'A reply'))
-    if (open.replies.size >= open.count) this.#close(id)
+    const pending = this.#pending.get(id)
+    if (pending === undefined || !pending.to.includes(from) || pending.replies.has(from)) return
+    pending.replies.set(from, plainCopy(body, 'A reply'))
+    if (pending.replies.size >= pending.count) this.#close(id)
   }
 
   after(ms: Milliseconds, task: () => void, number: number = ++this.#last): void {
     if (!(Number.isFinite(ms) && ms >= 0)) {
       throw new RangeError(`A time is a number of milliseconds from 0 on, not ${String(ms)}`)
     }
-    this.#count()
+    this.#countEffect()
     this.#timers.set(String(number), task)
     this.#context.setTimer(String(number), ms)
   }
@@ -82,15 +82,15 @@ export class Requests {
   }
 
   #close(id: number): void {
-    const open = this.#open.get(id)
+    const pending = this.#pending.get(id)
     const timer = String(id % 2 ** 32)
-    this.#open.delete(id)
+    this.#pending.delete(id)
     this.#timers.delete(timer)
     this.#context.clearTimer(timer)
-    open?.done([...open.replies.values()])
+    pending?.done([...pending.replies.values()])
   }
 
-  #count(): void {
+  #countEffect(): void {
     if (++this.#effects <= effectsMax) return
     throw new RangeError(`One step sent or set more than ${effectsMax} messages and timers`)
   }

@@ -20,14 +20,14 @@ const pingMs = 100
 export async function viewService(self: AsyncNode): Promise<void> {
   const [primary = '', backup = ''] = self.nodes
   self.show('view', { number: 1, primary, backup })
-  const silence = async (node: NodeId): Promise<NodeId> => {
+  const untilUnresponsive = async (node: NodeId): Promise<NodeId> => {
     for (let misses = 0; misses < missesMax; ) {
       const [reply] = await Promise.all([self.call(node, 'Ping', null, pingMs), self.sleep(pingMs)])
       misses = reply === undefined ? misses + 1 : 0
     }
     return node
   }
-  const dead = await Promise.race([silence(primary), silence(backup)])
+  const dead = await Promise.race([untilUnresponsive(primary), untilUnresponsive(backup)])
   const view: PrimaryView = {
     number: 2,
     primary: dead === primary ? backup : primary,

@@ -80,10 +80,10 @@ const commands: Readonly<Partial<Record<TreeLabOp['type'], string>>> = {
 export function reportOperation(op: TreeLabOp, value?: TreeLabValue): Label {
   if (op.type === 'sync') return op.type
   const verb = op.type === 'create' && op.ephemeral ? 'create -e' : (commands[op.type] ?? op.type)
-  const asked =
+  const request =
     'data' in op && op.data !== '' ? `${verb} ${op.path} = ${op.data}` : `${verb} ${op.path}`
-  if (value === undefined) return asked
+  if (value === undefined) return request
   const result = value.refused === null ? value.node?.data : { say: `op-${value.refused}` }
-  const ended = result === undefined ? asked : withResult(asked, result)
-  return value.events.length > 0 ? { say: 'op-after-event', op: ended } : ended
+  const label = result === undefined ? request : withResult(request, result)
+  return value.events.length > 0 ? { say: 'op-after-event', op: label } : label
 }

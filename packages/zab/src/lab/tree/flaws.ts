@@ -37,9 +37,9 @@ export const flaws: readonly TreeFlaw[] = [
       let late: readonly GuardedEvent[] = []
       machine.apply = (change, zxid) => {
         const { answer: response, events } = apply(change, zxid)
-        const told = late
+        const delayed = late
         late = events
-        return { answer: response, events: told }
+        return { answer: response, events: delayed }
       }
     },
   },
@@ -51,8 +51,10 @@ export const flaws: readonly TreeFlaw[] = [
       node.receive = (from, message) => {
         if (message.type !== 'TreeAsk') return receive(from, message)
         const asks = (message as TreeAsk).asks.map(
-          (ask): SessionRequest =>
-            ask.type === 'read-latest' ? { type: 'read', query: ask.query, watch: false } : ask,
+          (request): SessionRequest =>
+            request.type === 'read-latest'
+              ? { type: 'read', query: request.query, watch: false }
+              : request,
         )
         const local: TreeAsk = { ...(message as TreeAsk), asks }
         return receive(from, local)
@@ -64,11 +66,11 @@ export const flaws: readonly TreeFlaw[] = [
     text: 'A server keeps its answers, and does not notice that the node has changed (ZooKeeper guide, sequential consistency).',
     patch: (_node, machine) => {
       const query = machine.query.bind(machine)
-      const kept = new Map<string, Applied>()
-      machine.query = (asked) => {
-        const name = `${asked.query.type} ${asked.query.path}`
-        const response = kept.get(name) ?? query(asked)
-        if (response.answer.type !== 'refused') kept.set(name, response)
+      const cache = new Map<string, Applied>()
+      machine.query = (read) => {
+        const name = `${read.query.type} ${read.query.path}`
+        const response = cache.get(name) ?? query(read)
+        if (response.answer.type !== 'refused') cache.set(name, response)
         return response
       }
     },

@@ -19,16 +19,16 @@ export function glyph(message: Message): Glyph {
   return drawn('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
 }
 
-function requestLabel(ask: SessionRequest | undefined): Label {
-  if (ask?.type === 'sync') return 'sync()'
-  if (ask?.type === 'close') return 'close()'
-  if (ask?.type === 'read' || ask?.type === 'read-latest') {
-    const { type, path } = ask.query
+function requestLabel(request: SessionRequest | undefined): Label {
+  if (request?.type === 'sync') return 'sync()'
+  if (request?.type === 'close') return 'close()'
+  if (request?.type === 'read' || request?.type === 'read-latest') {
+    const { type, path } = request.query
     const call = `${type === 'get' ? 'getData' : type} ${shortLabel(path)}`
-    return ask.type === 'read' && ask.watch ? { say: 'with-watch', call } : call
+    return request.type === 'read' && request.watch ? { say: 'with-watch', call } : call
   }
-  if (ask?.type !== 'write') return { say: 'watches' }
-  const { type = '', path = '' } = ask.writes[0] ?? {}
+  if (request?.type !== 'write') return { say: 'watches' }
+  const { type = '', path = '' } = request.writes[0] ?? {}
   return `${type === 'set' ? 'setData' : type} ${shortLabel(path)}`
 }
 
@@ -42,8 +42,8 @@ const events: Readonly<Record<TreeEvent['type'], Label>> = {
 
 function replyGlyph({ result, news: [first] }: TreeReply): Glyph {
   if (first?.type === 'event') return drawn('chevron', events[first.event.type])
-  const said = first?.result ?? result
-  return said === null ? quiet('chevron', 'PING') : resultGlyph(said)
+  const outcome = first?.result ?? result
+  return outcome === null ? quiet('chevron', 'PING') : resultGlyph(outcome)
 }
 
 const refusals: ReadonlyMap<string, string> = new Map([

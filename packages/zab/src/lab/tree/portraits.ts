@@ -5,8 +5,8 @@ import type { ShownTree } from './shown-tree.ts'
 
 /** A server with its znodes, the sessions that it knows, and the watches of its own clients. */
 export function portrait(view: unknown): Portrait {
-  const seen = view as LabView<ShownTree>
-  const { znodes, hidden, sessions } = seen.machine
+  const server = view as LabView<ShownTree>
+  const { znodes, hidden, sessions } = server.machine
   const tree = znodes.map(
     ({ name, depth, data, owner }): BoxRow => ({
       name,
@@ -26,9 +26,9 @@ export function portrait(view: unknown): Portrait {
     client === null ? [] : watched.map((name) => ({ name, value: { say: 'watcher', client } })),
   )
   return {
-    ...protocolPortrait(seen),
+    ...protocolPortrait(server),
     boxes: [
-      { title: { say: 'znodes' }, note: `zxid ${seen.appliedZxid}`, rows: [...tree, ...more] },
+      { title: { say: 'znodes' }, note: `zxid ${server.appliedZxid}`, rows: [...tree, ...more] },
       { title: { say: 'sessions' }, rows: known },
       ...(watches.length === 0 ? [] : [{ title: { say: 'watches' }, rows: watches }]),
     ],

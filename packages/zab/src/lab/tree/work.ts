@@ -90,11 +90,11 @@ export function generate(
   })
 }
 
-type Seat = ClientSeat<TreeLabConfig, TreeLabOp, TreeLabValue>
+type ClientContext = ClientSeat<TreeLabConfig, TreeLabOp, TreeLabValue>
 
 /** Runs the operations of one client, one after the other, and then ends its session. */
-export async function client(seat: Seat): Promise<void> {
-  const { port, nodes, scenario } = seat
+export async function client(context: ClientContext): Promise<void> {
+  const { port, nodes, scenario } = context
   const { timeoutMs } = scenario.work
   const { attemptTimeoutMs, sessionTimeoutMs } = scenario.config
   // Each client begins at another server, as real ones do.
@@ -118,7 +118,7 @@ export async function client(seat: Seat): Promise<void> {
     // Only a successful result carries events, so keep them for the next one after a failure.
     if (result.type === 'ok') events = []
     return result
-  })(seat)
+  })(context)
   await tree.close()
 }
 

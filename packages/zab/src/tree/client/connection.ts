@@ -61,11 +61,11 @@ export class ClientConnection {
   readonly #options: ConnectionOptions
   readonly #listeners: Listeners
   #lastSeq = 0
-  readonly #open = new Map<number, OutgoingRequest>()
+  readonly #pending = new Map<number, OutgoingRequest>()
   /** The sequence number of the last item delivered in order. */
   #delivered = 0
   /** Items that arrived out of order. */
-  readonly #early = new Map<number, StreamItem>()
+  readonly #outOfOrder = new Map<number, StreamItem>()
   /** How many `rewatch` requests are unacknowledged. Until the server has them all, it omits events. */
   #pendingRewatches = 0
   #servedAt: Milliseconds
@@ -90,7 +90,7 @@ export class ClientConnection {
 
   /** How many requests may be sent now. A server without a leader gets none, so they can go to the next one. */
   get room(): number {
-    return this.#isServed && !this.broken.aborted ? openMax - this.#open.size : 0
+    return this.#isServed && !this.broken.aborted ? openMax - this.#pending.size : 0
   }
 
   /** Re-registers the watches, and polls for events. Resolves when the connection breaks. */
@@ -109,29 +109,29 @@ export class ClientConnection {
 
   /** Abandons the connection, and fails its pending requests. */
   break(): void {
-    const open = [...this.#open.values()]
-    this.#open.clear()
+    const pending = [...this.#pending.values()]
+    this.#pending.clear()
     this.broken.cancel('disconnected')
-    for (const { onResponse } of open) onResponse(undefined)
+    for (const { onResponse } of pending) onResponse(undefined)
   }
 
   /** Sends requests in one message, and retransmits it until each has its response. */
   async send(requests: readonly OutgoingRequest[]): Promise<void> {
     const { connection, hasPages } = this.#options
     const turn = this.#lastSeq + 1
-    for (const request of requests) this.#open.set(++this.#lastSeq, request)
+    for (const request of requests) this.#pending.set(++this.#lastSeq, request)
     const asks = requests.map(({ body }) => (hasPages ? body : withoutPage(body)))
     const oldest = (): OutgoingRequest | undefined =>
-      requests.find((_, i) => this.#open.has(turn + i))
+      requests.find((_, i) => this.#pending.has(turn + i))
     const backoff = new Backoff(this.#port, pauseMs)
     while (oldest() !== undefined) {
       const reply = await this.#call(
         { type: 'TreeAsk', connection, turn, heard: this.#delivered, asks },
         0,
       )
-      const open = oldest()
-      if (open === undefined) return
-      if (this.#port.elapsed() >= open.deadline) return this.break()
+      const pending = oldest()
+      if (pending === undefined) return
+      if (this.#port.elapsed() >= pending.deadline) return this.break()
       await backoff.after(refusalIn(reply))
     }
   }
@@ -145,7 +145,7 @@ export class ClientConnection {
       const request = { type: 'TreeListen', connection, heard: this.#delivered, waitMs, again }
       const reply = await this.#call(request, again ? 0 : waitMs, this.#trustedMs)
       this.#isServed = refusalIn(reply) === undefined
-      again = reply?.result !== null || this.#early.size > 0
+      again = reply?.result !== null || this.#outOfOrder.size > 0
       this.#options.onProgress()
       if (again && !this.broken.aborted) await backoff.after(refusalIn(reply))
     }
@@ -162,7 +162,7 @@ export class ClientConnection {
     withinMs: Milliseconds = Number.POSITIVE_INFINITY,
   ): Promise<TreeReply | undefined> {
     const { node, attemptTimeoutMs, sessionTimeoutMs, onProgress } = this.#options
-    const began = this.#port.elapsed()
+    const startedAt = this.#port.elapsed()
     const timeoutMs = Math.max(1, Math.min(waitMs + attemptTimeoutMs, Math.ceil(withinMs)))
     const reply = asTreeReply(await this.#port.call(node, request, timeoutMs))
     // A late reply on a broken connection would mix with the events of the next one.
@@ -171,10 +171,10 @@ export class ClientConnection {
     const now = this.#port.elapsed()
     if (reply?.result === null) {
       this.#servedAt = now
-      this.#sentAt = Math.max(this.#sentAt, began)
+      this.#sentAt = Math.max(this.#sentAt, startedAt)
     }
     // A port gives up early only if its connection has closed.
-    const hasHungUp = reply === undefined && now - began < timeoutMs - attemptTimeoutMs / 2
+    const hasHungUp = reply === undefined && now - startedAt < timeoutMs - attemptTimeoutMs / 2
     const isLate = now - this.#servedAt >= sessionTimeoutMs / 3 || this.#trustedMs <= 0
     if (hasHungUp || isLate || refusalIn(reply) === 'not-connected') this.break()
     onProgress()
@@ -184,16 +184,16 @@ export class ClientConnection {
   /** Buffers a reply's items, and delivers those that are next in order. */
   #accept({ first, news, zxid }: TreeReply): void {
     for (const [i, one] of news.entries()) {
-      if (first + i > this.#delivered) this.#early.set(first + i, one)
+      if (first + i > this.#delivered) this.#outOfOrder.set(first + i, one)
     }
     while (!this.broken.aborted) {
-      const next = this.#early.get(this.#delivered + 1)
+      const next = this.#outOfOrder.get(this.#delivered + 1)
       if (next === undefined) break
-      this.#early.delete(++this.#delivered)
+      this.#outOfOrder.delete(++this.#delivered)
       if (next.type === 'event') this.#listeners.dispatch(next.event)
       else {
-        const request = this.#open.get(next.turn)
-        this.#open.delete(next.turn)
+        const request = this.#pending.get(next.turn)
+        this.#pending.delete(next.turn)
         request?.onResponse(next)
         if (this.#pendingRewatches === 0) this.#listeners.complete(next.zxid)
       }

@@ -14,7 +14,7 @@ export interface PendingWatch {
   readonly listener: Listener
 }
 
-/** How often an event came. One transaction can cause equal events. */
+/** How often an event was received. One transaction can cause equal events. */
 interface EventCount {
   readonly zxid: Zxid
   ever: number
@@ -44,7 +44,7 @@ export class Listeners {
     this.#pending.add(pendingWatch)
   }
 
-  /** That request has ended. */
+  /** Completes a pending registration, and keeps the watch if it was granted. */
   settle(pendingWatch: PendingWatch, isGranted: boolean): void {
     if (this.#pending.delete(pendingWatch) && isGranted)
       this.#watches.add(pendingWatch.listener, pendingWatch.watch)
@@ -67,14 +67,14 @@ export class Listeners {
   /** The session has a new connection. Returns the requests that re-register the watches there. */
   move(): readonly SessionRequest[] {
     for (const counts of this.#delivered.values()) counts.fromThisServer = 0
-    const asks: SessionRequest[] = []
+    const requests: SessionRequest[] = []
     for (let left = this.#watches.all; left.length > 0; ) {
       const count = countWithin(left, watchesInMessage, ({ path }) => weightOf(path))
       const since = count === left.length ? this.#seen : null
-      asks.push({ type: 'rewatch', watches: left.slice(0, count), since })
+      requests.push({ type: 'rewatch', watches: left.slice(0, count), since })
       left = left.slice(count)
     }
-    return asks
+    return requests
   }
 
   /** Calls the matching listeners, unless an earlier server already sent the event. */

@@ -19,7 +19,7 @@ const result = oneOfTypes({
   unknown: {},
 } satisfies ChecksOf<TreeResult>)
 
-const news = oneOfTypes({
+const streamItem = oneOfTypes({
   event: {
     event: record({
       type: text,
@@ -35,7 +35,7 @@ const treeReply = record({
   re: count,
   result: orNull(result),
   first: count,
-  news: listOf(news),
+  news: listOf(streamItem),
   zxid,
 })
 

@@ -32,7 +32,7 @@ import { asTreeReply } from './reply.ts'
 const messageBytes = 256 * 1024
 
 /** The approximate limit on in-flight request bytes. A link drops what it cannot queue. */
-const openBytesMax = 4 * 1024 * 1024
+const inFlightBytesMax = 4 * 1024 * 1024
 
 /** The options of a client, with their defaults. */
 export interface SessionSettings {
@@ -72,7 +72,7 @@ export class ClientSession {
   readonly #waiting: Request[] = []
   #lastSeq = 0
   #lastSent = 0
-  #openBytes = 0
+  #inFlightBytes = 0
   /** Grows while the leader refuses requests. */
   #backoff: Backoff | undefined
   /** The failure for a request that times out: the last rejection by a server, or the end of the session. */
@@ -120,16 +120,16 @@ export class ClientSession {
   }
 
   /** Sends a request after all earlier ones. */
-  submit(body: SessionRequest, signal: Signal | undefined, ended: OnOutcome): void {
-    if (this.ended.aborted) return ended(this.#reason)
-    if (signal?.aborted === true) return ended(failed('aborted'))
+  submit(body: SessionRequest, signal: Signal | undefined, onOutcome: OnOutcome): void {
+    if (this.ended.aborted) return onOutcome(this.#reason)
+    if (signal?.aborted === true) return onOutcome(failed('aborted'))
     const problem = validateRequest(body)
-    if (problem !== undefined) return ended(problem)
+    if (problem !== undefined) return onOutcome(problem)
     this.#isClosing ||= body.type === 'close'
     const bytes = body.type === 'write' ? sizeOf(body.writes) : 0
     if (bytes > operationBytesMax) {
       const text = `the operation has ${bytes} bytes, and may have ${operationBytesMax}`
-      return ended({ ...failed('bad-operation'), text })
+      return onOutcome({ ...failed('bad-operation'), text })
     }
     const abort = (): void =>
       request.end(
@@ -148,7 +148,7 @@ export class ClientSession {
         if (request.state === 'ended') return
         request.state = 'ended'
         signal?.removeEventListener('abort', abort)
-        ended(outcome)
+        onOutcome(outcome)
       },
     }
     signal?.addEventListener('abort', abort)
@@ -179,7 +179,7 @@ export class ClientSession {
     this.#beganAt = this.#port.elapsed()
     const backoff = new Backoff(this.#port, pauseMs)
     while (!this.ended.aborted && this.isInUse) {
-      const refusal = await this.#use(inTurn(this.#settings.nodes, this.#nextServer++))
+      const refusal = await this.#runConnection(inTurn(this.#settings.nodes, this.#nextServer++))
       if (refusal === undefined || this.ended.aborted) continue
       if (this.#port.isClosed === true) return this.end(failed('closed'))
       if (refusal.type === 'failed') {
@@ -193,7 +193,7 @@ export class ClientSession {
   }
 
   /** Attaches the session to a server until the connection breaks. Returns the failure if it cannot attach. */
-  async #use(node: NodeId): Promise<FailedOutcome | undefined> {
+  async #runConnection(node: NodeId): Promise<FailedOutcome | undefined> {
     const { secret, sessionTimeoutMs: timeoutMs, attemptTimeoutMs, credentials } = this.#settings
     const request = {
       type: 'TreeConnect',
@@ -270,13 +270,17 @@ export class ClientSession {
     this.#failOverdue(this.#port.elapsed())
     const connection = this.#connection
     if (connection === undefined) return
-    while (connection.room > 0 && this.#waiting.length > 0 && this.#openBytes < openBytesMax) {
+    while (
+      connection.room > 0 &&
+      this.#waiting.length > 0 &&
+      this.#inFlightBytes < inFlightBytesMax
+    ) {
       const next = this.#waiting.slice(0, Math.min(connection.room, requestsInMessage))
       const count = countWithin(next, messageBytes, ({ bytes }) => bytes)
       const batch = this.#waiting.splice(0, count).filter(({ state }) => state === 'waiting')
       for (const request of batch) {
         request.state = 'sent'
-        this.#openBytes += request.bytes
+        this.#inFlightBytes += request.bytes
         this.#lastSent = Math.max(this.#lastSent, request.seq)
       }
       void connection.send(batch)
@@ -292,7 +296,7 @@ export class ClientSession {
   }
 
   #onResponse(request: Request, response: SequencedResponse | undefined): void {
-    this.#openBytes -= request.bytes
+    this.#inFlightBytes -= request.bytes
     const outcome =
       response === undefined ? unknown : outcomeOfResult(response.result, response.zxid)
     const code = outcome.type === 'failed' ? outcome.code : undefined

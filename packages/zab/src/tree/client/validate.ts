@@ -43,7 +43,7 @@ function problemOfWrite(write: Write): string | undefined {
 }
 
 /** The refusals that are about one node. */
-const ofNodes: ReadonlySet<TreeFailure> = new Set([
+const znodeErrors: ReadonlySet<TreeFailure> = new Set([
   'no-node',
   'node-exists',
   'bad-version',
@@ -57,7 +57,7 @@ const ofNodes: ReadonlySet<TreeFailure> = new Set([
 
 /** Adds the path of its node to a refusal. */
 export function withPath(outcome: FailedOutcome, request: SessionRequest): FailedOutcome {
-  if (outcome.type !== 'failed' || !ofNodes.has(outcome.code)) return outcome
+  if (outcome.type !== 'failed' || !znodeErrors.has(outcome.code)) return outcome
   const target =
     request.type === 'write' ? request.writes[outcome.write] : 'query' in request && request.query
   if (target === undefined || target === false) return outcome

@@ -24,8 +24,8 @@ export class Outbox {
   }
 
   /** Drops the items that the client has acknowledged. */
-  confirm(heard: number): void {
-    const count = Math.min(heard + 1 - this.#first, this.#items.length)
+  confirm(acknowledged: number): void {
+    const count = Math.min(acknowledged + 1 - this.#first, this.#items.length)
     if (count <= 0) return
     this.#first += count
     this.#sent = Math.max(0, this.#sent - count)

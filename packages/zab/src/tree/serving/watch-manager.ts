@@ -19,7 +19,7 @@ export class TreeWatchManager {
   /** The watches that a reconnecting client has resent so far. */
   readonly #restoring = new Map<Connection, readonly Watch[]>()
 
-  /** Knows the events after the transaction `after`. */
+  /** The event history starts after the transaction `after`. */
   constructor(config: TreeConfig, after: Zxid) {
     this.#config = config
     this.#recent = new RecentEvents(after, config.eventsKept)
@@ -46,7 +46,7 @@ export class TreeWatchManager {
     return this.#watches.pathsOf(connection)
   }
 
-  /** The connection is over. */
+  /** Drops the watches of a closed connection. */
   forget(connection: Connection): void {
     this.#watches.retire(connection)
     this.#restoring.delete(connection)
@@ -78,10 +78,10 @@ export class TreeWatchManager {
     this.#restoring.delete(connection)
     const own = new WatchTable<Connection>()
     for (const watch of restored) own.add(connection, watch)
-    const heard = this.#recent.since(since)?.filter((one) => recipientsOf(one, own).size > 0)
-    if (heard !== undefined && heard.length <= this.#config.newsMax) {
+    const missed = this.#recent.since(since)?.filter((one) => recipientsOf(one, own).size > 0)
+    if (missed !== undefined && missed.length <= this.#config.newsMax) {
       for (const watch of own.all) this.#watches.add(connection, watch)
-      return heard.map(({ event }) => event)
+      return missed.map(({ event }) => event)
     }
     for (const watch of restored) if (!isOneShot(watch)) this.#watches.add(connection, watch)
     const paths = new Set(restored.map(({ path }) => path))

@@ -50,7 +50,7 @@ export class Call implements Channel {
   /** The messages that wait for the handler, the next one last. */
   #waiting: Buffer[] = []
   #requestBytes = 0
-  #heldBytes = 0
+  #bufferedBytes = 0
   #input: 'empty' | 'open' | 'ended' | 'finished' = 'empty'
   #hasEnded = false
   /** Set while the call waits for the first leader of a member that has just started. */
@@ -75,7 +75,7 @@ export class Call implements Channel {
     const { input, output } = this.#transport
     this.#state.calls.add(this)
     this.#connection.calls.set(this, this.#handler)
-    input.on('data', (chunk: Buffer) => this.#guarded(() => this.#take(chunk)))
+    input.on('data', (chunk: Buffer) => this.#guarded(() => this.#onData(chunk)))
     input.on('end', () => this.#guarded(() => this.#inputEnded()))
     output.on('close', () => this.#closed())
     if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
@@ -110,7 +110,7 @@ export class Call implements Channel {
     this.#guarded(() => {
       if (this.#connection.isFull) return this.abort()
       this.#transport.write(response)
-      this.#account()
+      this.#updateBufferedBytes()
     })
   }
 
@@ -120,7 +120,7 @@ export class Call implements Channel {
     this.#transport.output.on('drain', () => this.#unblock?.())
     while (await this.#state.member.reads.run(this, step)) {
       if (this.#hasEnded) return
-      this.#account()
+      this.#updateBufferedBytes()
       if (this.isCongested) await new Promise<void>((resolve) => (this.#unblock = resolve))
     }
   }
@@ -150,7 +150,7 @@ export class Call implements Channel {
     this.#guarded(() => this.#proceed())
   }
 
-  #take(chunk: Buffer): void {
+  #onData(chunk: Buffer): void {
     if (this.#connection.isFull) throw etcdError('overloaded')
     const messages = this.#transport.splitter.push(chunk)
     for (const message of messages) this.#requestBytes += message.length
@@ -164,7 +164,7 @@ export class Call implements Channel {
   #inputEnded(): void {
     const { splitter, implied } = this.#transport
     if (splitter.heldBytes > 0) throw invalid('the body ends within a message')
-    if (this.#input === 'empty' && implied !== undefined) this.#take(implied)
+    if (this.#input === 'empty' && implied !== undefined) this.#onData(implied)
     this.#input = 'ended'
     this.#proceed()
   }
@@ -175,11 +175,11 @@ export class Call implements Channel {
   }
 
   #proceed(): void {
-    if (this.#heldUntil !== undefined) return this.#account()
+    if (this.#heldUntil !== undefined) return this.#updateBufferedBytes()
     while (this.#waiting.length > 0 && !this.isCongested && this.#handler.isBusy !== true) {
       this.#receive(this.#waiting.pop() as Buffer)
     }
-    this.#account()
+    this.#updateBufferedBytes()
     if (this.#waiting.length > 0) return void this.#transport.input.pause()
     this.#transport.input.resume()
     if (this.#input !== 'ended') return
@@ -198,19 +198,19 @@ export class Call implements Channel {
     this.#handler.receive(request as never)
   }
 
-  #account(): void {
+  #updateBufferedBytes(): void {
     const { splitter, output } = this.#transport
-    this.#hold(splitter.heldBytes + this.#requestBytes + output.writableLength)
+    this.#setBufferedBytes(splitter.heldBytes + this.#requestBytes + output.writableLength)
   }
 
-  #hold(bytes: number): void {
-    this.#connection.heldBytes += bytes - this.#heldBytes
-    this.#heldBytes = bytes
+  #setBufferedBytes(bytes: number): void {
+    this.#connection.heldBytes += bytes - this.#bufferedBytes
+    this.#bufferedBytes = bytes
   }
 
   #closed(): void {
     if (!this.#hasEnded) this.#finish('canceled')
-    this.#hold(0)
+    this.#setBufferedBytes(0)
   }
 
   #finish(outcome: string): void {

@@ -5,15 +5,15 @@ import { leaseOf } from './operations.ts'
 import { keepAlive } from './unary.ts'
 
 /** The limit on concurrent renewals. A client renews all its leases on one stream, and they may share a commit. */
-const openMax = 256
+const inFlightMax = 256
 
 /** A stream that renews leases. The responses come in the order of the requests. */
 export class KeepAlives implements Handler<LeaseRequest> {
   readonly #member: Member
   readonly #channel: Channel
   #responded: Promise<void> = Promise.resolve()
-  #open = 0
-  #latest: number | undefined
+  #inFlight = 0
+  #latestLease: number | undefined
 
   constructor(member: Member, channel: Channel) {
     this.#member = member
@@ -21,19 +21,19 @@ export class KeepAlives implements Handler<LeaseRequest> {
   }
 
   get isBusy(): boolean {
-    return this.#open >= openMax
+    return this.#inFlight >= inFlightMax
   }
 
   receive(request: LeaseRequest): void {
-    this.#open++
-    this.#latest = leaseOf(request.ID)
+    this.#inFlight++
+    this.#latestLease = leaseOf(request.ID)
     const renewed = keepAlive(this.#member, request, {
       client: this.#channel.client,
       timeoutMs: this.#member.timeoutMs,
     })
     this.#responded = Promise.all([renewed, this.#responded]).then(
       ([response]) => {
-        this.#open--
+        this.#inFlight--
         this.#channel.send(response)
         this.#channel.resume()
       },
@@ -46,6 +46,6 @@ export class KeepAlives implements Handler<LeaseRequest> {
   }
 
   leases(): Iterable<string> {
-    return this.#latest === undefined ? [] : [`lease ${this.#latest.toString(16)}`]
+    return this.#latestLease === undefined ? [] : [`lease ${this.#latestLease.toString(16)}`]
   }
 }

@@ -21,11 +21,11 @@ import { kvResponseOf, responseOf } from './responses.ts'
 /** The approximate number of bytes encoded at a time. */
 const partBytes = 256 * 1024
 /** A sort is one step, which must not take as long as an election timeout. */
-const sorted = { keysMax: 1_000_000, valueBytesMax: 64 * 1024 * 1024 }
+const sortLimits = { keysMax: 1_000_000, valueBytesMax: 64 * 1024 * 1024 }
 /** Further long ranges of a connection wait. */
 const perClientMax = 4
 /** How much compacted data all ranges together may pin: a fraction of the quota, with a minimum. */
-const stale = { shareOfQuota: 0.25, bytesMin: 32 * 1024 * 1024 }
+const pinLimits = { shareOfQuota: 0.25, bytesMin: 32 * 1024 * 1024 }
 
 /** A range in flight. */
 interface PinnedRange {
@@ -40,7 +40,7 @@ export class LongRanges {
   readonly #reads: ReadScheduler
   readonly #header: (revision: number) => object
   readonly #semaphores = new WeakMap<object, Semaphore>()
-  /** The oldest first. */
+  /** Oldest first. */
   readonly #inFlight = new Map<Channel, PinnedRange>()
 
   constructor(store: Store, reads: ReadScheduler, header: (revision: number) => object) {
@@ -69,7 +69,7 @@ export class LongRanges {
   tick(): void {
     const { history, limits } = this.#store
     const { quotaBytes = 0 } = limits
-    let room = Math.max(stale.bytesMin, stale.shareOfQuota * quotaBytes)
+    let room = Math.max(pinLimits.bytesMin, pinLimits.shareOfQuota * quotaBytes)
     for (const [channel, { bytes, compactedBytes }] of [...this.#inFlight].toReversed()) {
       const kept = Math.min(bytes, history.compactedBytes - compactedBytes)
       if (kept > room || performance.now() > channel.deadline) channel.abort()
@@ -93,14 +93,14 @@ export class LongRanges {
       for (const kv of value.kvs) retained.bytes += heldKvBytes(kv)
       if (isSortable(op, keys, retained.bytes)) return { type: 'ok', value }
       throw invalid(
-        `a sorted range has at most ${sorted.keysMax} keys, and one that is sorted by value at most ${sorted.valueBytesMax} bytes: read it without sorting`,
+        `a sorted range has at most ${sortLimits.keysMax} keys, and one that is sorted by value at most ${sortLimits.valueBytesMax} bytes: read it without sorting`,
       )
     })
     return valueOf(outcome)
   }
 }
 
-/** Later compactions do not affect a snapshot. */
+/** Returns a range reader over a snapshot, which later compactions do not affect. */
 function readerOf(state: StoreState, { limits }: Store): (op: RangeOp) => RangeResult {
   const history = new History()
   history.restore(state.history)
@@ -109,7 +109,7 @@ function readerOf(state: StoreState, { limits }: Store): (op: RangeOp) => RangeR
 
 function isSortable({ sort }: RangeOp, keys: number, bytes: number): boolean {
   if (sort === undefined) return true
-  return keys <= sorted.keysMax && (sort.by !== 'value' || bytes <= sorted.valueBytesMax)
+  return keys <= sortLimits.keysMax && (sort.by !== 'value' || bytes <= sortLimits.valueBytesMax)
 }
 
 function* partsOf(kvs: readonly KeyValue[]): Generator<readonly object[]> {

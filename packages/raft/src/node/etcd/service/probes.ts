@@ -18,7 +18,7 @@ const checks: Readonly<Record<string, readonly string[]>> = {
   readyz: ['data_corruption', 'serializable_read', 'linearizable_read'],
 }
 
-/** `undefined` if the path is no probe. */
+/** Serves a probe; `undefined` for any other path. */
 export function probe(
   member: Member,
   path: string,

@@ -39,11 +39,11 @@ export class ReadScheduler {
       await nextTurn()
       this.#spentMs = 0
     }
-    const began = performance.now()
+    const startedAt = performance.now()
     try {
       return work()
     } finally {
-      this.#spentMs += performance.now() - began
+      this.#spentMs += performance.now() - startedAt
       this.#queue.release()
     }
   }

@@ -73,9 +73,9 @@ export class WatchScheduler {
   }
 
   #work(): void {
-    const began = performance.now()
+    const startedAt = performance.now()
     for (const stream of this.due) {
-      if (performance.now() - began > turnMs) return this.#workLater()
+      if (performance.now() - startedAt > turnMs) return this.#workLater()
       this.due.delete(stream)
       if (stream.sendNext()) this.due.add(stream)
     }

@@ -20,10 +20,10 @@ export class WatchStream implements Handler<WatchRequest> {
   readonly #channel: Channel
   readonly #watchers = new Map<string, Watcher>()
   /** The watchers that may have events to send, in the order of their turns. */
-  readonly #behind = new Set<Watcher>()
+  readonly #unsynced = new Set<Watcher>()
   #nextId = 0
   /** The number of pending progress requests. */
-  #owedProgress = 0
+  #pendingProgress = 0
 
   constructor(member: Member, watchScheduler: WatchScheduler, channel: Channel) {
     this.#member = member
@@ -40,7 +40,7 @@ export class WatchStream implements Handler<WatchRequest> {
     this.#scheduler.poll()
     if (create !== null) this.#create(create)
     if (cancel !== null) this.#cancel(String(cancel.watch_id))
-    if (progress !== null) this.#owedProgress++
+    if (progress !== null) this.#pendingProgress++
     this.#scheduler.serve(this)
   }
 
@@ -50,7 +50,7 @@ export class WatchStream implements Handler<WatchRequest> {
 
   closed(): void {
     for (const watcher of this.#watchers.values()) this.#remove(watcher)
-    this.#owedProgress = 0
+    this.#pendingProgress = 0
     this.#scheduler.streams.delete(this)
     this.#scheduler.awaiting.delete(this)
   }
@@ -62,19 +62,19 @@ export class WatchStream implements Handler<WatchRequest> {
   /** Sends one response, if the client reads. Returns whether there may be another one to send now. */
   sendNext(): boolean {
     if (this.#channel.isCongested) return false
-    const [watcher] = this.#behind
-    if (watcher === undefined) return this.#owedProgress > 0 && this.#sendProgress()
-    this.#behind.delete(watcher)
+    const [watcher] = this.#unsynced
+    if (watcher === undefined) return this.#pendingProgress > 0 && this.#sendProgress()
+    this.#unsynced.delete(watcher)
     const { store } = this.#member.node
     const batch = watcher.take(store, this.#scheduler.changedKeys)
     if (batch === undefined) {
       this.#remove(watcher)
       // Clients treat a compact revision of 0 as none.
-      const ending = { canceled: true, compact_revision: store.compacted || -1 }
-      this.#send({ header: this.#member.header(0), watch_id: watcher.id, ...ending })
+      const cancellation = { canceled: true, compact_revision: store.compacted || -1 }
+      this.#send({ header: this.#member.header(0), watch_id: watcher.id, ...cancellation })
       return true
     }
-    if (watcher.next !== undefined) this.#behind.add(watcher)
+    if (watcher.next !== undefined) this.#unsynced.add(watcher)
     if (batch.events.length > 0) this.#sendEvents(watcher, batch)
     return true
   }
@@ -125,7 +125,7 @@ export class WatchStream implements Handler<WatchRequest> {
   }
 
   readonly #onBehind = (watcher: Watcher): void => {
-    this.#behind.add(watcher)
+    this.#unsynced.add(watcher)
     this.#scheduler.due.add(this)
   }
 
@@ -138,7 +138,7 @@ export class WatchStream implements Handler<WatchRequest> {
 
   #remove(watcher: Watcher): void {
     if (this.#watchers.delete(watcher.id)) this.#scheduler.quota.count(this.#channel.client, -1)
-    this.#behind.delete(watcher)
+    this.#unsynced.delete(watcher)
     this.#scheduler.index.delete(watcher)
   }
 
@@ -151,7 +151,7 @@ export class WatchStream implements Handler<WatchRequest> {
   #sendProgress(): boolean {
     const isCurrent = [...this.#watchers.values()].every((watcher) => this.#isCurrent(watcher))
     if (isCurrent) {
-      this.#owedProgress--
+      this.#pendingProgress--
       this.#send({ watch_id: noWatch })
     } else this.#scheduler.awaiting.add(this)
     return isCurrent
@@ -160,9 +160,9 @@ export class WatchStream implements Handler<WatchRequest> {
   #sendEvents(watcher: Watcher, { events, revision }: Batch): void {
     watcher.isQuiet = false
     const header = this.#member.header(revision)
-    const parts = watcher.takesFragments ? fragmentsOf(events) : [events]
-    for (const part of parts) {
-      const fragment = part !== parts.at(-1)
+    const fragments = watcher.takesFragments ? fragmentsOf(events) : [events]
+    for (const part of fragments) {
+      const fragment = part !== fragments.at(-1)
       this.#channel.send({
         header,
         watch_id: watcher.id,
@@ -178,15 +178,15 @@ export class WatchStream implements Handler<WatchRequest> {
 }
 
 function fragmentsOf(events: readonly WatchEvent[]): readonly (readonly WatchEvent[])[] {
-  const parts: WatchEvent[][] = []
+  const fragments: WatchEvent[][] = []
   let bytes = Number.POSITIVE_INFINITY
   for (const event of events) {
     if (bytes + eventBytes(event) > fragmentBytes) {
-      parts.push([])
+      fragments.push([])
       bytes = 0
     }
-    parts.at(-1)?.push(event)
+    fragments.at(-1)?.push(event)
     bytes += eventBytes(event)
   }
-  return parts
+  return fragments
 }

@@ -12,8 +12,8 @@ export interface IndexedWatcher {
 /** All watchers of a gateway, by their keys. A change costs little for those that it does not concern. */
 export class WatcherIndex {
   readonly #store: Store
-  readonly #ofKeys = new Map<string, Set<IndexedWatcher>>()
-  readonly #ofRanges = new Set<IndexedWatcher>()
+  readonly #keyWatchers = new Map<string, Set<IndexedWatcher>>()
+  readonly #rangeWatchers = new Set<IndexedWatcher>()
   #size = 0
   #seen: Revision
 
@@ -29,16 +29,17 @@ export class WatcherIndex {
 
   add(watcher: IndexedWatcher): void {
     const { key, end } = watcher.range
-    if (end === undefined) this.#ofKeys.set(key, (this.#ofKeys.get(key) ?? new Set()).add(watcher))
-    else this.#ofRanges.add(watcher)
+    if (end === undefined)
+      this.#keyWatchers.set(key, (this.#keyWatchers.get(key) ?? new Set()).add(watcher))
+    else this.#rangeWatchers.add(watcher)
     this.#size++
   }
 
   delete(watcher: IndexedWatcher): void {
     const { key, end } = watcher.range
-    const watchers = end === undefined ? this.#ofKeys.get(key) : this.#ofRanges
+    const watchers = end === undefined ? this.#keyWatchers.get(key) : this.#rangeWatchers
     if (watchers?.delete(watcher) === true) this.#size--
-    if (end === undefined && watchers?.size === 0) this.#ofKeys.delete(key)
+    if (end === undefined && watchers?.size === 0) this.#keyWatchers.delete(key)
   }
 
   /** Wakes the watchers whose keys have changed since the last call. Returns whether the store has changed. */
@@ -51,7 +52,7 @@ export class WatcherIndex {
     if (from >= compacted) this.#wakeFor([...history.since(from)], from)
     else {
       // The node got a snapshot, whose history lacks some of the changes.
-      for (const watchers of [this.#ofRanges, ...this.#ofKeys.values()])
+      for (const watchers of [this.#rangeWatchers, ...this.#keyWatchers.values()])
         for (const watcher of watchers) watcher.wake(from)
     }
     return true
@@ -59,9 +60,10 @@ export class WatcherIndex {
 
   #wakeFor(changes: readonly Change[], from: Revision): void {
     const keys = [...new Set(changes.map(keyOf))]
-    for (const key of keys) for (const watcher of this.#ofKeys.get(key) ?? []) watcher.wake(from)
-    if (this.#ofRanges.size === 0) return
+    for (const key of keys)
+      for (const watcher of this.#keyWatchers.get(key) ?? []) watcher.wake(from)
+    if (this.#rangeWatchers.size === 0) return
     keys.sort()
-    for (const watcher of this.#ofRanges) if (hasAny(watcher.range, keys)) watcher.wake(from)
+    for (const watcher of this.#rangeWatchers) if (hasAny(watcher.range, keys)) watcher.wake(from)
   }
 }

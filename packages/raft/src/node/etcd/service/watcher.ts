@@ -33,7 +33,7 @@ export class Watcher implements IndexedWatcher {
   /** In decimal digits, because a client may choose any 64 bits. */
   readonly id: string
   readonly range: KeyRange
-  /** The first revision that it wants. */
+  /** The first revision to deliver. */
   readonly start: Revision
   readonly takesFragments: boolean
   readonly wantsProgress: boolean
@@ -72,7 +72,7 @@ export class Watcher implements IndexedWatcher {
     this.#onBehind(this)
   }
 
-  /** Takes the next events from the history; `undefined` if they were compacted. */
+  /** Reads the next events from the history; `undefined` if they were compacted. */
   take({ history, revision: newest, compacted }: Store, changed: ChangedKeys): Batch | undefined {
     const { next = newest + 1 } = this
     if (next < compacted) return undefined

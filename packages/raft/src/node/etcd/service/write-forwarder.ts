@@ -71,9 +71,9 @@ export class WriteForwarder {
     const turn = queue.acquire(client)
     let leftMs = timeoutMs
     if (turn !== undefined) {
-      const began = performance.now()
+      const startedAt = performance.now()
       await turn
-      leftMs -= performance.now() - began
+      leftMs -= performance.now() - startedAt
     }
     try {
       if (leftMs <= 0) throw etcdError('timeout')

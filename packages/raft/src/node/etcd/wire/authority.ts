@@ -21,21 +21,22 @@ const replacement = Buffer.from('\x01a')
 /** Filters the bytes that a client sends, starting with its preface. */
 export class AuthorityFilter {
   /** How many of the next bytes pass through uninspected. */
-  #passing = prefaceBytes
+  #passThroughBytes = prefaceBytes
   /** The beginning of a frame. */
-  #held: Buffer | undefined
+  #partialFrame: Buffer | undefined
 
   /** Returns the bytes to forward. */
   push(chunk: Buffer): Buffer {
-    const bytes = this.#held === undefined ? chunk : Buffer.concat([this.#held, chunk])
+    const bytes =
+      this.#partialFrame === undefined ? chunk : Buffer.concat([this.#partialFrame, chunk])
     const parts: Buffer[] = []
-    let [from, at] = [0, this.#passing]
+    let [from, at] = [0, this.#passThroughBytes]
     while (at + headBytes <= bytes.length) {
       const length = bytes.readUIntBE(at, 3)
       const end = at + headBytes + length
       if (bytes[at + 3] === headersType && length <= payloadBytesMax) {
         if (end > bytes.length) break
-        const frame = replaced(bytes.subarray(at, end))
+        const frame = replaceAuthority(bytes.subarray(at, end))
         if (frame !== undefined) {
           parts.push(bytes.subarray(from, at), frame)
           from = end
@@ -43,15 +44,15 @@ export class AuthorityFilter {
       }
       at = end
     }
-    this.#passing = Math.max(0, at - bytes.length)
-    this.#held = at < bytes.length ? bytes.subarray(at) : undefined
+    this.#passThroughBytes = Math.max(0, at - bytes.length)
+    this.#partialFrame = at < bytes.length ? bytes.subarray(at) : undefined
     const rest = bytes.subarray(from, at)
     return parts.length === 0 ? rest : Buffer.concat([...parts, rest])
   }
 }
 
 /** A HEADERS frame with the new authority; `undefined` if it has no literal one. */
-function replaced(frame: Buffer): Buffer | undefined {
+function replaceAuthority(frame: Buffer): Buffer | undefined {
   const flags = frame[4] as number
   const end = frame.length - (flags & padded ? (frame[headBytes] ?? 0) : 0)
   let at = headBytes + (flags & padded ? 1 : 0) + (flags & prioritized ? 5 : 0)

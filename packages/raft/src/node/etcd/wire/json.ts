@@ -14,11 +14,11 @@ const depthMax = 40
  * @throws {StatusError} with the path of a field that has the wrong type.
  */
 export function decodeJson(codec: Codec, document: Buffer): object {
-  const message = messageIn(parsed(document), codec.name, codec.name, 0)
+  const message = parseMessage(parseJson(document), codec.name, codec.name, 0)
   return codec.decode(codec.encode(message))
 }
 
-function parsed(document: Buffer): unknown {
+function parseJson(document: Buffer): unknown {
   try {
     return JSON.parse(document.toString())
   } catch (error) {
@@ -26,13 +26,13 @@ function parsed(document: Buffer): unknown {
   }
 }
 
-function messageIn(given: unknown, type: string, path: string, depth: number): object {
+function parseMessage(given: unknown, type: string, path: string, depth: number): object {
   if (!isRecord(given)) throw invalid(`${path} must be an object`)
   if (depth > depthMax) throw invalid('the request is nested too deeply')
   const message: Record<string, unknown> = {}
   for (const [name, field] of Object.entries(messages[type] ?? {})) {
     const value = given[name] ?? given[camelCase(name)] ?? undefined
-    if (value !== undefined) message[name] = fieldIn(value, field, `${path}.${name}`, depth)
+    if (value !== undefined) message[name] = parseField(value, field, `${path}.${name}`, depth)
   }
   return message
 }
@@ -41,27 +41,27 @@ function camelCase(name: string): string {
   return name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 }
 
-function fieldIn(given: unknown, [, type, kind]: Field, path: string, depth: number): unknown {
-  if (kind !== 'repeated') return valueIn(given, type, path, depth)
+function parseField(given: unknown, [, type, kind]: Field, path: string, depth: number): unknown {
+  if (kind !== 'repeated') return parseValue(given, type, path, depth)
   if (!Array.isArray(given)) throw invalid(`${path} must be an array`)
-  return given.map((one, at) => valueIn(one, type, `${path}[${at}]`, depth))
+  return given.map((one, at) => parseValue(one, type, `${path}[${at}]`, depth))
 }
 
-function valueIn(given: unknown, type: string, path: string, depth: number): unknown {
-  if (type === 'int64' || type === 'uint64') return integerIn(given, type, path)
-  if (type === 'bytes') return bytesIn(given, path)
+function parseValue(given: unknown, type: string, path: string, depth: number): unknown {
+  if (type === 'int64' || type === 'uint64') return parseInteger(given, type, path)
+  if (type === 'bytes') return parseBytes(given, path)
   if (type === 'bool') {
     if (typeof given === 'boolean') return given
     throw invalid(`${path} must be true or false`)
   }
   const names = enums[type]
-  if (names === undefined) return messageIn(given, type, path, depth + 1)
+  if (names === undefined) return parseMessage(given, type, path, depth + 1)
   const number = names.findIndex((name, at) => given === name || given === at)
   if (number < 0) throw invalid(`${path} must be one of ${names.join(', ')}`)
   return number
 }
 
-function integerIn(given: unknown, type: 'int64' | 'uint64', path: string): string {
+function parseInteger(given: unknown, type: 'int64' | 'uint64', path: string): string {
   const digits = typeof given === 'number' || typeof given === 'string' ? String(given) : ''
   const value = /^-?\d{1,20}$/.test(digits) ? BigInt(digits) : undefined
   const fitted = type === 'int64' ? BigInt.asIntN(64, value ?? 0n) : BigInt.asUintN(64, value ?? 0n)
@@ -70,7 +70,7 @@ function integerIn(given: unknown, type: 'int64' | 'uint64', path: string): stri
 }
 
 /** Node would skip what is not base64, and so store another key than the one that was meant. */
-function bytesIn(given: unknown, path: string): Buffer {
+function parseBytes(given: unknown, path: string): Buffer {
   const digits = typeof given === 'string' ? given.replace(/[\r\n]/g, '') : '?'
   // Protobuf's mapping also allows the URL-safe alphabet, and no padding.
   const isWhole = digits.endsWith('=') ? digits.length % 4 === 0 : digits.length % 4 !== 1

@@ -49,7 +49,7 @@ type EtcdErrorCode =
   | 'closed'
 
 /** etcd's errors by our codes. Clients recognize an error by its exact text. */
-const known: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> = {
+const etcdErrors: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> = {
   compacted: ['outOfRange', 'mvcc: required revision has been compacted'],
   'future-revision': ['outOfRange', 'mvcc: required revision is a future revision'],
   'ttl-too-large': ['outOfRange', 'too large lease TTL'],
@@ -74,7 +74,7 @@ const known: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> = {
 
 /** The error that etcd gives for one of our codes. */
 export function etcdError(code: EtcdErrorCode): StatusError {
-  const [status, text] = known[code]
+  const [status, text] = etcdErrors[code]
   return new StatusError(status, `etcdserver: ${text}`)
 }
 
@@ -96,6 +96,6 @@ export function errorOf({
   readonly code: string
   readonly text: string
 }): StatusError {
-  if (Object.hasOwn(known, code)) return etcdError(code as EtcdErrorCode)
+  if (Object.hasOwn(etcdErrors, code)) return etcdError(code as EtcdErrorCode)
   return code === 'refused' ? new StatusError('unavailable', `lockstep: ${text}`) : invalid(text)
 }

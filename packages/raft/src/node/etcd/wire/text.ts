@@ -99,7 +99,7 @@ function anchorOf(rest: Buffer): string {
   return characterAt(low)
 }
 
-/** Surrogates are no characters, and in UTF-16 the one before U+10000 is U+D7FF. */
+/** Surrogates are not characters, and in UTF-16 the one before U+10000 is U+D7FF. */
 function characterAt(point: number): string {
   return point >> 11 === 0x1b || point === 0xffff ? '\ud7ff' : String.fromCodePoint(point)
 }

@@ -150,7 +150,7 @@ function clientLine(connection: Connection, server?: Server): string {
   return ` /${name}[${Number(attached !== undefined)}](${fields.join(',')})`
 }
 
-/** The others are their first four letters. */
+/** The abbreviations in `cons`. Other operations use their first four letters. */
 const shortNames = new Map([
   ['getEphemerals', 'GETE'],
   ['getAllChildrenNumber', 'GETACN'],

@@ -91,7 +91,7 @@ export interface ProcessorOptions extends Pick<GatewayNode, 'show' | 'warn'> {
 export class ZooKeeperProcessor implements RequestProcessor {
   readonly #serverContext: ServerContext
   readonly #options: ProcessorOptions
-  readonly #sources: LocalState
+  readonly #local: LocalState
   readonly #waiting: OutstandingRequests<Pending>
   readonly #shared: SharedState = { traffic: new Traffic(), writing: new Set() }
   readonly #connections = new Set<Connection>()
@@ -100,7 +100,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
   readonly #scheduler: Scheduler<Connection>
   readonly #quotas: HardQuotas
   /** The index up to which clients have the events. */
-  #seen: number
+  #notifiedIndex: number
   #isTicking = false
 
   constructor(serverContext: ServerContext, options: ProcessorOptions) {
@@ -109,11 +109,11 @@ export class ZooKeeperProcessor implements RequestProcessor {
     const { settings } = options
     this.#serverContext = serverContext
     this.#options = options
-    this.#sources = { machine, settings, watches: new ZooKeeperWatchManager(settings.watchesMax) }
+    this.#local = { machine, settings, watches: new ZooKeeperWatchManager(settings.watchesMax) }
     this.#waiting = new OutstandingRequests(serverContext)
     this.#scheduler = new Scheduler(serverContext.context)
     this.#quotas = new HardQuotas(serverContext, options, (op) => this.#submitOwn(op))
-    this.#seen = applied.index
+    this.#notifiedIndex = applied.index
   }
 
   get open(): number {
@@ -176,7 +176,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     if (attached !== undefined && this.#bySession.get(attached.session) === connection) {
       this.#bySession.delete(attached.session)
     }
-    this.#sources.watches.forget(connection)
+    this.#local.watches.forget(connection)
     this.#scheduler.delete(connection)
     connection.next?.show?.('ConnectionLoss')
     connection.shown?.left()
@@ -189,8 +189,8 @@ export class ZooKeeperProcessor implements RequestProcessor {
   answer(delivered: readonly Delivered[]): void {
     const { index } = this.#serverContext.replica.applied
     // A snapshot replaced some transactions, so their events are unknown.
-    if (index !== this.#seen + delivered.length) this.#closeSessions()
-    this.#seen = index
+    if (index !== this.#notifiedIndex + delivered.length) this.#closeSessions()
+    this.#notifiedIndex = index
     this.#quotas.applied(delivered)
     if (this.#connections.size + this.open === 0) return
     const now = this.#serverContext.context.elapsed()
@@ -220,14 +220,14 @@ export class ZooKeeperProcessor implements RequestProcessor {
   }
 
   flush(): void {
-    this.#quotas.align(this.#sources.machine.tree)
+    this.#quotas.align(this.#local.machine.tree)
     // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
       const { last } = this.#waiting
       this.#process(connection)
       return this.#waiting.last > last
     })
-    if (this.#sources.watches.sweep()) this.#scheduler.requestTurn()
+    if (this.#local.watches.sweep()) this.#scheduler.requestTurn()
     const { writing } = this.#shared
     for (const connection of writing) connection.flush()
     if (writing.size > 0) writing.clear()
@@ -266,7 +266,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
       const isFree = !connection.isBlocked && connection.unsentBytes <= stalledBytes
       const isUrgent = isFirst && connection.expectsHeartbeat
       const mayProceed = isFree && (isUrgent || this.#scheduler.admits(connection, now))
-      if (mayProceed && this.#answerWord(connection)) continue
+      if (mayProceed && this.#serveFourLetterWord(connection)) continue
       const parsed = mayProceed ? (connection.next ?? this.#next(connection, now)) : undefined
       if (mayProceed && parsed === undefined) {
         if (connection.hasEnded && connection.load.count === 0) this.close(connection)
@@ -281,11 +281,11 @@ export class ZooKeeperProcessor implements RequestProcessor {
   }
 
   /** Sends the next slice of the response to a four-letter word. Returns false if there is no word. */
-  #answerWord(connection: Connection): boolean {
+  #serveFourLetterWord(connection: Connection): boolean {
     const word = connection.attached === undefined ? connection.frames.word : undefined
     if (word === undefined || !/^[a-z]{4}$/.test(word)) return false
     const server = {
-      ...this.#sources,
+      ...this.#local,
       ...this.#serverContext,
       ...this.#options.facts,
       traffic: this.#shared.traffic,
@@ -319,7 +319,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
       this.#dropConnection({ connection, parsed })
       return true
     }
-    const { reply, why, closes } = serve(request, connection, this.#sources)
+    const { reply, why, closes } = serve(request, connection, this.#local)
     const zxid = request.type === 'auth' ? noZxid : replica.applied.zxid
     connection.reply(parsed, reply, { zxid, now, isTxn: false })
     if (why !== undefined) this.#warn(connection, why)
@@ -334,7 +334,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
       const { session, connection: id } = connection.attached as AttachedSession
       return this.#submit({ type: 'close', session, connection: id }, { connection, parsed })
     }
-    const { machine, settings } = this.#sources
+    const { machine, settings } = this.#local
     const { credentials } = connection
     const author = { credentials, tree: machine.tree, enforceQuota: settings.enforceQuota }
     return this.#write(connection, parsed, planOf(request as WriteRequest, author))
@@ -401,7 +401,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     if (origin === null) return
     const { answer, events } = value as Applied
     for (const event of events) {
-      for (const connection of this.#sources.watches.fire(event)) {
+      for (const connection of this.#local.watches.fire(event)) {
         if (connection.unsentBytes <= unreadBytesMax) connection.sendEvent(event.event)
         else this.#overrun(connection)
       }
@@ -467,7 +467,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     connection.shown = this.#options.show?.(connection.name)
     connection.shown?.holds(() => ({
       sessions: [sessionHex(session)],
-      watches: this.#sources.watches.table.pathsOf(connection),
+      watches: this.#local.watches.table.pathsOf(connection),
     }))
   }
 
@@ -482,7 +482,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     this.close(connection)
   }
 
-  /** Four-letter words are still answered. */
+  /** Closes all connections with a session. Four-letter words are still served. */
   #closeSessions(): void {
     for (const connection of this.#bySession.values()) this.close(connection)
   }

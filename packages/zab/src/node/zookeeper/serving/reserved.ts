@@ -47,7 +47,7 @@ function limitsIn(data: string): QuotaLimits | null {
   return limits.nodesMax === null && limits.bytesMax === null ? null : limits
 }
 
-/** If a write changes the limits that `setquota` keeps, this gives their hard ones to the tree. */
+/** Converts a write to the limits znode of `setquota` into a write of the tree's hard quota, if it is one. */
 export function quotaWriteOf(tree: Tree, write: Write): Write | undefined {
   const path = subjectOf(write.path, 'zookeeper_limits')
   if (path === undefined || write.type === 'set-acl' || tree.node(path) === undefined)

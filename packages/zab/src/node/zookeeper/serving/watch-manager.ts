@@ -48,8 +48,8 @@ export class ZooKeeperWatchManager {
     // No znode can have such a path, so the watch would never fire.
     if (problemOfPath(path) !== undefined || this.#watches.isOwner(connection, watch)) return true
     // The reserve beyond the limit keeps one connection from locking the others out.
-    const isModest = this.#watches.count(connection) < this.#max / 100
-    if (this.#size >= this.#max * (isModest ? 1.5 : 1)) return false
+    const mayUseReserve = this.#watches.count(connection) < this.#max / 100
+    if (this.#size >= this.#max * (mayUseReserve ? 1.5 : 1)) return false
     this.#watches.add(connection, watch)
     this.#count(connection)
     return true

@@ -49,7 +49,10 @@ export class JuteReader {
     return length === -1 ? '' : this.#bytes.toString('utf8', this.#advance(length), this.#at)
   }
 
-  /** `null` is read as the empty vector. Each item takes some bytes, so a false count ends with the frame. */
+  /**
+   * `null` is read as the empty vector. Each item takes some bytes, so a forged count fails at the end of the
+   * frame.
+   */
   vector<Item>(read: () => Item): readonly Item[] {
     const items: Item[] = []
     for (let left = this.int(); left > 0; left--) items.push(read())
