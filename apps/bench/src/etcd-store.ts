@@ -3,7 +3,7 @@
  * connections to it.
  *
  * The bench has its own client for the four calls that it needs. The published clients for Node spend more
- * time on a call than etcd does, so the bench would measure them.
+ * time on a call than etcd does, so the bench would only measure the clients.
  */
 import type { ClientHttp2Session } from 'node:http2'
 import { join } from 'node:path'

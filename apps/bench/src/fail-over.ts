@@ -18,14 +18,14 @@ const etcdsTimeouts = { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000
 /** Kills leaders of fresh clusters. The clusters take turns. */
 export async function benchFailOvers(trials: number): Promise<FailOvers> {
   const clusters: { stop(): Promise<void> }[] = []
-  const noted = <Cluster extends { stop(): Promise<void> }>(cluster: Cluster): Cluster => {
+  const track = <Cluster extends { stop(): Promise<void> }>(cluster: Cluster): Cluster => {
     clusters.push(cluster)
     return cluster
   }
   try {
-    const defaults = noted(await LiveStore.start(raftProgram()))
-    const equal = noted(await LiveStore.start(raftProgram(), etcdsTimeouts))
-    const etcd = isInstalled('etcd') ? noted(await EtcdStore.start()) : undefined
+    const defaults = track(await LiveStore.start(raftProgram()))
+    const equal = track(await LiveStore.start(raftProgram(), etcdsTimeouts))
+    const etcd = isInstalled('etcd') ? track(await EtcdStore.start()) : undefined
     const [caller] = await defaults.open(1, 1)
     const [equalCaller] = await equal.open(1, 1)
     if (caller === undefined || equalCaller === undefined) throw new Error('no lane was opened')

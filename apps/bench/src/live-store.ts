@@ -63,7 +63,7 @@ export class LiveStore {
   async failOver(caller: Pick<Caller, 'put'>, how: 'crash' | 'pause' = 'crash'): Promise<number> {
     const leader = await holderOf(this.#cluster, this.#program.lab, 'leader')
     if (leader === undefined) {
-      // A busy machine has caused an election. A put ends when it is over.
+      // A busy machine has caused an election. This put waits for the new leader.
       await caller.put('before', how)
       return this.failOver(caller, how)
     }

@@ -25,7 +25,7 @@ const asCommand: Start = (use) =>
     }
   })
 
-/** With the options of Java that start it fastest. */
+/** Apache ZooKeeper, with JVM flags tuned for a fast start. */
 const apache: Start = async (use) => {
   const server = await startServer('zookeeper')
   try {

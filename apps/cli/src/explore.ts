@@ -18,7 +18,7 @@ import { document, note, say, table } from './terminal/output.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
 /** The bounds that have flags of their own. */
-const flagged = {
+const boundFlags = {
   nodes: 'how many nodes',
   terms: 'the highest term of Raft',
   changes: 'the most membership changes of a run',
@@ -26,7 +26,7 @@ const flagged = {
   lostDisks: 'the most lost disks of a run',
 } as const
 
-interface ExploreFlags extends Partial<Record<keyof typeof flagged, number>> {
+interface ExploreFlags extends Partial<Record<keyof typeof boundFlags, number>> {
   readonly bound?: Bounds
   readonly flaw?: readonly string[]
   readonly set?: Readonly<Record<string, unknown>>
@@ -46,7 +46,7 @@ export function addExplore(program: Command): void {
     .description('Searches all runs of a lab within bounds, and finds a shortest counterexample.')
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
-  for (const [name, text] of Object.entries(flagged)) {
+  for (const [name, text] of Object.entries(boundFlags)) {
     command.option(`${flagOf(name)} <number>`, `${text}; by default the lab says`, count)
   }
   command
@@ -69,42 +69,42 @@ function bound(text: string, before: Bounds = {}): Bounds {
   return { ...before, [name]: count(number) }
 }
 
-async function exploreCommand(source: string, choices: ExploreFlags): Promise<void> {
-  const { flaw: flaws = [] } = choices
+async function exploreCommand(source: string, flags: ExploreFlags): Promise<void> {
+  const { flaw: flaws = [] } = flags
   const lab = await loadLab(source)
   checkFlaws(lab, flaws)
   const began = performance.now()
-  const result = await explore(lab, optionsOf(choices, began)).catch(asUsage)
+  const result = await explore(lab, optionsOf(flags, began)).catch(asUsage)
   const seconds = (performance.now() - began) / 1000
   const { counterexample, verdict, ...search } = result
-  const file = choices.out ?? `lockstep-${lab.name}-explored.json`
+  const file = flags.out ?? `lockstep-${lab.name}-explored.json`
   const replay = counterexample && writeReplay(source, file, counterexample.scenario)
   const expected = expectationOf(flaws)
   // Most searches end at a limit. That decides nothing, but is no failure if the search reached all bounds.
   const isClean = result.unreached?.length === 0
   const asExpected = expected.is === 'holds' ? isClean : verdict.is === expected.is
-  if (choices.json === true) {
+  if (flags.json === true) {
     const speed = { seconds, statesPerSecond: Math.round(result.states / seconds) }
     const found = replay && { verdict, rounds: counterexample.rounds, ...replay }
     document({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
   } else {
     const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
-    const judged = asExpected ? met : `but it should be: ${expected.is}`
-    for (const line of table(rowsOf(result, judged, seconds, replay))) say(line)
+    const assessment = asExpected ? met : `but it should be: ${expected.is}`
+    for (const line of table(rowsOf(result, assessment, seconds, replay))) say(line)
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
 
-function optionsOf(choices: ExploreFlags, began: number): ExploreOptions {
-  const named = Object.entries(choices).filter(([name]) => name in flagged)
+function optionsOf(flags: ExploreFlags, began: number): ExploreOptions {
+  const named = Object.entries(flags).filter(([name]) => name in boundFlags)
   let noteAt = began + progressEveryMs
   return {
-    flaws: choices.flaw ?? [],
-    bounds: { ...choices.bound, ...(Object.fromEntries(named) as Bounds) },
-    config: choices.set ?? {},
-    ...(choices.depth !== undefined && { depthMax: choices.depth }),
-    timeoutMs: choices.seconds * 1000,
-    memoryBytesMax: choices.memory * 2 ** 20,
+    flaws: flags.flaw ?? [],
+    bounds: { ...flags.bound, ...(Object.fromEntries(named) as Bounds) },
+    config: flags.set ?? {},
+    ...(flags.depth !== undefined && { depthMax: flags.depth }),
+    timeoutMs: flags.seconds * 1000,
+    memoryBytesMax: flags.memory * 2 ** 20,
     onProgress: ({ depth, states }) => {
       const now = performance.now()
       if (now < noteAt) return
@@ -126,7 +126,7 @@ function asUsage(error: unknown): never {
 
 function rowsOf(
   { verdict, counterexample, bounds, config, ...search }: Exploration,
-  judged: string,
+  assessment: string,
   seconds: number,
   replay: Replay | undefined,
 ): string[][] {
@@ -134,7 +134,7 @@ function rowsOf(
   const rounds = counterexample?.rounds ?? []
   const { states, steps, depth, leavesOut, hidden } = search
   return [
-    ['Verdict', `${verdict.is}${by}, ${judged}`],
+    ['Verdict', `${verdict.is}${by}, ${assessment}`],
     ['', verdict.text],
     ['Bounds', pairsText(bounds)],
     ...labelled('Settings', Object.keys(config).length > 0 ? [pairsText(config)] : []),

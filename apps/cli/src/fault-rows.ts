@@ -6,9 +6,9 @@ export function faultRows({ runs, faults }: Pick<SwarmReport, 'runs' | 'faults'>
   const lines = Object.entries(faults?.kinds ?? {})
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([kind, { injected, skipped, runsWithoutTarget }]) => {
-      const aimless =
+      const withoutTarget =
         runsWithoutTarget === 0 ? '' : `; no target in ${counted(runsWithoutTarget, 'run')}`
-      return `${kind}: ${injected} injected, ${skipped} skipped${aimless}`
+      return `${kind}: ${injected} injected, ${skipped} skipped${withoutTarget}`
     })
   const uncounted = runs - (faults?.runs ?? 0)
   if (uncounted > 0) lines.push(`not counted in ${counted(uncounted, 'run')} of an earlier release`)

@@ -178,13 +178,13 @@ function lines(
 ): string[] {
   const { verdict, verdicts, marks, steps, operations, messages, end, traceHash } = result
   const flaws = scenario.flaws ?? []
-  const judged = mismatch === undefined ? 'as expected' : `but ${mismatch}`
+  const assessment = mismatch === undefined ? 'as expected' : `but ${mismatch}`
   const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   return [
     `${title}, seed ${scenario.seed}${flaws.length === 0 ? '' : `, flaw ${flaws.join(', ')}`}`,
     '',
     ...table([
-      ['Verdict', `${verdict.is}${by}, ${judged}`],
+      ['Verdict', `${verdict.is}${by}, ${assessment}`],
       ...verdicts.map(({ text }) => ['', text]),
       ...(until === undefined ? [] : [['Until', untilText(until)]]),
       ...[...marks].map(([mark, count], index) => [

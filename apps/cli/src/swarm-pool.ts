@@ -25,14 +25,14 @@ interface PendingTask {
 
 /** A thread pool for swarm tasks. A thread that dies fails its task and is replaced. */
 export class SwarmPool implements TaskExecutor {
-  readonly #subject: SwarmTarget
+  readonly #target: SwarmTarget
   readonly #waiting: PendingTask[] = []
   /** Each thread with its current task. */
   readonly #threads = new Map<Worker, PendingTask | undefined>()
   #threadsMax: number
 
   constructor({ source, scenario }: SwarmTarget, threads: number) {
-    this.#subject = { source, scenario }
+    this.#target = { source, scenario }
     this.#threadsMax = threads
   }
 
@@ -70,7 +70,7 @@ export class SwarmPool implements TaskExecutor {
 
   #start(): Worker {
     const { file, nodeArgs } = programAt(new URL('./swarm-worker.ts', import.meta.url))
-    const thread = new Worker(file, { workerData: this.#subject, execArgv: nodeArgs })
+    const thread = new Worker(file, { workerData: this.#target, execArgv: nodeArgs })
     const died = (error: unknown): void => {
       this.#threads.get(thread)?.reject(error)
       this.#threads.delete(thread)
@@ -102,9 +102,12 @@ export async function* rangesInOrder(
   { firstSeed, runs, guided, goesOn, rangeRuns, rangesAhead }: Seeds,
 ): AsyncGenerator<RangeReport> {
   const ahead: Promise<RangeReport>[] = []
-  for (let given = 0; ; ) {
-    for (; given < runs && ahead.length < rangesAhead; given += rangeRuns) {
-      const seeds = { firstSeed: firstSeed + given, runs: Math.min(rangeRuns, runs - given) }
+  for (let submitted = 0; ; ) {
+    for (; submitted < runs && ahead.length < rangesAhead; submitted += rangeRuns) {
+      const seeds = {
+        firstSeed: firstSeed + submitted,
+        runs: Math.min(rangeRuns, runs - submitted),
+      }
       const response = executor.range({ type: 'range', ...seeds, guided, goesOn })
       // An error is rethrown when its range is yielded.
       response.catch(() => {})

@@ -131,12 +131,12 @@ function lines(
   seconds: number,
   found: ShrunkViolation | undefined,
 ): string[] {
-  const judged = verdict.is === expected ? 'as expected' : `but it should be: ${expected}`
+  const assessment = verdict.is === expected ? 'as expected' : `but it should be: ${expected}`
   const by = 'by' in verdict ? ` by ${verdict.by}` : ''
   const reached = lab.marks.map((mark): [string, number] => [mark, report.marks[mark] ?? 0])
   return [
     ...table([
-      ['Verdict', `${verdict.is}${by}, ${judged}`],
+      ['Verdict', `${verdict.is}${by}, ${assessment}`],
       ['', verdict.text],
       ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
       ['Speed', `${Math.round(report.steps / seconds)} steps per second`],

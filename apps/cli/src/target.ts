@@ -47,7 +47,7 @@ export function experimentIdOf(target: string): string {
   return inAddress ?? target.trim()
 }
 
-/** What follows the `#` of a link. Some chats and mail programs escape that sign. */
+/** What follows the `#` of a link. Some chats and mail programs escape that character. */
 function fragmentOf(target: string): string | undefined {
   return /(?:#|%23)(.*)/s.exec(target)?.[1]
 }

@@ -33,7 +33,7 @@ export interface Member {
   readonly signature: string
   readonly isOptional: boolean
   readonly isAbstract: boolean
-  /** The members of its type, if that is an object type written in place. */
+  /** The members of its type, if that is an inline object type. */
   readonly members: readonly Member[]
   readonly comment: DocComment | undefined
 }

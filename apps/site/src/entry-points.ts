@@ -20,7 +20,7 @@ export interface Package {
 interface Manifest {
   readonly name: string
   readonly description?: string
-  /** `null` closes a path that an earlier line with `*` opens. */
+  /** `null` excludes a path that a wildcard entry would export. */
   readonly exports?: Readonly<Record<string, string | null | Readonly<Record<string, string>>>>
 }
 

@@ -40,9 +40,9 @@ export class Calls {
     this.#previous = new Int32Array(events + 2)
     this.#call = new Int32Array(operations.length)
     this.#return = new Int32Array(operations.length).fill(-1)
-    this.#place(operations, known)
-    this.#close(0, known * 2, this.knownEnd)
-    this.#close(known * 2, events, this.unknownEnd)
+    this.#assignNodes(operations, known)
+    this.#linkRing(0, known * 2, this.knownEnd)
+    this.#linkRing(known * 2, events, this.unknownEnd)
   }
 
   get firstKnown(): number {
@@ -75,7 +75,7 @@ export class Calls {
     if (returned !== -1) this.#relink(returned)
   }
 
-  #place(operations: readonly Operation<unknown, unknown>[], known: number): void {
+  #assignNodes(operations: readonly Operation<unknown, unknown>[], known: number): void {
     const returned = operations.slice(0, known).map((_, operation) => operation)
     returned.sort((a, b) => operations[a]!.returnedAt - operations[b]!.returnedAt)
     let node = 0
@@ -104,7 +104,7 @@ export class Calls {
     }
   }
 
-  #close(from: number, to: number, end: number): void {
+  #linkRing(from: number, to: number, end: number): void {
     let previous = end
     for (let node = from; node < to; node++) {
       this.next[previous] = node

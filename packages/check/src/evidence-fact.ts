@@ -40,7 +40,7 @@ function isBefore(a: Operation<unknown, unknown>, b: Operation<unknown, unknown>
   return a.returnedAt < b.calledAt || (a.returnedAt === b.calledAt && a.client === b.client)
 }
 
-/** Names the last ones, because the latest operation mostly decides. */
+/** Lists only the last few operations, because the latest is usually the decisive one. */
 function listing(clauses: readonly FactValue[]): FactValue {
   const named = clauses.slice(-namedMax)
   const n = clauses.length - named.length

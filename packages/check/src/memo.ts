@@ -2,7 +2,7 @@ import { mix } from './hash.ts'
 import type { LinearizedSet } from './linearized-set.ts'
 import type { Model } from './model.ts'
 
-/** How many configurations are compared for one that covers another. A long search has many alike. */
+/** Limits the subsumption checks per configuration, because a long search has many similar ones. */
 const comparedMax = 16
 
 /**

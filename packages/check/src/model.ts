@@ -19,8 +19,8 @@ export interface Model<Op, Value, State> {
   /** Returns a 32-bit integer that is equal for equal states. */
   hash(state: State): number
   /**
-   * Divides the operations into parts that do not affect each other. Each part is checked separately. A
-   * history is linearizable if and only if all its parts are (Herlihy and Wing 1990, theorem 1).
+   * Divides the operations into partitions that do not affect each other. Each is checked separately. A
+   * history is linearizable if and only if all its partitions are (Herlihy and Wing 1990, theorem 1).
    */
   readonly partition?: Partition<Op>
   /**
@@ -37,7 +37,7 @@ export interface Model<Op, Value, State> {
   readonly overwrites?: Overwrites<Op, Value, State>
   /** For models whose state has several cells, if one operation can use more than one of them. */
   readonly cells?: Cells<Op, Value>
-  /** Lets a long search see its dead ends early. It counts only together with `effect`. */
+  /** Lets a long search see its dead ends early. It is ignored without `effect`. */
   readonly needs?: Needs<Op, Value>
   /** Describes an operation in English, such as 'get by c3 returned 1' or 'put 2 by c1'. */
   describe(op: Op, outcome: Outcome<Value>, client: string): string

@@ -151,11 +151,11 @@ export class PartitionSearch<Op, Value, State> {
     const node = this.#cursor
     const operation = calls.operation[node]!
     if (this.#absorbing) {
-      if (calls.isReturn[node] === 1) this.#meetReturn(node)
+      if (calls.isReturn[node] === 1) this.#onReturn(node)
       else this.#absorb(operation, node)
     } else if (node === this.#barrier) {
       this.#cursor = calls.firstUnknown
-    } else if (node === calls.unknownEnd || this.#isPastUse(operation, node)) {
+    } else if (node === calls.unknownEnd || this.#areRestUseless(operation, node)) {
       this.#backtrack()
     } else if (
       calls.openFrom[node]! > this.#barrier ||
@@ -176,7 +176,7 @@ export class PartitionSearch<Op, Value, State> {
   }
 
   /** Handles a return: no more reads can be linearized, but the returning operation must be. */
-  #meetReturn(node: number): void {
+  #onReturn(node: number): void {
     const calls = this.#calls
     this.#furthest = Math.max(this.#furthest, node)
     this.#barrier = node
@@ -214,7 +214,7 @@ export class PartitionSearch<Op, Value, State> {
   }
 
   /** Returns whether this unknown operation and all later ones in the list are useless here. */
-  #isPastUse(operation: number, node: number): boolean {
+  #areRestUseless(operation: number, node: number): boolean {
     if (operation < this.#blindFrom) return false
     return this.#calls.openFrom[node]! > this.#barrier || this.#lastUnknown() !== undefined
   }

@@ -34,13 +34,13 @@ export const sliceSteps = 20_000
 export class LinearizabilitySearch<Op, Value, State> {
   readonly #model: Model<Op, Value, State>
   readonly #limits: Required<SearchLimits>
-  readonly #parts: readonly PartitionState<Op, Value, State>[]
+  readonly #partitions: readonly PartitionState<Op, Value, State>[]
   /** The undecided partitions, in round-robin order. */
   readonly #queue: PartitionState<Op, Value, State>[]
   readonly #hasNoSuccess: boolean
   #evidence: Evidence<Op, Value> | undefined
   #steps = 0
-  /** The number of configurations that the parts in the queue remember now. */
+  /** The current number of memo entries of the queued partitions. */
   #entries = 0
 
   /** @throws `MalformedHistory` if no clients can have recorded this history. */
@@ -55,8 +55,8 @@ export class LinearizabilitySearch<Op, Value, State> {
       memoEntriesMax: limits.memoEntriesMax ?? 500_000,
       evidenceStepsMax: limits.evidenceStepsMax ?? 3_000_000,
     }
-    this.#parts = partsOf(model, operationsOf(history))
-    this.#queue = [...this.#parts]
+    this.#partitions = partitionsOf(model, operationsOf(history))
+    this.#queue = [...this.#partitions]
     this.#hasNoSuccess = history.length > 0 && !history.some(({ type }) => type === 'ok')
   }
 
@@ -66,27 +66,29 @@ export class LinearizabilitySearch<Op, Value, State> {
     while (this.#queue.length > 0 && this.#steps < end) this.#runSlice(end - this.#steps)
     if (this.#queue.length > 0) return 'running'
     if (this.#evidence !== undefined) return 'illegal'
-    return this.#parts.every(({ result }) => result?.answer === 'legal') ? 'legal' : 'unknown'
+    return this.#partitions.every(({ result }) => result?.answer === 'legal') ? 'legal' : 'unknown'
   }
 
   /** Gives up on all undecided partitions. `reason` must be a clause that can follow the word 'and'. */
   stop(reason: string | WordedFact): void {
-    for (const part of this.#queue) conclude(part, 'unknown', reason)
+    for (const partition of this.#queue) conclude(partition, 'unknown', reason)
     this.#queue.length = 0
   }
 
   /** Returns the result so far. An undecided partition is `unknown`. */
   result(): LinearizabilityResult<Op, Value> {
     const running = worded('check.running', 'the search has not ended')
-    const partitions = this.#parts.map((part) => part.result ?? resultOf(part, 'unknown', running))
+    const partitions = this.#partitions.map(
+      (partition) => partition.result ?? resultOf(partition, 'unknown', running),
+    )
     const evidence = this.#evidence
     const reason =
-      this.#parts.find((_, i) => partitions[i]?.answer === 'unknown')?.reason ?? running
+      this.#partitions.find((_, i) => partitions[i]?.answer === 'unknown')?.reason ?? running
     return {
       verdict: this.#hasNoSuccess
         ? noSuccess
         : verdictOf(this.#model, partitions, evidence, reason),
-      operations: this.#parts.reduce((sum, { operations }) => sum + operations.length, 0),
+      operations: this.#partitions.reduce((sum, { operations }) => sum + operations.length, 0),
       partitions,
       steps: this.#steps,
       memoEntries: partitions.reduce((sum, { memoEntries }) => sum + memoEntries, 0),
@@ -95,9 +97,9 @@ export class LinearizabilitySearch<Op, Value, State> {
   }
 
   #runSlice(steps: number): void {
-    const [part] = this.#queue.splice(0, 1)
-    if (part === undefined) return
-    const search = (part.search ??= new PartitionSearch(this.#model, part.operations))
+    const [partition] = this.#queue.splice(0, 1)
+    if (partition === undefined) return
+    const search = (partition.search ??= new PartitionSearch(this.#model, partition.operations))
     const stepsBefore = search.steps
     const entriesBefore = search.memoEntries
     const { stepsMax, memoEntriesMax } = this.#limits
@@ -106,23 +108,23 @@ export class LinearizabilitySearch<Op, Value, State> {
     this.#steps += search.steps - stepsBefore
     this.#entries += search.memoEntries - entriesBefore
     if (progress === 'running') {
-      this.#queue.push(part)
+      this.#queue.push(partition)
       this.#enforceLimits()
       return
     }
     this.#entries -= search.memoEntries
-    if (progress === 'illegal') this.#endWithViolation(part, search)
-    else conclude(part, 'legal')
+    if (progress === 'illegal') this.#endWithViolation(partition, search)
+    else conclude(partition, 'legal')
   }
 
   #endWithViolation(
-    part: PartitionState<Op, Value, State>,
+    partition: PartitionState<Op, Value, State>,
     search: PartitionSearch<Op, Value, State>,
   ): void {
     const stepsMax = this.#limits.evidenceStepsMax
-    const { name, operations } = part
+    const { name, operations } = partition
     this.#evidence = evidenceOf(this.#model, name, operations, search.blocked(), stepsMax)
-    conclude(part, 'illegal')
+    conclude(partition, 'illegal')
     this.stop('the search ended at a violation elsewhere')
   }
 
@@ -153,7 +155,7 @@ interface PartitionState<Op, Value, State> {
   reason?: FactValue | undefined
 }
 
-function partsOf<Op, Value, State>(
+function partitionsOf<Op, Value, State>(
   { partition }: Model<Op, Value, State>,
   operations: readonly Operation<Op, Value>[],
 ): PartitionState<Op, Value, State>[] {
@@ -175,13 +177,13 @@ function partsOf<Op, Value, State>(
 
 /** Sets the result and frees the memory of the search. */
 function conclude<Op, Value, State>(
-  part: PartitionState<Op, Value, State>,
+  partition: PartitionState<Op, Value, State>,
   answer: Answer,
   reason?: string | WordedFact,
 ): void {
-  part.result = resultOf(part, answer, reason)
-  part.reason = reason
-  part.search = undefined
+  partition.result = resultOf(partition, answer, reason)
+  partition.reason = reason
+  partition.search = undefined
 }
 
 function resultOf<Op, Value, State>(

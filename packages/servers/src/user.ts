@@ -1,6 +1,6 @@
 import { runToEnd } from './run-to-end.ts'
 
-/** Returns whether this process is root. Careful servers refuse to run as root. */
+/** Returns whether this process is root. PostgreSQL and MariaDB refuse to run as root. */
 export function isRoot(): boolean {
   return process.getuid?.() === 0
 }

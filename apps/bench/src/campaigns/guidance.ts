@@ -30,7 +30,7 @@ export async function benchGuidance(searches: number): Promise<readonly object[]
   return rows
 }
 
-/** The search does not use the flaw's `where`, because a real bug does not tell where it shows. */
+/** The search does not use the flaw's `where`, because an unknown bug comes with no such hint. */
 async function runsToFind(lab: Lab, flaw: string, from: number, guided: boolean): Promise<number> {
   const scenario = { ...lab.scenario, flaws: [flaw] }
   for (let done = 0; done < runsMax; done += rangeRuns) {

@@ -26,14 +26,14 @@ function onOneCore(...args: readonly string[]) {
  */
 export async function benchWorkerSpeed(options: SpeedOptions): Promise<readonly object[]> {
   const search = [options.lab, '--runs', String(options.runs), '--json']
-  const ways = {
-    swarm: () => ofSwarm(search),
-    'worker, the same runs': () => ofWorker([...search, '--plain']),
-    'worker, guided': () => ofWorker(search),
+  const variants = {
+    swarm: () => swarmSpeed(search),
+    'worker, the same runs': () => workerSpeed([...search, '--plain']),
+    'worker, guided': () => workerSpeed(search),
   }
   const best = new Map<string, number>()
   for (let round = 0; round < options.rounds; round++) {
-    for (const [name, measure] of Object.entries(ways)) {
+    for (const [name, measure] of Object.entries(variants)) {
       best.set(name, Math.max(best.get(name) ?? 0, await measure()))
     }
   }
@@ -44,12 +44,12 @@ export async function benchWorkerSpeed(options: SpeedOptions): Promise<readonly 
   }))
 }
 
-async function ofSwarm(search: readonly string[]): Promise<number> {
+async function swarmSpeed(search: readonly string[]): Promise<number> {
   const { stdout } = await onOneCore('swarm', ...search)
   return (JSON.parse(stdout) as { speed: { stepsPerSecond: number } }).speed.stepsPerSecond
 }
 
-async function ofWorker(search: readonly string[]): Promise<number> {
+async function workerSpeed(search: readonly string[]): Promise<number> {
   const redis = await startServer('redis', { settings: { appendonly: 'no' } })
   const worker = onOneCore('campaign', 'work', '--redis', redis.url)
   const times = { began: 0, ended: 0 }
@@ -58,13 +58,13 @@ async function ofWorker(search: readonly string[]): Promise<number> {
   })
   try {
     return await inDirectory(async (results) => {
-      const places = ['--redis', redis.url, '--results', results]
+      const locationFlags = ['--redis', redis.url, '--results', results]
       const coordinator = run(process.execPath, [
         command,
         'campaign',
         'start',
         ...search,
-        ...places,
+        ...locationFlags,
       ])
       coordinator.child.stdout?.once('data', () => (times.ended = performance.now()))
       const [{ stdout }] = await Promise.all([coordinator, worker]).finally(() =>

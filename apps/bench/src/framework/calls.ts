@@ -19,16 +19,16 @@ class Counter {
   }
 }
 
-const passing: Aspect = {
+const passThrough: Aspect = {
   pointcut: execution('Counter.add'),
   around: (_, proceed) => proceed(),
 }
 
-async function counted(kind: 'interface' | 'subclass'): Promise<Counter> {
+async function proxiedCounter(kind: 'interface' | 'subclass'): Promise<Counter> {
   const context = new ApplicationContext({
     beans: [
       autoProxyCreator({ kind }),
-      ...[1, 2, 3].map((name) => existing(AspectType, passing, { name: `passing ${name}` })),
+      ...[1, 2, 3].map((name) => existing(AspectType, passThrough, { name: `passing ${name}` })),
       component(Counter),
     ],
   })
@@ -36,7 +36,7 @@ async function counted(kind: 'interface' | 'subclass'): Promise<Counter> {
   return context.getBean(Counter)
 }
 
-const adding = (counter: Counter) => (times: number) => {
+const addLoop = (counter: Counter) => (times: number) => {
   counter.reset()
   let count = 0
   for (let time = 0; time < times; time++) count = counter.add(1)
@@ -45,10 +45,10 @@ const adding = (counter: Counter) => (times: number) => {
 
 /** Calls with three interceptors, compared with a call with none. */
 export async function callContests(): Promise<readonly Contest[]> {
-  const direct = { name: 'a direct call', run: adding(new Counter()) }
+  const direct = { name: 'a direct call', run: addLoop(new Counter()) }
   const contests: Contest[] = []
   for (const kind of ['subclass', 'interface'] as const) {
-    const ours = { name: 'aop', run: adding(await counted(kind)) }
+    const ours = { name: 'aop', run: addLoop(await proxiedCounter(kind)) }
     contests.push({
       component: 'aop',
       work: `call through 3 interceptors, ${kind} proxy`,

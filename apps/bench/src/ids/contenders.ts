@@ -18,7 +18,7 @@ export interface IdContender extends Contender {
 /** A sink for ids, which prevents dead-code elimination. */
 const sink: { id: unknown } = { id: undefined }
 
-/** Far enough ahead of the clock for a whole bench. */
+/** Allows borrowing enough future timestamps that the generator never waits during a bench. */
 const borrowing = { policy: 'borrow', aheadMaxMs: 24 * 3_600_000 } as const
 
 /** Every loop is written out. A shared loop would have a megamorphic call site, which is slower for all. */

@@ -156,8 +156,8 @@ async function switches(
   await ids.prepare()
   const took: number[] = []
   const start = performance.now()
-  for (let passed = 0; passed < measureMs; passed = performance.now() - start) {
-    for (const due = (passed / 1000) * pacePerSecond; took.length < due; ) {
+  for (let elapsedMs = 0; elapsedMs < measureMs; elapsedMs = performance.now() - start) {
+    for (const due = (elapsedMs / 1000) * pacePerSecond; took.length < due; ) {
       const began = performance.now()
       await ids.next()
       took.push(performance.now() - began)

@@ -13,8 +13,8 @@ export interface Wait {
 const trialMsMax = 500
 
 /**
- * Grades the tempting answer and then the solution of each challenge. Try is pressed as soon as the editor is there,
- * so the first wait includes the start of the sandbox.
+ * Grades a plausible wrong answer and then the solution of each challenge. Try is pressed as soon as the
+ * editor is there, so the first wait includes the start of the sandbox.
  */
 export async function measureChallenges(
   playground: Playground,

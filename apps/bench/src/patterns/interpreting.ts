@@ -24,13 +24,13 @@ function evaluating(name: string, { evaluate }: Compiled): Contender {
   }
 }
 
-function reading(name: string, compile: (text: string) => Compiled): Contender {
+function parsing(name: string, compile: (text: string) => Compiled): Contender {
   return {
     name,
     run: (times) => {
-      let read = compile(condition)
-      for (let time = 1; time < times; time += 1) read = compile(condition)
-      return read.evaluate()
+      let compiled = compile(condition)
+      for (let time = 1; time < times; time += 1) compiled = compile(condition)
+      return compiled.evaluate()
     },
   }
 }
@@ -54,7 +54,7 @@ export const interpretingContests: readonly Contest[] = [
   {
     component: 'Expression',
     work: 'read a condition',
-    ours: reading('Expression', ours),
-    peers: [reading('jexl', theirs)],
+    ours: parsing('Expression', ours),
+    peers: [parsing('jexl', theirs)],
   },
 ]

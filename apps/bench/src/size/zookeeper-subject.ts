@@ -79,7 +79,7 @@ export class ZooKeeperSubject implements Subject {
 
   async rewrite(key: number): Promise<void> {
     const client = await this.#connected
-    await settled((done) => client.setData(pathOf(key), this.#dataOf(key), -1, done))
+    await fromCallback((done) => client.setData(pathOf(key), this.#dataOf(key), -1, done))
   }
 
   compact(): Promise<void> {
@@ -100,7 +100,7 @@ export class ZooKeeperSubject implements Subject {
     const watcher = new EventTarget()
     const fired = once(watcher, 'fired')
     const fire = (): void => void watcher.dispatchEvent(new Event('fired'))
-    await settled((done) => client.getData(pathOf(key), fire, done))
+    await fromCallback((done) => client.getData(pathOf(key), fire, done))
     await Promise.all([this.rewrite(key), fired])
   }
 
@@ -125,7 +125,7 @@ export class ZooKeeperSubject implements Subject {
     const client = await this.#connect(at)
     try {
       for (const key of sampleOf(keys)) {
-        const data = await settled<Buffer>((done) => client.getData(pathOf(key), done))
+        const data = await fromCallback<Buffer>((done) => client.getData(pathOf(key), done))
         if (!this.#dataOf(key).equals(data))
           throw new Error(`member ${at} has wrong data in znode ${key}`)
       }
@@ -193,10 +193,10 @@ function pathOf(key: number): string {
   return `/${Math.floor(key / siblings)}/${key}`
 }
 
-function settled<Value>(
-  ask: (done: (error: unknown, value: Value) => void) => void,
+function fromCallback<Value>(
+  call: (done: (error: unknown, value: Value) => void) => void,
 ): Promise<Value> {
-  return promisify(ask)()
+  return promisify(call)()
 }
 
 async function create(
@@ -205,9 +205,9 @@ async function create(
   data: Buffer,
   mode: number = CreateMode.PERSISTENT,
 ): Promise<void> {
-  await settled((done) => client.create(path, data, mode, done))
+  await fromCallback((done) => client.create(path, data, mode, done))
 }
 
 function statOf(client: Client, path: string): Promise<Stat | null> {
-  return settled((done) => client.exists(path, done))
+  return fromCallback((done) => client.exists(path, done))
 }

@@ -70,7 +70,7 @@ function rates(
       undoableByHand(banks),
     ]
     const perSecond = contenders.map((): number[] => [])
-    const shares: number[] = []
+    const syncsPerTransaction: number[] = []
     for (let round = -1; round < options.rounds; round++) {
       for (let turn = 0; turn < contenders.length; turn++) {
         const at = (turn + round + 1) % contenders.length
@@ -78,7 +78,7 @@ function rates(
         const { count, tookMs } = await runLoad(contenders[at] as Transfer, outstanding, options)
         if (round < 0) continue
         perSecond[at]?.push((count / tookMs) * 1000)
-        if (at === 0) shares.push((syncs() - before) / count)
+        if (at === 0) syncsPerTransaction.push((syncs() - before) / count)
       }
     }
     await coordinator.close()
@@ -90,7 +90,7 @@ function rates(
         row(`${kind}: the same by hand, without recovery`, outstanding, median(theirs)),
         row(`${kind}: ratio`, outstanding, medianRatio(ours, theirs)),
         ...(at === 0
-          ? [row('syncs of the log for each transaction', outstanding, median(shares))]
+          ? [row('syncs of the log for each transaction', outstanding, median(syncsPerTransaction))]
           : []),
       ]
     })
@@ -123,10 +123,10 @@ function countingSyncs(log: DecisionLog): {
   }
 }
 
-/** The time until a new coordinator has committed what an earlier one has only decided. */
+/** Times how long a new coordinator takes to commit the in-doubt transactions of a crashed one. */
 function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRow> {
   return inDirectory(async (directory) => {
-    const sound = { east: new PostgresResource(east), west: new PostgresResource(west) }
+    const healthy = { east: new PostgresResource(east), west: new PostgresResource(west) }
     const name = 'bench-recovery'
     const crashing = await Coordinator.open({
       name,
@@ -149,7 +149,7 @@ function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRo
     await crashing.close()
     const log = await openFileLog(directory)
     const began = performance.now()
-    const coordinator = await Coordinator.open({ name, log, resources: sound })
+    const coordinator = await Coordinator.open({ name, log, resources: healthy })
     while (coordinator.status.unfinished.length > 0) await coordinator.recover()
     const tookMs = performance.now() - began
     await coordinator.close()

@@ -29,9 +29,11 @@ export async function checkDestination({ directory, members, own }: Destination)
   if (own !== undefined && !members.includes(own.id)) {
     throw new UsageError(`--id: ${own.id} is not among the members ${members.join(', ')}.`)
   }
-  const odd = own === undefined ? members.find((id) => !isNodeName(id)) : undefined
-  if (odd !== undefined) {
-    throw new UsageError(`'${odd}' cannot name a folder. Restore one node at a time, with --id.`)
+  const invalidName = own === undefined ? members.find((id) => !isNodeName(id)) : undefined
+  if (invalidName !== undefined) {
+    throw new UsageError(
+      `'${invalidName}' cannot name a folder. Restore one node at a time, with --id.`,
+    )
   }
   const found = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return []
@@ -67,7 +69,7 @@ export async function writeDisks(destination: Destination, build: Build): Promis
       if (failure !== undefined) throw failure
     }
     await checkDestination(destination)
-    // Windows renames nothing onto a directory, not even onto an empty one.
+    // Windows cannot rename onto an existing directory, even an empty one.
     if (existsSync(directory)) await rmdir(directory)
     await rename(temporary, directory)
     await syncDirectory(parent)

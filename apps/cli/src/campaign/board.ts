@@ -5,7 +5,7 @@ import { type Notice, noticeSchema, readJson } from './records.ts'
 import { redisAddressOf } from './redis-address.ts'
 import { permanentErrorOf, throttledNotes } from './redis-errors.ts'
 
-/** A worker that comes late still learns that its campaign has ended. */
+/** The TTL of the end notice, so that a late worker still learns that its campaign has ended. */
 const endedKeptSeconds = 86_400
 const shutdownTimeoutMs = 20_000
 
@@ -82,7 +82,7 @@ export class NoticeBoard {
   }
 }
 
-/** In cluster mode, the keys of one script must share a slot. A hash tag in their prefix sees to that. */
+/** In cluster mode, the keys of one script must share a slot. A hash tag in their prefix ensures that. */
 async function prefixFor(redis: Redis): Promise<string> {
   try {
     await redis.exists('lockstep:{one}', 'lockstep:{another}')

@@ -3,7 +3,7 @@ import { rangesInOrder } from '../swarm-pool.ts'
 import { type TaskExecutor, withFailure } from '../swarm-task.ts'
 import type { Campaign } from './records.ts'
 
-/** No more threads than this can work for one campaign. */
+/** The maximum number of ranges in flight, and so of threads that one campaign can keep busy. */
 const rangesAhead = 1024
 
 /**

@@ -53,7 +53,7 @@ const findings = {
       violation: v.optional(v.unknown()),
       unknown: v.optional(v.strictObject({ runs: count, text: v.string() })),
     }),
-    // The failures say more than the first violation.
+    // `failures` already covers the first violation.
     v.transform((report) => ({ ...report, violation: undefined, unknown: report.unknown })),
   ),
   failures: v.pipe(v.array(failure), v.maxLength(causesMax + 1)),

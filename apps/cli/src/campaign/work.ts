@@ -22,12 +22,12 @@ export interface WorkOptions {
 
 const pollMs = 500
 /** A job fails after it has lost this many workers. Probably the job kills them. */
-const deathsMax = 100
+const stallsMax = 100
 
 /** Waits for a campaign, and works for it until it ends. */
 export async function work(file: string | undefined, options: WorkOptions): Promise<void> {
   const { name } = options
-  // A worker may die at any moment, so it has nothing to finish.
+  // Jobs survive a worker's crash, so no graceful shutdown is needed.
   void endingSignal().then((signal) => process.exit(exitCodeOfSignal(signal)))
   await NoticeBoard.use(options.redis, name, async (board) => {
     say(`Looking for the campaign '${name}'.`)
@@ -94,7 +94,7 @@ async function takeJobs(
       concurrency: workers,
       lockDuration: lease,
       stalledInterval: lease,
-      maxStalledCount: deathsMax,
+      maxStalledCount: stallsMax,
     },
   )
   const refused = new AbortController()

@@ -45,7 +45,7 @@ export function reportLines(
   const { result, goal, verdict, note, why, found, tried, recording, output } = report
   const { title, goals } = words[lang] ?? words.en
   const states = tried.states === undefined ? '' : `${counted(tried.states, 'state')} of a search, `
-  const place = note?.line === undefined ? '' : `${file}:${note.line}: `
+  const location = note?.line === undefined ? '' : `${file}:${note.line}: `
   const all = `${counted(tried.scenarios, 'stored scenario')}, ${counted(tried.inputs, 'input')}, ${states}${counted(tried.seeds, 'seed')} from ${tried.firstSeed}`
   const shrunk = found && recording && `; shrunk from ${found.steps} steps to ${recording.steps}`
   const isWatchable = result !== 'passed' && recording !== undefined && code !== undefined
@@ -53,7 +53,7 @@ export function reportLines(
     ['Result', [headlines[result]]],
     ['Missed', [goal && goals[goal]]],
     ['Verdict', [verdict?.text]],
-    ['Code', [note && place + sayNote(note.fact, lang)]],
+    ['Code', [note && location + sayNote(note.fact, lang)]],
     ['Why', [why?.[lang] ?? why?.en]],
     ['Steps', stepsOf(report)],
     ['Output', output],

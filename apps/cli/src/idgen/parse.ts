@@ -23,7 +23,7 @@ interface ParseOptions {
 }
 
 /** One interpretation of an id. Timestamps appear both as Unix milliseconds and as ISO strings. */
-type Reading = Readonly<Record<string, string | number>>
+type Interpretation = Readonly<Record<string, string | number>>
 
 const kinds = 'uuid4, uuid7, ulid, snowflake'
 
@@ -36,7 +36,7 @@ export function parse(kind: string | undefined, options: ParseOptions): void {
   if (text === undefined) {
     throw new UsageError(`Say what to do: make one of ${kinds}, or --parse <id>, or check.`)
   }
-  const readings = readingsOf(text.trim(), options)
+  const readings = interpretationsOf(text.trim(), options)
   if (readings.length === 0) {
     throw new UsageError(
       `'${text.slice(0, 60)}' is not an id that this command knows. Give a UUID, a ULID, or a Snowflake id as decimal number, eleven digits of base 62, or 16 hexadecimal ones. The 32 hexadecimal digits of a UUID or ULID are fine too.`,
@@ -46,14 +46,14 @@ export function parse(kind: string | undefined, options: ParseOptions): void {
   else for (const line of linesOf(readings)) say(line)
 }
 
-function linesOf(readings: readonly Reading[]): string[] {
-  return readings.flatMap((reading, index) => [
+function linesOf(readings: readonly Interpretation[]): string[] {
+  return readings.flatMap((interpretation, index) => [
     ...(index > 0 ? ['', 'or:', ''] : []),
-    ...table(Object.entries(reading).map(([name, value]) => [name, String(value)])),
+    ...table(Object.entries(interpretation).map(([name, value]) => [name, String(value)])),
   ])
 }
 
-function readingsOf(text: string, options: ParseOptions): readonly Reading[] {
+function interpretationsOf(text: string, options: ParseOptions): readonly Interpretation[] {
   if (isUuid(text)) return [uuid(text)]
   if (isUlid(text)) return [ulid(text)]
   // Both kinds have sixteen bytes, and their digits do not tell which one they are.
@@ -66,26 +66,30 @@ function readingsOf(text: string, options: ParseOptions): readonly Reading[] {
     ['hexadecimal', () => hexadecimal(text)],
   ]
   return forms.flatMap(([form, read]) => {
-    const fields = tried(() => layout.fieldsOf(read()))
+    const fields = orUndefined(() => layout.fieldsOf(read()))
     return fields === undefined ? [] : [snowflake(form, read(), fields, layout)]
   })
 }
 
-function uuid(text: string): Reading {
+function uuid(text: string): Interpretation {
   const { version, timeMs, counter } = uuidFields(text)
   return {
     kind: 'UUID',
     version,
-    ...(timeMs === undefined ? {} : timed(timeMs)),
+    ...(timeMs === undefined ? {} : timestampFields(timeMs)),
     ...(counter === undefined ? {} : { counter }),
   }
 }
 
-function ulid(text: string): Reading {
-  return { kind: 'ULID', ...timed(ulidFields(text).timeMs), uuid: uuidText(ulidBytes(text)) }
+function ulid(text: string): Interpretation {
+  return {
+    kind: 'ULID',
+    ...timestampFields(ulidFields(text).timeMs),
+    uuid: uuidText(ulidBytes(text)),
+  }
 }
 
-function sixteenBytes(bytes: Uint8Array): readonly Reading[] {
+function sixteenBytes(bytes: Uint8Array): readonly Interpretation[] {
   const [asUuid, asUlid] = [uuidText(bytes), ulidText(bytes)]
   return [...(isUuid(asUuid) ? [uuid(asUuid)] : []), ulid(asUlid)]
 }
@@ -96,12 +100,12 @@ function snowflake(
   id: bigint,
   { timeMs, turn, workerId, sequence }: SnowflakeFields,
   layout: SnowflakeLayout,
-): Reading {
+): Interpretation {
   return {
     kind: 'Snowflake',
     form,
     decimal: snowflakeForms.decimal.write(id),
-    ...timed(timeMs),
+    ...timestampFields(timeMs),
     ...(layout.turnBits === 0 ? {} : { turn }),
     workerId,
     sequence,
@@ -110,7 +114,7 @@ function snowflake(
   }
 }
 
-function timed(timeMs: number): Reading {
+function timestampFields(timeMs: number): Interpretation {
   return { time: new Date(timeMs).toISOString(), timeMs }
 }
 
@@ -119,7 +123,7 @@ function hexadecimal(text: string): bigint {
   return snowflakeForms.bigint.read(digits === undefined ? -1n : BigInt(`0x${digits}`))
 }
 
-function tried<T>(work: () => T): T | undefined {
+function orUndefined<T>(work: () => T): T | undefined {
   try {
     return work()
   } catch {

@@ -83,28 +83,28 @@ async function serve(options: ServeOptions): Promise<void> {
     throw new UsageError('--no-lease needs a fixed worker id, such as --worker 7.')
   const ending = endingSignal()
   const opened = await openIdDatabase(options.database)
-  const running: (() => Promise<void>)[] = [() => opened.close()]
+  const cleanups: (() => Promise<void>)[] = [() => opened.close()]
   try {
-    await start(options, opened, running)
+    await start(options, opened, cleanups)
     process.exitCode = exitCodeOfSignal(await ending)
   } finally {
     // Shut down the service first, then its generators, then their database.
-    for (const end of running.toReversed()) await end()
+    for (const end of cleanups.toReversed()) await end()
   }
 }
 
-/** Starts the generators and the service, and adds their cleanup functions to `running`. */
+/** Starts the generators and the service, and adds their cleanup functions to `cleanups`. */
 async function start(
   options: ServeOptions,
   { database }: IdDatabase,
-  running: (() => Promise<void>)[],
+  cleanups: (() => Promise<void>)[],
 ): Promise<void> {
   const { host, port: wanted, rate } = options
   const metrics = new IdMetrics()
   const segments = await openSegments(options, database, metrics)
-  running.push(async () => segments.close())
+  cleanups.push(async () => segments.close())
   const snowflake = await openSnowflake(options, database, metrics)
-  running.push(() => snowflake.close())
+  cleanups.push(() => snowflake.close())
   const service = await serveIds({
     segments,
     snowflake,
@@ -118,7 +118,7 @@ async function start(
       `Port ${wanted} is taken. Choose another with --port, or port 0 for any free one.`,
     )
   })
-  running.push(() => service.close())
+  cleanups.push(() => service.close())
   const worker = snowflake instanceof Snowflake ? options.worker : snowflake.workerId
   say(`ids are at ${service.url}/v1/ (worker ${worker})`)
 }

@@ -4,7 +4,7 @@ import type { NodeZooKeeperSession } from '@lockstep/lock/node'
 import { withDeadline } from '@lockstep/process/async'
 import type { Address } from './address.ts'
 
-/** Generous, because the first request also waits for a connection and a session. */
+/** The response timeout. It is generous, because the first request also waits for a connection and a session. */
 const answerMs = 10_000
 
 /** Locks with their connections. */
@@ -39,7 +39,7 @@ async function openRedis(
   const reconnectStrategy = (retries: number, cause: Error): number | Error =>
     wasConnected ? Math.min(50 * retries, 1_000) : cause
   const socket = { reconnectStrategy, ...(tls && { tls: true as const, ...tls }) }
-  // Redis 5 knows no later protocol.
+  // Redis 5 does not support RESP3.
   const client = createClient({ url, RESP: 2, disableOfflineQueue: true, socket })
   // Lock requests report the errors that matter.
   client.on('error', () => undefined)

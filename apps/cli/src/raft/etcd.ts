@@ -47,7 +47,12 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   if (ignored.length > 0) log.warn('ignores these variables', { ignored })
   const secret = (await readSecret(flags.secretFile))?.text
   const ending = endingSignal()
-  const member = await started({ ...options, secret, onEvent: log.onEvent, onWarning: log.warn })
+  const member = await startMember({
+    ...options,
+    secret,
+    onEvent: log.onEvent,
+    onWarning: log.warn,
+  })
   warnOfMisconfiguration(member, options, log)
   say(`${id} is at ${member.address}`)
   say(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
@@ -57,7 +62,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   if (failure !== undefined) throw failure
 }
 
-async function started(options: StartEtcdOptions): Promise<RunningEtcd> {
+async function startMember(options: StartEtcdOptions): Promise<RunningEtcd> {
   try {
     return await startEtcd(options)
   } catch (error) {
@@ -79,10 +84,10 @@ function warnOfMisconfiguration(
   log: NodeLog,
 ): void {
   const { clientTls, peers = {}, advertiseClientUrls = member.endpoints } = options
-  const asksForCertificates = clientTls?.clientCertAuth ?? clientTls?.ca !== undefined
+  const requiresCertificates = clientTls?.clientCertAuth ?? clientTls?.ca !== undefined
   for (const url of member.endpoints) {
     const isLocal = /\/\/(localhost|127\.[\d.]+|\[::1\]):/.test(url)
-    if (isLocal || (asksForCertificates && url.startsWith('https'))) continue
+    if (isLocal || (requiresCertificates && url.startsWith('https'))) continue
     log.warn('gives full access to everybody who reaches it', { url })
   }
   for (const url of advertiseClientUrls.filter((one) => /\/\/(0\.0\.0\.0|\[::\]):/.test(one))) {

@@ -119,9 +119,9 @@ export function parseTransactionJson(json: string): TxnOp {
   const result = v.safeParse(txn(txnDepthMax - 1), given, { abortEarly: true })
   if (result.success) return result.output
   const [issue] = result.issues
-  const place = v.getDotPath(issue)
+  const path = v.getDotPath(issue)
   throw new Error(
-    `The transaction cannot be read${place === null ? '' : ` at ${place}`}: ${issue.message}.`,
+    `The transaction cannot be read${path === null ? '' : ` at ${path}`}: ${issue.message}.`,
   )
 }
 

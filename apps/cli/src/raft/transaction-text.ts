@@ -1,8 +1,8 @@
 import type { Compare, TxnOp, TxnStep } from '@lockstep/raft'
 
-const signs = { '=': 'equal', '!=': 'not-equal', '<': 'less', '>': 'greater' } as const
+const operators = { '=': 'equal', '!=': 'not-equal', '<': 'less', '>': 'greater' } as const
 
-const numbers = {
+const numericTargets = {
   version: 'version',
   created: 'createRevision',
   modified: 'modRevision',
@@ -41,16 +41,18 @@ export function parseTransaction(lines: readonly string[]): TxnOp {
 }
 
 function compareIn(text: string, line: string): Compare {
-  const [, target = '', key = '', sign = '', than = ''] =
+  const [, target = '', key = '', operator = '', than = ''] =
     /^(\S+)\s+(\S+)\s+(=|!=|<|>)\s+(.*)$/su.exec(text) ?? []
-  const is = Object.hasOwn(signs, sign) ? signs[sign as keyof typeof signs] : undefined
+  const is = Object.hasOwn(operators, operator)
+    ? operators[operator as keyof typeof operators]
+    : undefined
   if (is === undefined) throw unreadable(line)
   if (target === 'value') return { key, is, target, than }
   const number = Number(than)
-  if (!Object.hasOwn(numbers, target) || than === '' || !Number.isSafeInteger(number)) {
+  if (!Object.hasOwn(numericTargets, target) || than === '' || !Number.isSafeInteger(number)) {
     throw unreadable(line)
   }
-  return { key, is, target: numbers[target as keyof typeof numbers], than: number }
+  return { key, is, target: numericTargets[target as keyof typeof numericTargets], than: number }
 }
 
 function stepIn(text: string, line: string): TxnStep {

@@ -8,8 +8,8 @@ const descriptor = /\/dev\/(fd\/|stdin)|\/proc\/self\/fd\//
 const growingPercent = { min: 10, max: 60 }
 
 /**
- * By default V8 lets the nursery grow to a multiple of a small store, and the heap to four times its
- * content. Unlike `--max-semi-space-size`, these flags still work in a process that runs.
+ * By default V8 lets the nursery grow to a multiple of a small store, and the heap to four times its content.
+ * Unlike `--max-semi-space-size`, these flags still work in a running process.
  */
 export function boundGarbage(): void {
   setFlagsFromString('--semi-space-growth-factor=1')

@@ -20,7 +20,7 @@ export class NodeStates<View> {
   readonly #timeoutMs: number
   readonly #mark: keyof View
 
-  /** Only the view of the expected protocol has the field `mark`. */
+  /** `mark` names a field that only the expected protocol's view has. */
   constructor(cluster: RunningCluster, timeoutMs: number, mark: keyof View) {
     this.#cluster = cluster
     this.#timeoutMs = Math.min(timeoutMs, 2_000)

@@ -39,7 +39,7 @@ interface RecoveryResult {
 export async function recover(options: RecoverOptions): Promise<void> {
   const databases = await openDatabases(options)
   try {
-    const result = await recovered(options, databases)
+    const result = await runRecovery(options, databases)
     if (options.json === true) document(result)
     else printResult(result)
     const { unfinished, unknown, failed } = result
@@ -50,7 +50,7 @@ export async function recover(options: RecoverOptions): Promise<void> {
   }
 }
 
-async function recovered(
+async function runRecovery(
   { name, log }: RecoverOptions,
   databases: Databases,
 ): Promise<RecoveryResult> {
@@ -95,8 +95,8 @@ function printResult({ ended, unfinished, unknown, failed }: RecoveryResult): vo
       say(`${transaction} is in doubt until ${last.resource} answers.`)
       continue
     }
-    const parts = branches.map(({ resource }) => `${resource}: ${ends[resource] ?? 'no answer'}`)
-    say(`${transaction} must commit, but not all databases have (${parts.join(', ')}).`)
+    const outcomes = branches.map(({ resource }) => `${resource}: ${ends[resource] ?? 'no answer'}`)
+    say(`${transaction} must commit, but not all databases have (${outcomes.join(', ')}).`)
   }
   for (const { transaction, database, service } of unknown) {
     const hint = service === undefined ? '' : `, or no --service leads to '${service}'`

@@ -3,12 +3,12 @@ const escapes: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f
 /** Parses Java's properties format, which `zoo.cfg` uses. The last value of a name wins. */
 export function propertiesOf(text: string): Map<string, string> {
   const properties = new Map<string, string>()
-  let begun = ''
+  let continued = ''
   for (const part of [...text.split(/\r\n?|\n/), '']) {
-    const line = begun + part.trimStart()
+    const line = continued + part.trimStart()
     if (/^[#!]/.test(line)) continue
     const isContinued = /(?<!\\)(\\\\)*\\$/.test(line)
-    begun = isContinued ? line.slice(0, -1) : ''
+    continued = isContinued ? line.slice(0, -1) : ''
     const [, name, value = ''] = /^((?:\\.|[^\s=:\\])+)\s*[=:]?(.*)$/.exec(line) ?? []
     if (!isContinued && name !== undefined) properties.set(unescaped(name), unescaped(value).trim())
   }

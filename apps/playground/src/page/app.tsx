@@ -47,7 +47,7 @@ export async function preloadScreen(screen: ScreenName): Promise<void> {
 
 /** Prefetches the modules that the first render did not need. */
 function loadRest(): void {
-  for (const part of [home, workbench, tracedParts]) void part.load()
+  for (const chunk of [home, workbench, tracedParts]) void chunk.load()
   // Without the phrasebook, unstructured messages stay in English.
   if (language() === 'zh') loadPhrases().catch(() => {})
 }

@@ -11,7 +11,6 @@ export interface Spelling {
 }
 
 const word = /\p{Script=Han}|[^\P{L}\p{Script=Han}]+|\p{N}+/gu
-/** Stop words. */
 const stopWords = /\b(?:the|an?|of|is|what|how|does|vs)\b|什么是|是什么|的/gu
 
 /** Common variants and misspellings of Chinese terms, each with the spelling of the lessons. */

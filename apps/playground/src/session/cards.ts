@@ -59,10 +59,10 @@ export function wordsIn(
   tracedAreas: readonly TracedArea[],
 ): AreaWords {
   const areas = [...labs, ...tracedAreas].map(({ words }) => words)
-  const spoken = areas.flatMap((words) => [words.en, words[language] ?? words.en])
+  const localized = areas.flatMap((words) => [words.en, words[language] ?? words.en])
   return {
-    experiments: Object.assign({}, ...spoken.map(({ experiments }) => experiments)),
-    glossary: Object.assign({}, ...spoken.map(({ glossary }) => glossary)),
+    experiments: Object.assign({}, ...localized.map(({ experiments }) => experiments)),
+    glossary: Object.assign({}, ...localized.map(({ glossary }) => glossary)),
     chapters: Object.fromEntries(
       labs.flatMap(({ name, words }) =>
         Object.entries({ ...words.en.chapters, ...words[language]?.chapters }).map(

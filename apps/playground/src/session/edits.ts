@@ -39,6 +39,6 @@ function insertSorted<Item>(
   item: Item,
   at: (item: Item) => number,
 ): Item[] {
-  const place = items.findLastIndex((other) => at(other) <= at(item)) + 1
-  return items.toSpliced(place, 0, item)
+  const index = items.findLastIndex((other) => at(other) <= at(item)) + 1
+  return items.toSpliced(index, 0, item)
 }

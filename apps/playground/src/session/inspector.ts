@@ -55,7 +55,7 @@ export class Inspector {
     const view = state.process?.view()
     const log = view === undefined ? [] : (this.#lab.views.log?.(view) ?? [])
     const followers = view === undefined ? [] : (this.#lab.views.followers?.(view) ?? [])
-    const { state: life } = state
-    return { id, state: life, incarnation, clockOffsetMs, timers, unsynced, log, followers, view }
+    const { state: status } = state
+    return { id, state: status, incarnation, clockOffsetMs, timers, unsynced, log, followers, view }
   }
 }

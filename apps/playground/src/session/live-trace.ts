@@ -88,7 +88,7 @@ export class LiveTrace {
     }
   }
 
-  /** Whether this is the delivery of a message whose sender has yet to report the sending. */
+  /** Whether this is the delivery of a message whose sender has yet to report the send event. */
   #isEarly(event: LiveEvent): boolean {
     const { kind, peer } = event
     if (kind !== 'deliver' || peer === undefined || !this.#reporting.has(peer)) return false
@@ -108,10 +108,7 @@ export class LiveTrace {
     return earliest
   }
 
-  /**
-   * Moves the next event of a source into the trace. If it ends a message, the sending of that
-   * message goes first.
-   */
+  /** Moves the next event of a source into the trace. A delivery or drop is preceded by its send event. */
   #take(source: Source): void {
     const head = source.waiting[0]
     if (head === undefined) return
@@ -170,7 +167,7 @@ function endsMessage({ kind }: LiveEvent): boolean {
   return kind === 'deliver' || kind === 'drop'
 }
 
-/** Names a message by its ends and the sender's number. A drop carries that number as its data. */
+/** Identifies a message by sender, receiver and sequence number. A drop carries that number as its data. */
 function messageKey({ kind, node, peer, value, data }: LiveEvent): string {
   if (kind === 'deliver') return `${peer}>${node}#${value}`
   return `${node}>${peer}#${kind === 'drop' ? String(data) : value}`

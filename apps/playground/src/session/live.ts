@@ -208,24 +208,24 @@ class LiveRun implements Run {
 
   async #fault(fault: Fault): Promise<WordedFact> {
     const cluster = this.#running()
-    const aimed = await this.#resolveTarget(fault, cluster)
-    const client = 'node' in aimed ? this.#clientNamed(aimed.node) : undefined
-    if (client === undefined) await cluster.apply(aimed)
+    const resolved = await this.#resolveTarget(fault, cluster)
+    const client = 'node' in resolved ? this.#clientNamed(resolved.node) : undefined
+    if (client === undefined) await cluster.apply(resolved)
     else {
-      client.apply(aimed)
-      this.#record({ at: microseconds(), kind: kindOf(aimed), node: client.id })
+      client.apply(resolved)
+      this.#record({ at: microseconds(), kind: kindOf(resolved), node: client.id })
     }
-    if (aimed.do === 'heal') for (const one of [this.#userClient, this.#load]) one?.heal()
-    return { ...faultFact(aimed), text: faultText(aimed) }
+    if (resolved.do === 'heal') for (const one of [this.#userClient, this.#load]) one?.heal()
+    return { ...faultFact(resolved), text: faultText(resolved) }
   }
 
   async #operate(line: string): Promise<WordedFact> {
     const lab = this.#lab
-    const you = this.#userClient
-    if (you === undefined) throw notReady()
-    const op = parseLine(lab, line, you.nodes)
+    const userClient = this.#userClient
+    if (userClient === undefined) throw notReady()
+    const op = parseLine(lab, line, userClient.nodes)
     const record = this.#history.recorder(personId)
-    const outcome = await this.#operations.run(() => you.operate(op, record))
+    const outcome = await this.#operations.run(() => userClient.operate(op, record))
     const text = outcomeText(lab.views, op, outcome)
     if (outcome.type === 'ok') return { say: 'operation.done', text }
     const why = outcome.fact ?? translatedBy(lab.words.zh, outcome.why) ?? outcome.why
@@ -252,8 +252,8 @@ class LiveRun implements Run {
     if (event === undefined)
       throw refusal('no-step.old', 'Row {row} is from too long ago.', { row })
     const message = event.kind === 'deliver' ? this.#events.get(event.cause)?.data : event.data
-    const told = describeStep(this.#lab, [{ ...event, data: message }])
-    this.#start.send({ type: 'told', request, row, ...told })
+    const description = describeStep(this.#lab, [{ ...event, data: message }])
+    this.#start.send({ type: 'told', request, row, ...description })
   }
 
   #message({ request, row }: RunRequest & { readonly type: 'message' }): void {

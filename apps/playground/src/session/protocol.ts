@@ -153,8 +153,8 @@ export type FromSession =
     }
   | { readonly type: 'rows'; readonly rows: Rows }
   /**
-   * Changes of nodes. Each holds from its row until the next change of the same node. These
-   * messages add up, and only an `opened` replaces what came before.
+   * Changes of nodes. Each holds from its row until the next change of the same node. These messages are
+   * cumulative, and only an `opened` replaces what came before.
    */
   | {
       readonly type: 'summaries'
@@ -185,7 +185,7 @@ export type FromSession =
       readonly request: number
       readonly row: number
       readonly text: string
-      /** The same for any language, if the lab reports facts. */
+      /** The language-independent form of `text`, if the lab reports facts. */
       readonly facts?: readonly Fact[]
     }
   /** The verdict of each scenario of a sweep. */
@@ -396,9 +396,9 @@ export interface OperationCard {
   readonly client: NodeId
   /** 'put x = 3', and with the outcome once it is known: 'get x → 3'. */
   readonly text: string
-  /** The same without the outcome. */
+  /** The request alone, without the outcome. */
   readonly asked: string
-  /** `text` and `asked` for any language, if the lab reports its operations. */
+  /** The language-independent forms of `text` and `asked`, if the lab reports its operations. */
   readonly label?: Label
   readonly askedLabel?: Label
   readonly invokedAt: number

@@ -114,9 +114,9 @@ export class SimulatedRun implements Run {
   }
 
   #describeStep({ request, row }: RunRequest & { readonly type: 'tell' }): void {
-    const told = this.#simulation.tell(row)
-    if (told === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
-    this.#send({ type: 'told', request, row, ...told })
+    const description = this.#simulation.tell(row)
+    if (description === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
+    this.#send({ type: 'told', request, row, ...description })
   }
 
   #message({ request, row }: RunRequest & { readonly type: 'message' }): void {

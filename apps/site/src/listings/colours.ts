@@ -1,6 +1,6 @@
 import type { CodeToken } from '@lockstep/patterns/lab'
 
-/** Those of Java and TypeScript. The two agree closely enough for a listing. */
+/** The keywords of Java and TypeScript. The two agree closely enough for a listing. */
 const keywords = new Set(
   `abstract as async await boolean case catch char class const constructor continue default else enum extends final
   finally for from function if implements import instanceof int interface let long new of override private protected

@@ -34,7 +34,7 @@ export class CallTable {
   argument: Int32Array = new Int32Array(rowsMin)
   /** The value of an `ok`, or the reason for a `fail` or `info`. */
   response: Int32Array = new Int32Array(rowsMin)
-  /** The words of Jepsen's `:f` and `:key`. */
+  /** The tape words that encode Jepsen's `:f` and `:key`. */
   f: Int32Array = new Int32Array(rowsMin)
   key: Int32Array = new Int32Array(rowsMin)
   /** 1 for Maelstrom's `:final?`. */

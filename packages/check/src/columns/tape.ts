@@ -141,7 +141,7 @@ export class Tape {
   keepOnly(at: number, to: number): void {
     const { items } = this
     const end = this.endOf(at)
-    for (let from = at, place = to; from < end; from++) items[place++] = items[from]!
+    for (let from = at, target = to; from < end; from++) items[target++] = items[from]!
     this.length = to + end - at
   }
 

@@ -242,7 +242,7 @@ export class EventReader {
   }
 
   #endOfWord(text: string, at: number): number {
-    // A character such as \( may begin with any sign.
+    // A character such as \( may begin with a delimiter.
     let end = Math.min(text.length, at + (text.charCodeAt(at) === backslash ? 2 : 1))
     while (end < text.length && !isEnd(text.charCodeAt(end))) end++
     checkLength(end - at, this.#limits.tokenLengthMax, 'a string or word', this.#line)

@@ -12,7 +12,7 @@ import { hasUncheckedResponse, requestAt } from './requests.ts'
 export interface Interpretation {
   /** The first event that it changes. */
   readonly index: number
-  /** What is unclear about that event. */
+  /** Describes the ambiguity of that event. */
   readonly doubt: string
   readonly advice: string
   /** Changes the columns of a table that has the same rows. It replaces them, because tables share columns. */

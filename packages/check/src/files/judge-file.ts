@@ -38,11 +38,11 @@ export function judgeHistory(
   try {
     const recording = without(recordingOf(file), options.ignoreFields ?? [])
     rejectUnknownFields(recording, options, typeof model !== 'string')
-    const usual = checkWithTiming(recording, checker, options)
+    const byDefault = checkWithTiming(recording, checker, options)
     const judgement =
-      usual.verdict.is === 'violated' && typeof model === 'string'
-        ? confirmed(usual, recording, checker, options)
-        : usual
+      byDefault.verdict.is === 'violated' && typeof model === 'string'
+        ? confirmed(byDefault, recording, checker, options)
+        : byDefault
     return recording.calls.count > 0
       ? judgement
       : withNote(judgement, 'The file has no operation of a client.')
@@ -68,10 +68,11 @@ function checkModelOptions(options: ModelOptions, checker: Checker): void {
         : 'a list of names',
   })
   const takes: readonly string[] = [...checker.takes, 'ignoreFields']
-  const idle = Object.entries(options).find(
+  const unsupported = Object.entries(options).find(
     ([name, value]) => value !== undefined && value !== false && !takes.includes(name),
   )
-  if (idle !== undefined) throw new InvalidOptionError(`${idle[0]} has no effect on this model`)
+  if (unsupported !== undefined)
+    throw new InvalidOptionError(`${unsupported[0]} has no effect on this model`)
 }
 
 /** The recording as if its events lacked these fields. */
@@ -94,13 +95,13 @@ function without(recording: Recording, ignored: readonly string[]): Recording {
 function rejectUnknownFields(
   { unknownFields }: Recording,
   { ignoreFields = [] }: ModelOptions,
-  isOwn: boolean,
+  isCustomModel: boolean,
 ): void {
   for (const [name, line] of unknownFields) {
     if (
       descriptive.includes(name) ||
       ignoreFields.includes(name) ||
-      (isOwn && name.startsWith('op.'))
+      (isCustomModel && name.startsWith('op.'))
     )
       continue
     const text = `the field ${shortened(name)} has no meaning here. If it names an object, give it as the operation's key. If it does not matter, name it in --ignore-fields (ignoreFields)`

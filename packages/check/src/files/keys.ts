@@ -37,7 +37,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
   const notes = new Set(guessed ? ['Each value is [key value], so each key was judged alone.'] : [])
   const read = calls.tape.wordOf('read')
   const hasFinal = calls.isFinal.some((isFinal, row) => isFinal === 1 && calls.f[row] === read)
-  let [wrong, unknown]: (Judgement | undefined)[] = []
+  let [violation, unknown]: (Judgement | undefined)[] = []
   let [keys, operations] = [0, 0]
   // Only one key's requests are objects at a time.
   for (const [number, name] of names.entries()) {
@@ -57,14 +57,14 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
     const named = { verdict: { ...plain, text: `Key ${name}: ${verdict.text}` } }
     for (const note of own) if (notes.size < notesMax) notes.add(note)
     if (verdict.is === 'unknown') unknown ??= named
-    if (verdict.is === 'violated') wrong = named
-    if (wrong !== undefined) break
+    if (verdict.is === 'violated') violation = named
+    if (violation !== undefined) break
     keys++
     operations += rows.length
   }
   const text = `Every key holds: ${countText(operations, 'operation')} on ${countText(keys, 'key')}`
   const holding: Judgement = keys === 0 ? nothingChecked : { verdict: { is: 'holds', text } }
-  return { ...(wrong ?? unknown ?? holding), notes: [...notes] }
+  return { ...(violation ?? unknown ?? holding), notes: [...notes] }
 }
 
 const notesMax = 5
@@ -78,12 +78,12 @@ function isPairAt({ tape }: CallTable, at: number): boolean {
 }
 
 function seemsIndependent(calls: CallTable, { seemsKeyed }: ObjectModel): boolean {
-  let hasSign = seemsKeyed === undefined
+  let looksKeyed = seemsKeyed === undefined
   for (let row = 0; row < calls.count; row++) {
     if (!isPairAt(calls, calls.argument[row]!)) return false
-    hasSign ||= seemsKeyed?.(requestAt(calls, row)) === true
+    looksKeyed ||= seemsKeyed?.(requestAt(calls, row)) === true
   }
-  return hasSign && calls.count > 0
+  return looksKeyed && calls.count > 0
 }
 
 /** Numbers the keys. A history without keys has one, whose name is `undefined`. */
@@ -111,15 +111,15 @@ function keysOf(
       ...(hasField ? [key[row]!] : []),
       ...(isPaired ? [tape.wordAt(calls.argument[row]! + 1)] : []),
     ]
-    const both = words.length === 1 ? words[0]! : words.join()
-    if (!known.has(both))
+    const compositeKey = words.length === 1 ? words[0]! : words.join()
+    if (!known.has(compositeKey))
       words.forEach((word, i) => guards[i]!(tape.valueOfWord(word), calls.index[row]!))
-    if (!known.has(both))
+    if (!known.has(compositeKey))
       known.set(
-        both,
+        compositeKey,
         names.push(shortened(words.map((word) => ednOf(tape.valueOfWord(word))).join(' '))) - 1,
       )
-    numbers[row] = known.get(both)!
+    numbers[row] = known.get(compositeKey)!
   }
   return { names, numbers }
 }

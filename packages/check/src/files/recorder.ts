@@ -7,15 +7,25 @@ import { HistoryFileError } from './history-file-error.ts'
 import type { Recording } from './recording.ts'
 import { StatedTimes } from './stated-times.ts'
 
-/** The type of an event is one of the endings, or this. */
+/** The type of an event is an index into `endings`, or this. */
 const invoke = 3
 const noRow = -1
 
 const maskOf = (...names: readonly (keyof typeof field)[]): number =>
   names.reduce((mask, name) => mask | (1 << field[name]), 0)
-const ofJepsen = maskOf('type', 'process', 'f', 'value', 'time', 'index', 'error', 'key', 'final?')
-const ofLockstep = maskOf('type', 'at', 'client', 'id', 'op', 'value', 'why')
-const ofOps: ReadonlySet<string> = new Set(['f', 'value', 'key', 'final?'])
+const jepsenMask = maskOf(
+  'type',
+  'process',
+  'f',
+  'value',
+  'time',
+  'index',
+  'error',
+  'key',
+  'final?',
+)
+const lockstepMask = maskOf('type', 'at', 'client', 'id', 'op', 'value', 'why')
+const opFields: ReadonlySet<string> = new Set(['f', 'value', 'key', 'final?'])
 
 /** Pairs the events of a file into the rows of a table. Of each event, only its value stays on the tape. */
 export class Recorder {
@@ -31,11 +41,11 @@ export class Recorder {
   readonly #infoValues = new Map<number, number>()
   #lacksClients = false
   readonly #times = new StatedTimes()
-  /** The number of each client by its word, and its last row by that number. */
+  /** Maps a client's tape word to its number. `#lastRows` is indexed by that number. */
   readonly #clients = new Map<number, number>()
   readonly #lastRows: number[] = []
   /** Events of type `info` before all others. They are log messages, unless the file has no invocations. */
-  readonly #early: (readonly [words: Int32Array, line: number, place: number])[] = []
+  readonly #early: (readonly [words: Int32Array, line: number, index: number])[] = []
   #eventIndex = -1
   #lastIndex = Number.NEGATIVE_INFINITY
   #form: 'jepsen' | 'ends' | 'lockstep' | undefined
@@ -77,7 +87,7 @@ export class Recorder {
     }
   }
 
-  #take(event: number, line: number, place: number): void {
+  #take(event: number, line: number, index: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
     fields.find(event, line)
     const type = this.#types.indexOf(fields.wordOf(field.type))
@@ -86,22 +96,23 @@ export class Recorder {
       throw badEvent(line, `the type of an event is invoke, ok, fail or info, not ${found}`)
     }
     if (fields.wordOf(field.process) === this.#nemesis) tape.length = event
-    else if (this.#form === undefined) this.#takeFirst(event, type, line, place)
+    else if (this.#form === undefined) this.#takeFirst(event, type, line, index)
     else {
       if (type === invoke || type === ok) this.#recordUnknownFields(line)
       if (this.#form === 'lockstep') this.#takeLockstep(event, type, line)
-      else this.#takeJepsen(event, type, line, place)
+      else this.#takeJepsen(event, type, line, index)
     }
   }
 
   /** The first client event determines the file's format. */
-  #takeFirst(event: number, type: number, line: number, place: number): void {
+  #takeFirst(event: number, type: number, line: number, index: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
-    const isOwn = fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
-    const first = [tape.items.slice(event, tape.length), line, place] as const
+    const isLockstep =
+      fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
+    const first = [tape.items.slice(event, tape.length), line, index] as const
     tape.length = event
-    if (!isOwn && type === info) return void this.#early.push(first)
-    this.#form = isOwn ? 'lockstep' : type === invoke ? 'jepsen' : 'ends'
+    if (!isLockstep && type === info) return void this.#early.push(first)
+    this.#form = isLockstep ? 'lockstep' : type === invoke ? 'jepsen' : 'ends'
     for (const [words, ...where] of [...this.#early.splice(0), first]) {
       const at = tape.length
       for (const word of words) tape.push(word)
@@ -109,7 +120,7 @@ export class Recorder {
     }
   }
 
-  #takeJepsen(event: number, type: number, line: number, place: number): void {
+  #takeJepsen(event: number, type: number, line: number, index: number): void {
     const [calls, fields] = [this.#calls, this.#fields]
     const hasOnlyEnds = this.#form === 'ends'
     if (hasOnlyEnds && type === invoke) {
@@ -120,15 +131,15 @@ export class Recorder {
       )
     }
     // Without invocations, nothing shows that events without a process came one after another.
-    const unnamed = hasOnlyEnds ? this.#tape.wordOf(place) : 0
+    const unnamed = hasOnlyEnds ? this.#tape.wordOf(index) : 0
     const client = this.#clientOf(
       fields.has(field.process) ? fields.wordOf(field.process) : unnamed,
     )
     this.#lacksClients ||= hasOnlyEnds && type !== info && !fields.has(field.process)
-    const at = hasOnlyEnds ? 0 : place
+    const at = hasOnlyEnds ? 0 : index
     let row = this.#openRowOf(client)
     if (type === invoke || (hasOnlyEnds && (type !== info || fields.has(field.value)))) {
-      row = this.#invoke(place, client, at, line)
+      row = this.#invoke(index, client, at, line)
       calls.f[row] = fields.wordOf(field.f)
       calls.key[row] = fields.wordOf(field.key)
     } else if (row === noRow) {
@@ -272,7 +283,7 @@ export class Recorder {
 
   #recordUnknownFields(line: number): void {
     const { present, others } = this.#fields
-    const unknown = present & ~(this.#form === 'lockstep' ? ofLockstep : ofJepsen)
+    const unknown = present & ~(this.#form === 'lockstep' ? lockstepMask : jepsenMask)
     for (const word of others) this.#recordUnknown(this.#tape.valueOfWord(word), line)
     if (unknown === 0) return
     for (const [name, number] of Object.entries(field))
@@ -283,7 +294,7 @@ export class Recorder {
     const tape = this.#tape
     for (let at = op + 1; at < tape.endOf(op); at = tape.endOf(tape.endOf(at))) {
       const name = keyText(tape.valueAt(at))
-      if (!ofOps.has(name)) this.#recordUnknown(`op.${name}`, line)
+      if (!opFields.has(name)) this.#recordUnknown(`op.${name}`, line)
     }
   }
 

@@ -23,7 +23,7 @@ interface Frame {
   line: number
   /** The offset of its head on the tape. */
   at: number
-  /** Whether its items are events, which are handed on. */
+  /** Whether its items are events, which are passed to `onEvent`. */
   holdsEvents: boolean
   /** How many of the next values follow a `#_`. */
   discards: number

@@ -66,12 +66,12 @@ export class FieldTruth<Id extends bigint | number | string> {
     if (this.#first === undefined)
       return { is: 'holds', ...stated('ids.true', 'Fields are true: {ids}', { ids }) }
     const fields = { ...this.#first, n: this.#untrue.toLocaleString('en-US'), ids }
-    const said = stated(
+    const wording = stated(
       'ids.untrue',
       'Fields are not true: {id} says {lie}; {n} among {ids}',
       fields,
     )
-    return { is: 'violated', by, ...said }
+    return { is: 'violated', by, ...wording }
   }
 
   #mismatchOf({ timeMs, workerId }: IdFields, made: IdOrigin): Fact | undefined {

@@ -3,8 +3,6 @@ import { countOf, stated } from '../verdict.ts'
 
 /** The checker's name. */
 const by = 'order'
-
-/** The record of one source. */
 interface SourceState<Id> {
   last: Id
   count: number
@@ -51,12 +49,12 @@ export class Order<Id extends bigint | string> {
     for (const [source, { first }] of this.#sources) {
       if (first === undefined) continue
       const inversions = countOf(this.inversions(), 'inversion')
-      const said = stated(
+      const wording = stated(
         'ids.unordered',
         'Not in order: {source} gave {id} after {before}; {inversions} among {ids} of {sources}',
         { ...all, source, id: String(first[1]), before: String(first[0]), inversions },
       )
-      return { is: 'violated', by, ...said }
+      return { is: 'violated', by, ...wording }
     }
     return { is: 'holds', ...stated('ids.ordered', 'In order: {ids} of {sources}', all) }
   }

@@ -52,13 +52,13 @@ export class Uniqueness {
     if (duplicates === 0)
       return { is: 'holds', ...stated('ids.unique', 'Unique: {ids} of {sources}', all) }
     const first = this.#numbers.firstOverlap() ?? this.#firstText
-    const givers = this.#named(first?.by ?? [])
-    const said = stated(
+    const givers = this.#describeSources(first?.by ?? [])
+    const wording = stated(
       'ids.repeated',
       'Not unique: {duplicates} among {ids} of {sources}, the first is {id}, given by {givers}',
       { ...all, duplicates: countOf(duplicates, 'duplicate'), id: String(first?.id), givers },
     )
-    return { is: 'violated', by, ...said }
+    return { is: 'violated', by, ...wording }
   }
 
   #addTexts(source: number, ids: readonly string[]): void {
@@ -70,14 +70,14 @@ export class Uniqueness {
     }
   }
 
-  #named(sources: readonly number[]): FactValue {
+  #describeSources(sources: readonly number[]): FactValue {
     const names = [...this.#sources.keys()]
-    const twice = [...new Set(sources)].map((source) => {
+    const labels = [...new Set(sources)].map((source) => {
       const times = sources.filter((other) => other === source).length
       const name = names[source] ?? ''
       return times > 1 ? worded('ids.times', '{name}, {times} times', { name, times }) : name
     })
-    return twice.reduce(both)
+    return labels.reduce(both)
   }
 }
 

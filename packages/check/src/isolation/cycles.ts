@@ -49,7 +49,8 @@ export function cyclesOf(entire: Graph): readonly Anomaly[] {
         ww,
       )
     search('G1c', flow, wr)
-    // A cycle of writes through a transaction with an unknown outcome has no `wr` edge to begin with.
+    // A cycle of writes through a transaction with an unknown outcome has no `wr` edge to start the search
+    // from.
     const isNamed = [...found.values()].some((one) => one.kind === 'G0' || one.kind === 'G1c')
     if (!isNamed) search('G1c', flow, ww)
     search('G-single', alternating, rw, flow)

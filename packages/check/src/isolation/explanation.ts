@@ -79,8 +79,8 @@ export function hopsOf(graph: Graph, start: number, path: readonly (number | Hop
 }
 
 /**
- * A search that keeps `rw` edges apart may visit a transaction twice, to go round a loop between two of
- * them. That loop is a smaller cycle, and keeps its own `rw` edges apart too.
+ * A search that forbids adjacent `rw` edges may visit a transaction twice, to go round a loop between two of
+ * them. That loop is a smaller cycle, and has no adjacent `rw` edges either.
  */
 function withoutDetour(hops: readonly Hop[]): readonly Hop[] {
   const left = new Map<number, number>()

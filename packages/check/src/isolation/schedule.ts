@@ -1,5 +1,5 @@
 /**
- * One order of all transactions that keeps the edges of a graph, while further edges come and go. This is the
+ * A topological order of all transactions, maintained while extra edges are added and removed. This is the
  * incremental topological sort of Marchetti-Spaccamela, Nanni and Rohnert (1996).
  *
  * In a serial schedule each vertex is one node. With snapshots it is two: its start, where it reads, and its
@@ -73,7 +73,7 @@ export class Schedule<Extra extends Link> {
     return path
   }
 
-  /** The order stays as it is, because it keeps the other edges. */
+  /** The order needs no update, because it still respects the remaining edges. */
   remove(extra: Extra): void {
     this.#extras.get(this.#tailOf(extra))?.delete(extra)
   }

@@ -83,7 +83,7 @@ export class Subgraph {
   }
 
   /**
-   * Tarjan's algorithm, with a stack of its own. It starts at the last transaction, so that the numbers of the
+   * Tarjan's algorithm, with an explicit stack. It starts at the last transaction, so that the numbers of the
    * components fall with time, as far as the edges allow.
    */
   #findComponents(): void {

@@ -30,14 +30,14 @@ export function addTiming(graph: GraphBuilder): void {
   }
 }
 
-/** Sorts numbers in place by their times. They are mostly in order already, which a plain array's sort exploits. */
+/** Sorts numbers in place by their times. They are nearly in order already, which a plain array's sort exploits. */
 export function sortedBy(numbers: Int32Array, times: Float64Array | Int32Array): Int32Array {
   if (numbers.every((one, i) => i === 0 || times[numbers[i - 1]!]! <= times[one]!)) return numbers
   numbers.set(Array.from(numbers).sort((a, b) => times[a]! - times[b]!))
   return numbers
 }
 
-/** The first position from `from` on whose time is above a bound. It is mostly near, so the search gallops. */
+/** The first position from `from` on whose time is above a bound. It is usually near, so the search gallops. */
 export function firstLater(
   sorted: Int32Array,
   times: Float64Array,

@@ -70,7 +70,7 @@ class VersionSearch {
   readonly #writers: Int32Array
   /** The version that each step wrote, or `none`. */
   readonly #versionOf: Int32Array
-  /** The latest version of each key in the part of the schedule that has been followed. */
+  /** The latest version of each key in the part of the schedule that has been scanned. */
   readonly #current: Int32Array
   /** Three numbers for each version in that part: its position, its key, and the version that it replaced. */
   readonly #trail = new IntList()
@@ -91,7 +91,7 @@ class VersionSearch {
     this.#schedule = new Schedule(graph, constraint)
   }
 
-  /** Follows the schedule. Where a version replaces another too early, it orders the two and goes back a little. */
+  /** Scans the schedule. Where a version replaces another too early, it orders the two and rewinds the scan. */
   run(): 'found' | 'unknown' | Proof {
     const schedule = this.#schedule
     for (let position = 0; position < schedule.position.length; ) {

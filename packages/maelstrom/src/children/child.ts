@@ -10,7 +10,7 @@ const lineLengthMax = 4_000_000
 const logLengthMax = 2_000
 /** The limit on buffered input for a program that does not read. */
 const unreadLengthMax = 64_000_000
-/** Go's `bufio.Scanner`, and so Maelstrom's Go library, gives up on a longer line. */
+/** Go's `bufio.Scanner`, and so Maelstrom's Go library, rejects a longer line. */
 const scannerLengthMax = 65_536
 /** How long the pipes may stay open after the program has ended or lost its input. */
 const drainMs = 1_000

@@ -29,7 +29,7 @@ export class StderrTail {
     const at = lines.findIndex((line) => headline.test(line))
     const reason = lines.at(at)
     if (reason === undefined || at < 0 || frame.test(reason)) return reason && printable(reason)
-    // Python prints the innermost frame before the error, and the others after it.
+    // Python prints the innermost frame before the error, and other languages print it after the error.
     const near = [...lines.slice(at + 1), ...lines.slice(0, at).toReversed()]
     const [, file, line] = frame.exec(near.find(isOwnFrame) ?? '') ?? []
     return printable(reason) + (file === undefined ? '' : ` (${file}:${line})`)

@@ -32,7 +32,7 @@ export interface TestResult {
 }
 
 /** The settings that only some workloads read. */
-const specific = [
+const workloadSpecific = [
   'topology',
   'consistencyModels',
   'keyCount',
@@ -69,8 +69,8 @@ export async function testProgram(
   const run = abandoned === undefined ? execution.finish() : undefined
   const calls = callsOf(execution.history)
   // The simulator's own verdicts say whether the run reached its end.
-  const cut = abandoned ?? run?.verdicts.find(({ is }) => is !== 'holds')
-  const verdict = cut ?? judgeRun(state, calls, overload)
+  const incomplete = abandoned ?? run?.verdicts.find(({ is }) => is !== 'holds')
+  const verdict = incomplete ?? judgeRun(state, calls, overload)
   const notes = [
     state.strayReply,
     verdict.is === 'holds' && idleNodesNote(calls),
@@ -96,7 +96,7 @@ function unusedOptionNotes(
   { workload, settings }: TestState,
   options: TestOptions,
 ): readonly string[] {
-  const unread = specific.filter(
+  const unread = workloadSpecific.filter(
     (name) => options[name] !== undefined && workload.takes?.includes(name) !== true,
   )
   const isAlone = settings.nodeCount === 1 && settings.nemesis.includes('partition')

@@ -1,4 +1,4 @@
-/** The workloads `broadcast` and `g-set`: a grow-only set, under two sets of names. */
+/** The workloads `broadcast` and `g-set`: a grow-only set, with different message and field names. */
 import type { Milliseconds } from '@lockstep/process'
 import { isInteger, isList, type Json } from '../protocol/json.ts'
 import { type Call, checkByModel } from './calls.ts'

@@ -87,10 +87,10 @@ export function chain<Request, Answer>(
       const link = links[index]
       if (link === undefined) return end(current)
       let called = false
-      const next: Handler<Request, Answer> = (handedOn) => {
+      const next: Handler<Request, Answer> = (forwarded) => {
         if (called) return Promise.reject(nextTwice(index))
         called = true
-        return run(index + 1, handedOn)
+        return run(index + 1, forwarded)
       }
       try {
         return Promise.resolve(link(current, next))

@@ -13,7 +13,7 @@ const program = (): string | undefined => findProgram('pgbouncer', ['/usr/sbin']
 export const pgbouncer: ServerProgram = {
   ...postgres,
   remedy: 'On Debian, install pgbouncer.',
-  // The signal that ends every version at once.
+  // Immediate shutdown in every PgBouncer version.
   stopSignal: 'SIGQUIT',
   find: () => [program()],
   prepare: async ({ directory, settings }) => {

@@ -7,7 +7,7 @@ import { runToEnd } from '../run-to-end.ts'
 import type { ServerConfig, ServerProgram } from '../server-program.ts'
 import { isRoot, userNamed } from '../user.ts'
 
-/** The folder of another version. If it lacks the programs, there is no fallback. */
+/** Overrides the folder of the binaries. If it lacks the programs, there is no fallback. */
 const chosen = process.env['LOCKSTEP_POSTGRES_BIN'] ?? ''
 const find = (name: string): string | undefined =>
   chosen === '' ? findProgram(name, packaged()) : findProgramIn(name, [chosen])

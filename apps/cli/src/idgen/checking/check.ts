@@ -50,7 +50,7 @@ async function generateInChildren(shares: readonly Share[], checker: IdChecker):
   const children = shares.map(() =>
     fork(file, {
       execArgv: nodeArgs,
-      // Sends arrays of numbers as they are.
+      // Structured cloning keeps the `BigUint64Array`s, which JSON cannot encode.
       serialization: 'advanced',
     }),
   )

@@ -46,18 +46,18 @@ export async function serveIds(options: IdServiceOptions): Promise<IdService> {
   const { host, port, metrics } = options
   const handler = new RequestHandler(options)
   const server = createServer((request, response) => {
-    void handler.answer(request, disconnectSignal(response)).then((answer) => {
-      metrics.answered(answer.status)
+    void handler.answer(request, disconnectSignal(response)).then((reply) => {
+      metrics.answered(reply.status)
       // A keep-alive connection would block the shutdown.
       if (!server.listening) response.setHeader('connection', 'close')
-      send(response, answer)
+      send(response, reply)
     })
   })
   server.listen(port, host)
   await once(server, 'listening')
-  const { port: taken } = server.address() as AddressInfo
+  const { port: boundPort } = server.address() as AddressInfo
   return {
-    url: `http://${host.includes(':') ? `[${host}]` : host}:${taken}`,
+    url: `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}`,
     close: async () => {
       const closed = new Promise((resolve) => server.close(resolve))
       server.closeIdleConnections()
@@ -153,9 +153,9 @@ class RequestHandler {
     const generator = kind === 'segment' ? segments.tag(tag) : snowflake
     const now = performance.now()
     // Only existing tags get a bucket, so there cannot be too many.
-    const limited = kind === 'segment' ? tag : ''
-    const bucket = this.#buckets.get(limited) ?? new TokenBucket(idsPerSecond, idsPerSecond, now)
-    this.#buckets.set(limited, bucket)
+    const bucketKey = kind === 'segment' ? tag : ''
+    const bucket = this.#buckets.get(bucketKey) ?? new TokenBucket(idsPerSecond, idsPerSecond, now)
+    this.#buckets.set(bucketKey, bucket)
     if (!bucket.take(now, count)) throw new RateLimitError(idsPerSecond)
     return generator.nextBatch(count, { signal })
   }
@@ -188,8 +188,8 @@ function failure(error: unknown): HttpResponse {
     return { ...refusal(429, 'rate', error.message), retryAfterMs: 1000 }
   if (!(error instanceof IdError)) return refusal(500, 'unexpected', String(error))
   const status = statuses[error.code] ?? 503
-  const answer = refusal(status, error.code, error.message)
-  return status === 503 ? { ...answer, retryAfterMs: error.retryAfterMs ?? 1000 } : answer
+  const reply = refusal(status, error.code, error.message)
+  return status === 503 ? { ...reply, retryAfterMs: error.retryAfterMs ?? 1000 } : reply
 }
 
 function refusal(status: number, code: string, message: string): HttpResponse {

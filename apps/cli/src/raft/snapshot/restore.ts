@@ -11,8 +11,8 @@ export interface RestoreResult {
 /** Creates the data directories of a new cluster from a backup. */
 export async function restoreStore(file: string, destination: Destination): Promise<RestoreResult> {
   await checkDestination(destination)
-  // The seed needs the checksum, so the items are buffered. As strings, binary values would take twice their
-  // size.
+  // The new cluster ID depends on the backup's checksum, so the items are buffered. As strings, binary values
+  // would take twice their size.
   const waiting: Buffer[] = []
   const backup = await readBackup(file, storeFormat, (item) =>
     waiting.push(Buffer.from(JSON.stringify(item))),

@@ -19,7 +19,7 @@ const endedTtlMs = 1
 class CompactedError extends BackupError {}
 
 /** A page of keys at one revision. */
-type Part = Pick<RangeResult, 'revision' | 'kvs'>
+type Page = Pick<RangeResult, 'revision' | 'kvs'>
 type Nodes = Pick<RunningCluster, 'name' | 'urls' | 'secret' | 'tls'>
 
 /**
@@ -27,22 +27,22 @@ type Nodes = Pick<RunningCluster, 'name' | 'urls' | 'secret' | 'tls'>
  * If that revision is compacted meanwhile, a node streams a pinned snapshot instead.
  */
 export async function saveBackup(store: TryStoreClient, nodes: Nodes, path: string): Promise<void> {
-  const save = (parts: AsyncIterable<Part>): Promise<void> =>
-    writeBackup(path, storeFormat, linesOf(store, nodes.name, parts))
+  const save = (pages: AsyncIterable<Page>): Promise<void> =>
+    writeBackup(path, storeFormat, linesOf(store, nodes.name, pages))
   try {
-    await save(partsOfRange(store))
+    await save(rangePages(store))
   } catch (error) {
     if (!(error instanceof CompactedError)) throw error
-    await save(partsOfState(store, nodes))
+    await save(snapshotPages(store, nodes))
   }
 }
 
-async function* partsOfRange(store: TryStoreClient): AsyncGenerator<Part> {
+async function* rangePages(store: TryStoreClient): AsyncGenerator<Page> {
   for await (const part of store.parts(everyKey)) yield valueOf(part)
 }
 
 /** The state of the first node that has every write which was acknowledged before. */
-async function* partsOfState(store: TryStoreClient, nodes: Nodes): AsyncGenerator<Part> {
+async function* snapshotPages(store: TryStoreClient, nodes: Nodes): AsyncGenerator<Page> {
   const { name, urls, secret, tls } = nodes
   const newest = valueOf(await store.range(everyKey, { countOnly: true })).revision
   const reasons: string[] = []
@@ -72,11 +72,11 @@ async function* partsOfState(store: TryStoreClient, nodes: Nodes): AsyncGenerato
 async function* linesOf(
   store: TryStoreClient,
   cluster: string,
-  parts: AsyncIterable<Part>,
+  pages: AsyncIterable<Page>,
 ): AsyncGenerator<StoreHead | StoreItem> {
   const leases = new Set<number>()
   let hasHead = false
-  for await (const { revision, kvs } of parts) {
+  for await (const { revision, kvs } of pages) {
     if (!hasHead) {
       yield { type: 'backup', version: 1, cluster, revision, savedAt: new Date().toISOString() }
       hasHead = true
@@ -89,11 +89,11 @@ async function* linesOf(
   for (const id of valueOf(await store.leases())) leases.add(id)
   const ids = [...leases]
   for (let begin = 0; begin < ids.length; begin += leasesAtOnce) {
-    const asked = ids.slice(begin, begin + leasesAtOnce).map(async (id): Promise<StoreItem> => {
+    const lookups = ids.slice(begin, begin + leasesAtOnce).map(async (id): Promise<StoreItem> => {
       const { grantedMs } = valueOf(await store.timeToLive(id))
       return { type: 'lease', id, ttlMs: grantedMs || endedTtlMs }
     })
-    yield* await Promise.all(asked)
+    yield* await Promise.all(lookups)
   }
 }
 

@@ -79,7 +79,8 @@ export class Runner {
     const shrunk = await shrink(this.#lab({ scenario }), scenario, {
       ...this.#verdictOnly,
       runsMax: shrinkRunsMax,
-      // One node teaches nothing, and with less time to recover every submission fails.
+      // A single-node counterexample is not instructive, and with less time to recover every submission
+      // fails.
       isAllowed: ({ nodes, quietMs }) => nodes === scenario.nodes && quietMs === scenario.quietMs,
       onRun: (done) => this.#onProgress({ stage: 'shrinking', done, of: shrinkRunsMax }),
     })

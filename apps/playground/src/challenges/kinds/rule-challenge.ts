@@ -58,7 +58,7 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
       }
       return resultOf(solution, args)
     }
-  const judged = (program: Program, args: Args, result: Result): Call => {
+  const checkCall = (program: Program, args: Args, result: Result): Call => {
     const line = program.returnLine
     const goal = exam.missed(args, result, ruleOf(program))
     if (goal !== undefined && !card.goals.some(({ id }) => id === goal)) {
@@ -79,11 +79,11 @@ export function ruleChallenge<Args extends readonly unknown[], Result>(
     labOf: (program) =>
       exam.lab((...args) => {
         const result = ruleOf(program)(...args)
-        program.observer?.called(judged(program, args, result))
+        program.observer?.called(checkCall(program, args, result))
         return result
       }),
     callsOf: (program) =>
-      exam.inputs.map((args) => judged(program, args, ruleOf(program)(...args))),
+      exam.inputs.map((args) => checkCall(program, args, ruleOf(program)(...args))),
   }
 }
 

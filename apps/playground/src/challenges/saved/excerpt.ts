@@ -52,8 +52,8 @@ function renumbered(trace: Trace, chosen: ReadonlySet<number>): readonly TraceEv
     const { kind, value } = event
     if (kind === 'invoke') operations.add(value)
     // Log lines get their own step, or they would displace the messages in its description.
-    const place = `${event.step} ${event.at} ${kind === 'mark'}`
-    if (place !== before) [step, before] = [step + 1, place]
+    const stepKey = `${event.step} ${event.at} ${kind === 'mark'}`
+    if (stepKey !== before) [step, before] = [step + 1, stepKey]
     const cause = rows.get(event.cause) ?? -1
     const data = kind === 'deliver' ? events[cause]?.data : event.data
     rows.set(row, events.length)

@@ -104,8 +104,8 @@ function windowOf(
   const gaps = operations
     .slice(1)
     .map(({ invokedAt }, at) => invokedAt - (operations[at]?.invokedAt ?? 0))
-  const usualGap = gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0
-  const lengthMs = Math.min(2_000, Math.max(10, (8 * usualGap) / 1_000))
+  const medianGap = gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0
+  const lengthMs = Math.min(2_000, Math.max(10, (8 * medianGap) / 1_000))
   const last = evidence.length > 0 ? evidence : operations.slice(-1)
   const ends = last.map(({ invokedAt, endedAt = invokedAt }) => endedAt / 1_000)
   const fromMs = Math.max(0, Math.max(0, ...ends) - 0.8 * lengthMs)

@@ -27,7 +27,7 @@ export interface RelayEnd {
   readonly signal: Int32Array
 }
 
-/** Gives the program one input, and blocks until it has ended the step. */
+/** Sends the program one input, and blocks until it has ended the step. */
 export function exchange({ port, signal }: RelayEnd, input: string): StepOutput {
   port.postMessage(input)
   // The previous step's notification may arrive late, so wake-ups can be spurious.
@@ -49,7 +49,7 @@ export class Relay {
   #lines: string[] = []
   #logs: string[] = []
   #length = 0
-  #hasAnswered = false
+  #hasResponded = false
   /** Ticks spent waiting for the current response; `undefined` between steps. */
   #ticks: number | undefined
 
@@ -66,12 +66,12 @@ export class Relay {
       failed: this.#fail,
     })
     port1.on('message', (input: string) => {
-      if (this.#hasAnswered) this.input = input
+      if (this.#hasResponded) this.input = input
       this.#ticks = 0
       this.#child.write(input)
       this.#child.flush()
     })
-    // A machine that slept misses ticks, and so raises no alarm.
+    // Counts ticks rather than wall time, so that a system suspend causes no timeout.
     this.#ticking = setInterval(() => {
       if (this.#ticks === undefined || ++this.#ticks !== ticksMax) return
       const overdue = `did not end a step with an empty line within ${stepTimeoutMs / 1_000} s`
@@ -99,7 +99,7 @@ export class Relay {
     this.#logs = []
     this.#length = 0
     this.#ticks = undefined
-    this.#hasAnswered = true
+    this.#hasResponded = true
     this.#port.postMessage(printed)
     Atomics.store(this.end.signal, 0, 1)
     Atomics.notify(this.end.signal, 0)

@@ -4,7 +4,7 @@
  */
 export type ScreenName = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge' | 'run'
 
-const named: readonly ScreenName[] = ['workbench', 'compare', 'challenge', 'run']
+const explicitScreens: readonly ScreenName[] = ['workbench', 'compare', 'challenge', 'run']
 
 /** Whether a screen plays recordings in its own player instead of the session's run. */
 export function playsRecordings(screen: ScreenName): boolean {
@@ -23,7 +23,7 @@ export interface Address {
   readonly area: string | undefined
   /** The selected tab of the home page. */
   readonly tab: Tab | undefined
-  /** The chapter of a quiz or a sheet. A quiz without one asks what was answered wrongly. */
+  /** The chapter of a quiz or a sheet. A quiz without one repeats the missed questions. */
   readonly chapter: string | undefined
   /** The id of an experiment. */
   readonly experiment: string | undefined
@@ -51,7 +51,16 @@ export const homeAddress: Address = {
 }
 
 /** These parameters belong to the run. All others, such as the language, stay. */
-const own = ['area', 'tab', 'chapter', 'experiment', 'challenge', 'view', 'step', 'at'] as const
+const addressParameters = [
+  'area',
+  'tab',
+  'chapter',
+  'experiment',
+  'challenge',
+  'view',
+  'step',
+  'at',
+] as const
 
 /** Parses a URL. Invalid numbers count as missing. */
 export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Address {
@@ -64,7 +73,7 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   const step = Number(given.get('step') ?? 1)
   const at = Number(given.get('at') ?? Number.NaN)
   return {
-    screen: named.find((screen) => screen === view) ?? (isHome ? 'home' : 'lesson'),
+    screen: explicitScreens.find((screen) => screen === view) ?? (isHome ? 'home' : 'lesson'),
     area: given.get('area') ?? undefined,
     tab: tabs.find((tab) => tab === given.get('tab')),
     chapter: given.get('chapter') ?? undefined,
@@ -82,14 +91,14 @@ export function writeAddress(
   { screen, area, tab, chapter, experiment, challenge, link, step, atMs }: Address,
 ): URL {
   const url = new URL(into)
-  for (const name of own) url.searchParams.delete(name)
+  for (const name of addressParameters) url.searchParams.delete(name)
   url.hash = link ?? ''
   if (area !== undefined) url.searchParams.set('area', area)
   if (tab !== undefined) url.searchParams.set('tab', tab)
   if (chapter !== undefined) url.searchParams.set('chapter', chapter)
   if (experiment !== undefined) url.searchParams.set('experiment', experiment)
   if (challenge !== undefined) url.searchParams.set('challenge', challenge)
-  else if (named.includes(screen)) url.searchParams.set('view', screen)
+  else if (explicitScreens.includes(screen)) url.searchParams.set('view', screen)
   if (step > 0) url.searchParams.set('step', String(step + 1))
   if (atMs !== undefined) url.searchParams.set('at', String(atMs))
   return url

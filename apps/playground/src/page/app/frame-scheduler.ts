@@ -25,8 +25,8 @@ export class FrameScheduler {
 
   #frame(now: number): void {
     this.#scheduled = false
-    const goesOn = this.#tick(now)
+    const needsNextFrame = this.#tick(now)
     for (const painter of this.#painters) painter()
-    if (goesOn) this.request()
+    if (needsNextFrame) this.request()
   }
 }

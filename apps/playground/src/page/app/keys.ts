@@ -1,15 +1,15 @@
 import type { Command } from './commands.ts'
 
-const typing = 'input:not([type=range], [type=checkbox]), textarea, select, [contenteditable]'
-const moved = '[role=slider], [role=separator], [role=tab], input[type=range]'
+const textInputs = 'input:not([type=range], [type=checkbox]), textarea, select, [contenteditable]'
+const arrowKeyControls = '[role=slider], [role=separator], [role=tab], input[type=range]'
 /** Keys that a control uses itself while it has the focus. */
 const controlKeys: Readonly<Record<string, string>> = {
   ' ': 'button, summary, a, input',
   Enter: 'button, summary, a, input',
-  ArrowLeft: moved,
-  ArrowRight: moved,
-  Home: moved,
-  End: moved,
+  ArrowLeft: arrowKeyControls,
+  ArrowRight: arrowKeyControls,
+  Home: arrowKeyControls,
+  End: arrowKeyControls,
 }
 
 /** Installs keyboard shortcuts. They are inactive while the user types, or a dialog or menu is open. */
@@ -23,7 +23,7 @@ export function listenForKeys(commands: () => readonly Command[]): () => void {
     const name = nameOf(event)
     const target = event.target instanceof Element ? event.target : document.body
     if (document.querySelector('dialog[open], [role=menu]') !== null) return
-    if ((!name.startsWith('Mod+') || /^Mod\+[yz]$/.test(name)) && target.closest(typing)) return
+    if ((!name.startsWith('Mod+') || /^Mod\+[yz]$/.test(name)) && target.closest(textInputs)) return
     if (!byPointer && isControlKey(target, event.key)) return
     const command = commands().find(({ keys }) => keys.includes(name))
     if (command === undefined) return

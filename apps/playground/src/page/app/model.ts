@@ -312,7 +312,7 @@ export class Model {
     else this.recording.receive(message)
   }
 
-  /** After a lost connection the same scenario runs again, and the cursor stays in its place. */
+  /** After a lost connection the same scenario runs again, and the cursor keeps its position. */
   #onWelcome(message: SessionMessage<'welcome'>): void {
     this.#setWelcome(message)
     if (message.version !== protocolVersion) this.notices.show(texts.rail.otherVersion, 'error')

@@ -50,8 +50,8 @@ export class Player {
   readonly #setPlaying: (playing: boolean) => void
   readonly #setFollowing: (following: boolean) => void
   readonly #setSpeed: (speed: number) => void
-  readonly #reduced: MediaQueryList = matchMedia('(prefers-reduced-motion: reduce)')
-  #last = 0
+  readonly #reducedMotion: MediaQueryList = matchMedia('(prefers-reduced-motion: reduce)')
+  #lastTickAt = 0
   #animation: SeekAnimation | undefined
   #lastShown = 0
 
@@ -74,7 +74,7 @@ export class Player {
     const track = this.#source.track()
     if (track === undefined) return
     if (this.#source.complete() && this.moment.row >= track.length - 1) this.restore(0)
-    this.#last = performance.now()
+    this.#lastTickAt = performance.now()
     this.#setPlaying(true)
     this.#source.changed()
   }
@@ -94,7 +94,7 @@ export class Player {
   /** Plays a live run at its newest instant. */
   follow(): void {
     this.#setFollowing(true)
-    this.#last = performance.now()
+    this.#lastTickAt = performance.now()
     this.#setPlaying(true)
     this.#source.changed()
   }
@@ -115,7 +115,7 @@ export class Player {
     if (track === undefined) return
     const to = this.#pauseTimeAfter(track, row)
     const from = this.moment.at
-    if (to <= from || this.#reduced.matches) {
+    if (to <= from || this.#reducedMotion.matches) {
       this.pauseAt(row)
       return
     }
@@ -191,14 +191,14 @@ export class Player {
     if (!this.playing()) return false
     const track = this.#source.track()
     if (track === undefined) return false
-    const passed = now - this.#last
-    if (this.#reduced.matches && passed < reducedStepMs) return true
-    this.#last = now
+    const elapsedMs = now - this.#lastTickAt
+    if (this.#reducedMotion.matches && elapsedMs < reducedStepMs) return true
+    this.#lastTickAt = now
     if (this.#animation !== undefined) return this.#animate(track, this.#animation, now)
     const head = this.#source.head()
     const before = this.moment.row
     if (this.following() && head !== undefined) this.#followHead(track, head, now)
-    else this.#advance(track, passed * 1000 * this.currentSpeed)
+    else this.#advance(track, elapsedMs * 1000 * this.currentSpeed)
     const stop = this.#source.stop(before, this.moment.row)
     if (stop !== undefined) {
       this.pause()

@@ -43,7 +43,7 @@ export class Recording {
   readonly #setGateway: Setter<SessionMessage<'gateway'> | undefined>
   #run: Run | undefined
   #head: { readonly at: number; readonly seenAt: number } | undefined
-  #notifying: ReturnType<typeof setTimeout> | undefined
+  #notifyTimer: ReturnType<typeof setTimeout> | undefined
 
   /** `stop` finds the row at which playing must stop. */
   constructor(stop: (run: Run, after: number, upTo: number) => number | undefined) {
@@ -81,7 +81,7 @@ export class Recording {
   receive(message: FromSession): void {
     switch (message.type) {
       case 'opened':
-        this.#opened(message)
+        this.#onOpened(message)
         break
       case 'traced':
         this.#openTraced(message)
@@ -113,7 +113,7 @@ export class Recording {
         break
       case 'progress':
         this.#setProgress(message)
-        this.#seen(message.at)
+        this.#advanceHead(message.at)
         break
       case 'welcome':
       case 'views':
@@ -161,7 +161,7 @@ export class Recording {
     this.#setStarting(ready.length < nodes.length ? { nodes, ready } : undefined)
   }
 
-  #opened(message: SessionMessage<'opened'>): void {
+  #onOpened(message: SessionMessage<'opened'>): void {
     this.stored = undefined
     if (this.#run === undefined || message.fromRow === 0) this.#run = new Run(message)
     else {
@@ -201,23 +201,23 @@ export class Recording {
     const { player } = this
     const atEnd = player.moment.row >= Math.min(run.trace.length, message.rows.from) - 1
     run.append(message.rows)
-    this.#seen(run.trace.end)
+    this.#advanceHead(run.trace.end)
     if (atEnd) player.restore(player.moment.at)
     this.#notifySoon()
   }
 
-  #seen(at: number): void {
+  #advanceHead(at: number): void {
     if (this.#head !== undefined) this.#head = { at, seenAt: performance.now() }
   }
 
   #notify(): void {
-    clearTimeout(this.#notifying)
-    this.#notifying = undefined
+    clearTimeout(this.#notifyTimer)
+    this.#notifyTimer = undefined
     this.#setRun(this.#run)
     this.frames.request()
   }
 
   #notifySoon(): void {
-    this.#notifying ??= setTimeout(() => this.#notify(), notifyEveryMs)
+    this.#notifyTimer ??= setTimeout(() => this.#notify(), notifyEveryMs)
   }
 }

@@ -2,7 +2,7 @@
 const quickMs = 900
 const slowMs = 1500
 /** The length of the slow ending, in typical message delays. */
-const slowPart = 1.6
+const slowDelays = 1.6
 
 /** An animated seek to a later event. Run times are in microseconds. */
 export class SeekAnimation {
@@ -17,17 +17,17 @@ export class SeekAnimation {
     this.row = row
     this.#from = from
     this.#to = to
-    this.#slowFrom = Math.max(from, to - delay * slowPart)
+    this.#slowFrom = Math.max(from, to - delay * slowDelays)
     this.#startedAt = performance.now()
   }
 
   /** The time of the run to show now (milliseconds); `undefined` on arrival. */
   timeAt(now: number): number | undefined {
-    const passed = now - this.#startedAt
+    const elapsedMs = now - this.#startedAt
     const quick = this.#slowFrom > this.#from ? quickMs : 0
     const slow = this.#to > this.#slowFrom ? slowMs : 0
-    if (passed >= quick + slow) return undefined
-    if (passed < quick) return this.#from + ((this.#slowFrom - this.#from) * passed) / quick
-    return this.#slowFrom + ((this.#to - this.#slowFrom) * (passed - quick)) / slow
+    if (elapsedMs >= quick + slow) return undefined
+    if (elapsedMs < quick) return this.#from + ((this.#slowFrom - this.#from) * elapsedMs) / quick
+    return this.#slowFrom + ((this.#to - this.#slowFrom) * (elapsedMs - quick)) / slow
   }
 }

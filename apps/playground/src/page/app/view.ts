@@ -7,7 +7,7 @@ import { createTheme, type Theme } from './theme.ts'
 /** The dialog that is open. */
 type Dialog = 'help' | 'palette' | 'partition'
 
-type HomePart = Pick<Address, 'area' | 'tab' | 'chapter'>
+type HomeSelection = Pick<Address, 'area' | 'tab' | 'chapter'>
 type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 
 /** The arrangement of the page: open panels, and their filters. */
@@ -15,8 +15,8 @@ export interface View {
   readonly screen: Accessor<ScreenName>
   readonly setScreen: (screen: ScreenName) => void
   /** The home page's selected area, tab and chapter. */
-  readonly home: Accessor<HomePart>
-  readonly setHome: (part: HomePart) => void
+  readonly home: Accessor<HomeSelection>
+  readonly setHome: (selection: HomeSelection) => void
   /** The challenge that is open, and the code that came with its link. */
   readonly challenge: Accessor<OpenChallenge>
   readonly setChallenge: (challenge: OpenChallenge) => void
@@ -50,13 +50,13 @@ function createPanel(
   key: string,
   wide: Accessor<boolean>,
 ): [Accessor<boolean>, (open: boolean) => void] {
-  const [kept, setKept] = createSetting(key, true)
-  const [drawn, setDrawn] = createSignal(false)
+  const [stored, setStored] = createSetting(key, true)
+  const [drawerOpen, setDrawerOpen] = createSignal(false)
   return [
-    () => (wide() ? kept() : drawn()),
+    () => (wide() ? stored() : drawerOpen()),
     (open) => {
-      if (wide()) setKept(open)
-      else setDrawn(open)
+      if (wide()) setStored(open)
+      else setDrawerOpen(open)
     },
   ]
 }
@@ -74,7 +74,7 @@ export function createView(): View {
   const [dialog, setDialog] = createSignal<Dialog>()
   const [query, setQuery] = createSignal('')
   const [picture, setPicture] = createSignal<PictureKind | 'code'>()
-  const [home, setHome] = createSignal<HomePart>(readAddress(location), {
+  const [home, setHome] = createSignal<HomeSelection>(readAddress(location), {
     equals: (a, b) => a.area === b.area && a.tab === b.tab && a.chapter === b.chapter,
   })
   const [challenge, setChallenge] = createSignal<OpenChallenge>(readAddress(location))

@@ -24,14 +24,14 @@ export function createAttempts(id: string): Attempts {
   const [last, setLast] = createSignal<Attempt>()
   const [isUnavailable, setUnavailable] = createSignal(false)
   let spare: Sandbox | undefined = new Sandbox()
-  let isLeft = false
+  let isDisposed = false
   const stop = (): void => {
     running()?.end()
     setRunning(undefined)
     setProgress([])
   }
   onCleanup(() => {
-    isLeft = true
+    isDisposed = true
     stop()
     spare?.end()
   })
@@ -46,7 +46,7 @@ export function createAttempts(id: string): Attempts {
     const graded = await sandbox.grade({ id, code, firstSeed }, (now) =>
       setProgress((before) => [...before.filter(({ stage }) => stage !== now.stage), now]),
     )
-    if (isLeft || running() !== sandbox) return undefined
+    if (isDisposed || running() !== sandbox) return undefined
     setRunning(undefined)
     setUnavailable(graded === undefined)
     if (graded === undefined) return undefined

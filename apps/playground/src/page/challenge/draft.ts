@@ -20,7 +20,7 @@ export function createDraft(id: string): Draft {
   }
   const [code, setCode] = createSignal(stored())
   const [isUnsaved, setUnsaved] = createSignal(false)
-  // Otherwise the next key in this tab would overwrite all that was typed in another one.
+  // Otherwise the next keystroke in this tab would overwrite all that was typed in another tab.
   const follow = (event: StorageEvent): void => {
     if (event.key === key && event.newValue !== null) setCode(event.newValue)
   }

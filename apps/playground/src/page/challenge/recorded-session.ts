@@ -31,8 +31,9 @@ function responsesTo(incoming: ToSession, recording: Recording): readonly FromSe
   if (incoming.type !== 'tell') {
     return [{ type: 'refused', request, code: 'recorded', text: texts.challenge.recorded }]
   }
-  const [, told = { text: '' }] = recording.told.findLast(([row]) => row <= incoming.row) ?? []
-  return [{ type: 'told', request, row: incoming.row, ...told }]
+  const [, description = { text: '' }] =
+    recording.told.findLast(([row]) => row <= incoming.row) ?? []
+  return [{ type: 'told', request, row: incoming.row, ...description }]
 }
 
 function opening(request: number, recording: Recording): readonly FromSession[] {

@@ -43,7 +43,7 @@ export function Replay(props: {
     on(model.recording.judged, () => {
       const [whole, row] = [run(), violationRow()]
       if (whole === undefined) return
-      // Lanes slide with the player, so they stay at the damage if only the last reads reveal it.
+      // Lanes scroll with the cursor. If only the final reads reveal the violation, show its cause instead.
       const endMs = windowMs[0] + (windowMs[1] - windowMs[0]) * 0.82
       const isInSight =
         row !== undefined && (pictures[0] !== 'lanes' || whole.timeOf(row) <= windowMs[1] * 1000)

@@ -50,7 +50,7 @@ export function StepQuestion(): JSX.Element {
     const text = (): string => {
       // A choice in a user's guide may collide with a property of `Object.prototype`.
       const choices = new Map(Object.entries(words()?.choices ?? {}))
-      // Any other choice is a participant, a name that a moment gave, or a number.
+      // Any other choice is a participant, an alias bound by a step, or a number.
       return (
         choices.get(props.choice) ??
         (Number.isNaN(Number(props.choice)) ? `{${props.choice}}` : props.choice)

@@ -14,7 +14,7 @@ export type Part =
   | { readonly is: 'word'; readonly text: string; readonly key: string }
 
 /** `` `code` ``, `**strong**`, `{leader}`, `{leader.term}`, `[term]` or `[terms|term]`. */
-const hole = /`([^`]+)`|\*\*([^*]+)\*\*|\{([^{}]+)\}|\[([^[\]|]+)(?:\|([^[\]]+))?\]/gu
+const markup = /`([^`]+)`|\*\*([^*]+)\*\*|\{([^{}]+)\}|\[([^[\]|]+)(?:\|([^[\]]+))?\]/gu
 const chinese = String.raw`[\p{Script=Han}，。：；、？（）“”]`
 const spaceBetweenChinese = new RegExp(`^${chinese} ${chinese}$`, 'u')
 
@@ -22,18 +22,18 @@ const spaceBetweenChinese = new RegExp(`^${chinese} ${chinese}$`, 'u')
 export function partsOf(
   text: string,
   run: Run | undefined,
-  place: StepPosition | undefined,
+  position: StepPosition | undefined,
   knobs: readonly Knob[] = [],
 ): Part[] {
   const parts: Part[] = []
   let end = 0
-  for (const match of text.matchAll(hole)) {
+  for (const match of text.matchAll(markup)) {
     const [whole, code, strong, path, word = '', key = word] = match
     if (match.index > end) parts.push({ is: 'text', text: text.slice(end, match.index) })
     if (code !== undefined) parts.push({ is: 'code', text: code })
     else if (strong !== undefined) parts.push({ is: 'strong', text: strong })
     else if (path === undefined) parts.push({ is: 'word', text: word, key })
-    else parts.push(knobValue(path, run, knobs) ?? valueOf(path, run, place))
+    else parts.push(knobValue(path, run, knobs) ?? valueOf(path, run, position))
     end = match.index + whole.length
   }
   if (end < text.length) parts.push({ is: 'text', text: text.slice(end) })
@@ -54,16 +54,16 @@ function knobValue(path: string, run: Run | undefined, knobs: readonly Knob[]): 
   const knob = knobs.find(({ id }) => path === `knob.${id}`)
   if (knob === undefined || run === undefined) return undefined
   const value = knob.values[knobPosition(run.opening.scenario, knob)]
-  // A clock goes back by 80 ms, and not by -80 ms.
+  // The sentence gives the direction: a clock goes back by 80 ms, not by -80 ms.
   return { is: 'text', text: typeof value === 'number' ? String(Math.abs(value)) : '?' }
 }
 
-function valueOf(path: string, run: Run | undefined, place: StepPosition | undefined): Part {
+function valueOf(path: string, run: Run | undefined, position: StepPosition | undefined): Part {
   const [name = '', field] = path.split('.')
-  const id = place?.names.get(name) ?? name
+  const id = position?.names.get(name) ?? name
   if (field === undefined)
     return { is: 'node', id, text: run === undefined ? id : speakerOf(run).name(id) }
-  const node = run && place && sceneAt(run, Math.max(0, place.row)).nodes[id]
+  const node = run && position && sceneAt(run, Math.max(0, position.row)).nodes[id]
   const value: unknown = node && Object.entries(node).find(([key]) => key === field)?.[1]
   const isPlain = typeof value === 'string' || typeof value === 'number'
   return isPlain ? { is: 'text', text: String(value) } : { is: 'node', id: path, text: path }

@@ -11,24 +11,24 @@ export interface SliderScale {
 export function sliderScaleOf(moments: readonly number[], end: number): SliderScale {
   const inner = moments.filter((at) => at > 0 && at < end).toSorted((a, b) => a - b)
   const stops = [...new Set([0, ...inner, Math.max(1, end)])]
-  const parts = stops.length - 1
+  const segments = stops.length - 1
   return {
     fractionOf: (at) => {
-      const part = Math.min(
-        parts - 1,
+      const segment = Math.min(
+        segments - 1,
         Math.max(
           0,
           stops.findLastIndex((stop) => stop <= at),
         ),
       )
-      const [from, to] = [stops[part] ?? 0, stops[part + 1] ?? 1]
-      return (part + Math.min(1, Math.max(0, (at - from) / (to - from)))) / parts
+      const [from, to] = [stops[segment] ?? 0, stops[segment + 1] ?? 1]
+      return (segment + Math.min(1, Math.max(0, (at - from) / (to - from)))) / segments
     },
     timeAt: (fraction) => {
-      const place = Math.min(1, Math.max(0, fraction)) * parts
-      const part = Math.min(parts - 1, Math.floor(place))
-      const [from, to] = [stops[part] ?? 0, stops[part + 1] ?? 1]
-      return from + (place - part) * (to - from)
+      const position = Math.min(1, Math.max(0, fraction)) * segments
+      const segment = Math.min(segments - 1, Math.floor(position))
+      const [from, to] = [stops[segment] ?? 0, stops[segment + 1] ?? 1]
+      return from + (position - segment) * (to - from)
     },
   }
 }

@@ -41,10 +41,10 @@ export class Captions {
   /** Places a caption at the first free candidate position, or omits it. */
   place(
     caption: Omit<Caption, 'x' | 'y'>,
-    places: readonly (readonly [x: number, y: number])[],
+    candidates: readonly (readonly [x: number, y: number])[],
   ): void {
     const width = widthOf(caption.text)
-    const free = places.find(
+    const free = candidates.find(
       ([x, y]) => x >= this.#left && x + width <= this.#right && !this.#covers(x, y, width),
     )
     if (free === undefined || width === 0) return

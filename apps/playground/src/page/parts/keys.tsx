@@ -1,6 +1,6 @@
 import { For, type JSX } from 'solid-js'
 
-const signs: Readonly<Record<string, string>> = {
+const keyLabels: Readonly<Record<string, string>> = {
   ' ': 'Space',
   ArrowLeft: '←',
   ArrowRight: '→',
@@ -10,7 +10,7 @@ const signs: Readonly<Record<string, string>> = {
 /** A key or a combination of keys, as it is printed on the keyboard. */
 export function Keys(props: { chord: string }): JSX.Element {
   const parts = (): readonly string[] =>
-    props.chord === '+' ? ['+'] : props.chord.split('+').map((key) => signs[key] ?? upper(key))
+    props.chord === '+' ? ['+'] : props.chord.split('+').map((key) => keyLabels[key] ?? upper(key))
   return (
     <span class="keys">
       <For each={parts()}>{(key) => <kbd>{key}</kbd>}</For>

@@ -21,7 +21,7 @@ const edge = 8
 /** A menu with arrow keys. It closes after Escape, a choice, or a click elsewhere. */
 export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Element {
   let list!: HTMLDivElement
-  const [place, setPlace] = createSignal<JSX.CSSProperties>({ opacity: 0 })
+  const [position, setPosition] = createSignal<JSX.CSSProperties>({ opacity: 0 })
   const before = document.activeElement
   const close = (): void => {
     props.close()
@@ -34,7 +34,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
   }
   onMount(() => {
     const { width, height } = list.getBoundingClientRect()
-    setPlace({
+    setPosition({
       left: `${Math.max(edge, Math.min(props.at.x, innerWidth - width - edge))}px`,
       top: `${Math.max(edge, Math.min(props.at.y, innerHeight - height - edge))}px`,
     })
@@ -60,7 +60,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
         role="menu"
         tabindex="-1"
         aria-label={props.at.label}
-        style={place()}
+        style={position()}
         ref={(element) => {
           list = element
         }}

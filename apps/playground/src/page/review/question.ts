@@ -17,7 +17,10 @@ export interface ReviewQuestion extends Readonly<Record<Language, QuestionWords>
   readonly step: string
 }
 
-/** The questions that a quiz may ask. One on an optional lesson waits until that is finished, unless it was missed before. */
+/**
+ * The questions that a quiz may ask. Those on an optional lesson appear once it is finished, or if they were
+ * missed before.
+ */
 export function taughtQuestions(
   questions: readonly ReviewQuestion[],
   finished: ReadonlySet<string>,

@@ -35,8 +35,10 @@ function rowOfStep(run: Run, step: number): number {
 
 /** A contradiction is complete at its last response. A missing response is certain only at the end of the run. */
 function rowOfLastResponse(run: Run, operations: readonly OperationCard[]): number {
-  const answers = operations.flatMap(({ outcome, endedAt }) =>
+  const responseTimes = operations.flatMap(({ outcome, endedAt }) =>
     outcome === 'ok' && endedAt !== undefined ? [endedAt] : [],
   )
-  return answers.length === 0 ? run.trace.length - 1 : run.trace.rowAt(Math.max(...answers))
+  return responseTimes.length === 0
+    ? run.trace.length - 1
+    : run.trace.rowAt(Math.max(...responseTimes))
 }

@@ -129,10 +129,7 @@ export class Flights {
     this.#settleBlock(flight)
   }
 
-  /**
-   * The message that ends here. It is the cause, or without causes the sender's message with that
-   * number.
-   */
+  /** Finds the message that a row delivers or drops: by its cause, or else by sender and message number. */
   #ending(trace: Trace, row: number, kind: 'deliver' | 'drop'): Flight | undefined {
     const caused = this.byRow.get(trace.cause[row] ?? -1)
     if (caused !== undefined || kind === 'drop') return caused

@@ -127,11 +127,11 @@ export class Run implements Track {
         logs.note(row, [...kept, ...log.rows].slice(-logRowsMax))
       }
       if (board !== undefined) overwriteFrom(this.boards.of(node), row, board)
-      if (portrait !== undefined) this.#portray(node, row, portrait)
+      if (portrait !== undefined) this.#addPortrait(node, row, portrait)
     }
   }
 
-  #portray(node: NodeId, row: number, portrait: Portrait): void {
+  #addPortrait(node: NodeId, row: number, portrait: Portrait): void {
     overwriteFrom(this.portraits.of(node), row, portrait)
     const { boxes, bits, readings, dots } = portrait
     if (boxes !== undefined) this.portrayed.add('boxes')
@@ -183,7 +183,7 @@ export class Run implements Track {
   /** The last row of the event of `row`: the same step at the same instant. */
   eventEnd(row: number): number {
     let last = Math.max(row, 0)
-    while (last + 1 < this.trace.length && this.#together(last + 1, row)) last++
+    while (last + 1 < this.trace.length && this.#isSameEvent(last + 1, row)) last++
     return last
   }
 
@@ -194,7 +194,7 @@ export class Run implements Track {
   eventFrom(row: number, by: 1 | -1): number {
     if (by === 1) return row + 1 < this.trace.length ? this.eventEnd(row + 1) : row
     let before = row
-    while (before >= 0 && this.#together(before, row)) before--
+    while (before >= 0 && this.#isSameEvent(before, row)) before--
     return before
   }
 
@@ -206,7 +206,7 @@ export class Run implements Track {
     return undefined
   }
 
-  #together(a: number, b: number): boolean {
+  #isSameEvent(a: number, b: number): boolean {
     const { step, at } = this.trace
     return step[a] === step[b] && at[a] === at[b]
   }

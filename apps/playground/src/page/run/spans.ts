@@ -39,9 +39,9 @@ export function cutSpans(run: Run): readonly CutSpan[] {
     changes.values.forEach((link, i) => {
       if (!link.cut || changes.values[i - 1]?.cut === true) return
       const row = changes.rows[i] ?? 0
-      const mended = changes.values.findIndex((later, j) => j > i && !later.cut)
+      const healed = changes.values.findIndex((later, j) => j > i && !later.cut)
       const until =
-        mended < 0 ? Number.POSITIVE_INFINITY : (run.trace.at[changes.rows[mended] ?? 0] ?? 0)
+        healed < 0 ? Number.POSITIVE_INFINITY : (run.trace.at[changes.rows[healed] ?? 0] ?? 0)
       const step = run.trace.step[row] ?? row
       const group = byStep.get(step) ?? { row, links: [], to: 0 }
       byStep.set(step, group)

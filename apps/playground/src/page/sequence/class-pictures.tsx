@@ -120,7 +120,7 @@ function TypeBox(props: { type: Box }): JSX.Element {
  */
 function Line(props: { kind: Relation['kind']; points: Link['points'] }): JSX.Element {
   const pathData = (): string => `M${props.points.map((point) => point.join(' ')).join('L')}`
-  /** Places a head at one end of the line. It points in the direction of the nearest part. */
+  /** Positions an arrowhead at one end of the line, along the nearest segment. */
   const at = (end: number, before: number): string => {
     const [x, y] = props.points.at(end) ?? [0, 0]
     const [fromX, fromY] = props.points.at(before) ?? [0, 0]

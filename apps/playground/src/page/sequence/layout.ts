@@ -35,7 +35,7 @@ const rowMinPx = 20
 const rowMaxPx = 34
 /** The height of a line of a heading. */
 const linePx = 14
-const busyPx = 4
+const activationPx = 4
 const loopPx = 34
 /** The width of a letter of the labels. */
 const letterPx = 7.25
@@ -111,7 +111,7 @@ function packLanes(headings: readonly (readonly string[])[], room: number): Lane
   return { width: Math.max(room, needed), lanes }
 }
 
-/** Joins words to lines that fit a width. */
+/** Wraps words into lines that fit a width. */
 function linesOf(words: readonly string[], width: number): readonly string[] {
   const lines: string[] = []
   for (const word of words) {
@@ -180,8 +180,8 @@ function edge(
     ({ participant, from, to }) => participant === name && from <= row && row <= to,
   )
   const level = busy.length === 0 ? 0 : Math.max(...busy.map((one) => one.level))
-  const half = busy.length === 0 ? 0 : busyPx
-  return middle(layout, name) + level * busyPx + (right ? half : -half)
+  const half = busy.length === 0 ? 0 : activationPx
+  return middle(layout, name) + level * activationPx + (right ? half : -half)
 }
 
 /**
@@ -191,14 +191,14 @@ function edge(
 function labelOf(step: Exclude<Step, { type: 'scene' }>, x: number, width: number): Arrow['label'] {
   const called = step.text.startsWith('(') ? `${step.callee}${step.text}` : step.text
   const text = step.type === 'create' ? `new ${called}` : called
-  const answer = answerOf(step)
+  const answer = resultTextOf(step)
   const length = (text.length + answer.length) * letterPx
   const moved = Math.max(edgePx, Math.min(x, width - edgePx - length))
   const letters = Math.floor((width - edgePx - moved) / letterPx)
   return { x: moved, text: cut(text, letters), answer: cut(answer, letters - text.length) }
 }
 
-function answerOf(step: Exclude<Step, { type: 'scene' }>): string {
+function resultTextOf(step: Exclude<Step, { type: 'scene' }>): string {
   if (step.type !== 'call' && step.type !== 'create') return ''
   const { answer } = step
   if (answer?.threw === true) return ` ! ${answer.text}`

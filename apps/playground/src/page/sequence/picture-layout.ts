@@ -12,7 +12,7 @@ export interface Box extends PicturedType {
   readonly height: number
 }
 
-/** A relation as a line of horizontal and vertical parts, from the edge of one box to another. */
+/** A relation as a line of horizontal and vertical segments, from the edge of one box to another. */
 export interface Link extends Relation {
   readonly points: readonly (readonly [x: number, y: number])[]
 }

@@ -17,7 +17,7 @@ import { type Arrow, arrangeSequence, arrowOf, extentOf, type SequenceLayout } f
 import type { TracedRun } from '../run/traced-run.ts'
 import { stepText } from '../run/step-text.ts'
 
-const busyPx = 8
+const activationPx = 8
 /** How far the band of a step reaches below its arrow. */
 const belowPx = 7
 
@@ -131,7 +131,7 @@ function Activations(props: {
     <For each={props.diagram.activations.filter(({ from }) => from <= props.row)}>
       {({ participant, from, to, level }) => {
         const x = (): number =>
-          (props.layout.columns.get(participant) ?? 0) + (level - 1) * (busyPx / 2)
+          (props.layout.columns.get(participant) ?? 0) + (level - 1) * (activationPx / 2)
         const top = (): number => (props.layout.rows[from] ?? 0) - 3
         const bottom = (): number =>
           (props.layout.rows[Math.min(to, props.row)] ?? 0) +
@@ -142,7 +142,7 @@ function Activations(props: {
             classList={{ now: props.row <= to }}
             x={x()}
             y={top()}
-            width={busyPx}
+            width={activationPx}
             height={bottom() - top()}
             rx={1.5}
           />

@@ -172,7 +172,7 @@ export class SessionClient {
         if (this.#transport === transport) this.#receive(message)
       },
       closed: () => {
-        if (this.#transport === transport) this.#lost()
+        if (this.#transport === transport) this.#onClosed()
       },
     }
     const transport = this.#connect(listener)
@@ -206,7 +206,7 @@ export class SessionClient {
   }
 
   /** Handles a message during catch-up, which ends with the run's verdict or a refusal. */
-  #follow(catchUp: CatchUp, message: FromSession): void {
+  #onCatchUpMessage(catchUp: CatchUp, message: FromSession): void {
     const isResponse = 'request' in message && message.request === catchUp.request
     if (isResponse && message.type === 'refused') {
       this.#catchUpError = new RefusedError(message.code, message.text, message.zh)
@@ -229,7 +229,7 @@ export class SessionClient {
       this.#opened = message.request
       this.#catchUpError = undefined
     }
-    if (this.#catchUp !== undefined) this.#follow(this.#catchUp, message)
+    if (this.#catchUp !== undefined) this.#onCatchUpMessage(this.#catchUp, message)
     if (message.type === 'welcome') {
       this.#isReady = true
       this.#hasWelcome = true
@@ -246,7 +246,7 @@ export class SessionClient {
     this.#flush()
   }
 
-  #lost(): void {
+  #onClosed(): void {
     this.#transport = undefined
     this.#isReady = false
     this.#queue = []

@@ -23,7 +23,7 @@ export function AccessibleOverlay(props: {
   act: (actor: Actor, x: number, y: number) => void
 }): JSX.Element {
   const [current, setCurrent] = createSignal(0)
-  // An actor stays the same object in a new layout. So it keeps its button, and the button its focus.
+  // Actor objects are reused across layouts, so that their buttons are not recreated and keep the focus.
   const actors = createMemo<readonly Actor[]>((before) => {
     const actorOf = (kind: Actor['kind'], id: NodeId): Actor =>
       before.find((one) => one.kind === kind && one.id === id) ?? { kind, id }

@@ -66,12 +66,12 @@ export function drawDotLabels(
     const broadcast = `${flight.from} ${text}`
     if (labelledBroadcasts.has(broadcast)) continue
     const [width, placed] = [widthOf(text), captions.all.length]
-    const places = [-16, 16, -32, 32, 0, -48, 48].flatMap((down) =>
+    const candidates = [-16, 16, -32, 32, 0, -48, 48].flatMap((down) =>
       [x - width / 2, x + 12, x - width - 12].map((left) => [left, y + down] as const),
     )
     captions.place(
       { text, look: 'message' },
-      places.filter(([left, middle]) => !coversNode(layout, left, middle, width)),
+      candidates.filter(([left, middle]) => !coversNode(layout, left, middle, width)),
     )
     if (captions.all.length > placed) labelledBroadcasts.add(broadcast)
   }

@@ -123,11 +123,11 @@ function drawVotes(
 ): void {
   const votes = appearance.summary?.votes
   if (votes === undefined) return
-  const places = Math.max(votes.needed, votes.granted.length)
+  const slots = Math.max(votes.needed, votes.granted.length)
   // In small nodes the name is drawn higher.
   const up = r < 40 ? 0.74 : 0.62
-  for (let i = 0; i < places; i++) {
-    const x = at.x + (i - (places - 1) / 2) * Math.min(10, r * 0.4)
+  for (let i = 0; i < slots; i++) {
+    const x = at.x + (i - (slots - 1) / 2) * Math.min(10, r * 0.4)
     context.beginPath()
     context.arc(x, at.y - r * up, Math.min(3, r * 0.08), 0, 2 * Math.PI)
     context.fillStyle = colour

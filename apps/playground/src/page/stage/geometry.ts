@@ -89,33 +89,33 @@ function ring(
     const next = points[(i + 1) % ringPieces] ?? point
     return Math.hypot(next.x - point.x, next.y - point.y)
   })
-  const around = lengths.reduce((sum, length) => sum + length, 0)
-  const places = new Map<NodeId, Point>()
-  let passed = 0
+  const perimeter = lengths.reduce((sum, length) => sum + length, 0)
+  const positions = new Map<NodeId, Point>()
+  let arcLength = 0
   points.forEach((point, i) => {
-    const id = ids[places.size]
+    const id = ids[positions.size]
     // Rounding must not push a node past its point.
-    if (id !== undefined && passed >= (around * places.size) / ids.length - 1e-6)
-      places.set(id, point)
-    passed += lengths[i] ?? 0
+    if (id !== undefined && arcLength >= (perimeter * positions.size) / ids.length - 1e-6)
+      positions.set(id, point)
+    arcLength += lengths[i] ?? 0
   })
-  return places
+  return positions
 }
 
 function grid(ids: readonly NodeId[], centre: Point, radius: number): Map<NodeId, Point> {
   const columns = Math.ceil(Math.sqrt(ids.length * 1.5))
   const rows = Math.ceil(ids.length / columns)
   const apart = radius * 3.4
-  const places = new Map<NodeId, Point>()
+  const positions = new Map<NodeId, Point>()
   ids.forEach((id, i) => {
     const row = Math.floor(i / columns)
     const column = i % columns
-    places.set(id, {
+    positions.set(id, {
       x: centre.x + (column - (columns - 1) / 2) * apart,
       y: centre.y + (row - (rows - 1) / 2) * apart,
     })
   })
-  return places
+  return positions
 }
 
 function corners(ids: readonly NodeId[], width: number, height: number): Map<NodeId, Point> {
@@ -131,20 +131,20 @@ function rim(
   radiusX: number,
   radiusY: number,
 ): Map<NodeId, Point> {
-  const places = new Map<NodeId, Point>()
+  const positions = new Map<NodeId, Point>()
   const right = Math.ceil(ids.length / 2)
   ids.forEach((id, i) => {
     const onRight = i < right
     const side = onRight ? right : ids.length - right
-    const place = onRight ? i : i - right
+    const index = onRight ? i : i - right
     const spread = Math.min(1.1, 0.28 * (side - 1))
-    const angle = side === 1 ? 0 : (place / (side - 1) - 0.5) * 2 * spread
-    places.set(id, {
+    const angle = side === 1 ? 0 : (index / (side - 1) - 0.5) * 2 * spread
+    positions.set(id, {
       x: centre.x + (onRight ? 1 : -1) * radiusX * Math.cos(angle * 0.6),
       y: centre.y + radiusY * Math.sin(angle),
     })
   })
-  return places
+  return positions
 }
 
 /** The curve of messages between two participants. The other direction bends to the other side. */

@@ -13,11 +13,11 @@ const longPressMs = 500
  */
 export class PointerHandler {
   readonly #model: Model
-  readonly #picture: StageRenderer
+  readonly #renderer: StageRenderer
   readonly #showTip: (tooltip: PositionedTip | undefined) => void
   readonly #act: (target: Target, x: number, y: number) => void
-  #over: ReturnType<typeof pointerPosition> | undefined
-  #pressing: ReturnType<typeof setTimeout> | undefined
+  #position: ReturnType<typeof pointerPosition> | undefined
+  #longPressTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(
     model: Model,
@@ -26,21 +26,21 @@ export class PointerHandler {
     act: (target: Target, x: number, y: number) => void,
   ) {
     this.#model = model
-    this.#picture = renderer
+    this.#renderer = renderer
     this.#showTip = showTip
     this.#act = act
   }
 
   moved(event: MouseEvent): void {
-    this.#over = pointerPosition(event)
+    this.#position = pointerPosition(event)
     this.refresh()
   }
 
   /** Finds the thing under the pointer again, because time may have moved or changed it. */
   refresh(): void {
-    if (this.#over === undefined) return
-    const { width, height, ...at } = this.#over
-    const target = this.#picture.pick(at)
+    if (this.#position === undefined) return
+    const { width, height, ...at } = this.#position
+    const target = this.#renderer.pick(at)
     this.#hover(target)
     const tip = this.#describe(target)
     this.#showTip(tip === undefined ? undefined : { tip, at, width, height })
@@ -48,7 +48,7 @@ export class PointerHandler {
 
   left(): void {
     this.endPress()
-    this.#over = undefined
+    this.#position = undefined
     this.#hover({ kind: 'stage' })
     this.#showTip(undefined)
   }
@@ -57,27 +57,27 @@ export class PointerHandler {
   beginPress(event: PointerEvent): void {
     if (event.pointerType !== 'touch') return
     const { clientX, clientY } = event
-    const target = this.#picture.pick(pointerPosition(event))
-    this.#pressing = setTimeout(() => this.#act(target, clientX, clientY), longPressMs)
+    const target = this.#renderer.pick(pointerPosition(event))
+    this.#longPressTimer = setTimeout(() => this.#act(target, clientX, clientY), longPressMs)
   }
 
   endPress(): void {
-    clearTimeout(this.#pressing)
+    clearTimeout(this.#longPressTimer)
   }
 
   /** Only clicks of the mouse count here. A click by the keyboard belongs to the focused button. */
   clicked(event: MouseEvent): void {
-    if (event.detail > 0) this.#pin(this.#picture.pick(pointerPosition(event)))
+    if (event.detail > 0) this.#pin(this.#renderer.pick(pointerPosition(event)))
   }
 
   openMenu(event: MouseEvent): void {
     event.preventDefault()
     if (event.button === 2)
-      this.#act(this.#picture.pick(pointerPosition(event)), event.clientX, event.clientY)
+      this.#act(this.#renderer.pick(pointerPosition(event)), event.clientX, event.clientY)
   }
 
   #hover(target: Target): void {
-    this.#picture.hovered = target
+    this.#renderer.hovered = target
     this.#model.frames.request()
   }
 

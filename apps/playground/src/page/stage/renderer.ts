@@ -57,7 +57,7 @@ export class StageRenderer {
     run: Run | undefined,
     moment: Moment,
     selection: Selection | undefined,
-    pointed: readonly string[],
+    highlighted: readonly string[],
   ): void {
     const context = fitCanvas(canvas)
     if (context === undefined || run === undefined) return
@@ -65,7 +65,7 @@ export class StageRenderer {
     const { hovered } = this
     this.#dots = dotsAt(run, moment, this.#routes)
     const link = hovered.kind === 'link' ? hovered.route : undefined
-    drawHighlights(context, run, moment.row, pointed, {
+    drawHighlights(context, run, moment.row, highlighted, {
       layout: this.layout,
       routes: this.#routes,
       theme,
@@ -115,7 +115,7 @@ export class StageRenderer {
   }
 }
 
-/** A client that never acts is left out. The final reader appears when its turn has come. */
+/** A client that never acts is left out. The final reader appears in the final phase. */
 function isOnStage(run: Run, id: NodeId, row: number): boolean {
   if (id !== finalReaderId) return run.active.has(id) || run.opening.world === 'live'
   return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')

@@ -68,20 +68,20 @@ export function dotsAt(run: Run, moment: Moment, routes: Routes): readonly Dot[]
   const dots: Dot[] = []
   const typical = run.flights.typicalDelay
   run.flights.inFlight(moment.row, (flight) => {
-    const dot = flying(flight, moment.at, routes, typical)
+    const dot = inFlightDot(flight, moment.at, routes, typical)
     if (dot !== undefined) dots.push(dot)
   })
   run.flights.lostUpTo(moment.row, (flight) => {
-    const gone = moment.at - flight.endAt
-    if (gone > typical * 1.5) return false
-    const dot = lost(flight, moment.at, routes, typical)
+    const sinceLoss = moment.at - flight.endAt
+    if (sinceLoss > typical * 1.5) return false
+    const dot = lostDot(flight, moment.at, routes, typical)
     if (dot !== undefined) dots.push(dot)
     return true
   })
   return dots
 }
 
-function place(
+function dotOnRoute(
   flight: Flight,
   routes: Routes,
   fraction: number,
@@ -106,19 +106,20 @@ function reach(flight: Flight): number {
   return 1
 }
 
-function flying(flight: Flight, at: number, routes: Routes, typical: number): Dot | undefined {
+function inFlightDot(flight: Flight, at: number, routes: Routes, typical: number): Dot | undefined {
   const known = Number.isFinite(flight.endAt)
   const span = known ? flight.endAt - flight.sentAt : typical
   const fraction = span <= 0 ? 0 : Math.min(1, (at - flight.sentAt) / span)
-  return place(flight, routes, fraction * (known ? reach(flight) : openAt), 1, false)
+  return dotOnRoute(flight, routes, fraction * (known ? reach(flight) : openAt), 1, false)
 }
 
 /** A message that is lost at once still leaves its sender, so that people see the loss. */
-function lost(flight: Flight, at: number, routes: Routes, typical: number): Dot | undefined {
+function lostDot(flight: Flight, at: number, routes: Routes, typical: number): Dot | undefined {
   const lifetime = flight.endAt - flight.sentAt
-  const gone = at - flight.endAt
+  const sinceLoss = at - flight.endAt
   const leaving = lifetime >= typical * 0.2 ? 0 : typical * 0.5
-  if (gone < leaving) return place(flight, routes, (gone / leaving) * reach(flight), 1, false)
-  const fade = (gone - leaving) / (typical * 1.5 - leaving)
-  return place(flight, routes, reach(flight), 1 - fade * 0.8, true)
+  if (sinceLoss < leaving)
+    return dotOnRoute(flight, routes, (sinceLoss / leaving) * reach(flight), 1, false)
+  const fade = (sinceLoss - leaving) / (typical * 1.5 - leaving)
+  return dotOnRoute(flight, routes, reach(flight), 1 - fade * 0.8, true)
 }

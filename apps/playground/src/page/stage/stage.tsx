@@ -11,7 +11,7 @@ import { StageRenderer } from './renderer.ts'
 import { PointerHandler } from './pointer-handler.ts'
 import { Tooltip, type PositionedTip } from './tooltip.tsx'
 
-/** The participants and their messages, on a canvas below real elements. */
+/** The participants and their messages, on a canvas below a DOM overlay. */
 export function Stage(): JSX.Element {
   const { model, view, guide } = useApp()
   const renderer = new StageRenderer()
@@ -32,8 +32,8 @@ export function Stage(): JSX.Element {
     const { row } = model.player.moment
     if (run !== undefined && renderer.arrange(run, row, clientWidth, clientHeight))
       setLayout(renderer.layout)
-    const pointed = view.screen() === 'lesson' ? guide.targets() : []
-    renderer.draw(canvas, run, model.player.moment, model.selection(), pointed)
+    const highlighted = view.screen() === 'lesson' ? guide.targets() : []
+    renderer.draw(canvas, run, model.player.moment, model.selection(), highlighted)
   }
   return (
     <>

@@ -4,7 +4,7 @@ import type { Run } from '../run/run.ts'
 import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 
-/** An operation as a bar in the lane of its client, from its begin to its end. */
+/** An operation as a bar in the lane of its client, from invocation to completion. */
 export interface Bar {
   readonly operation: OperationCard
   readonly x1: number

@@ -5,7 +5,7 @@ import { epochColour, type CanvasTheme } from '../stage/canvas-theme.ts'
 import type { RowLayout } from './lanes.ts'
 import { type Scale, toX } from './scale.ts'
 
-/** A message as a line from its sending to its end. */
+/** A message as a line from its send to its delivery or loss. */
 export interface Line {
   readonly flight: Flight
   readonly x1: number

@@ -1,6 +1,6 @@
 import { type Scale, within, zoomed } from './scale.ts'
 
-/** The part of a run that the timeline shows, and its place on the screen. */
+/** The timeline's visible time range, and its mapping to pixels. */
 export class TimeWindow {
   scale: Scale = { from: 0, to: 1, left: 0, width: 1 }
   /** `undefined` shows the whole run. */

@@ -24,9 +24,9 @@ export function Timeline(): JSX.Element {
   )
   createEffect(on([findings, view.spaceTime], () => frames.request()))
   createEffect(
-    on(view.shownTime, (part) => {
-      if (part === undefined) return
-      chart.window.show(...part)
+    on(view.shownTime, (range) => {
+      if (range === undefined) return
+      chart.window.show(...range)
       frames.request()
     }),
   )
@@ -64,7 +64,7 @@ export function Timeline(): JSX.Element {
   )
 }
 
-/** The end of the run. While it is still executed, the end that its scenario sets. */
+/** The run's end time. While it is still executing, the end that its scenario plans. */
 function runEnd(model: Model): number {
   const run = model.run()
   if (run === undefined) return 1

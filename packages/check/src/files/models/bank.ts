@@ -12,8 +12,8 @@ const by = 'bank'
  * same total. Accounts may come and go, as in tests that create them on demand.
  */
 export function checkBank(requests: readonly Request[], options: ModelOptions): Judgement {
-  const odd = requests.find(({ f }) => f !== 'transfer' && f !== 'read')
-  if (odd !== undefined) throw badRequest(odd, 'transfer or read')
+  const unsupported = requests.find(({ f }) => f !== 'transfer' && f !== 'read')
+  if (unsupported !== undefined) throw badRequest(unsupported, 'transfer or read')
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
   const [first] = reads
   if (first === undefined) {

@@ -35,8 +35,8 @@ interface Element {
 export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
   const elements = new Elements(requests)
   const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
-  const odd = reads.find(({ response }) => response !== null && !isList(response))
-  if (odd !== undefined) throw badResponse(odd, 'a set or a list')
+  const malformed = reads.find(({ response }) => response !== null && !isList(response))
+  if (malformed !== undefined) throw badResponse(malformed, 'a set or a list')
   const keyed = reads.find(({ response }) => isKeyedSet(response))
   if (keyed !== undefined && requests.every(({ f, argument }) => f === 'read' || isPair(argument)))
     throw badRequest(
@@ -44,18 +44,18 @@ export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptio
       'read [KEY nil], because all other values are [KEY VALUE] as for --independent',
     )
   for (const read of reads) refuseArgument(read)
-  let wrong: Judgement | undefined
-  for (const read of reads) wrong = elements.follow(read, wrong)
+  let violation: Judgement | undefined
+  for (const read of reads) violation = elements.follow(read, violation)
   const finals = hasFinal ? reads.filter(({ isFinal }) => isFinal) : lastOf(reads)
   const losing = finals.filter((read) => elements.lostBy(read).length > 0)
   const [loser] = losing
-  if (loser === undefined) return wrong ?? verdictOn(elements, finals, hasFinal)
+  if (loser === undefined) return violation ?? verdictOn(elements, finals, hasFinal)
   if (hasFinal) return lossOf(elements.lostBy(loser), loser, 'a final read')
   const last = finals.at(-1)!
   if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
     return lossOf(elements.lostBy(last), last, 'the last read')
   const text = `Unknown: any of ${countText(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
-  return wrong ?? { verdict: { is: 'unknown', by, text } }
+  return violation ?? { verdict: { is: 'unknown', by, text } }
 }
 
 /** The reads that no other read follows, in the order of their beginnings. */
@@ -98,7 +98,7 @@ class Elements {
 
   /** Records what a read proves. Returns the first violation: an earlier one, or one of this read. */
   follow(read: Request, earlier: Judgement | undefined): Judgement | undefined {
-    let wrong = earlier
+    let violation = earlier
     for (const value of valuesOf(read)) {
       const element = this.all.get(keyOf(value))
       const isTwice = element?.read === read
@@ -108,15 +108,15 @@ class Elements {
         prove(element, read)
       }
       const isAdded = element?.adds.some((add) => !precedes(read, add)) === true
-      if (wrong !== undefined || (isAdded && !isTwice)) continue
+      if (violation !== undefined || (isAdded && !isTwice)) continue
       const shown = shortened(ednOf(value))
       const text = isTwice
         ? `Duplicate element: read by ${read.client} returned ${shown} twice`
         : `Unexpected element: read by ${read.client} returned ${shown}, which nobody had added`
       const operations = [...(element?.adds.slice(0, 3) ?? []), read].map(({ id }) => id)
-      wrong = { verdict: { is: 'violated', by, text, operations } }
+      violation = { verdict: { is: 'violated', by, text, operations } }
     }
-    return wrong
+    return violation
   }
 
   /** The elements that a read lacks although they were in the set before it began. */

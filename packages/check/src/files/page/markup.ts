@@ -17,5 +17,5 @@ export function html(fixed: TemplateStringsArray, ...parts: readonly Part[]): Ma
 function htmlOf(part: Part): string {
   if (part instanceof Markup) return part.html
   if (typeof part === 'object') return part.map(htmlOf).join('')
-  return String(part).replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`)
+  return String(part).replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)
 }

@@ -66,7 +66,7 @@ function lastCompleted(witnesses: readonly Witness[]): number | undefined {
     .at(-1)?.id
 }
 
-/** The others follow from the latest to the earliest, because the latest mostly decide. */
+/** The others follow from the latest to the earliest, because the latest are usually the decisive ones. */
 function culpritFirst(
   witnesses: readonly Witness[],
   culprit: number | undefined,

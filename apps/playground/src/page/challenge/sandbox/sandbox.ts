@@ -46,7 +46,7 @@ export class Sandbox {
 
   /** Grades, and then ends the sandbox. Resolves with `undefined` if it could not start, or was ended. */
   async grade(
-    answer: Submission,
+    submission: Submission,
     onProgress: (progress: Progress) => void,
   ): Promise<GradingResult | undefined> {
     const isStarted = await this.#started
@@ -55,7 +55,7 @@ export class Sandbox {
       if (!isStarted || this.#ending.signal.aborted) return undefined
       return await new Promise((resolve) => {
         const giveUp = (why: Parameters<typeof noResultReport>[0]): void =>
-          resolve({ report: noResultReport(why, answer.firstSeed) })
+          resolve({ report: noResultReport(why, submission.firstSeed) })
         let messages = 0
         watchdog = new Watchdog(giveUp)
         this.#ending.signal.addEventListener('abort', () => resolve(undefined))
@@ -66,7 +66,7 @@ export class Sandbox {
           else if ('report' in message) resolve(message)
           else onProgress(message.progress)
         }
-        this.#channel.port1.postMessage(answer)
+        this.#channel.port1.postMessage(submission)
       })
     } finally {
       watchdog?.stop()

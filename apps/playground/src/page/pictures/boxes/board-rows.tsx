@@ -6,7 +6,7 @@ import { epochVariable } from '../../stage/canvas-theme.ts'
 import { translate, texts } from '../../texts.ts'
 
 /** A participant's rows, with duplicates flagged. */
-interface Part {
+interface Section {
   readonly id: string
   readonly rows: readonly (BoardRow & { readonly isDuplicate: boolean })[]
 }
@@ -14,7 +14,7 @@ interface Part {
 /** The participants' values as rows of cells, such as ids split into fields. Duplicate keys are highlighted. */
 export function BoardRows(props: { run: Run }): JSX.Element {
   const { model } = useApp()
-  const parts = createMemo<readonly Part[]>(() => {
+  const sections = createMemo<readonly Section[]>(() => {
     const { row } = model.player.shown()
     const found = [...props.run.boards.all.keys()].map((id) => ({
       id,
@@ -32,11 +32,11 @@ export function BoardRows(props: { run: Run }): JSX.Element {
   })
   return (
     <div class="board-rows" data-testid="board-rows">
-      <For each={parts()} fallback={<p class="empty">{texts.pictures.empty}</p>}>
-        {(part) => (
-          <section aria-label={part.id}>
-            <h3>{part.id}</h3>
-            <For each={part.rows}>{(one) => <Row row={one} isDuplicate={one.isDuplicate} />}</For>
+      <For each={sections()} fallback={<p class="empty">{texts.pictures.empty}</p>}>
+        {(owner) => (
+          <section aria-label={owner.id}>
+            <h3>{owner.id}</h3>
+            <For each={owner.rows}>{(one) => <Row row={one} isDuplicate={one.isDuplicate} />}</For>
           </section>
         )}
       </For>

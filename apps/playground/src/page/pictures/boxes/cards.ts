@@ -43,7 +43,7 @@ export function cardsOf(input: PictureInput): readonly Card[] {
     const card = {
       ...participantInfoOf(input, id),
       isClient,
-      boxes: marked.map((box, place) => boxOf(input, id, box, place)),
+      boxes: marked.map((box, index) => boxOf(input, id, box, index)),
       operations: operationsOf(input, id).slice(-operationsMax),
       incoming: incomingOf(input, id),
     }
@@ -51,7 +51,7 @@ export function cardsOf(input: PictureInput): readonly Card[] {
   })
 }
 
-function boxOf({ run, moment }: PictureInput, id: NodeId, box: Box, place: number): ShownBox {
+function boxOf({ run, moment }: PictureInput, id: NodeId, box: Box, index: number): ShownBox {
   const speaker = speakerOf(run)
   if (run.statusAt(id, moment.row) === 'down' && box.isDurable !== true) {
     return {
@@ -61,7 +61,7 @@ function boxOf({ run, moment }: PictureInput, id: NodeId, box: Box, place: numbe
   }
   const { rows, values } = run.portraits.of(id)
   const since = run.rowAt(moment.at - newForDelays * run.delay)
-  return shownBox(speaker, box, values[countUpTo(rows, since) - 1]?.boxes?.[place])
+  return shownBox(speaker, box, values[countUpTo(rows, since) - 1]?.boxes?.[index])
 }
 
 function incomingOf({ run, moment, cast }: PictureInput, id: NodeId): Card['incoming'] {

@@ -30,7 +30,7 @@ interface ChartMark {
 
 /** The plot's margins. */
 export const marginsPx = { left: 64, right: 12, top: 24, bottom: 12 } as const
-/** A clock that differs by less from one reading to the next has only drifted. */
+/** A smaller difference between two clock readings counts as drift, not as a jump. */
 const jumpMsMin = 2
 
 export function drawChart(input: PictureInput, width: number, height: number): ChartDrawing {

@@ -4,7 +4,7 @@ import { type Captions, widthOf } from '../../parts/captions.ts'
 import { isDrawn } from '../picture-input.ts'
 import type { LanesLayout } from './layout.ts'
 
-/** A message from one lane to another, as far as it has come. */
+/** A message from one lane to another, drawn up to its current position. */
 export interface Arrow {
   readonly from: readonly [x: number, y: number]
   readonly to: readonly [x: number, y: number]
@@ -20,7 +20,7 @@ const togetherMax = 3
 /** The fraction of its path at which a lost message ends. */
 const lostAt = 0.55
 /** The minimum fraction drawn, so that the direction is visible. */
-const leftAt = 0.3
+const drawnShareMin = 0.3
 
 /** The messages in the window. The newest ones get the best positions for their labels. */
 export function arrowsOf(layout: LanesLayout, captions: Captions): readonly Arrow[] {
@@ -40,15 +40,15 @@ export function arrowsOf(layout: LanesLayout, captions: Captions): readonly Arro
     if (!labelled.has(broadcast) && labelled.size < labelsMax) {
       captions.place(
         { text, look: 'message', colour },
-        placesAlong(layout, path, paths, widthOf(text)),
+        labelPositions(layout, path, paths, widthOf(text)),
       )
     }
     labelled.add(broadcast)
     const hasEnded = flight.endRow <= moment.row
     const isLost = hasEnded && flight.fate !== 'delivered'
     const reach = flight.fate === 'loss' || flight.fate === 'cut' ? lostAt : 1
-    const passed = (moment.at - flight.sentAt) / Math.max(1, path.arrivesAt - flight.sentAt)
-    const share = hasEnded ? reach : Math.max(leftAt, Math.min(reach, passed))
+    const progress = (moment.at - flight.sentAt) / Math.max(1, path.arrivesAt - flight.sentAt)
+    const share = hasEnded ? reach : Math.max(drawnShareMin, Math.min(reach, progress))
     return { from: path.from, to: pointAt(path, share), isLost, colour }
   })
 }
@@ -106,7 +106,7 @@ function xAt({ from, to }: MessagePath, y: number): number {
 }
 
 /** Candidate label positions on both sides of a path, between the lanes it crosses. Fewest crossings first. */
-function placesAlong(
+function labelPositions(
   { lanes, gap, left, right }: LanesLayout,
   path: MessagePath,
   paths: readonly MessagePath[],
@@ -119,7 +119,7 @@ function placesAlong(
   const heights = (path.from[1] < path.to[1] ? middles : middles.toReversed()).flatMap((y) =>
     offsets.map((by) => y + by),
   )
-  const places = heights.flatMap((y) => {
+  const candidates = heights.flatMap((y) => {
     const others = paths.map((other) => xAt(other, y))
     return [xAt(path, y) - width - 5, xAt(path, y) + 5].map((x) => ({
       place: [x, y] as const,
@@ -131,7 +131,7 @@ function placesAlong(
     (y) => [Math.max(left, Math.min(right - width, xAt(path, y) - width / 2)), y] as const,
   )
   return [
-    ...places.sort((a, b) => a.crossings - b.crossings).map(({ place }) => place),
+    ...candidates.sort((a, b) => a.crossings - b.crossings).map(({ place }) => place),
     ...(width > (right - left) / 2 ? across : []),
   ]
 }

@@ -15,7 +15,7 @@ import {
 } from './bars.ts'
 import { type LanesLayout, layoutOf, type Lane } from './layout.ts'
 
-/** Lanes over time: what each participant held, and the messages between them. Nothing is after the moment. */
+/** Lanes over time: what each participant held, and the messages between them. Nothing is drawn past the cursor. */
 export interface LanesDrawing {
   readonly layout: LanesLayout
   readonly bars: readonly Bar[]

@@ -52,25 +52,25 @@ function spanIntervalsOf(
   for (const { row, at } of [...portraits, ...statuses].sort((a, b) => a.row - b.row)) {
     const portrait = portraits.findLast((one) => one.row <= row)
     const spans = run.statusAt(id, row) === 'down' ? [] : (portrait?.value.spans ?? [])
-    for (const [key, place] of open) {
-      const one = all[place] as UnstackedInterval
+    for (const [key, index] of open) {
+      const one = all[index] as UnstackedInterval
       if (one.to >= at && spans.some((span) => span.key === key)) continue
-      if (one.to >= at) all[place] = { ...one, to: at, expires: false }
+      if (one.to >= at) all[index] = { ...one, to: at, expires: false }
       open.delete(key)
     }
     for (const { key, label, forMs, ...look } of spans) {
       const to = (portrait?.at ?? at) + (forMs ?? Number.POSITIVE_INFINITY) * 1000
       if (to <= at) continue
-      const place = open.get(key) ?? all.length
-      const begin = all[place]?.from ?? at
-      all[place] = {
+      const index = open.get(key) ?? all.length
+      const begin = all[index]?.from ?? at
+      all[index] = {
         ...look,
         text: speaker.say(label),
         from: begin,
         to,
         expires: forMs !== undefined,
       }
-      open.set(key, place)
+      open.set(key, index)
     }
   }
   return all

@@ -39,10 +39,10 @@ export function columnsWithout(
   count: number,
 ): readonly Column[] {
   const sorted = hidden.toSorted((a, b) => a - b)
-  const placeOf = (index: number): number => index - sorted.filter((one) => one <= index).length
-  const indexAt = (place: number): number =>
-    sorted.reduce((index, one) => (one <= index ? index + 1 : index), place)
-  return columnsOf(placeOf(last), landmarks.map(placeOf), count).map((column) =>
+  const positionOf = (index: number): number => index - sorted.filter((one) => one <= index).length
+  const indexAt = (position: number): number =>
+    sorted.reduce((index, one) => (one <= index ? index + 1 : index), position)
+  return columnsOf(positionOf(last), landmarks.map(positionOf), count).map((column) =>
     column === 'gap' ? column : indexAt(column),
   )
 }

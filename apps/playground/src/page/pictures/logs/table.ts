@@ -124,7 +124,7 @@ function firstDifference(entries: readonly LogRow[]): readonly number[] {
   return differing.length === 0 ? [] : [Math.min(...differing.map(({ index }) => index))]
 }
 
-/** The indexes at which every entry is routine, but for those that must stay. */
+/** The indexes at which every entry is routine, except those in `staying`. */
 function routineOf(entries: readonly LogRow[], staying: readonly number[]): readonly number[] {
   const kept = new Set([
     ...staying,
