@@ -39,7 +39,7 @@ export interface LabCaseOptions {
   readonly rareMarks?: readonly string[]
   /** The kinds of fault that the lab promises to survive. The swarm must inject each of them. */
   readonly survives?: readonly FaultKind[]
-  /** Adds a case that finds texts without Chinese. It reads `sentences` and `translations`, not `phrases`. */
+  /** Adds a case that finds facts and ids without Chinese. It skips `phrases`, timer names and plain strings. */
   readonly isTranslated?: boolean
 }
 

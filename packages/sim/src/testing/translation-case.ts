@@ -57,7 +57,7 @@ async function checkRun<Config, Op, Value>(
     })
   }
   const lastViews = new Map<string, unknown>()
-  const { trace, verdicts, history } = await run({ ...lab, client }, scenario, {
+  const result = await run({ ...lab, client }, scenario, {
     keeping: { rows: 'all' },
     onStep: (id, process) => {
       const view = process.view()
@@ -68,6 +68,8 @@ async function checkRun<Config, Op, Value>(
       lastViews.set(id, view)
     },
   })
+  const { trace, verdicts, history } = result
+  if (lab.live?.refuses?.(result.scenario.config) !== undefined) gaps.checkIds('reason', 'notLive')
   for (const view of lastViews.values()) gaps.checkFacts(views.log?.(view))
   for (const event of trace.events())
     gaps.checkFacts(
