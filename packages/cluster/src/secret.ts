@@ -11,7 +11,6 @@ export interface Secret {
 }
 
 const bytesMax = 4_096
-/** The permissions of group and others. */
 const groupAndOtherBits = 0o077
 
 /**

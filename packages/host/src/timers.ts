@@ -54,7 +54,6 @@ export class Timers {
     return true
   }
 
-  /** The timers that are set. */
   pending(): readonly ArmedTimer[] {
     return [...this.#slots.values()].flatMap((slot) => slot.timer ?? [])
   }

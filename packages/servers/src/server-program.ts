@@ -2,7 +2,6 @@ import type { Command } from './server-process.ts'
 
 /** The directory, the ports and the settings of one server. */
 export interface ServerConfig {
-  /** The directory for all files of the server. */
   readonly directory: string
   /** As many ports as the program needs. Clients use the first one. */
   readonly ports: readonly number[]

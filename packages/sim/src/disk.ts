@@ -34,7 +34,6 @@ export class SimDisk {
     return this.#durableWrites + this.#pending.length
   }
 
-  /** Counts the writes that are durable. */
   get durableWrites(): number {
     return this.#durableWrites
   }
@@ -43,7 +42,6 @@ export class SimDisk {
     return this.#pending.length
   }
 
-  /** Whether a sync is in flight. */
   get syncing(): boolean {
     return this.#syncingWrites > 0
   }

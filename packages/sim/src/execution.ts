@@ -123,7 +123,6 @@ export class Execution<Config, Op, Value> {
   /** The limit that cut the run short. */
   #limit: WordedFact | undefined
   #escapedClient: NodeId | undefined
-  /** The number of unfinished clients. */
   #unfinishedClients = 0
   #started = false
   #ended = false
@@ -457,7 +456,6 @@ function isForeignDisk(fault: TimedFault): boolean {
   return fault.do === 'swap-disk' && fault.from === undefined
 }
 
-/** The views of all running processes. */
 function viewsOf({ processes }: SimWorld): ReadonlyMap<NodeId, unknown> {
   return new Map(Array.from(processes, ([id, process]) => [id, process.view()]))
 }

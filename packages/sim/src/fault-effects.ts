@@ -25,7 +25,6 @@ export type ParticipantFault = Extract<
 
 const linkFaults = ['cut', 'mend', 'isolate', 'partition', 'slow', 'lose'] as const
 
-/** A fault of some links. */
 export type LinkFault = Extract<Fault, { do: (typeof linkFaults)[number] }>
 
 export function isLinkFault(fault: Fault): fault is LinkFault {

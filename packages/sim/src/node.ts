@@ -31,7 +31,6 @@ export interface TimerEvent extends EventKey {
   row: number
 }
 
-/** The end of a sync of a disk. */
 export interface SyncEnd extends EventKey {
   readonly kind: 'sync'
   readonly running: Incarnation

@@ -2,7 +2,6 @@ import { type Fault, type NodeId, type TimedFault, unreachable } from '@lockstep
 import type { Draw } from './lab/lab.ts'
 import { type FaultKind, faultKinds, type FaultProfile } from './scenario.ts'
 
-/** The possible targets of faults. */
 export interface FaultTargets {
   /** Nodes and auxiliary services. */
   readonly servers: readonly NodeId[]

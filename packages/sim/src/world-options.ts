@@ -4,7 +4,6 @@ import type { SimNode } from './node.ts'
 import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
 import type { Keeping } from './trace.ts'
 
-/** The simulator's options. */
 export interface WorldOptions {
   readonly seed: number
   readonly forced?: Readonly<Record<string, number>>

@@ -40,7 +40,6 @@ interface TimedAction extends EventKey {
   readonly apply: () => void
 }
 
-/** An event in the queue. */
 type QueuedEvent = NodeEvent | WorkEnd | Wake | TimedAction
 
 /** The graceful shutdown timeout. */

@@ -96,7 +96,6 @@ export function isScripted<Op>(work: GeneratedWork | ScriptedWork<Op>): work is 
   return 'script' in work
 }
 
-/** The draws of a seed. */
 export function drawer(seed: number): Draw {
   const draws = new Draws(seed)
   return (label) => draws.next(label)

@@ -82,7 +82,6 @@ export function badResponse({ response, endIndex }: Request, expected: string): 
   return new MalformedHistory('bad-operation', endIndex, text)
 }
 
-/** Formats a request and its response. */
 export function requestText({ f, argument, ending, response, key }: Request): string {
   const isEcho = ending === 'ok' && (argument === null || f === 'txn' || f === '')
   const shown = isEcho ? response : argument
@@ -98,7 +97,6 @@ function isYes(response: Value): boolean {
   return response === true || response === 'ok' || response === 'OK'
 }
 
-/** Whether the response is a bare acknowledgement. */
 export function isAcknowledged({ argument, response }: Request): boolean {
   if (response === null || response === argument || isYes(response)) return true
   return ednOf(response) === ednOf(argument)

@@ -9,7 +9,6 @@ import { Deadline } from '@lockstep/process/async'
 import { DriverError } from '../driver-error.ts'
 import { MemberFailure } from './failures.ts'
 
-/** Sends a request to one member. */
 export type MemberRequest<Reply> = (url: string, signal: AbortSignal) => Promise<Reply>
 
 /** A hanging connection must not hold up the requests that come later. */

@@ -31,7 +31,6 @@ import { BeanError } from './bean-error.ts'
 import type { BeanDefinition } from './definition.ts'
 import { SyncDeferred } from './steps.ts'
 
-/** Stores the beans of one scope. */
 export interface ScopeStore {
   /** Stores a settled bean. */
   keep(creation: Creation): void

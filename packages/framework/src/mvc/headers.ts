@@ -36,7 +36,6 @@ function joinedVary(before: string | undefined, more: GivenHeaders[string]): str
   return [...new Map(names.map((name) => [name.toLowerCase(), name])).values()].join(', ')
 }
 
-/** Returns a response with other headers and cookies. */
 export function withHead(response: WebAnswer, { headers, cookies }: Head): WebAnswer {
   return cookies === undefined ? { ...response, headers } : { ...response, headers, cookies }
 }

@@ -19,7 +19,6 @@ export interface StreamedBody extends AsyncIterable<unknown> {
   return?(): Promise<unknown>
 }
 
-/** Whether a value is sent as a stream. */
 export function isStreamed(value: unknown): value is StreamedBody {
   return typeof value === 'object' && value !== null && Symbol.asyncIterator in value
 }

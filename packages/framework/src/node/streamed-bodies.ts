@@ -26,7 +26,6 @@ export class StreamedBodies {
     this.#onError = onError
   }
 
-  /** Whether the client has disconnected. */
   get hasClientLeft(): boolean {
     return this.#outgoing.destroyed || this.#socket.destroyed
   }

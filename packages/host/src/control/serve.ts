@@ -27,7 +27,6 @@ const watcherBytesMax = 16 << 20
 /** A backup is sent in small responses, so that the node keeps serving meanwhile. */
 const backupPageBytes = 256 * 1024
 
-/** Serves one control link. */
 export function serveControl(
   controlled: ControlledNode,
   { connection, refuse }: AcceptedLink,

@@ -6,7 +6,6 @@ import { goodbyeCode } from './wire.ts'
 /** How a connection ended: by the other side's graceful shutdown, an error, or a heartbeat timeout. */
 export type ConnectionEnd = 'goodbye' | 'broken' | 'silent'
 
-/** The callbacks of a connection. */
 export interface ConnectionEvents {
   onFrame(bytes: Buffer): void
   /** Called once. No frame follows. */

@@ -1,7 +1,6 @@
 import { type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import type { NodeFault } from '../node-fault.ts'
 
-/** The faults injected on one link. */
 export interface LinkFault {
   readonly cut: boolean
   /** A delay on top of the real one. */

@@ -38,7 +38,6 @@ export interface DialOptions {
   readonly credentials?: Credentials | undefined
 }
 
-/** The limits of a link. */
 export interface LinkLimits extends OutboxLimits {
   /** The timeout for connecting, and again for the welcome. */
   readonly handshakeMs: Milliseconds
@@ -46,7 +45,6 @@ export interface LinkLimits extends OutboxLimits {
   readonly silenceMs: Milliseconds
 }
 
-/** The callbacks of a link. */
 export interface LinkEvents {
   /** Messages came back over the link. Only clients get any. */
   onMessages(messages: readonly NumberedMessage[]): void

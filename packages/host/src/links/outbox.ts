@@ -31,7 +31,6 @@ export type OnDropped = (
   why?: Unsendable,
 ) => void
 
-/** The limits of an outbox. */
 export interface OutboxLimits {
   /** The size limit of a frame, and so of a message. */
   readonly messageBytesMax: number

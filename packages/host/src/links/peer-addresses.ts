@@ -34,7 +34,6 @@ export class PeerAddresses {
     return this.#configured.has(peer) || this.#learnt?.has(peer) === true
   }
 
-  /** The URL of each peer. */
   get urls(): ReadonlyMap<NodeId, string> {
     const urls = new Map<NodeId, string>()
     const sources =

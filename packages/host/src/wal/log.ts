@@ -162,7 +162,6 @@ export class WriteAheadLog {
     return this.#durableWrites + this.#pending.length
   }
 
-  /** The number of these writes that are durable. */
   get durableWrites(): number {
     return this.#durableWrites
   }

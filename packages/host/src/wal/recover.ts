@@ -134,7 +134,6 @@ function readSnapshot(
   return readSnapshotFile(files, name, marker?.file === name ? marker.checksum : undefined)
 }
 
-/** The end of the frames of a segment. */
 interface SegmentEnd {
   /** The offset after the last frame with content. */
   readonly offset: number

@@ -88,7 +88,6 @@ export function segmentNumber(name: string): number | undefined {
   return /^\d{10}\.log$/.test(name) ? Number.parseInt(name, 10) : undefined
 }
 
-/** Encodes a header. */
 export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
   const bytes = Buffer.alloc(segmentHeaderBytes)
   magic.copy(bytes)

@@ -35,7 +35,6 @@ export function snapshotName(incarnation: number, ordinal: number): string {
   return `${incarnation.toString().padStart(10, '0')}-${ordinal.toString().padStart(10, '0')}.snapshot`
 }
 
-/** Returns whether a file name is that of a snapshot. */
 export function isSnapshotName(name: string): boolean {
   return /^\d{10}-\d{10}\.snapshot$/.test(name)
 }

@@ -175,7 +175,6 @@ export type FloorReply =
     }
   | { readonly type: 'FloorRaised'; readonly re: number; readonly isRaised: boolean }
 
-/** Any message of this lab. */
 export type LabMessage =
   | Insert
   | Inserted

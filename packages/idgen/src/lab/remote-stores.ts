@@ -20,10 +20,8 @@ import type { ServerChecks } from './store-rules.ts'
 /** A request, to which the port adds its id. */
 type Request = Message & Readonly<Record<string, unknown>>
 
-/** The request timeout. */
 const requestTimeoutMs: Milliseconds = 250
 
-/** The IDs of the services. */
 export const leaseStoreId = 'lender'
 export const databaseId = 'db'
 export const redisId = 'redis'

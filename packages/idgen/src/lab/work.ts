@@ -93,7 +93,6 @@ export function needsRedis(op: IdOp): boolean {
 /** The final reader's timeout per attempt. */
 const attemptMs: Milliseconds = 500
 
-/** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<IdLabConfig, IdOp, IdValue>): Promise<void> {
   const { nodes, operations, port, scenario } = seat
   // Its reads need the database, and the nodes must refuse one that never flushes.

@@ -108,7 +108,6 @@ export interface SegmentShape {
   readonly description?: string
 }
 
-/** A loaded segment, and the range of its ids. */
 interface LoadedSegment extends Segment, IdRange {}
 
 /** Keeps segments in Leaf's table. Each tag is a row, and each load is one `UPDATE` of that row. */

@@ -64,7 +64,6 @@ export class TickFormatter {
     this.#block = -1
   }
 
-  /** Formats the id with this sequence number. */
   text(sequence: number): string {
     const number = this.#rest + sequence
     const block = Math.trunc(number / this.#size)

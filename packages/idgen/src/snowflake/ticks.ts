@@ -37,7 +37,6 @@ export interface Shortage {
 export class Ticks {
   /** The sequence number of the last claimed id. */
   sequence: number
-  /** The last sequence number of this tick. */
   sequenceEnd: number
   /** The first id of this tick, and the number of ticks so far. Both change together. */
   firstId = 0n

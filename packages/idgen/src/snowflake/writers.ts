@@ -8,7 +8,6 @@ export type Writers = {
   readonly [Name in keyof SnowflakeForms]: () => () => SnowflakeForms[Name]
 }
 
-/** Returns the writers of a generator. */
 export function writersOf(ticks: Ticks, words: IdWords): Writers {
   return {
     bigint: () => () => words.id(),

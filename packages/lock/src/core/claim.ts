@@ -29,7 +29,6 @@ export function checkedClient(client: string): string {
   )
 }
 
-/** The validation rule for a TTL option. */
 export const ttlRule: OptionRule = option.duration({ min: ttlMsMin, max: dayMs })
 
 /** Validates a lock's TTL. */

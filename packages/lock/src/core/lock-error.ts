@@ -67,7 +67,6 @@ export function isOutage(error: unknown): error is LockError {
   return error instanceof LockError && error.kind === 'unavailable'
 }
 
-/** The error of locks that were closed. */
 export function closedError(): LockError {
   return new LockError('unavailable', 'these locks are closed: make new ones', { kind: 'closed' })
 }

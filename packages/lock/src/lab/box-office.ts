@@ -42,7 +42,6 @@ type Sale =
   | { readonly is: 'refused'; readonly why: Refusal }
   | { readonly is: 'unknown' }
 
-/** The timeout of a database request. */
 const requestTimeoutMs = 250
 const shownMax = 3
 const sharedName = 'web-1'
@@ -83,7 +82,6 @@ export class BoxOffice implements Process {
     )
   }
 
-  /** The locks in use. */
   get locks(): ReadonlySet<Lock> {
     return this.#held
   }

@@ -48,7 +48,6 @@ type RedisContext = Context<never, readonly KeyState[], readonly KeyState[]>
 const withoutSyncWait = (context: RedisContext): RedisContext =>
   brokenContext(context, { sendOnceSynced: (to, message) => context.send(to, message) })
 
-/** The servers that have the locks. */
 function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDefinition[] {
   if (config.store !== 'redis') {
     const build = (config.store === 'raft' ? raftMember : treeMember)(Math.floor(config.ttlMs))

@@ -15,7 +15,6 @@ export interface SeatRow {
 export interface SeatRules {
   /** Whether a request with this token may read or write. */
   mayPass(highest: number, token: number): boolean
-  /** The highest token after a read. */
   highestAfterRead(highest: number, token: number): number
 }
 

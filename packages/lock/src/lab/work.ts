@@ -61,7 +61,6 @@ export function finalReads(work: readonly LockOp[]): readonly LockOp[] {
   return nodes.flatMap((node) => wanted.map((show) => ({ type: 'book', show, node }) as const))
 }
 
-/** Runs the operations of one client. */
 export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValue>): Promise<void> {
   const { nodes, operations, port } = seat
   // A workload written for more nodes fails on the missing ones. The final reader must skip those.

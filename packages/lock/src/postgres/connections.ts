@@ -23,7 +23,6 @@ interface DedicatedConnection {
   end(): void
 }
 
-/** A connection's query interface. */
 export interface Queryable extends Pick<SqlDriver, 'dialect' | 'query' | 'require'> {
   /** The backend PID that the server, or a pooler, reported in the handshake. */
   readonly handshakeId: number | undefined

@@ -14,7 +14,6 @@ export function decodeName(name: string): string {
   }
 }
 
-/** The name of an entry in a queue. */
 export function entryNameOf({ holder, holdersMax }: Omit<QueueEntry, 'id'>): string {
   return `${holdersMax}~${encodeName(holder)}`
 }

@@ -5,7 +5,6 @@ import type { Lock } from '../core/locks.ts'
 import { mayPass } from '../core/rules.ts'
 import { savepointIn, type TransactionSession } from './savepoint.ts'
 
-/** The statements of one dialect. */
 interface Statements {
   readonly create: string
   /** Run in this order. Each gets some of the values: the resource, and the token. */

@@ -3,7 +3,6 @@ import { messageLevelsMax } from '@lockstep/process'
 /** A JSON value. Integers beyond 2^53 are `bigint`s, so two 64-bit ids never round to one number. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject
 
-/** A JSON object. */
 export interface JsonObject {
   readonly [key: string]: Json | undefined
 }

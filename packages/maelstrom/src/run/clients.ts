@@ -13,7 +13,6 @@ type Seat = ClientSeat<object, Operation, Json>
 /** A client skips requests that are overdue by more than this, so that no burst follows a timeout. */
 const latenessMaxMs = 1_000
 
-/** The clients of one run. */
 export class Clients {
   readonly #state: TestState
   readonly #timeoutMs: Milliseconds

@@ -34,7 +34,6 @@ export class TestState {
     this.servers = new Set([...this.nodes, ...services.keys()])
   }
 
-  /** The `id` of the next message. */
   nextId(): number {
     return ++this.#lastId
   }

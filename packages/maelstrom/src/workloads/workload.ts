@@ -18,7 +18,6 @@ interface ResultField {
 /** Sends a request. Resolves with the result field of its reply, or with `undefined` unless it succeeded. */
 export type Send = (request: Body) => Promise<Json | undefined>
 
-/** A completed request. */
 export interface CompletedRequest {
   readonly request: Body
   /** The result field of its reply, or `undefined` unless it succeeded. */

@@ -113,7 +113,6 @@ export class Admission {
   }
 }
 
-/** The cluster ID in a message. */
 function clusterOf(message: PeerMessage): number | undefined {
   if (message.type === 'InstallSnapshot') return message.configuration.founding
   if (!('founding' in message)) return undefined

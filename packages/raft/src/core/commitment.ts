@@ -59,7 +59,6 @@ export class Commitment {
     return this.#applied
   }
 
-  /** Commits and applies up to an index of the log. */
   commitUpTo(index: LogIndex): void {
     assert(index <= this.#state.log.last, 'what is committed is in the log')
     if (index <= this.#commit) return

@@ -76,7 +76,6 @@ export class Configurations {
     if (from > 0) this.#history = this.#history.slice(from)
   }
 
-  /** Resets to the configuration of a snapshot. */
   reset(indexed: IndexedConfiguration): void {
     this.#replace([indexed])
   }

@@ -22,7 +22,6 @@ import type { Rules } from './rules.ts'
 import { asTerm, noIndex, type Term } from './term.ts'
 import { logVersion } from './versions.ts'
 
-/** The election timeout's timer. */
 export const electionTimer = 'election'
 /** The timer for an early election after the connection to the leader has closed. */
 export const earlyTimer = 'early election'

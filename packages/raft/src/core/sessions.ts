@@ -20,7 +20,6 @@ export function cachedResultOf(seq: number, value: unknown, bytes: number): Cach
   return bytes < largeBytes ? { seq, value } : { seq, value, bytes }
 }
 
-/** The state of a session. */
 export interface SessionState {
   /** The client has acknowledged all commands up to this one, so their results are not kept. */
   readonly received: number
@@ -60,7 +59,6 @@ export function tableOf(
   return { uses: uses.save(), byUse: byUse.save() }
 }
 
-/** A table without sessions. */
 export const noSessions: SessionTable = { uses: emptyTree, byUse: emptyTree }
 
 /**

@@ -53,7 +53,6 @@ export function entriesBetween(entriesMin: number, piecesOfLast: number): number
   return Math.max(entriesMin, 4 * piecesOfLast)
 }
 
-/** A session in a message. */
 export interface SavedSession {
   readonly session: LogIndex
   readonly uses: SessionState

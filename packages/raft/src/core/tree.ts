@@ -79,7 +79,6 @@ export class TreeMap<K extends Key, V> {
     return this.#root
   }
 
-  /** Restores a saved map. */
   restore(root: Tree<K, V>): void {
     this.#owner = {}
     this.#root = root

@@ -10,7 +10,6 @@ export interface RaftFlaw {
   readonly name: string
   /** One sentence: which rule is broken, and where that rule is written. */
   readonly text: string
-  /** The rules to override. */
   readonly rules?: Partial<Rules>
   /** Patches a newly built node or its context. */
   readonly patch?: (node: StoreNode, runtime: StoreContext) => void

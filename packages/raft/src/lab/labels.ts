@@ -39,13 +39,11 @@ const requests = {
   ForgetLeader: 'forget-leader',
 } as const
 
-/** Whether a message is a request of a client. */
 export function isRequest(message: { readonly type: string }): message is ClientMessage | Watch {
   const { type } = message
   return type === 'ClientRequest' || type === 'ClientRead' || Object.hasOwn(requests, type)
 }
 
-/** A short label for a client request. */
 export function requestLabel(request: ClientMessage | Watch): Label {
   if (request.type !== 'ClientRequest' && request.type !== 'ClientRead')
     return { say: requests[request.type] }

@@ -45,7 +45,6 @@ function shapeOf(role: StoreView['role'], isObserver: boolean): Summary['shape']
   return isObserver ? 'small-circle' : 'circle'
 }
 
-/** The rows of a node's log. */
 export function logRows(view: unknown): readonly LogRow[] {
   const { log } = view as StoreView
   return log.map(({ index, term, command }) => ({

@@ -114,7 +114,6 @@ function survivesChanges({ preVote, checkQuorum }: RaftLabConfig): boolean {
   return preVote && checkQuorum
 }
 
-/** Runs the operations of one client. */
 export async function runClient(
   clientContext: ClientSeat<RaftLabConfig, LabOp, LabValue>,
 ): Promise<void> {

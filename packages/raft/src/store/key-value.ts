@@ -26,7 +26,6 @@ export interface Change {
   readonly after: KeyValue | null
 }
 
-/** The key of a change. */
 export function keyOf({ before, after }: Change): string {
   return ((after ?? before) as KeyValue).key
 }

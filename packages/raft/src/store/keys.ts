@@ -53,7 +53,6 @@ export class Keys {
     return { size: this.size, order: this.#order.save(), values: this.#values.save() }
   }
 
-  /** Restores saved keys. */
   restore({ order, values }: KeyTable): void {
     this.#order.restore(order)
     this.#values.restore(values)

@@ -4,7 +4,6 @@ import type { Leases } from './leases.ts'
 import type { ReadOp, StoreValue } from './operation.ts'
 import { leaseIdBytesMax, valueBytes } from './size.ts'
 
-/** The state that a lease query reads. */
 interface LeaseQueryState {
   readonly leases: Leases
   readonly revision: Revision

@@ -49,7 +49,6 @@ export class Leases {
     return { byId, byExpiry: this.#byExpiry.save(), keys: this.#keys.save(), renewedAt }
   }
 
-  /** Restores saved leases. */
   restore({ byId, byExpiry, keys, renewedAt = 0 }: LeaseTable): void {
     this.#renewedAt = renewedAt
     this.#byId.restore(byId)
@@ -116,7 +115,6 @@ export class Leases {
     this.#byExpiry.delete(expiryKeyOf(lease))
   }
 
-  /** How many keys a lease has. */
   keyCount(id: number): number {
     const { root } = this.#keys
     // '0' is the character after '/', so only the keys of this lease lie between.

@@ -12,7 +12,6 @@ import { type KeyRange, overlap } from './range.ts'
 import { countIn, keysIn, type RangeLimits, readRange, scannedMax } from './read-range.ts'
 import { kvBytes, opBytes } from './size.ts'
 
-/** The limit that a refusal names. */
 export function limitFor(code: RefusalCode, limits: StoreLimits): number | undefined {
   if (code === 'no-space') return limits.quotaBytes
   if (code === 'too-many-keys') return limits.readKeysMax
@@ -137,7 +136,6 @@ function rangeBytes(op: RangeOp, state: KeySpace, limits: RangeLimits): number {
   return kvs.reduce((sum, kv) => sum + kvBytes(kv), 0)
 }
 
-/** The bytes of the keys of a range. */
 function keptBytes({ key, end }: KeyRange, { keys }: KeySpace): number {
   let bytes = 0
   for (const kv of keysIn(keys, end === undefined ? { key } : { key, end })) bytes += kvBytes(kv)

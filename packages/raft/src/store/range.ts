@@ -11,7 +11,6 @@ export const noEnd = '\0'
 /** All keys but the empty one. */
 export const everyKey: KeyRange = { key: '\0', end: noEnd }
 
-/** Whether a key is in a range. */
 export function isIn(key: string, { key: from, end }: KeyRange): boolean {
   if (end === undefined) return key === from
   return key >= from && (end === noEnd || key < end)
@@ -43,12 +42,10 @@ function pointAfter(point: number): number | undefined {
   return point === 0xffff ? undefined : point + 1
 }
 
-/** Whether a key comes before the end of a range. */
 function isBeforeEnd(key: string, { key: first, end }: KeyRange): boolean {
   return end === noEnd || key < (end ?? `${first}\0`)
 }
 
-/** Whether any of some sorted keys is in a range. */
 export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
   let low = 0
   let high = sorted.length

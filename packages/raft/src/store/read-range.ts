@@ -7,7 +7,6 @@ import type { RangeOp, RangeResult, Sort } from './operation.ts'
 import { isIn, type KeyRange, noEnd } from './range.ts'
 import { kvBytes, shownBytes } from './size.ts'
 
-/** The limits on a range's result. */
 export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts' | 'stopsAtLimit'>
 
 /** The keys of a range in their order, in O(log n) to the first. */

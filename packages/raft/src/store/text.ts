@@ -1,6 +1,5 @@
 import { everyKey, type KeyRange, noEnd, prefixOf } from './range.ts'
 
-/** Summarizes a key range. */
 export function rangeText(range: KeyRange): string {
   const { key, end } = range
   if (end === undefined) return key

@@ -67,7 +67,6 @@ export class VectorList<V> {
     return this.vector
   }
 
-  /** Restores a saved list. */
   restore({ size, height, root }: Vector<V>): void {
     this.#owner = {}
     this.#size = size

@@ -36,7 +36,6 @@ export function eventOf(
   return prevKv === true && before !== null ? { ...event, prevKv: before } : event
 }
 
-/** The revision of an event. */
 export function revisionOf(event: WatchEvent): Revision {
   return event.type === 'put' ? event.kv.modRevision : event.modRevision
 }

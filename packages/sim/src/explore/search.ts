@@ -15,7 +15,6 @@ import { PlainData } from './plain-data.ts'
 import { AsyncSteps } from './async-steps.ts'
 import { type Move, type OnEnd, Rounds } from './rounds.ts'
 
-/** The inputs of a search. */
 export interface SearchInputs {
   readonly exploring: Exploring
   readonly servers: readonly Server[]

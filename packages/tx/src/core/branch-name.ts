@@ -8,7 +8,6 @@
 import type { Clock, Milliseconds } from '@lockstep/process'
 import { randomId } from './jitter.ts'
 
-/** The fields of a branch name. */
 export interface BranchName {
   readonly service: string
   readonly resource: string

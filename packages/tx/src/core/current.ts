@@ -2,7 +2,6 @@
 import { type AmbientTransaction, transactionVariables } from '@lockstep/process/internal'
 import { TxError } from './tx-error.ts'
 
-/** The interface of the current transaction. */
 export interface CurrentTransaction extends AmbientTransaction {
   /** The coordinator that has begun it, if that is in this process. */
   readonly coordinator?: object | undefined

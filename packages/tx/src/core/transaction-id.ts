@@ -2,7 +2,6 @@ import { TxError } from './tx-error.ts'
 
 /** The components of a global transaction ID. */
 export interface TransactionId {
-  /** The name of the coordinator. */
   readonly coordinator: string
   /** The coordinator's incarnation: one run from start to stop. Its name is unique. */
   readonly life: string
@@ -25,7 +24,6 @@ export function formatTransactionId({ coordinator, life, number }: TransactionId
   return `${prefixOf(coordinator)}${life}/${number}`
 }
 
-/** The name of the branch of a transaction in one resource. */
 export function formatBranchId(transaction: string, resource: string): string {
   return `${transaction}/${resource}`
 }

@@ -18,7 +18,6 @@ import { amountOf, AtLedger, type AtEntry } from './at-ledger.ts'
 import type { OtherModes } from './shared-accounts.ts'
 import { Xids } from './xids.ts'
 
-/** The safety rules of an AT bank. */
 export interface AtBankRules extends AtRules {
   /** Whether a transaction may change an account that another one has changed and may still undo. */
   mayOverwrite(): boolean

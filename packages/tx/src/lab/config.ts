@@ -76,12 +76,10 @@ export const configSchema: v.GenericSchema = v.strictObject({
   closed: v.optional(v.picklist(['none', 'east', 'west', 'north'])),
 })
 
-/** The modes that a run has. */
 export function modesIn(mode: TxLabConfig['mode']): readonly LabMode[] {
   return mode === 'all' ? modes : (mode.split('+') as LabMode[])
 }
 
-/** The mode of the transactions of one node. */
 export function modeOf(node: NodeId, mode: TxLabConfig['mode']): LabMode {
   const used = modesIn(mode)
   return used[(Number(node.slice(1)) - 1) % used.length] ?? used[0] ?? 'xa'

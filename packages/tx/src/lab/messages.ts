@@ -216,7 +216,6 @@ export interface CallReply extends Reply {
 /** The kind of a phase-two request, for the pictures. */
 export type PhaseTwoKind = 'commit' | 'rollback' | 'list' | 'sweep'
 
-/** A phase-two request to a service. */
 export interface PhaseTwoCall extends Request {
   readonly type: 'Order'
   readonly token: string
@@ -244,9 +243,7 @@ export type FencedRequest =
   | FindPrepared
   | Read
   | Count
-/** A bank's response. */
 export type BankReply = Done | Refused | Ended | Found | Statement | Counted
-/** Every message of this lab. */
 export type LabMessage =
   | Transfer
   | Transferred

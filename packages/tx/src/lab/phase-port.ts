@@ -6,7 +6,6 @@ import {
   type Reply,
 } from '@lockstep/process'
 
-/** A transaction's phase. */
 export type Phase = 'work' | 'prepare' | 'commit' | 'rollback'
 
 const phases: Readonly<Record<string, Phase>> = {

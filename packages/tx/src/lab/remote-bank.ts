@@ -12,13 +12,11 @@ import { provenEnd, type XidRules, type XidSource } from '../local/xid-rules.ts'
 import { bankLabel, english } from './english.ts'
 import type { BankReply, BankRequest, FencedRequest, Xid } from './messages.ts'
 
-/** The timeout of a request to a bank. */
 const requestTimeoutMs: Milliseconds = 200
 
 /** A request without the ID that the port adds. */
 type Unnumbered<One> = One extends Message ? Omit<One, 'id'> : never
 
-/** A transaction's session with one bank. */
 export interface BankSession {
   /** Changes the balance of one account. Rejects if the bank refuses or does not respond. */
   change(account: number, amount: number): Promise<void>

@@ -43,7 +43,6 @@ export const rareMarks: readonly string[] = [
   ...textbookMarks,
 ]
 
-/** The data of a mark. */
 interface MarkData {
   readonly branch?: string
   readonly transaction?: string

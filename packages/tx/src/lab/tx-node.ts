@@ -28,7 +28,6 @@ import { Callees, layoutOf } from './services.ts'
 import { sharedLog, sharedName } from './shared-log.ts'
 export interface TxNodeOptions {
   readonly banks: readonly NodeId[]
-  /** Creates the resource for a bank. */
   readonly resource: (port: Port, bank: NodeId) => Resource<BankSession>
   readonly config: TxLabConfig
   readonly rules: TxRules

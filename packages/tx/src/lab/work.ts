@@ -27,7 +27,6 @@ import type {
   Transferred,
 } from './messages.ts'
 
-/** The banks of this lab. */
 export const banks = ['east', 'west', 'north'] as const
 type Bank = (typeof banks)[number]
 

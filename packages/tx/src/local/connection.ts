@@ -8,7 +8,6 @@ import { permitFor } from './branch-permits.ts'
 export type BranchWait = Pick<BranchOptions, 'timeoutMs' | 'lifetime'> &
   Partial<Pick<BranchOptions, 'id'>>
 
-/** The connection of one transaction. */
 export interface TransactionConnection<Client> extends SqlConnection<Client> {
   /** Whether the pool has a connection left for the log while this one waits for the decision. */
   readonly leavesSpare: boolean

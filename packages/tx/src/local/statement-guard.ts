@@ -19,7 +19,6 @@ export class StatementGuard {
     this.#name = name
   }
 
-  /** Whether a statement is in flight. */
   get isBusy(): boolean {
     return this.#running > 0
   }

@@ -28,7 +28,6 @@ export interface LeaseOptions {
   readonly signal?: Signal
 }
 
-/** The record of a lease in a log. */
 interface LeaseRecord<Incarnation> {
   /** Changes with each new incarnation and each renewal. It is 0 before the first incarnation. */
   version(): Promise<number>

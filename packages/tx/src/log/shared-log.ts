@@ -6,7 +6,6 @@ import { clockRule, anyDuration } from '../core/options.ts'
 import { takenOver } from '../core/taken-over.ts'
 import type { LeaseOptions } from './lease.ts'
 
-/** Options of a shared decision log. */
 export interface SharedLogOptions extends LeaseOptions {
   /** The name of the coordinator. Each one has records of its own. */
   readonly name: string

@@ -16,7 +16,6 @@ export function bound<Callback extends (...results: never[]) => unknown>(
   } as Callback
 }
 
-/** The same statement, with its callback bound. */
 export function withBoundCallback(statement: readonly unknown[]): readonly unknown[] {
   return statement.map((one) => (typeof one === 'function' ? bound(one as Send) : one))
 }

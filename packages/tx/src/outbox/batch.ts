@@ -10,7 +10,6 @@ import { TxError } from '../core/tx-error.ts'
 import type { SqlDatabase, Statement } from '../local/port.ts'
 import { messageOf, type OutgoingMessage, type Publish } from './message.ts'
 
-/** Options for publishing a batch. */
 export interface BatchOptions {
   readonly publish: Publish
   readonly publishTimeoutMs: Milliseconds
@@ -36,7 +35,6 @@ type InTransaction = <Value>(work: (run: Statement) => Promise<Value>) => Promis
 const batchMax = 100
 /** No further message of a batch begins after this time, so that the deletions commit. */
 const batchMs: Milliseconds = 5_000
-/** The timeout for statements. */
 const statementsMs: Milliseconds = 30_000
 
 /** Publishes the oldest messages in order, and deletes those that were published. */

@@ -12,7 +12,6 @@ import { assert, type Context, type Milliseconds, type NodeId } from '@lockstep/
 import type { ZabConfig } from './config.ts'
 import type { Link, ChannelMessage, Packet } from './messages.ts'
 
-/** An unacknowledged packet. */
 interface InFlightPacket {
   readonly packet: Packet
   readonly number: number

@@ -45,7 +45,6 @@ export interface ZabClientOptions {
 
 const time: OptionRule = option.duration({ min: 0, max: Number.POSITIVE_INFINITY })
 
-/** Validation rules for the options of a client. */
 export const clientRules: OptionRules<ZabClientOptions> = {
   nodes: option.required(option.list),
   timeoutMs: time,

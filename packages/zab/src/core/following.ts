@@ -37,7 +37,6 @@ export class Following {
   #held: HeldPacket[] = []
   /** The operations of clients that are not sent yet, the urgent ones first. */
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
-  /** How many of these are urgent. */
   #urgentCount = 0
   #incoming: IncomingState | undefined
   /**

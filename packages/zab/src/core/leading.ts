@@ -157,7 +157,6 @@ export class Leading {
     })
   }
 
-  /** Stops leading. */
   end(): void {
     this.#proposer.end()
     this.#deliverOutcomes()

@@ -11,7 +11,6 @@ import { labServer, type ShownMachine } from './lab-server.ts'
  * tickets. A flaw replaces a rule, or breaks a guarantee from outside, so protocol code is unaware of flaws.
  */
 export interface ZabFlaw extends Flaw {
-  /** The rules to override. */
   readonly rules?: Partial<Rules>
   /** Patches a newly built server or its context. */
   readonly patch?: (node: ZabNode, runtime: NodeContext) => void

@@ -14,7 +14,6 @@ export interface Submit extends Message {
 /** A machine that can show a part of its state. */
 export type ShownMachine = StateMachine & { view?(): unknown }
 
-/** A server of the lab. */
 export type LabServer = ZabNode & { readonly search: SearchProcessor }
 
 /** Adds what pictures and searches need to a server. It adds no closure, which would slow fingerprints down. */

@@ -41,7 +41,6 @@ export function withLabView(node: ZabNode, machine: () => unknown): ZabNode {
   return Object.assign(node, { view: () => labViewOf(node, own(), machine()) })
 }
 
-/** The first `count` items of an iterable. */
 export function firstOf<Item>(items: Iterable<Item>, count: number): readonly Item[] {
   const first: Item[] = []
   for (const item of items) {

@@ -24,7 +24,6 @@ const peek = oneOfTypes({ peek: { key: text } })
 /** How many keys the pictures show. */
 const shownMax = 4
 
-/** A key with its value. */
 export type Pair = readonly [key: string, value: string]
 
 /** A minimal key-value state machine for testing ZAB. */

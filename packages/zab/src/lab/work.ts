@@ -16,7 +16,6 @@ import type { Peek } from './store.ts'
 
 /** The settings of the servers and of the clients. */
 export interface ZabLabConfig extends ZabConfig {
-  /** The timeout of one attempt. */
   readonly attemptTimeoutMs: Milliseconds
   /** How many servers do not vote: the last ones. */
   readonly observers: number

@@ -83,7 +83,6 @@ export type TreeRequest = TreeConnect | TreeAsk | TreeListen
 /** Why a server rejected a request. */
 export type ServerRefusal = RefusalCode | 'too-many-watches'
 
-/** The result of a request. */
 export type TreeResult =
   | { readonly type: 'ok'; readonly answer: TreeResponse }
   /** The server did nothing. */
@@ -106,7 +105,6 @@ export interface SequencedResponse {
  */
 export type StreamItem = { readonly type: 'event'; readonly event: TreeEvent } | SequencedResponse
 
-/** The reply to a message. */
 export interface TreeReply extends Reply {
   readonly type: 'TreeReply'
   /** The new connection, or the reason why the server did nothing; `null` if the reply carries stream items. */

@@ -56,7 +56,6 @@ export interface TreeQuery {
   readonly page?: Page
 }
 
-/** A query with its client's identity. */
 export interface IdentifiedQuery {
   readonly query: TreeQuery
   readonly who: Identity

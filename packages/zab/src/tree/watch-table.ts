@@ -61,12 +61,10 @@ export class WatchTable<Owner> {
     return [...(this.#byPath.get(path)?.values() ?? [])].some((kinds) => kinds.has(kind))
   }
 
-  /** Whether an owner has this watch. */
   isOwner(owner: Owner, { kind, path }: Watch): boolean {
     return this.#byPath.get(path)?.get(owner)?.has(kind) === true
   }
 
-  /** The nodes on which an owner has watches. */
   pathsOf(owner: Owner): ReadonlySet<string> {
     return this.#byOwner.get(owner) ?? new Set()
   }

@@ -22,7 +22,6 @@ export interface Writer {
 /** The reason why nothing is written; `undefined` if the draft has the write. */
 export type WriteRefusal = TreeRefusal | undefined
 
-/** Applies one write to a draft. */
 export function applyWrite(draft: Draft, write: Write, writer: Writer): WriteRefusal {
   const isSequential = write.type === 'create' && write.sequential
   // The number may be the whole name.

@@ -274,5 +274,4 @@ const thirdParty: TracedExperiment = {
   `,
 }
 
-/** The caches of MyBatis. */
 export const caches: readonly TracedExperiment[] = [twoCaches, thirdParty]

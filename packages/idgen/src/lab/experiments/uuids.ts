@@ -40,5 +40,4 @@ const randomKeys: IdExperiment = {
   expect: { is: 'holds' },
 }
 
-/** UUIDs as keys of a table. */
 export const uuidExperiments: readonly IdExperiment[] = [randomKeys]

@@ -10,7 +10,6 @@ import {
 import { type LockScripts, soundScripts } from '../../redis/scripts.ts'
 import type { EvalReply, Published, Subscribed } from '../messages.ts'
 
-/** The request timeout. */
 const requestTimeoutMs: Milliseconds = 250
 
 /** Shared, because timeouts are common under faults, and capturing a stack costs more than a request. */

@@ -21,7 +21,6 @@ export type Command =
   /** Without a master, this is `REPLICAOF NO ONE`. */
   | { readonly type: 'ReplicaOf'; readonly master?: NodeId }
 
-/** The reply to a command. */
 export interface CommandReply extends Message {
   readonly type: 'CommandReply'
   readonly re: number

@@ -2,7 +2,6 @@ import type { RecordLog } from '@lockstep/host/wal'
 import { LockError } from '@lockstep/lock'
 import { assert } from '@lockstep/process'
 
-/** The highest token of a resource. */
 type TokenRecord = readonly [resource: string, token: number]
 
 /** After this many records, the log is compacted to one record for each resource. */

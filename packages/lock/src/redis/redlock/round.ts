@@ -2,7 +2,6 @@ import { assert, type InterruptibleClock, type Milliseconds, setAlarm } from '@l
 import type { Master } from './master.ts'
 import { majorityOf } from './rules.ts'
 
-/** A request to one master. */
 export interface MasterRequest<Result> {
   readonly master: Master
   readonly pending: Promise<Result>

@@ -349,7 +349,6 @@ const rivalChangesSafe: RaftExperiment = {
   marks: ['refused a change', 'changed its configuration', 'became leader'],
 }
 
-/** Experiments with changes of the members. */
 export const membershipExperiments: readonly RaftExperiment[] = [
   learner,
   removedLeader,

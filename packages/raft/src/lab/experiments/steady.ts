@@ -3,10 +3,8 @@ import type { KvOp } from '../../store/operation.ts'
 import type { LabOp } from '../judges.ts'
 import type { RaftLabConfig } from '../work.ts'
 
-/** An experiment of this lab. */
 export type RaftExperiment = Experiment<RaftLabConfig, LabOp>
 
-/** The scenario of such an experiment. */
 export type RaftScenario = RaftExperiment['scenario']
 
 /** Figure 2 of the paper, without the additions of the thesis. */

@@ -40,7 +40,6 @@ function votesFact(step: Step): Fact | undefined {
   return { say: granted ? 'votes-for' : 'denies-vote', node, peers: vote.peers, term }
 }
 
-/** The response to a client. */
 function responseFact(step: Step): Fact | undefined {
   const { node } = step
   const reply = step.sent('ClientReply')

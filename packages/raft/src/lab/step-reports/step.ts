@@ -4,7 +4,6 @@ import type { ClientReply, RaftMessage } from '../../core/messages.ts'
 import type { Watch } from '../../store/messages.ts'
 import { report } from '../reports.ts'
 
-/** A message of this lab. */
 export type LabMessage = RaftMessage | Watch
 
 /** The facts of a step. Those that do not apply are `undefined`. */

@@ -33,7 +33,6 @@ const texts: Readonly<Record<RefusalCode, string>> = {
 /** The outcome of a store operation. */
 export type StoreOutcome<Value = KvValue> = Outcome<Value, FailureCode | RefusalCode>
 
-/** The outcome of an operation on the empty key. */
 export const emptyKey: StoreOutcome<never> = failed('empty-key', texts['empty-key'])
 
 /** Converts the store's response to an outcome. `pick` extracts the caller's value. */
@@ -54,7 +53,6 @@ export function mismatched(expected: string, actual: string): StoreOutcome<never
   return { type: 'unknown', code: 'timeout', text }
 }
 
-/** The outcome of an operation that the store refused. */
 export function refusedOutcome(refused: Refused): StoreOutcome<never> {
   const { code, revision, compacted, max } = refused
   if (code === 'compacted' || code === 'future-revision') {

@@ -24,7 +24,6 @@ export interface Table {
   cascadesIf?(event: RowEvent, isKeyChanged: string): string
 }
 
-/** One column of a foreign key. */
 export interface ForeignKeyColumn {
   /** Tells the foreign keys of one child apart. */
   readonly id: string
@@ -73,7 +72,6 @@ export interface Engine {
   /** Rejects if the server is of another product. */
   check(): Promise<void>
   tables(run: Statement): Promise<readonly Table[]>
-  /** The foreign keys that refer to a table. */
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** The names through which a statement can change a table that it does not name, such as views. */
   indirectNames(run: Statement): Promise<readonly string[]>

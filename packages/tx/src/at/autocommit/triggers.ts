@@ -56,7 +56,6 @@ export interface Catalog {
   readonly unguarded: string | undefined
 }
 
-/** Reads the catalog. */
 export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog> {
   const tables = await businessTables(engine, run)
   const stale = tables

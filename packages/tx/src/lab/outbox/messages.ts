@@ -1,7 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { Branch } from '../seata/messages.ts'
 
-/** The message broker. */
 export const brokerId: NodeId = 'mq'
 
 /** A credit on its way from the producer to the broker, or from the broker to the consumer. */

@@ -12,7 +12,6 @@ export interface OutboxState extends Accounts {
   readonly outbox: readonly Branch[]
 }
 
-/** The bank's displayed state. */
 export interface OutboxBankView extends OutboxState {
   readonly is: 'outbox bank'
 }

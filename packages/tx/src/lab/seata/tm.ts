@@ -4,7 +4,6 @@ import type { Doubtful, Transfer, Transferred } from '../messages.ts'
 import { type Branch, tcId } from './messages.ts'
 import type { Role, StoredNode } from './stored-node.ts'
 
-/** The response to a transfer. */
 export type TransferReply = Omit<Transferred, 're'> | Omit<Doubtful, 're'>
 
 /** A transfer whose outcome is known. */

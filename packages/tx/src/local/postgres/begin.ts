@@ -6,7 +6,6 @@ type Run = (...statement: readonly unknown[]) => unknown
 
 /** A transaction whose `BEGIN` may still be in flight. Both functions keep the order of their calls. */
 interface OpeningTransaction<Query> {
-  /** The `query` of the client. */
   readonly query: Query
   readonly whenBegun: <Result>(send: () => Promise<Result>) => Promise<Result>
   /** The rows of the last opening statement, once it has completed. */

@@ -16,7 +16,6 @@ const dialect: SqlDialect = {
   unlessExists: (key) => `on conflict (${key}) do nothing`,
 }
 
-/** Local transactions in PostgreSQL. */
 export class PostgresTransactions<Connection extends PostgresConnection = PostgresConnection>
   implements SqlDatabase<PostgresSession<Connection>>
 {

@@ -29,7 +29,6 @@ const roundTripShare = 1 / 5
 export interface ConnectionOptions {
   readonly node: NodeId
   readonly connection: string
-  /** The timeout of one attempt. */
   readonly attemptTimeoutMs: Milliseconds
   readonly sessionTimeoutMs: Milliseconds
   /** Whether the server sends pages of children. */
@@ -40,7 +39,6 @@ export interface ConnectionOptions {
   readonly onProgress: () => void
 }
 
-/** A request on a connection. */
 export interface OutgoingRequest {
   readonly body: SessionRequest
   /** A request still pending at this time breaks the connection, because later ones wait for it. */
@@ -64,7 +62,6 @@ export class ClientConnection {
   readonly #pending = new Map<number, OutgoingRequest>()
   /** The sequence number of the last item delivered in order. */
   #delivered = 0
-  /** Items that arrived out of order. */
   readonly #outOfOrder = new Map<number, StreamItem>()
   /** How many `rewatch` requests are unacknowledged. Until the server has them all, it omits events. */
   #pendingRewatches = 0

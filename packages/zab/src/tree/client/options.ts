@@ -44,7 +44,6 @@ function asOnWire(check: Check, expected: string): OptionRule {
   return (value) => (value === undefined || passes(check, value) ? undefined : expected)
 }
 
-/** Validation rules for the options of a client. */
 export const treeClientRules: OptionRules<TreeClientOptions> = {
   nodes: option.required(option.list),
   sessionTimeoutMs: time,
@@ -132,5 +131,4 @@ export const pageRules: OptionRules<PageOptions> = {
   watch: option.callback,
 }
 
-/** Validation rules for the options of `watch`. */
 export const watchRules: OptionRules<WatchOptions> = { ...callRules, recursive: option.flag }

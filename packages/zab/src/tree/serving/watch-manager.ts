@@ -41,7 +41,6 @@ export class TreeWatchManager {
     this.#watches.remove(connection, watch)
   }
 
-  /** The nodes that a connection watches. */
   pathsOf(connection: Connection): Iterable<string> {
     return this.#watches.pathsOf(connection)
   }

@@ -3,7 +3,6 @@ import { messageOf, withDeadline } from '@lockstep/process/async'
 import { etcdError } from '../wire/status.ts'
 import type { Member } from './member.ts'
 
-/** The response to a probe. */
 export interface ProbeResponse {
   readonly status: number
   readonly type: string

@@ -2,7 +2,6 @@ import { type Change, keyOf, type Revision } from '../../../store/key-value.ts'
 import { hasAny, type KeyRange } from '../../../store/range.ts'
 import type { Store } from '../../../store/store.ts'
 
-/** A watcher, as the index sees it. */
 export interface IndexedWatcher {
   readonly range: KeyRange
   /** Its keys may have changed from this revision on. */

@@ -12,7 +12,6 @@ export const codes = {
   unavailable: 14,
 } as const
 
-/** The name of a status code. */
 export type CodeName = keyof typeof codes
 
 /** Ends a call with a status of gRPC. The client gets the message. */

@@ -33,7 +33,6 @@ export interface ConnectResponse {
   readonly password: string
 }
 
-/** A password has this many bytes. */
 export const passwordBytes = 16
 
 /** This tells a client that its session has expired. */
