@@ -41,13 +41,13 @@ export function orNull(check: Check): Check {
   return (value) => (value === null ? undefined : check(value))
 }
 
-const half = such((value) => isCount(value) && value <= halfMax, ' must fit into 32 bits')
+const uint32 = such((value) => isCount(value) && value <= halfMax, ' must fit into 32 bits')
 const name = shortText(200)
 const plain = such((value) => isPlain(value), ' must be plain data')
 /** The server validates such a value later, so that it can tell the client what is wrong. */
 const given = such((value) => value !== undefined, ' must be given')
 const code = oneOf(...refusalCodes)
-export const zxid: Check = record({ epoch: half, counter: half })
+export const zxid: Check = record({ epoch: uint32, counter: uint32 })
 
 const origin = orNull(record({ server: name, request: count }))
 const txns = listOf(record({ type: oneOf('txn'), zxid, op: plain, origin }))
@@ -57,12 +57,12 @@ const fromServer = oneOfTypes({
   Notification: {
     standing: oneOf('looking', 'following', 'leading', 'observing'),
     round: count,
-    vote: orNull(record({ leader: name, epoch: half, zxid, founding: orNull(count) })),
+    vote: orNull(record({ leader: name, epoch: uint32, zxid, founding: orNull(count) })),
     voters: listOf(name),
   },
-  FollowerInfo: { link, acceptedEpoch: half, currentEpoch: half, founding: orNull(count) },
-  LeaderInfo: { link, epoch: half, founding: count },
-  AckEpoch: { link, currentEpoch: orNull(half), last: zxid, needsSnapshot: flag },
+  FollowerInfo: { link, acceptedEpoch: uint32, currentEpoch: uint32, founding: orNull(count) },
+  LeaderInfo: { link, epoch: uint32, founding: count },
+  AckEpoch: { link, currentEpoch: orNull(uint32), last: zxid, needsSnapshot: flag },
   Diff: { link, after: zxid },
   Trunc: { link, after: zxid },
   Snap: {
@@ -74,7 +74,7 @@ const fromServer = oneOfTypes({
   },
   Proposal: { link, txns },
   Inform: { link, txns },
-  NewLeader: { link, epoch: half },
+  NewLeader: { link, epoch: uint32 },
   AckNewLeader: { link, zxid },
   UpToDate: { link, zxid },
   Ack: { link, zxid },

@@ -1,6 +1,6 @@
 /**
  * The invariants of `../invariants.ts` and linearizable reads, as a function of one step and the checker's
- * state (`past`).
+ * state (`past`). A look is the observed state of one node.
  *
  * | key of the past | value |
  * |---|---|
