@@ -2,8 +2,8 @@ import type { InterruptibleClock, SleepOptions } from './interruptible-clock.ts'
 import { nondeterministic } from './platform.ts'
 import { Cancellation, throwIfAborted } from './signal.ts'
 
-/** The longest wait of a platform timer. */
-const timerMsMax = 2 ** 31 - 1
+/** The longest time that timers and databases can measure, about 24 days. */
+export const timerMsMax: number = 2 ** 31 - 1
 
 function setTimer(ms: number, onTimeout: () => void, background: boolean): () => void {
   const timer = nondeterministic.setTimeout(onTimeout, Math.min(Math.max(ms, 0), timerMsMax))

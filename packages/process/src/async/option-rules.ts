@@ -1,4 +1,4 @@
-import type { Milliseconds } from '../context.ts'
+import { timerMsMax } from '../system-clock.ts'
 
 /** Validates a value. Returns what was expected, such as 'a function', or `undefined` if the value is valid. */
 export type OptionRule = (value: unknown) => string | undefined
@@ -8,9 +8,6 @@ interface Bounds {
   readonly min?: number
   readonly max?: number
 }
-
-/** The longest time that timers and databases can measure, about 24 days. */
-const timerMsMax: Milliseconds = 2 ** 31 - 1
 
 function rule(expected: string, isValid: (value: unknown) => boolean): OptionRule {
   return (value) => (value === undefined || isValid(value) ? undefined : expected)
