@@ -1,5 +1,6 @@
-import type { Signal } from '@lockstep/process'
+import { orAborted, type Signal, throwIfAborted } from '@lockstep/process'
 import { IdError } from './id-error.ts'
+import type { IdObserver } from './observer.ts'
 
 /** Options of `next` and `nextBatch`. */
 export interface NextOptions {
@@ -36,6 +37,9 @@ export interface SyncIdGenerator<Id> extends IdGenerator<Id> {
 /** The maximum batch size. Building a larger array would block the event loop for too long. */
 export const batchMax = 1_000_000
 
+/** The largest numeric id: the largest value of a signed 64-bit column. */
+export const idMax: bigint = 2n ** 63n - 1n
+
 /**
  * Checks the size of a batch.
  *
@@ -45,4 +49,24 @@ export function checkBatch(count: number): void {
   if (Number.isInteger(count) && count >= 0 && count <= batchMax) return
   const text = `a batch must have 0 to ${batchMax} ids, not ${count}: ask for several batches`
   throw new IdError('invalid-option', text)
+}
+
+/** Implements `nextBatch` for a generator that takes each batch from its store. */
+export async function batchFromStore(
+  take: () => Promise<readonly bigint[]>,
+  observer: IdObserver | undefined,
+  count: number,
+  { signal }: NextOptions = {},
+): Promise<readonly bigint[]> {
+  checkBatch(count)
+  throwIfAborted(signal)
+  if (count === 0) return []
+  try {
+    const ids = await orAborted(take(), signal)
+    observer?.issued?.(count)
+    return ids
+  } catch (error) {
+    if (error instanceof IdError) observer?.refused?.(error.code)
+    throw error
+  }
 }

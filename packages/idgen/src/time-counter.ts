@@ -7,9 +7,19 @@
  * If the clock is behind by more than ten seconds, its earlier time was wrong. Then the ids follow it back.
  * Otherwise one wrong reading would stay in all later ids.
  */
-import type { Milliseconds } from '@lockstep/process'
+import {
+  type InterruptibleClock,
+  type Milliseconds,
+  type Randomness,
+  systemClock,
+  systemRandomness,
+} from '@lockstep/process'
+import { option } from '@lockstep/process/async'
 import { IdError } from './id-error.ts'
-import type { IdObserver } from './observer.ts'
+import { guardedIdObserver, type IdObserver } from './observer.ts'
+import { checkIdOptions } from './options.ts'
+import { RandomPool } from './random-pool.ts'
+import { replacedRules } from './replaced-rules.ts'
 
 /** The decisions that keep such ids in order. A flaw replaces one of them. */
 export interface CounterRules {
@@ -34,29 +44,44 @@ export const soundCounter: CounterRules = {
 /** The time of an id has 48 bits, which last until the year 10889. */
 const timeMax = 2 ** 48 - 1
 
-/** The time and the counter of the last id. */
+/** The options that ULIDs and UUIDs of version 7 share. */
+export interface TimeOrderedOptions {
+  /** Default: the clock of this machine. */
+  readonly clock?: InterruptibleClock
+  /** Default: the platform's secure source. */
+  readonly randomness?: Randomness
+  readonly observer?: IdObserver
+  /** Default: the correct rules. Labs replace them. */
+  readonly [replacedRules]?: CounterRules
+}
+
+/** The state of a time-ordered generator: the time and the counter of its last id. */
 export class TimeCounter {
   timeMs: Milliseconds = Number.NEGATIVE_INFINITY
   counter = 0
+  readonly pool: RandomPool
+  readonly observer: IdObserver | undefined
+  readonly clock: InterruptibleClock
   readonly #counterMax: number
-  readonly #seed: () => number
+  readonly #seed: (pool: RandomPool) => number
   readonly #rules: CounterRules
-  readonly #observer: IdObserver | undefined
 
   /**
    * `seed` returns the first counter of a new time. This is a random number below half of
    * `counterMax`, so that the counter has room to grow.
    */
-  constructor(
-    counterMax: number,
-    seed: () => number,
-    rules: CounterRules = soundCounter,
-    observer?: IdObserver,
-  ) {
+  constructor(options: TimeOrderedOptions, counterMax: number, seed: (pool: RandomPool) => number) {
+    checkIdOptions(options, {
+      clock: option.having('wall'),
+      randomness: option.having('draw'),
+      observer: option.any,
+    })
+    this.pool = new RandomPool(options.randomness ?? systemRandomness)
+    this.observer = guardedIdObserver(options.observer)
+    this.clock = options.clock ?? systemClock
     this.#counterMax = counterMax
     this.#seed = seed
-    this.#rules = rules
-    this.#observer = observer
+    this.#rules = options[replacedRules] ?? soundCounter
   }
 
   /**
@@ -66,18 +91,14 @@ export class TimeCounter {
    * @throws {IdError} `time-exhausted` or `clock-behind` if the time of the clock does not fit into 48 bits.
    */
   next(nowMs: Milliseconds): boolean {
-    if (!this.#rules.isNewTime(nowMs, this.timeMs)) {
-      if (this.#rules.wasWrong(nowMs, this.timeMs)) {
-        this.#observer?.turnedBack?.(this.timeMs - nowMs)
-        return this.#begin(Math.floor(nowMs))
-      }
-      if (!this.#rules.isFull(this.counter, this.#counterMax)) {
-        this.counter++
-        return false
-      }
-      return this.#begin(this.timeMs + 1)
+    if (this.#rules.isNewTime(nowMs, this.timeMs)) return this.#begin(Math.floor(nowMs))
+    if (this.#rules.wasWrong(nowMs, this.timeMs)) {
+      this.observer?.turnedBack?.(this.timeMs - nowMs)
+      return this.#begin(Math.floor(nowMs))
     }
-    return this.#begin(Math.floor(nowMs))
+    if (this.#rules.isFull(this.counter, this.#counterMax)) return this.#begin(this.timeMs + 1)
+    this.counter++
+    return false
   }
 
   #begin(timeMs: Milliseconds): boolean {
@@ -86,7 +107,7 @@ export class TimeCounter {
     }
     if (timeMs < 0) throw new IdError('clock-behind', 'the clock is before 1970: correct the clock')
     this.timeMs = timeMs
-    this.counter = this.#seed()
+    this.counter = this.#seed(this.pool)
     return true
   }
 }

@@ -153,7 +153,11 @@ describe.each(kinds.map((kind) => [kind.name, kind] as const))('%s', (_, kind) =
 
 describe('the counter', () => {
   const run = (rules: CounterRules, bits: number, clocks: readonly number[]): boolean => {
-    const place = new TimeCounter(2 ** bits - 1, () => 2 ** (bits - 1) - 1, rules)
+    const place = new TimeCounter(
+      { [replacedRules]: rules },
+      2 ** bits - 1,
+      () => 2 ** (bits - 1) - 1,
+    )
     let last = -1
     return clocks.every((nowMs) => {
       place.next(nowMs)
@@ -171,7 +175,7 @@ describe('the counter', () => {
         run(soundCounter, bits, each),
       ),
     )
-    const place = new TimeCounter(3, () => 1)
+    const place = new TimeCounter({}, 3, () => 1)
     const places = [5, 5, 5, 5, 6, 7].map((nowMs) => {
       const isNew = place.next(nowMs)
       return [place.timeMs, place.counter, isNew]

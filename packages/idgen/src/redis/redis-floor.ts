@@ -10,6 +10,8 @@ import { checkedName } from '../sql/name.ts'
 import {
   crashSafe,
   ensureTable,
+  hasChanged,
+  mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
@@ -76,7 +78,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
       where name = ? and era = cast(? as integer) and bound < cast(? as integer) returning 1 as changed`,
   }),
   mysql: (table) => ({
-    createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
+    createTable: `${createTable(table, mysqlNameType)} ${crashSafe}`,
     create: `insert ignore into ${table} (name, era, bound) values (?, 0, 0)`,
     select: `select cast(era as char) as era, cast(bound as char) as bound from ${table} where name = ?`,
     begin: `update ${table} set era = era + 1
@@ -85,8 +87,6 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
       where name = ? and era = cast(? as signed) and bound < cast(? as signed)`,
   }),
 }
-
-const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + changed > 0
 
 /** Keeps the floors in a table with one row for each name. */
 export class SqlRedisFloor implements RedisFloor {

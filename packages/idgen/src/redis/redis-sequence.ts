@@ -27,13 +27,11 @@ import { type RedisClient, type RedisCommands, redisDriver } from '@lockstep/dri
 import {
   type InterruptibleClock,
   type Milliseconds,
-  orAborted,
   systemClock,
-  throwIfAborted,
   withFact,
 } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { IdError, storeFailure } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
@@ -127,30 +125,21 @@ export class RedisSequence implements IdGenerator<bigint> {
     return id as bigint
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly bigint[]> {
-    checkBatch(count)
-    throwIfAborted(signal)
-    if (count === 0) return []
-    try {
-      const last = await orAborted(this.#take(count), signal)
-      this.#observer?.issued?.(count)
-      const first = last - BigInt(count - 1)
-      return Array.from({ length: count }, (_, index) => first + BigInt(index))
-    } catch (error) {
-      if (error instanceof IdError) this.#observer?.refused?.(error.code)
-      throw error
-    }
+  nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    return batchFromStore(() => this.#take(count), this.#observer, count, options)
   }
 
-  /** Takes `count` ids and returns the last one. */
-  async #take(count: number): Promise<bigint> {
+  async #take(count: number): Promise<bigint[]> {
     let day = Math.max(dayOf(this.#clock.wall()), this.#known.day)
     let endedEra: number | undefined
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const [status, first = '', second = '', third = ''] = await this.#request(day, count)
       if (status === 'taken') {
         const taken = { day, last: Number(first), era: Number(second) }
-        if (await this.#isBelowBound(taken)) return idOf(taken.day, taken.last)
+        if (await this.#isBelowBound(taken)) {
+          const firstId = idOf(day, taken.last - count + 1)
+          return Array.from({ length: count }, (_, index) => firstId + BigInt(index))
+        }
         // Another caller may have begun a later era and be about to set up its counter. If that does not
         // happen, this caller begins an era.
         if (taken.era === endedEra) day = await this.#beginEra(day, third)

@@ -2,6 +2,7 @@ import type { SqlDialect, SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
 import { option } from '@lockstep/process/async'
 import { retryOnConflict } from '../contention.ts'
+import { idMax } from '../generator.ts'
 import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
 import { checkExact, checkIdOptions } from '../options.ts'
@@ -11,6 +12,7 @@ import { checkedName, hasAtMost } from '../sql/name.ts'
 import {
   crashSafe,
   ensureTable,
+  mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
@@ -45,7 +47,6 @@ const columns = (text: string, now: string): string => `
   step int not null,
   description varchar(256) default null,
   update_time timestamp not null default ${now}`
-const idMax = 2n ** 63n - 1n
 const fromRow: Statements['loaded'] = ({ rows: [row] }) =>
   row === undefined ? undefined : String(row['max_id'])
 
@@ -77,7 +78,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   }),
   mysql: (table) => ({
     createTable: `create table if not exists ${table} (${columns(
-      'varchar(128) character set utf8mb4 collate utf8mb4_bin',
+      mysqlNameType,
       'current_timestamp on update current_timestamp',
     )}) ${crashSafe}`,
     create: `insert ignore into ${table} (biz_tag, step, description, max_id)

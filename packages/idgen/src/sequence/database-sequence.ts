@@ -11,9 +11,9 @@
  */
 import type { SqlResult } from '@lockstep/drivers'
 import { DurableSql } from '@lockstep/drivers/internal'
-import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
+import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { batchFromStore, type IdGenerator, idMax, type NextOptions } from '../generator.ts'
 import { RegressionGuard, type IdRange, storeBehind } from '../regression-guard.ts'
 import { retryOnConflict } from '../contention.ts'
 import { IdError } from '../id-error.ts'
@@ -26,8 +26,6 @@ import { ensureTable, runStatement, type SqlStoreOptions, sqlStoreRules } from '
 import { type SequenceStatements, sequenceStatements } from './statements.ts'
 
 const defaultTable = 'lockstep_sequences'
-/** The largest possible id: the largest number of a signed 64-bit column. */
-const idMax = 2n ** 63n - 1n
 const stepMax = 1_000_000n
 /** A sequence that once existed must not begin again with its old ids. */
 const remedy = 'create it with create(), and start above all ids in use'
@@ -50,11 +48,6 @@ export interface SequenceShape {
   readonly step?: bigint
   /** The highest id. Default: 2^63 - 1. */
   readonly highest?: bigint
-}
-
-/** An allocated range and its increment. */
-interface TakenIds extends IdRange {
-  readonly step: bigint
 }
 
 /** Issues ids from a sequence stored as a table row. `create` inserts the row. */
@@ -121,28 +114,20 @@ export class DatabaseSequence implements IdGenerator<bigint> {
     return id as bigint
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly bigint[]> {
-    checkBatch(count)
-    throwIfAborted(signal)
-    if (count === 0) return []
-    try {
-      const { first, step } = await orAborted(this.#take(count), signal)
-      this.#observer?.issued?.(count)
-      return Array.from({ length: count }, (_, index) => first + BigInt(index) * step)
-    } catch (error) {
-      if (error instanceof IdError) this.#observer?.refused?.(error.code)
-      throw error
-    }
+  nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    return batchFromStore(() => this.#take(count), this.#observer, count, options)
   }
 
   /** Takes `count` ids, or none. */
-  async #take(count: number): Promise<TakenIds> {
+  async #take(count: number): Promise<bigint[]> {
     let step = this.#step ?? (await this.#readRow()).step
     return retryOnConflict(`the step of sequence '${this.#name}'`, async () => {
       const taken = await this.#issued.take(`sequence '${this.#name}'`, (after) =>
         this.#takeAfter(after, count, step),
       )
-      if (taken !== undefined) return taken
+      if (taken !== undefined) {
+        return Array.from({ length: count }, (_, index) => taken.first + BigInt(index) * step)
+      }
       // Captured before the read, because later responses may be ahead of the row that it returns.
       const { last } = this.#issued
       const row = await this.#readRow()
@@ -158,12 +143,12 @@ export class DatabaseSequence implements IdGenerator<bigint> {
     })
   }
 
-  async #takeAfter(after: bigint, count: number, step: bigint): Promise<TakenIds | undefined> {
+  async #takeAfter(after: bigint, count: number, step: bigint): Promise<IdRange | undefined> {
     const values = [count, this.#name, count, step, after].map(String)
     const taken = this.#statements.taken(await this.#query(this.#statements.take, values))
     if (taken === undefined) return undefined
     const last = BigInt(taken)
-    return { first: last - BigInt(count - 1) * step, last, step }
+    return { first: last - BigInt(count - 1) * step, last }
   }
 
   /** Reads the current step and the last id of the row. */

@@ -1,7 +1,7 @@
 import { DurableSql } from '@lockstep/drivers/internal'
-import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
+import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
@@ -90,18 +90,8 @@ export class NativeSequence implements IdGenerator<bigint> {
     return id as bigint
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly bigint[]> {
-    checkBatch(count)
-    throwIfAborted(signal)
-    if (count === 0) return []
-    try {
-      const ids = await orAborted(this.#take(count), signal)
-      this.#observer?.issued?.(count)
-      return ids
-    } catch (error) {
-      if (error instanceof IdError) this.#observer?.refused?.(error.code)
-      throw error
-    }
+  nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    return batchFromStore(() => this.#take(count), this.#observer, count, options)
   }
 
   async #take(count: number): Promise<readonly bigint[]> {

@@ -1,5 +1,5 @@
 import type { SqlDialect, SqlResult } from '@lockstep/drivers'
-import { crashSafe } from '../sql/statement.ts'
+import { crashSafe, mysqlNameType } from '../sql/statement.ts'
 
 /** The SQL statements for a table of sequences in one dialect. */
 export interface SequenceStatements {
@@ -63,8 +63,7 @@ export const sequenceStatements: Readonly<
       from ${table} where name = ?`,
   }),
   mysql: (table) => ({
-    // Names that differ only in case or accents are different names, as in the other databases.
-    createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
+    createTable: `${createTable(table, mysqlNameType)} ${crashSafe}`,
     create: `insert ignore into ${table} (name, last_id, step, highest_id)
       values (?, cast(? as signed), cast(? as signed), cast(? as signed))`,
     take: `update ${table} set last_id = last_insert_id(last_id + cast(? as signed) * step)

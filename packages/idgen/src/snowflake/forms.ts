@@ -1,5 +1,6 @@
 import { clipped } from '@lockstep/process/internal'
 import { areBytes } from '../bytes.ts'
+import { idMax } from '../generator.ts'
 import { IdError } from '../id-error.ts'
 
 /** An encoding of Snowflake ids. */
@@ -17,8 +18,6 @@ export interface SnowflakeForms {
   readonly base62: string
   readonly bytes: Uint8Array
 }
-
-const idMax = 2n ** 63n - 1n
 
 const bigint: SnowflakeForm<bigint> = { write: exactId, read: exactId }
 

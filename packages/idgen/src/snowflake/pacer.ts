@@ -15,7 +15,7 @@ import { IdError } from '../id-error.ts'
 import type { IdObserver } from '../observer.ts'
 import type { ClockBack } from './clock-back.ts'
 import type { MarkKeeper } from './mark-keeper.ts'
-import type { WaitLimits } from './options.ts'
+import type { SnowflakeSettings, WaitLimits } from './options.ts'
 import type { Shortage, Ticks } from './ticks.ts'
 
 /** The longest time that a synchronous caller spins. */
@@ -38,17 +38,12 @@ export class Pacer {
   readonly #waitLimits: WaitLimits
   readonly #observer: IdObserver | undefined
 
-  constructor(
-    ticks: Ticks,
-    parts: { readonly clock: InterruptibleClock; readonly keeper: MarkKeeper | undefined },
-    waitLimits: WaitLimits,
-    observer: IdObserver | undefined,
-  ) {
+  constructor(ticks: Ticks, keeper: MarkKeeper | undefined, settings: SnowflakeSettings) {
     this.#ticks = ticks
-    this.#clock = parts.clock
-    this.#keeper = parts.keeper
-    this.#waitLimits = waitLimits
-    this.#observer = observer
+    this.#clock = settings.clock
+    this.#keeper = keeper
+    this.#waitLimits = settings.waitLimits
+    this.#observer = settings.observer
   }
 
   /**

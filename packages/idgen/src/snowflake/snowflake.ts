@@ -45,17 +45,12 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    */
   constructor(options: SnowflakeOptions, memory?: LoadedMark) {
     const settings = settingsOf(options)
-    const { clock, observer, lease } = settings
+    const { lease } = settings
     if (lease !== undefined && memory === undefined) checkWithoutMark(lease, settings.clockBack)
     this.layout = settings.layout
     this.#keeper = memory?.keeper
     this.#ticks = new Ticks(settings, memory)
-    this.#pacer = new Pacer(
-      this.#ticks,
-      { clock, keeper: this.#keeper },
-      settings.waitLimits,
-      observer,
-    )
+    this.#pacer = new Pacer(this.#ticks, this.#keeper, settings)
     this.#aheadMs = (settings.aheadTicksMax + 1) * settings.layout.tickMs
     this.#words = new IdWords(this.#ticks)
     this.#writers = writersOf(this.#ticks, this.#words)

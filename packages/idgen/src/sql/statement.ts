@@ -25,6 +25,9 @@ const statementMsMax: Milliseconds = 60_000
 /** The table option for MySQL, whose default engine may lose writes in a crash. */
 export const crashSafe = 'engine InnoDB'
 
+/** MySQL's type of a name column. Names that differ only in case or accents differ, as in the other databases. */
+export const mysqlNameType = 'varchar(128) character set utf8mb4 collate utf8mb4_bin'
+
 /**
  * Without a strict `sql_mode`, a column that is too small saturates at its maximum, and the same ids repeat
  * forever. MariaDB reads the first comment, and MySQL the second.
@@ -71,3 +74,6 @@ export async function ensureTable(database: DurableSql, sql: string): Promise<vo
     })
   }
 }
+
+/** Whether a statement changed a row, by its `returning` clause or its row count. */
+export const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + changed > 0

@@ -7,32 +7,14 @@
  * An attacker who knows one ULID can guess the next one of the same millisecond. In a UUID of
  * version 7, 48 bits are random in each id.
  */
-import {
-  type InterruptibleClock,
-  type Randomness,
-  systemClock,
-  systemRandomness,
-} from '@lockstep/process'
-import { option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { batchNow, nextNow } from '../instant-ids.ts'
-import { guardedIdObserver, type IdObserver } from '../observer.ts'
-import { checkIdOptions } from '../options.ts'
-import { RandomPool } from '../random-pool.ts'
-import { type CounterRules, TimeCounter } from '../time-counter.ts'
+import type { RandomPool } from '../random-pool.ts'
+import { TimeCounter, type TimeOrderedOptions } from '../time-counter.ts'
 import { digitPairs } from './text.ts'
-import { replacedRules } from '../replaced-rules.ts'
 
 /** The options of a ULID generator. */
-export interface UlidOptions {
-  /** Default: the clock of this machine. */
-  readonly clock?: InterruptibleClock
-  /** Default: the platform's secure source. */
-  readonly randomness?: Randomness
-  readonly observer?: IdObserver
-  /** Default: the correct rules. Labs replace them. */
-  readonly [replacedRules]?: CounterRules
-}
+export interface UlidOptions extends TimeOrderedOptions {}
 
 /**
  * The last 40 bits are a counter. The 40 random bits before it stay the same within a millisecond.
@@ -41,9 +23,6 @@ const counterMax = 2 ** 40 - 1
 
 /** Generates monotonic ULIDs. */
 export class Ulid implements SyncIdGenerator<string> {
-  readonly #clock: InterruptibleClock
-  readonly #pool: RandomPool
-  readonly #observer: IdObserver | undefined
   readonly #state: TimeCounter
   /** The first 18 digits: the time and 40 random bits. */
   #millisecond = ''
@@ -52,27 +31,16 @@ export class Ulid implements SyncIdGenerator<string> {
   #high = -1
 
   constructor(options: UlidOptions = {}) {
-    checkIdOptions(options, {
-      clock: option.having('wall'),
-      randomness: option.having('draw'),
-      observer: option.any,
-    })
-    const { clock = systemClock, randomness = systemRandomness } = options
-    const observer = guardedIdObserver(options.observer)
-    this.#observer = observer
-    this.#clock = clock
-    this.#pool = new RandomPool(randomness)
     this.#state = new TimeCounter(
+      options,
       counterMax,
-      () => this.#bits20() * 2 ** 20 + this.#bits20(),
-      options[replacedRules],
-      observer,
+      (pool) => random20(pool) * 2 ** 20 + random20(pool),
     )
   }
 
   nextSync(): string {
     const id = this.#make()
-    this.#observer?.issued?.(1)
+    this.#state.observer?.issued?.(1)
     return id
   }
 
@@ -81,12 +49,12 @@ export class Ulid implements SyncIdGenerator<string> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly string[]> {
-    return batchNow(() => this.#make(), this.#observer, count, options)
+    return batchNow(() => this.#make(), this.#state.observer, count, options)
   }
 
   #make(): string {
     const state = this.#state
-    if (state.next(this.#clock.wall())) this.#begin(state.timeMs)
+    if (state.next(state.clock.wall())) this.#begin(state.timeMs)
     const high = Math.floor(state.counter / 2 ** 20)
     if (high !== this.#high) {
       this.#head = this.#millisecond + digitsOf(high)
@@ -102,16 +70,17 @@ export class Ulid implements SyncIdGenerator<string> {
       digitPairs[Math.floor(timeMs / 2 ** 40)]! +
       digitsOf(Math.floor(timeMs / 2 ** 20) % 2 ** 20) +
       digitsOf(timeMs % 2 ** 20)
-    this.#millisecond = time + digitsOf(this.#bits20()) + digitsOf(this.#bits20())
+    const { pool } = this.#state
+    this.#millisecond = time + digitsOf(random20(pool)) + digitsOf(random20(pool))
     this.#high = -1
-  }
-
-  #bits20(): number {
-    return ((this.#pool.word() & 0xf) << 16) | this.#pool.word()
   }
 }
 
 /** Writes twenty bits as four digits. */
 function digitsOf(bits: number): string {
   return digitPairs[bits >>> 10]! + digitPairs[bits & 1023]!
+}
+
+function random20(pool: RandomPool): number {
+  return ((pool.word() & 0xf) << 16) | pool.word()
 }

@@ -8,66 +8,33 @@
  * The other 48 bits are random in every id. So ids of several generators are unique with high probability,
  * like those of version 4. The same holds for ids before and after a restart.
  */
-import {
-  type InterruptibleClock,
-  type Randomness,
-  systemClock,
-  systemRandomness,
-} from '@lockstep/process'
-import { option } from '@lockstep/process/async'
 import type { NextOptions, SyncIdGenerator } from '../generator.ts'
 import { batchNow, nextNow } from '../instant-ids.ts'
-import { guardedIdObserver, type IdObserver } from '../observer.ts'
-import { checkIdOptions } from '../options.ts'
-import { RandomPool } from '../random-pool.ts'
-import { type CounterRules, TimeCounter } from '../time-counter.ts'
+import type { RandomPool } from '../random-pool.ts'
+import { TimeCounter, type TimeOrderedOptions } from '../time-counter.ts'
 import { hex } from './hex.ts'
-import { replacedRules } from '../replaced-rules.ts'
 
 /** The options of a generator of time-ordered UUIDs. */
-export interface UuidV7Options {
-  /** Default: the clock of this machine. */
-  readonly clock?: InterruptibleClock
-  /** Default: the platform's secure source. */
-  readonly randomness?: Randomness
-  readonly observer?: IdObserver
-  /** Default: the correct rules. Labs replace them. */
-  readonly [replacedRules]?: CounterRules
-}
+export interface UuidV7Options extends TimeOrderedOptions {}
 
 const counterMax = 2 ** 26 - 1
 
 /** Generates monotonic UUIDs (version 7) as strings. */
 export class UuidV7 implements SyncIdGenerator<string> {
-  readonly #clock: InterruptibleClock
-  readonly #pool: RandomPool
-  readonly #observer: IdObserver | undefined
-  readonly #bytes: Uint8Array
   readonly #state: TimeCounter
   /** The formatted timestamp, cached for its millisecond. */
   #time = ''
 
   constructor(options: UuidV7Options = {}) {
-    checkIdOptions(options, {
-      clock: option.having('wall'),
-      randomness: option.having('draw'),
-      observer: option.any,
-    })
-    const { clock = systemClock, randomness = systemRandomness } = options
-    const observer = guardedIdObserver(options.observer)
-    this.#observer = observer
-    this.#clock = clock
-    this.#pool = new RandomPool(randomness)
-    this.#bytes = this.#pool.bytes
     // The highest bit starts at 0, as RFC 9562 recommends. So a millisecond always has room for 33
     // million ids.
-    const seed = (): number => ((this.#pool.word() & 0x1ff) << 16) | this.#pool.word()
-    this.#state = new TimeCounter(counterMax, seed, options[replacedRules], observer)
+    const seed = (pool: RandomPool): number => ((pool.word() & 0x1ff) << 16) | pool.word()
+    this.#state = new TimeCounter(options, counterMax, seed)
   }
 
   nextSync(): string {
     const id = this.#make()
-    this.#observer?.issued?.(1)
+    this.#state.observer?.issued?.(1)
     return id
   }
 
@@ -76,15 +43,15 @@ export class UuidV7 implements SyncIdGenerator<string> {
   }
 
   nextBatch(count: number, options?: NextOptions): Promise<readonly string[]> {
-    return batchNow(() => this.#make(), this.#observer, count, options)
+    return batchNow(() => this.#make(), this.#state.observer, count, options)
   }
 
   #make(): string {
     const state = this.#state
-    if (state.next(this.#clock.wall())) this.#time = formatTime(state.timeMs)
-    const { counter } = state
-    const bytes = this.#bytes
-    const at = this.#pool.take(6)
+    if (state.next(state.clock.wall())) this.#time = formatTime(state.timeMs)
+    const { counter, pool } = state
+    const { bytes } = pool
+    const at = pool.take(6)
     return (
       this.#time +
       hex[0x70 | (counter >>> 22)]! +

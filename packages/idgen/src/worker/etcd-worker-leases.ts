@@ -29,9 +29,7 @@ export interface EtcdWorkerLeasesOptions extends LeaseSettings {
 export class EtcdWorkerLeases implements WorkerLeases {
   readonly #etcd: EtcdDriver
   readonly #prefix: string
-  readonly #settings: LeaseSettings
-  readonly #workers: number
-  readonly #leaseMs: number
+  readonly #settings: Required<LeaseSettings>
 
   constructor(options: EtcdWorkerLeasesOptions) {
     checkIdOptions(options, {
@@ -42,16 +40,13 @@ export class EtcdWorkerLeases implements WorkerLeases {
     const { etcd, prefix = 'lockstep/workers', ...settings } = options
     this.#etcd = etcdDriver(etcd)
     this.#prefix = prefix
-    this.#settings = settings
-    const { workers, leaseMs } = leaseSettings(settings)
-    this.#workers = workers
-    this.#leaseMs = leaseMs
+    this.#settings = leaseSettings(settings)
   }
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
-    const { lease, ttlMs } = await this.#etcd.grant(this.#leaseMs).catch(fail)
+    const { lease, ttlMs } = await this.#etcd.grant(this.#settings.leaseMs).catch(fail)
     const granted = await retryOnConflict('the set of worker ids in etcd', async () => {
-      const workerId = await this.#findFreeId(Math.min(this.#workers, workersMax))
+      const workerId = await this.#findFreeId(Math.min(this.#settings.workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf(`holder/${workerId}`)
       const isOurs = await this.#etcd.putIf({ key }, { key, value: lease, lease }).catch(fail)

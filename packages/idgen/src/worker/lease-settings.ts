@@ -1,6 +1,7 @@
 import { type Milliseconds, type Randomness, systemClock } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
 import { IdError } from '../id-error.ts'
+import { hex } from '../uuid/hex.ts'
 import type { LeaseSettings } from './worker-leases.ts'
 
 /** Validation rules for the options of all lease stores. */
@@ -14,15 +15,16 @@ export const leaseSettingRules: OptionRules<LeaseSettings> = {
 export function leaseSettings({
   workers = 1024,
   leaseMs = 10_000,
-}: LeaseSettings): Required<Omit<LeaseSettings, 'clock'>> {
-  return { workers, leaseMs }
+  clock = systemClock,
+}: LeaseSettings): Required<LeaseSettings> {
+  return { workers, leaseMs, clock }
 }
 
 /**
  * The latest high-water mark at which a worker id is usable without a long wait. A crash leaves a mark one
  * second ahead.
  */
-export function latestMark({ clock = systemClock }: Pick<LeaseSettings, 'clock'>): number {
+export function latestMark({ clock }: Required<LeaseSettings>): number {
   return Math.ceil(clock.wall() + 2_000)
 }
 
@@ -48,7 +50,7 @@ export function freeWorker(
 export function holderName(randomness: Randomness): string {
   const bytes = new Uint8Array(16)
   randomness.draw(bytes)
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return Array.from(bytes, (byte) => hex[byte]).join('')
 }
 
 /** The error for a former holder that tries to save its mark. */

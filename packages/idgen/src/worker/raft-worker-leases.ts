@@ -65,9 +65,7 @@ export interface RaftWorkerLeasesOptions extends LeaseSettings {
 export class RaftWorkerLeases implements WorkerLeases {
   readonly #raft: RaftKeyValues
   readonly #prefix: string
-  readonly #settings: LeaseSettings
-  readonly #workers: number
-  readonly #leaseMs: Milliseconds
+  readonly #settings: Required<LeaseSettings>
 
   constructor(options: RaftWorkerLeasesOptions) {
     checkIdOptions(options, {
@@ -78,16 +76,13 @@ export class RaftWorkerLeases implements WorkerLeases {
     const { raft, prefix = 'lockstep/workers', ...settings } = options
     this.#raft = hasTry(raft) ? raft.try : raft
     this.#prefix = prefix
-    this.#settings = settings
-    const { workers, leaseMs } = leaseSettings(settings)
-    this.#workers = workers
-    this.#leaseMs = leaseMs
+    this.#settings = leaseSettings(settings)
   }
 
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
-    const { lease, ttlMs } = valueOf(await this.#raft.grant(this.#leaseMs))
+    const { lease, ttlMs } = valueOf(await this.#raft.grant(this.#settings.leaseMs))
     const granted = await retryOnConflict('the set of worker ids in the store', async () => {
-      const workerId = await this.#findFreeId(Math.min(this.#workers, workersMax))
+      const workerId = await this.#findFreeId(Math.min(this.#settings.workers, workersMax))
       if (workerId === undefined) return 'none'
       const key = this.#keyOf('holder', workerId)
       const isOurs = await this.#putIf(

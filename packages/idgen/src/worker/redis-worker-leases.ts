@@ -125,11 +125,9 @@ export class RedisWorkerLeases implements WorkerLeases {
   readonly #redis: RedisCommands
   readonly #check: RedisCheck
   readonly #keys: readonly string[]
-  readonly #workers: number
-  readonly #leaseMs: Milliseconds
   readonly #quarantineMs: Milliseconds
   readonly #randomness: Randomness
-  readonly #settings: LeaseSettings
+  readonly #settings: Required<LeaseSettings>
 
   constructor(options: RedisWorkerLeasesOptions) {
     checkIdOptions(options, {
@@ -148,16 +146,13 @@ export class RedisWorkerLeases implements WorkerLeases {
       randomness = systemRandomness,
       ...settings
     } = options
-    const { workers, leaseMs } = leaseSettings(settings)
     this.#redis = redisDriver(redis)
     this.#check = new RedisCheck(redisDriver(redis), { checksServer })
     // The braces keep all keys on the same node of a Redis cluster.
     this.#keys = ['until', 'holders', 'marks', 'server'].map((key) => `{${prefix}}:${key}`)
-    this.#workers = workers
-    this.#leaseMs = leaseMs
     this.#quarantineMs = quarantineMs
     this.#randomness = randomness
-    this.#settings = settings
+    this.#settings = leaseSettings(settings)
   }
 
   /** Leases an id. Rejects with `unavailable` and `retryAfterMs` while a new server may have lost leases. */
@@ -168,7 +163,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     })
     const holder = holderName(this.#randomness)
     const latestMs = String(latestMark(this.#settings))
-    const workers = String(Math.min(this.#workers, workersMax))
+    const workers = String(Math.min(this.#settings.workers, workersMax))
     const [reply, value = ''] = await this.#run(lend, [holder, workers, latestMs])
     if (reply === 'lent') return this.#leaseOf(Number(value), holder)
     if (reply === 'none') return undefined
@@ -200,7 +195,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     return {
       workerId,
       // A store that finds no data cannot know how long the leases of other stores were.
-      forMs: Math.min(this.#leaseMs, this.#quarantineMs),
+      forMs: Math.min(this.#settings.leaseMs, this.#quarantineMs),
       renew: async () => (await reply(renew)) === 'renewed',
       release: async () => {
         await reply(release)
@@ -214,10 +209,11 @@ export class RedisWorkerLeases implements WorkerLeases {
     values: readonly string[],
     layouts: Iterable<string> = [],
   ): Promise<readonly string[]> {
+    const { leaseMs } = this.#settings
     // A holder of an earlier release trusts its whole lease.
-    const last = [String(Math.max(this.#leaseMs, this.#quarantineMs)), [...layouts].join(' ')]
+    const last = [String(Math.max(leaseMs, this.#quarantineMs)), [...layouts].join(' ')]
     try {
-      return await this.#redis.eval(script, this.#keys, [String(this.#leaseMs), ...values, ...last])
+      return await this.#redis.eval(script, this.#keys, [String(leaseMs), ...values, ...last])
     } catch (error) {
       throw storeFailure('Redis did not answer for worker ids', error)
     }

@@ -12,6 +12,7 @@ import { layoutRows } from '../sql/layout-rows.ts'
 import {
   crashSafe,
   ensureTable,
+  hasChanged,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
@@ -136,8 +137,6 @@ function statementsOf(
   }
 }
 
-const hasChanged = ({ rows, changed }: SqlResult): boolean => rows.length + changed > 0
-
 /** Options of `SqlWorkerLeases`. */
 export interface SqlWorkerLeasesOptions extends LeaseSettings, SqlStoreOptions {
   /** Default: `lockstep_workers`. */
@@ -155,13 +154,11 @@ export interface SqlWorkerLeasesOptions extends LeaseSettings, SqlStoreOptions {
 export class SqlWorkerLeases implements WorkerLeases {
   readonly #database: DurableSql
   readonly #statements: Statements
-  readonly #workers: number
-  readonly #leaseMs: Milliseconds
   readonly #fixedId: number | undefined
   /** The expiry of another holder's lease of the fixed worker id, at the last attempt. */
   #seenEndMs: number | undefined
   readonly #randomness: Randomness
-  readonly #settings: LeaseSettings
+  readonly #settings: Required<LeaseSettings>
 
   constructor(options: SqlWorkerLeasesOptions) {
     checkIdOptions(options, {
@@ -179,14 +176,11 @@ export class SqlWorkerLeases implements WorkerLeases {
       randomness = systemRandomness,
       ...settings
     } = options
-    const { workers, leaseMs } = leaseSettings(settings)
     this.#database = new DurableSql(database, { checksServer, table })
     this.#statements = statementsOf(fragments[this.#database.dialect], identifier(table))
-    this.#workers = workers
-    this.#leaseMs = leaseMs
     this.#fixedId = workerId
     this.#randomness = randomness
-    this.#settings = settings
+    this.#settings = leaseSettings(settings)
   }
 
   /** Creates the table if it does not exist. */
@@ -197,7 +191,7 @@ export class SqlWorkerLeases implements WorkerLeases {
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     const holder = holderName(this.#randomness)
     if (this.#fixedId !== undefined) return this.#leaseFixedId(this.#fixedId, holder)
-    const workers = Math.min(this.#workers, workersMax)
+    const workers = Math.min(this.#settings.workers, workersMax)
     const granted = await retryOnConflict('the table of worker leases', async () => {
       const latestMs = latestMark(this.#settings)
       const { rows } = await this.#query(this.#statements.free, [workers, latestMs].map(String))
@@ -207,7 +201,7 @@ export class SqlWorkerLeases implements WorkerLeases {
       const isNew = unused < workers
       if (!isNew && free === undefined) return 'none'
       const workerId = isNew ? unused : Number(free?.['worker_id'])
-      const lease = String(this.#leaseMs)
+      const lease = String(this.#settings.leaseMs)
       const isOurs = isNew
         ? await this.#change(this.#statements.add, [String(workerId), holder, lease])
         : await this.#change(this.#statements.take, [holder, lease, String(workerId)])
@@ -220,7 +214,7 @@ export class SqlWorkerLeases implements WorkerLeases {
   /** The lease of a holder that has crashed is worth waiting for. One that is renewed is not. */
   async #leaseFixedId(workerId: number, holder: string): Promise<LentWorker | undefined> {
     const { add, take, end } = this.#statements
-    const [id, lease, seenMs] = [String(workerId), String(this.#leaseMs), this.#seenEndMs]
+    const [id, lease, seenMs] = [String(workerId), String(this.#settings.leaseMs), this.#seenEndMs]
     this.#seenEndMs = undefined
     const isOurs =
       (await this.#change(take, [holder, lease, id])) ||
@@ -238,8 +232,8 @@ export class SqlWorkerLeases implements WorkerLeases {
     const own = [String(workerId), holder]
     return {
       workerId,
-      forMs: this.#leaseMs,
-      renew: () => this.#change(renew, [String(this.#leaseMs), ...own]),
+      forMs: this.#settings.leaseMs,
+      renew: () => this.#change(renew, [String(this.#settings.leaseMs), ...own]),
       release: async () => {
         await this.#change(release, own)
       },

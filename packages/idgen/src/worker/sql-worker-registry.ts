@@ -12,6 +12,7 @@ import { checkedName } from '../sql/name.ts'
 import {
   crashSafe,
   ensureTable,
+  mysqlNameType,
   runStatement,
   type SqlStoreOptions,
   sqlStoreRules,
@@ -68,7 +69,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
     addLayout: `insert into ${table} (node, worker_id) values (?, cast(? as integer)) on conflict do nothing`,
   }),
   mysql: (table) => ({
-    createTable: `${createTable(table, 'varchar(128) character set utf8mb4 collate utf8mb4_bin')} ${crashSafe}`,
+    createTable: `${createTable(table, mysqlNameType)} ${crashSafe}`,
     select: `select node, worker_id, mark_ms from ${table} where node = ?`,
     unused: unused(table),
     add: `insert ignore ${insertClause(table, '?', 'cast(? as signed)')}`,

@@ -1,3 +1,4 @@
+import { systemClock } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { IdError } from '../../src/id-error.ts'
@@ -155,6 +156,6 @@ describe('a leased worker id', () => {
     const wrong = expect.objectContaining({ code: 'invalid-option' })
     expect(() => new EtcdWorkerLeases({ etcd: async () => ({}), workers: 0 })).toThrow(wrong)
     expect(() => new EtcdWorkerLeases({ etcd: async () => ({}), leaseMs: 1 })).toThrow(wrong)
-    expect(leaseSettings({})).toEqual({ workers: 1024, leaseMs: 10_000 })
+    expect(leaseSettings({})).toEqual({ workers: 1024, leaseMs: 10_000, clock: systemClock })
   })
 })

@@ -86,16 +86,20 @@ const setBack: IdScenario = {
   faults: [{ at: 600, do: 'clock', node: 'n1', jump: -80 }],
 }
 
+const setBackView = {
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+} as const
+
 const jump = { id: 'jump', path: 'faults.0.jump', values: evenly(-160, 0, 10) }
 /** The first ID after the jump has arrived. */
 const afterJump = 'at >= 610'
 
 const clockSetBack: IdExperiment = {
   id: 'ids-clock-set-back',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##move'),
   knobs: [jump, ruleKnob('rollback-ignored')],
   minutes: 3,
@@ -140,10 +144,7 @@ const clockSetBack: IdExperiment = {
 
 const clockFollowedBack: IdExperiment = {
   id: 'ids-clock-followed-back',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/rules.ts#sound'),
   // Requests come every 20 ms, so these steps hit milliseconds that are used.
   knobs: [{ ...jump, values: evenly(-160, 0, 20) }, ruleKnob('rollback-ignored')],
@@ -183,10 +184,7 @@ const clockFollowedBack: IdExperiment = {
 
 const borrowedTime: IdExperiment = {
   id: 'ids-borrowed-time',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##borrow'),
   knobs: [jump],
   minutes: 2,
@@ -225,10 +223,7 @@ const borrowedTime: IdExperiment = {
 
 const reservedTurns: IdExperiment = {
   id: 'ids-reserved-turns',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##turnBack'),
   knobs: [jump],
   minutes: 3,

@@ -25,8 +25,7 @@ const restartBehind: IdScenario = {
 
 const jump = { id: 'jump', path: 'faults.1.jump', values: evenly(-240, 0, 20) }
 
-const restartWithMark: IdExperiment = {
-  id: 'ids-restart-behind',
+const restartLesson = {
   chapter: 'clocks',
   pictures: ['bits', 'chart'],
   cast: ['c1', 'c2', 'n1'],
@@ -34,6 +33,11 @@ const restartWithMark: IdExperiment = {
   code: source('snowflake/rules.ts#sound'),
   knobs: [jump, ruleKnob('mark-ignored')],
   minutes: 3,
+} as const
+
+const restartWithMark: IdExperiment = {
+  id: 'ids-restart-behind',
+  ...restartLesson,
   after: ['ids-clock-set-back'],
   compare: ['ids-restart-forgetful'],
   steps: [
@@ -83,13 +87,7 @@ const restartWithMark: IdExperiment = {
 
 const restartForgetful: IdExperiment = {
   id: 'ids-restart-forgetful',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'c2', 'n1'],
-  windowMs: [480, 920],
-  code: source('snowflake/rules.ts#sound'),
-  knobs: [jump, ruleKnob('mark-ignored')],
-  minutes: 3,
+  ...restartLesson,
   after: ['ids-restart-behind'],
   compare: ['ids-restart-behind'],
   steps: [
