@@ -14,7 +14,12 @@ import { closedError } from '../core/lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../core/lock-store.ts'
 import type { Holder } from '../core/locks.ts'
 import { coalesce } from './coalesce.ts'
-import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
+import {
+  noWatch,
+  type OpenQueueSession,
+  type QueueEntry,
+  type QueueSession,
+} from './queue-session.ts'
 import { blockersOf, capacityOf } from './capacity.ts'
 import { OrphanedEntries } from './orphaned-entries.ts'
 
@@ -38,10 +43,6 @@ interface Contender extends SharedSession {
 
 /** A waiter rechecks its entry after this fraction of the session timeout. */
 const recheckAfter = 1 / 3
-
-/** With this signal, a watch only reads. */
-const noWatch = new Cancellation()
-noWatch.cancel()
 
 /** The number of sessions that a caller tries, because one can expire just before its use. */
 const sessionsMax = 3

@@ -1,4 +1,4 @@
-import type { AbortSignal } from '@lockstep/process'
+import { type AbortSignal, Cancellation } from '@lockstep/process'
 import type { LockSession } from '../core/lock-store.ts'
 
 /** An entry in a lock's queue. */
@@ -48,3 +48,7 @@ export interface QueueSession extends LockSession {
 
 /** Opens a session. The signal ends the attempt. */
 export type OpenQueueSession = (signal: AbortSignal) => Promise<QueueSession>
+
+/** Already aborted. With its signal, a watch only reads. */
+export const noWatch: Cancellation = new Cancellation()
+noWatch.cancel()

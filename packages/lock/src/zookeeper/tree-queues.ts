@@ -1,9 +1,14 @@
-import { type AbortSignal, Cancellation, type Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { LockError, permanentFailure } from '../core/lock-error.ts'
 import { checkLockOptions } from '../core/options.ts'
 import { entryNameOf, entryOf, encodeName } from '../queue/names.ts'
-import type { OpenQueueSession, QueueEntry, QueueSession } from '../queue/queue-session.ts'
+import {
+  noWatch,
+  type OpenQueueSession,
+  type QueueEntry,
+  type QueueSession,
+} from '../queue/queue-session.ts'
 import type { TreeSession } from './tree-session.ts'
 import { TreeWatches } from './tree-watches.ts'
 
@@ -147,9 +152,7 @@ class TreeQueues implements QueueSession {
 
   async #isOwn(parent: string): Promise<boolean> {
     if (this.#newParents.delete(parent) || this.#idleParents.has(parent)) return true
-    const onlyReads = new Cancellation()
-    onlyReads.cancel()
-    const reading = this.#tree.watch(parent, () => undefined, onlyReads.signal)
+    const reading = this.#tree.watch(parent, () => undefined, noWatch.signal)
     return (await reading.catch(() => undefined)) === ownParent
   }
 

@@ -15,11 +15,15 @@ const three: LockScenario = {
   faults: [],
 }
 
-const majority: LockExperiment = {
-  id: 'lock-redlock',
+const redlockView = {
   chapter: 'redlock',
   pictures: ['lanes'],
   cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+} as const
+
+const majority: LockExperiment = {
+  id: 'lock-redlock',
+  ...redlockView,
   code: source('redis/redlock/redlock-store.ts#ask'),
   minutes: 3,
   after: ['lock-turns'],
@@ -50,9 +54,7 @@ const forgetful: LockScenario = {
 
 const early: LockExperiment = {
   id: 'lock-redlock-early',
-  chapter: 'redlock',
-  pictures: ['lanes'],
-  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  ...redlockView,
   code: source('redis/scripts.ts#youth'),
   knobs: [ruleKnob('redis-votes-early')],
   minutes: 3,
@@ -86,9 +88,7 @@ const early: LockExperiment = {
 
 const late: LockExperiment = {
   id: 'lock-redlock-late',
-  chapter: 'redlock',
-  pictures: ['lanes'],
-  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  ...redlockView,
   code: source('redis/scripts.ts#youth'),
   knobs: [ruleKnob('redis-votes-early')],
   minutes: 2,
@@ -115,9 +115,7 @@ const late: LockExperiment = {
 
 const clock: LockExperiment = {
   id: 'lock-redlock-clock',
-  chapter: 'redlock',
-  pictures: ['lanes'],
-  cast: ['n1', 'r1', 'r2', 'r3', 'n2'],
+  ...redlockView,
   code: source('redis/scripts.ts#parse'),
   knobs: [{ id: 'jump', path: 'faults.1.jump', values: evenly(0, 800, 50) }],
   minutes: 3,

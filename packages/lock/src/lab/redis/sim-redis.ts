@@ -18,7 +18,7 @@ export interface ScriptResult {
 /** A Redis without disk and network. It runs scripts one after the other. */
 export class SimRedis {
   readonly #data: RedisData
-  #published: PublishedText[] = []
+  readonly #published: PublishedText[] = []
 
   /** `run` identifies the server's incarnation. */
   constructor(wall: () => Milliseconds, run = 1) {
@@ -29,8 +29,7 @@ export class SimRedis {
 
   eval(script: string, keys: readonly string[], values: readonly string[]): ScriptResult {
     const response = runScript(script, keys, values, (command) => this.#data.call(command))
-    const published = this.#published
-    this.#published = []
+    const published = this.#published.splice(0)
     return { answer: stringsOf(response), changes: this.#data.takeChanges(), published }
   }
 

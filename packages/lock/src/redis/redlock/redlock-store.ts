@@ -14,6 +14,7 @@
 import type { RedisClient } from '@lockstep/drivers'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { majority } from '@lockstep/process/replication'
 import { ttlRule } from '../../core/claim.ts'
 import { isOutage, LockError, storeFailure } from '../../core/lock-error.ts'
 import {
@@ -27,8 +28,8 @@ import type { Holder } from '../../core/locks.ts'
 import { anyDuration, checkLockOptions } from '../../core/options.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type RequestMode, Master, type Vote } from './master.ts'
-import { type MasterRequest, broadcast, type RoundTimeout } from './round.ts'
-import { agreedToken, majorityOf, proposedToken } from './rules.ts'
+import { broadcast, type MasterRequest, responseCount, type RoundTimeout } from './round.ts'
+import { agreedToken, proposedToken } from './rules.ts'
 
 /** The options of locks by Redlock. */
 export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> {
@@ -63,7 +64,7 @@ export class RedlockStore implements LockStore {
     })
     const { masters, ttlMsMax = 10_000, clock = systemClock } = options
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax, clock))
-    this.#majority = majorityOf(masters.length)
+    this.#majority = majority(masters.length)
     this.#timeout = { clock, timeoutMs: options.masterAnswerMs ?? 50 }
     this.#ttlMsMax = ttlMsMax
   }
@@ -119,8 +120,7 @@ export class RedlockStore implements LockStore {
       if (tokens.length >= this.#majority)
         return { client: clientOf(holder), token: agreedToken(tokens, round.length).token }
     }
-    const responses = round.filter(({ response }) => response !== undefined).length
-    if (responses < this.#majority) throw this.#unavailable(round)
+    if (responseCount(round) < this.#majority) throw this.#unavailable(round)
     return undefined
   }
 
@@ -205,19 +205,18 @@ export class RedlockStore implements LockStore {
   #agreed(round: readonly MasterRequest<boolean>[]): boolean {
     const yes = yesIn(round)
     if (yes >= this.#majority) return true
-    const silent = round.filter(({ response }) => response === undefined).length
+    const silent = round.length - responseCount(round)
     if (yes + silent < this.#majority) return false
     throw this.#unavailable(round)
   }
 
   /** If permanent failures rule out a majority, their error is the most useful one. */
   #unavailable(round: readonly MasterRequest<unknown>[]): LockError {
-    const responses = round.filter(({ response }) => response !== undefined).length
     const failures = round.flatMap(({ failure }) =>
       failure === undefined ? [] : [storeFailure('a master failed', failure)],
     )
     const refusals = failures.filter((failure) => !isOutage(failure))
-    const text = `only ${responses} of ${round.length} masters answered, and ${this.#majority} must`
+    const text = `only ${responseCount(round)} of ${round.length} masters answered, and ${this.#majority} must`
     return (
       refusals[round.length - this.#majority] ??
       new LockError('unavailable', text, { cause: failures[0] })

@@ -1,6 +1,6 @@
 import { assert, type InterruptibleClock, type Milliseconds, setAlarm } from '@lockstep/process'
+import { majority } from '@lockstep/process/replication'
 import type { Master } from './master.ts'
-import { majorityOf } from './rules.ts'
 
 export interface MasterRequest<Result> {
   readonly master: Master
@@ -37,8 +37,8 @@ export function broadcast<Result>(
   { clock, timeoutMs }: RoundTimeout,
   isEnough: (round: readonly MasterRequest<Result>[]) => boolean = () => false,
 ): Promise<readonly MasterRequest<Result>[]> {
-  const majority = majorityOf(masters.length)
-  const needsAll = masters.filter(({ isSilent }) => !isSilent).length < majority
+  const quorum = majority(masters.length)
+  const needsAll = masters.filter(({ isSilent }) => !isSilent).length < quorum
   const requests = masters.map(
     (master): PendingRequest<Result> => ({
       master,
@@ -53,7 +53,7 @@ export function broadcast<Result>(
     const check = (): void => {
       assert(state !== 'over', 'the votes of a round are final once it is over')
       const isComplete = !requests.some(({ isOpen, isAwaited }) => isOpen && isAwaited)
-      const isOverdue = state === 'late' && isDecided(requests, majority)
+      const isOverdue = state === 'late' && isDecided(requests, quorum)
       if (!isComplete && !isOverdue && !isEnough(requests)) return
       state = 'over'
       clearAlarm()
@@ -79,8 +79,13 @@ export function broadcast<Result>(
 }
 
 /** Whether a majority has responded, or never will. */
-function isDecided(requests: readonly PendingRequest<unknown>[], majority: number): boolean {
-  const responses = requests.filter(({ response }) => response !== undefined).length
+function isDecided(requests: readonly PendingRequest<unknown>[], quorum: number): boolean {
+  const responses = responseCount(requests)
   const open = requests.filter(({ isOpen }) => isOpen).length
-  return responses >= majority || responses + open < majority
+  return responses >= quorum || responses + open < quorum
+}
+
+/** How many masters have responded in a round. */
+export function responseCount(round: readonly MasterRequest<unknown>[]): number {
+  return round.filter(({ response }) => response !== undefined).length
 }

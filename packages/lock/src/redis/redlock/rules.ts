@@ -1,12 +1,8 @@
 /** The decisions of Redlock, https://redis.io/docs/latest/develop/clients/patterns/distributed-locks. */
 
 import { assert, type Milliseconds } from '@lockstep/process'
+import { majority } from '@lockstep/process/replication'
 import { proposalAgeMsMax } from '../scripts.ts'
-
-/** The number of masters that is more than half of all. Any two such groups share a master. */
-export function majorityOf(masters: number): number {
-  return Math.floor(masters / 2) + 1
-}
 
 /** The token of a lock, and whether a majority of the masters will only give higher ones. */
 export interface AgreedToken {
@@ -28,11 +24,11 @@ export interface AgreedToken {
  *     the lowest three end with 251, and three masters gave 251 or more
  */
 export function agreedToken(tokens: readonly number[], masters: number): AgreedToken {
-  const majority = majorityOf(masters)
-  assert(tokens.length >= majority, 'a token is chosen from the votes of a majority')
+  const quorum = majority(masters)
+  assert(tokens.length >= quorum, 'a token is chosen from the votes of a majority')
   const rising = tokens.toSorted((a, b) => a - b)
-  const token = rising[majority - 1] ?? Number.NaN
-  return { token, isKnown: tokens.filter((one) => one >= token).length >= majority }
+  const token = rising[quorum - 1] ?? Number.NaN
+  return { token, isKnown: tokens.filter((one) => one >= token).length >= quorum }
 }
 
 /**
