@@ -6,7 +6,7 @@ import type { GlobalTransaction } from './core/global-transaction.ts'
 import { checkTxOptions } from './core/options.ts'
 import type { Mode, Resources } from './core/resource.ts'
 import { timeoutRule } from './core/timeout.ts'
-import { TxError } from './core/tx-error.ts'
+import { transactionOver, TxError } from './core/tx-error.ts'
 
 /** Ends the work of a transaction. Returns what `Coordinator.run` returns. */
 type End = (commits: boolean) => Promise<unknown>
@@ -79,8 +79,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
 
   #takeEnd(transaction: GlobalTransaction<All, In>): End {
     const end = this.#ends.get(transaction)
-    if (end === undefined)
-      throw new TxError('transaction-over', `${transaction.id} has ended already`)
+    if (end === undefined) throw transactionOver(transaction.id)
     this.#ends.delete(transaction)
     return end
   }

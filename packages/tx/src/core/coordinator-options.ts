@@ -3,7 +3,7 @@ import { option, type OptionRules } from '@lockstep/process/async'
 import type { Decision, DecisionLog } from './decision-log.ts'
 import type { WithLabRules } from './lab-rules.ts'
 import type { TxObserver } from './observer.ts'
-import { clockRule, anyDuration, atLeast } from './options.ts'
+import { clockRule, anyDuration } from './options.ts'
 import type { Recovered } from './recovery.ts'
 import type { Mode, Resources } from './resource.ts'
 import type { TxRules } from './rules.ts'
@@ -34,7 +34,7 @@ export const coordinatorOptionRules: OptionRules<Omit<CoordinatorOptions<Resourc
   log: option.required(option.having('begin')),
   recoverEveryMs: anyDuration,
   patienceMs: anyDuration,
-  unfinishedMax: atLeast(0),
+  unfinishedMax: option.number({ min: 0 }),
   clock: clockRule,
   observer: option.any,
   tracer: option.having('startActiveSpan'),

@@ -13,7 +13,7 @@ import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resourc
 import type { TxRules, Vote } from './rules.ts'
 import { formatBranchId } from './transaction-id.ts'
 import { resourceDrivers } from './resource-drivers.ts'
-import { TxError } from './tx-error.ts'
+import { transactionOver, TxError } from './tx-error.ts'
 
 /** The handle that a transaction's work receives. */
 export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'> {
@@ -101,8 +101,7 @@ export class Participants<All extends Resources, In extends Mode>
 
   async on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>> {
     throwIfAborted(this.#deadline)
-    if (this.#phase !== 'work')
-      throw new TxError('transaction-over', `${this.id} has ended already`)
+    if (this.#phase !== 'work') throw transactionOver(this.id)
     const enlisted =
       this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.mode))
     this.#enlisted.set(name, enlisted)

@@ -6,12 +6,6 @@ export const anyDuration: OptionRule = option.duration({ min: 0, max: Number.POS
 
 export const clockRule: OptionRule = option.having('elapsed', 'sleep')
 
-/** A limit that a count is compared with. It need not be whole. */
-export function atLeast(min: number): OptionRule {
-  return (value = min) =>
-    typeof value === 'number' && value >= min ? undefined : `a number of at least ${min}`
-}
-
 /** @throws {TxError} `invalid-option`. */
 export function checkTxOptions<Options extends object>(
   options: Options,

@@ -28,6 +28,16 @@ export function formatBranchId(transaction: string, resource: string): string {
   return `${transaction}/${resource}`
 }
 
+/** The global transaction of a branch, or the saga of a step. */
+export function transactionOf(branch: string): string {
+  return branch.slice(0, branch.lastIndexOf('/'))
+}
+
+/** The coordinator's name in the ID of a transaction or a branch, or in their prefix. */
+export function coordinatorOf(id: string): string {
+  return id.split('/')[1] ?? ''
+}
+
 /** Parses the name of a prepared branch. Returns `undefined` if no coordinator of ours made it. */
 export function parseBranch(text: string):
   | {

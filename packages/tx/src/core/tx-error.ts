@@ -75,3 +75,8 @@ export class TxError extends LockstepError<TxErrorCode> {
     this.transaction = transaction
   }
 }
+
+/** The error for a call that comes after the end of a transaction, a branch or a saga. */
+export function transactionOver(name: string): TxError {
+  return new TxError('transaction-over', `${name} has ended already`)
+}

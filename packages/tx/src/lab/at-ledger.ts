@@ -1,10 +1,11 @@
 import { type Context, type Message, unreachable } from '@lockstep/process'
 import type { Image, RowChange } from '../at/row-change.ts'
 import type { UndoTransaction } from '../at/undo.ts'
+import { transactionOf } from '../core/transaction-id.ts'
 import { accounts, openingBalance } from './bank.ts'
 import type { Booking } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { Statements, transactionOf } from './statements.ts'
+import { Statements } from './statements.ts'
 
 /** A log record of an AT bank. */
 export type AtEntry =

@@ -10,10 +10,11 @@ import {
 } from '@lockstep/process'
 import type { RowChange } from '../at/row-change.ts'
 import type { BranchEnd } from '../core/resource.ts'
+import { transactionOf } from '../core/transaction-id.ts'
 import { english } from './english.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change, Read } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { Statements, transactionOf } from './statements.ts'
+import { Statements } from './statements.ts'
 import { Xids } from './xids.ts'
 
 /** The number of accounts of each bank, counted from 1. */

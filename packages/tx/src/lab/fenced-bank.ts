@@ -1,8 +1,8 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import { labRules } from '../core/lab-rules.ts'
-import type { BranchEnd } from '../core/resource.ts'
+import { transactionOf } from '../core/transaction-id.ts'
 import { Barrier } from '../saga/barrier.ts'
-import type { Fence, TriedCall } from '../tcc/fence.ts'
+import { type Fence, outcomeByState, type TriedCall } from '../tcc/fence.ts'
 import { TccParticipant } from '../tcc/participant.ts'
 import type { TccRules } from '../tcc/rules.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -18,13 +18,6 @@ import {
   moveOf,
 } from './fenced-ledger.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { transactionOf } from './statements.ts'
-
-const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
-  trying: 'open',
-  confirmed: 'committed',
-  cancelled: 'rolled-back',
-}
 
 /** The view has only the newest fences. */
 const fencesShown = 3
@@ -127,12 +120,24 @@ export class FencedBank implements Process<Message, LedgerEntry> {
         )
         return { type: 'MovedBack', re }
       case 'Confirm':
-        return { type: 'Ended', re, end: ends[await this.#participant.confirm(request.branch)] }
+        return {
+          type: 'Ended',
+          re,
+          end: outcomeByState[await this.#participant.confirm(request.branch)],
+        }
       case 'Cancel':
-        return { type: 'Ended', re, end: ends[await this.#participant.cancel(request.branch)] }
+        return {
+          type: 'Ended',
+          re,
+          end: outcomeByState[await this.#participant.cancel(request.branch)],
+        }
       case 'EndOf': {
         const fence = await this.#ledger.read(request.branch)
-        return { type: 'Ended', re, end: fence === undefined ? 'unknown' : ends[fence.state] }
+        return {
+          type: 'Ended',
+          re,
+          end: fence === undefined ? 'unknown' : outcomeByState[fence.state],
+        }
       }
       case 'FindPrepared':
         return { type: 'Found', re, branches: await this.#ledger.trying(request.prefix) }

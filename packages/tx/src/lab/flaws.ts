@@ -29,19 +29,23 @@ const soundApplication: ApplicationRules = {
   awaitsPrepare: true,
 }
 
-interface LabFlaw extends Flaw {
-  readonly coordinator?: Partial<TxRules>
-  readonly application?: Partial<ApplicationRules>
-  readonly bank?: Partial<BankRules>
-  readonly xid?: Partial<XidRules>
-  readonly tcc?: Partial<TccRules>
-  readonly at?: Partial<AtBankRules>
-  readonly saga?: Partial<SagaRules>
-  readonly service?: Partial<ServiceRules>
+/** The replaceable rules of all components. */
+interface LabRules {
+  readonly coordinator: TxRules
+  readonly application: ApplicationRules
+  readonly bank: BankRules
+  readonly xid: XidRules
+  readonly tcc: TccRules
+  readonly at: AtBankRules
+  readonly saga: SagaRules
+  readonly service: ServiceRules
 }
 
+type RuleOverrides = { readonly [Component in keyof LabRules]?: Partial<LabRules[Component]> }
+type LabFlaw = Flaw & RuleOverrides
+
 /** Overrides of the correct rules. */
-export type ReplacedRules = Pick<LabFlaw, 'coordinator' | 'tcc' | 'at' | 'saga'>
+export type ReplacedRules = Pick<RuleOverrides, 'coordinator' | 'tcc' | 'at' | 'saga'>
 
 /** Restricts a flaw to the mode and service layout that expose it. */
 const only = (
@@ -236,56 +240,26 @@ export const flaws: readonly LabFlaw[] = [
   },
 ]
 
-/** The rules of the coordinators, with some of them broken. */
-export function coordinatorRules(broken: readonly string[]): TxRules {
-  return Object.assign({}, soundRules, ...chosen(broken).map((flaw) => flaw.coordinator)) as TxRules
-}
-
-/** The rules of the banks, with some of them broken. */
-export function bankRules(broken: readonly string[]): BankRules {
-  return Object.assign({}, soundBank, ...chosen(broken).map((flaw) => flaw.bank)) as BankRules
-}
-
-/** The rules for transaction ids, with some of them broken. */
-export function xidRules(broken: readonly string[]): XidRules {
-  return Object.assign({}, soundXidRules, ...chosen(broken).map((flaw) => flaw.xid)) as XidRules
-}
-
-/** The rules of TCC banks, with some of them broken. */
-export function tccRules(broken: readonly string[]): TccRules {
-  return Object.assign({}, soundTccRules, ...chosen(broken).map((flaw) => flaw.tcc)) as TccRules
-}
-
-/** The rules of AT banks, with some of them broken. */
-export function atBankRules(broken: readonly string[]): AtBankRules {
-  const sound: AtBankRules = {
-    ...soundAtRules,
-    mayOverwrite: () => false,
-    mayOtherModesOverwrite: () => false,
+/** The rules with the named flaws applied, and then the caller's overrides. */
+export function rulesWith(broken: readonly string[], own: ReplacedRules): LabRules {
+  const overrides: readonly RuleOverrides[] = [
+    ...flaws.filter(({ name }) => broken.includes(name)),
+    own,
+  ]
+  const apply = <Name extends keyof LabRules>(name: Name, sound: LabRules[Name]): LabRules[Name] =>
+    Object.assign({}, sound, ...overrides.map((one) => one[name])) as LabRules[Name]
+  return {
+    coordinator: apply('coordinator', soundRules),
+    application: apply('application', soundApplication),
+    bank: apply('bank', soundBank),
+    xid: apply('xid', soundXidRules),
+    tcc: apply('tcc', soundTccRules),
+    at: apply('at', {
+      ...soundAtRules,
+      mayOverwrite: () => false,
+      mayOtherModesOverwrite: () => false,
+    }),
+    saga: apply('saga', soundSagaRules),
+    service: apply('service', soundServiceRules),
   }
-  return Object.assign({}, sound, ...chosen(broken).map((flaw) => flaw.at)) as AtBankRules
-}
-
-/** The rules of sagas, with some of them broken. */
-export function sagaRules(broken: readonly string[]): SagaRules {
-  return Object.assign({}, soundSagaRules, ...chosen(broken).map((flaw) => flaw.saga)) as SagaRules
-}
-
-/** The rules of services and their callers, with some of them broken. */
-export function serviceRules(broken: readonly string[]): ServiceRules {
-  const flawed = chosen(broken).map((flaw) => flaw.service)
-  return Object.assign({}, soundServiceRules, ...flawed) as ServiceRules
-}
-
-/** The rules of the applications, with some of them broken. */
-export function applicationRules(broken: readonly string[]): ApplicationRules {
-  return Object.assign(
-    {},
-    soundApplication,
-    ...chosen(broken).map((flaw) => flaw.application),
-  ) as ApplicationRules
-}
-
-function chosen(broken: readonly string[]): readonly LabFlaw[] {
-  return flaws.filter(({ name }) => broken.includes(name))
 }

@@ -5,6 +5,7 @@ import {
   ProcessPort,
   type Reply,
 } from '@lockstep/process'
+import { transactionOf } from '../core/transaction-id.ts'
 
 export type Phase = 'work' | 'prepare' | 'commit' | 'rollback'
 
@@ -27,7 +28,7 @@ export class PhasePort extends ProcessPort {
   override call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     const phase = phases[request.type]
     if (phase !== undefined && 'branch' in request && typeof request.branch === 'string') {
-      this.#phases.set(request.branch.slice(0, request.branch.lastIndexOf('/')), phase)
+      this.#phases.set(transactionOf(request.branch), phase)
       const [oldest = ''] = this.#phases.keys()
       if (this.#phases.size > rememberedMax) this.#phases.delete(oldest)
     }

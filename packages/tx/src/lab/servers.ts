@@ -6,17 +6,7 @@ import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { BankServer } from './bank.ts'
 import { type LabMode, modeOf, modesIn, type TxLabConfig } from './config.ts'
 import { FencedBank } from './fenced-bank.ts'
-import {
-  bankRules,
-  coordinatorRules,
-  atBankRules,
-  applicationRules,
-  type ReplacedRules,
-  sagaRules,
-  serviceRules,
-  tccRules,
-  xidRules,
-} from './flaws.ts'
+import { type ReplacedRules, rulesWith } from './flaws.ts'
 import { type BookBuild, MultiModeBank } from './multi-mode-bank.ts'
 import { AtBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
@@ -44,6 +34,7 @@ export function servers(
   }
   if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config
+  const rules = rulesWith(flaws, replaced)
   const isShared = isLogShared(config)
   const layout = layoutOf(config)
   const options = {
@@ -51,24 +42,23 @@ export function servers(
     resource: (port: Port, bank: NodeId) =>
       modeOf(port.id, mode) === 'tcc'
         ? new RemoteFencedBank(port, bank)
-        : new RemoteBank(port, bank, timeoutMs, xidRules(flaws)),
+        : new RemoteBank(port, bank, timeoutMs, rules.xid),
     config,
-    rules: { ...coordinatorRules(flaws), ...replaced.coordinator },
-    application: applicationRules(flaws),
-    serviceRules: serviceRules(flaws),
+    rules: rules.coordinator,
+    application: rules.application,
+    serviceRules: rules.service,
     isShared,
   }
   const node: Build<Message, LogRecord, LogSnapshot> = (context) => new TxNode(context, options)
   const sagaNode: Build<Message, SagaRecord, readonly UnfinishedSaga[]> = (context) =>
-    new SagaNode(context, { config, rules: { ...sagaRules(flaws), ...replaced.saga } })
+    new SagaNode(context, { config, rules: rules.saga })
   const fenced =
     (own: 'tcc' | 'saga'): BookBuild =>
     (context, others) =>
-      new FencedBank(context, own, { ...tccRules(flaws), ...replaced.tcc }, others)
+      new FencedBank(context, own, rules.tcc, others)
   const books: Readonly<Record<LabMode, BookBuild>> = {
-    xa: (context, others) => new BankServer(context, idleMs, bankRules(flaws), others),
-    at: (context, others) =>
-      new AtBank(context, idleMs, { ...atBankRules(flaws), ...replaced.at }, others),
+    xa: (context, others) => new BankServer(context, idleMs, rules.bank, others),
+    at: (context, others) => new AtBank(context, idleMs, rules.at, others),
     tcc: fenced('tcc'),
     saga: fenced('saga'),
   }

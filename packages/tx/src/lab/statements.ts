@@ -1,3 +1,4 @@
+import { transactionOf } from '../core/transaction-id.ts'
 import type { LabMode } from './config.ts'
 import type { Read, Statement } from './messages.ts'
 
@@ -30,9 +31,4 @@ export class Statements {
     const transactions = [...new Set(branches.map(transactionOf))]
     return { type: 'Statement', re, mode: this.#mode, balance, transactions }
   }
-}
-
-/** The global transaction of a branch, or the saga of a step. */
-export function transactionOf(branch: string): string {
-  return branch.slice(0, branch.lastIndexOf('/'))
 }

@@ -1,5 +1,5 @@
 import { Semaphore } from '@lockstep/process/async'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 
 /**
  * Serializes the statements of one transaction, and refuses all of them after the first failure.
@@ -40,7 +40,7 @@ export class StatementGuard {
   }
 
   throwIfOver(): void {
-    if (!this.#isOpen) throw new TxError('transaction-over', `${this.#name} has ended already`)
+    if (!this.#isOpen) throw transactionOver(this.#name)
     if (this.#failure !== undefined) throw this.#failure.error
   }
 

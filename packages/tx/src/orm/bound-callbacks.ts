@@ -4,7 +4,8 @@
  */
 import { captureContext } from '@lockstep/process/internal'
 
-type Send = (...statement: readonly unknown[]) => unknown
+/** A client's `query` or `execute`, in any of its forms. */
+export type Send = (...statement: readonly unknown[]) => unknown
 
 /** Binds a callback to the current async context. */
 export function bound<Callback extends (...results: never[]) => unknown>(

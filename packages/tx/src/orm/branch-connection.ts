@@ -1,6 +1,6 @@
 import { textIn } from '@lockstep/drivers/internal'
 import type { CurrentTransaction } from '../core/current.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 import { type Control, controlIn } from './control.ts'
 
 /** The client method that sends a statement. */
@@ -66,8 +66,7 @@ export class BranchConnection {
     }
     if (control === 'rollback' || control === 'rollback-to')
       return void transaction.veto('a transaction of the ORM was rolled back')
-    if (!transaction.isOpen)
-      throw new TxError('transaction-over', `${transaction.id} has ended already`)
+    if (!transaction.isOpen) throw transactionOver(transaction.id)
     if (control === 'begin-with-mode' || control === 'set-mode' || control === 'set-default-mode') {
       const text =
         'a transaction of the ORM shares the branch of the global one, so it cannot choose an isolation level or READ ONLY'

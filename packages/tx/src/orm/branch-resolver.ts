@@ -3,7 +3,7 @@ import { haveDifferentClients, markAsProxyOf } from '@lockstep/drivers/internal'
 import { followTransactions, warn } from '@lockstep/process/internal'
 import { asCurrent, type CurrentTransaction, currentTransaction, Vetoes } from '../core/current.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 import { BranchConnection } from './branch-connection.ts'
 
 // Enables async context tracking on import, so that a pool created in the middle of a transaction finds that
@@ -71,7 +71,7 @@ export class BranchResolver {
       isOpen: true,
       veto: (reason: string) => vetoes.add(reason),
       on: async (resource: string) => {
-        if (!local.isOpen) throw new TxError('transaction-over', `${local.id} has ended already`)
+        if (!local.isOpen) throw transactionOver(local.id)
         if (resource === this.#resource) return session
         throw new TxError('invalid-option', `this session is not one of '${resource}'`)
       },
@@ -113,7 +113,7 @@ function refuseAsSettings(): never {
   throw new TxError('invalid-option', text)
 }
 
-type Callback = (error: unknown, ...results: readonly unknown[]) => void
+export type Callback = (error: unknown, ...results: readonly unknown[]) => void
 
 /** Passes a result to the callback if there is one. Otherwise returns the promise. */
 export function callbackOrPromise<Value>(

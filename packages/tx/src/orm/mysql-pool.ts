@@ -3,18 +3,17 @@ import { markAsProxyOf, textIn, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
-import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
+import { bindingCallbacks, bound, type Send, withBoundCallback } from './bound-callbacks.ts'
 import {
   BranchResolver,
-  type Following,
-  proxyPool,
-  noopEmitter,
+  type Callback,
   callbackOrPromise,
+  type Following,
+  noopEmitter,
+  proxyPool,
 } from './branch-resolver.ts'
 import { RoutedClient } from './routed-client.ts'
 
-type Callback = (error: unknown, ...results: readonly unknown[]) => void
-type Send = (...statement: readonly unknown[]) => unknown
 type Run = (method: Method, statement: readonly unknown[]) => Promise<unknown>
 type Options = Readonly<Record<string, unknown>>
 

@@ -3,18 +3,16 @@ import { textIn, withForms, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection } from './branch-connection.ts'
-import { bindingCallbacks, withBoundCallback } from './bound-callbacks.ts'
+import { bindingCallbacks, type Send, withBoundCallback } from './bound-callbacks.ts'
 import {
   BranchResolver,
-  type Following,
-  proxyPool,
-  noopEmitter,
+  type Callback,
   callbackOrPromise,
+  type Following,
+  noopEmitter,
+  proxyPool,
 } from './branch-resolver.ts'
 import { RoutedClient } from './routed-client.ts'
-
-type Callback = (error: unknown, ...results: readonly unknown[]) => void
-type Query = (...statement: readonly unknown[]) => unknown
 
 /** The subset of the class `Client` of `pg` that this file uses. */
 type ClientClass = new () => { getTypeParser(oid: number, format?: string): unknown }
@@ -40,7 +38,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
     query: (...statement: readonly unknown[]): unknown => {
       const branchConnection = resolver.currentConnection()
       const target = branchConnection === undefined ? pool : branchClient(branchConnection)
-      return (target as { readonly query: Query }).query(...withBoundCallback(statement))
+      return (target as { readonly query: Send }).query(...withBoundCallback(statement))
     },
     connect: (callback?: Callback): unknown => {
       const branchConnection = resolver.currentConnection()
@@ -69,7 +67,7 @@ export function postgresOrmPool<Pool extends PostgresPool>(
 }
 
 function branchClient(branchConnection: BranchConnection): {
-  readonly query: Query
+  readonly query: Send
   release(): void
 } {
   const query = withForms((...statement) => branchConnection.run('query', statement))

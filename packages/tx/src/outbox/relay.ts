@@ -7,7 +7,7 @@ import {
 } from '@lockstep/process'
 import { backoffMs, endsWithin, guarded, option } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import type { SqlDatabase } from '../local/port.ts'
 import { type BatchResult, publishBatch } from './batch.ts'
 import type { OutgoingMessage, Publish } from './message.ts'
@@ -82,7 +82,7 @@ function checkRelayOptions(options: RelayOptions): void {
     publish: option.required(option.callback),
     signal: option.required(option.having('addEventListener')),
     failed: option.callback,
-    attempts: atLeast(1),
+    attempts: option.number({ min: 1 }),
     deadLettered: option.callback,
     publishTimeoutMs: option.duration({ max: 86_400_000 }),
     pauseMs: anyDuration,

@@ -1,6 +1,6 @@
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
+import { anyDuration, checkTxOptions } from '../core/options.ts'
 import { TxError } from '../core/tx-error.ts'
 import { diagramOf } from './diagram.ts'
 import type { PlannedStep, StepCall, Waits } from './planned-step.ts'
@@ -103,7 +103,7 @@ export class Saga<Input, Results extends object = object> {
   ): Saga<Input, Results & Readonly<Record<Name, Result>>> {
     checkTxOptions(step, {
       after: option.any,
-      attempts: atLeast(1),
+      attempts: option.number({ min: 1 }),
       run: option.required(option.callback),
       undo: option.callback,
     })

@@ -3,7 +3,7 @@ import { LockstepError, messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver } from '../core/tx-error.ts'
 
 /** The logged state of an unfinished saga. */
 export interface UnfinishedSaga {
@@ -145,7 +145,7 @@ export class SagaLog {
   /** A saga's logged state. It must not have ended. */
   saga(id: string): LoggedSaga {
     const saga = this.#sagas.get(id)
-    if (saga === undefined) throw new TxError('transaction-over', `${id} has ended already`)
+    if (saga === undefined) throw transactionOver(id)
     return saga
   }
 

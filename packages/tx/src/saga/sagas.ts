@@ -19,7 +19,7 @@ import {
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
 import { leavingTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
-import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
 import { asStored } from '../core/stored-value.ts'
 import { deadlineOf, invalidTimeoutError } from '../core/timeout.ts'
@@ -103,7 +103,7 @@ export class Sagas {
       sagas: option.required(option.having('find')),
       store: option.required(option.having('newLife', 'append')),
       patienceMs: anyDuration,
-      runningMax: atLeast(0),
+      runningMax: option.number({ min: 0 }),
       clock: clockRule,
       observer: option.any,
       tracer: option.having('startActiveSpan'),
@@ -229,17 +229,13 @@ export class Sagas {
     const { log } = this.#context
     const run = new SagaRun(id, steps, inFlight, this.#context)
     const { undoing, timeoutMs = 60_000 } = log.saga(id)
-    if (undoing === undefined) {
-      const deadline = deadlineOf(this.#clock, timeoutMs, signal)
-      const forward = await run.forward(deadline).finally(() => deadline.clear())
-      if (forward.isDone) {
-        const { results } = log.saga(id)
-        this.#end(id, 'done')
-        return results
-      }
-      return await this.#compensate(id, run, forward.error)
-    }
-    return await this.#compensate(id, run, new Error(undoing.why))
+    if (undoing !== undefined) return await this.#compensate(id, run, new Error(undoing.why))
+    const deadline = deadlineOf(this.#clock, timeoutMs, signal)
+    const forward = await run.forward(deadline).finally(() => deadline.clear())
+    if (!forward.isDone) return await this.#compensate(id, run, forward.error)
+    const { results } = log.saga(id)
+    this.#end(id, 'done')
+    return results
   }
 
   /** Compensates a saga. Rejects once that is complete, or takes too long. */

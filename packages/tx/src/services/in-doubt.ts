@@ -1,7 +1,7 @@
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { parseBranchName } from '../core/branch-name.ts'
 import type { Resource } from '../core/resource.ts'
-import { prefixOf } from '../core/transaction-id.ts'
+import { coordinatorOf, prefixOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { ServiceResource } from './service-resource.ts'
 
@@ -49,7 +49,7 @@ function branchOf(id: string, recordedMs: Milliseconds | undefined): PartInDoubt
   const name = parseBranchName(id.slice(end + 1))
   const ageMs = recordedMs ?? (name && systemClock.wall() - name.begunAt)
   return {
-    coordinator: id.split('/')[1] ?? '',
+    coordinator: coordinatorOf(id),
     transaction: id.slice(0, end),
     ...(name && { service: name.service }),
     ...(ageMs !== undefined && { ageMs: Math.max(0, ageMs) }),

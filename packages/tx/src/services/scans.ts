@@ -82,7 +82,7 @@ export class Scans {
         : Promise.resolve(emptyResult)
     }
     const response = work()
-    this.#seen.set(id + subject, { sender, response: response, untilMs: now + scan.ms })
+    this.#seen.set(id + subject, { sender, response, untilMs: now + scan.ms })
     return response
   }
 }

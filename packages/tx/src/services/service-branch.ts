@@ -2,7 +2,8 @@ import type { AbortSignal, Clock } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOf } from '../core/transaction-id.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { type Key, messageIn } from './token.ts'
 import {
@@ -55,7 +56,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   constructor(options: BranchOptions, context: BranchContext<Session>) {
     this.#options = options
     this.#context = context
-    this.#tx = options.id.slice(0, options.id.lastIndexOf('/'))
+    this.#tx = transactionOf(options.id)
     this.session = context.sessionOf((send) => this.#call(send))
   }
 
@@ -90,7 +91,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   async #call<Value>(
     send: (token: string, signal: AbortSignal | undefined) => Promise<CallResponse<Value>>,
   ): Promise<Value> {
-    if (!this.#isOpen) throw this.#endedError()
+    if (!this.#isOpen) throw transactionOver(this.#tx)
     if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     const token = this.#context.key.sign('join', this.#join())
     let response: CallResponse<Value>
@@ -139,7 +140,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   async #acceptVote({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
     const { name, rules } = this.#context
     const action = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
-    let refusal = this.#isOpen ? undefined : this.#endedError()
+    let refusal = this.#isOpen ? undefined : transactionOver(this.#tx)
     if (action === 'doom')
       refusal ??= new TxError(
         'rolled-back',
@@ -172,9 +173,5 @@ export class ServiceBranch<Session> implements Branch<Session> {
   async #discard(parts: readonly PreparedBranch[]): Promise<void> {
     if (parts.length > 0)
       await this.#context.end({ tx: this.#tx, decision: 'rollback', parts }).catch(() => undefined)
-  }
-
-  #endedError(): TxError {
-    return new TxError('transaction-over', `${this.#tx} has ended already`)
   }
 }

@@ -4,6 +4,7 @@ import { Batcher } from '../core/batcher.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
+import { coordinatorOf, transactionOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { newScan, type Scan } from './scans.ts'
@@ -88,11 +89,11 @@ export class ServiceResource<Session> implements Resource<Session> {
 
   /** One name for each transaction of a coordinator that has branches in this service, or behind it. */
   async prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]> {
-    const { parts, silent } = await this.inDoubt(prefix.split('/')[1] ?? '')
+    const { parts, silent } = await this.inDoubt(coordinatorOf(prefix))
     for (const reason of silent) {
       unreached?.(new TxError('outcome-unknown', `branches may be prepared in ${reason}`))
     }
-    const names = parts.map((branch) => `${branch.slice(0, branch.lastIndexOf('/'))}/*`)
+    const names = parts.map((branch) => `${transactionOf(branch)}/*`)
     return [...new Set(names)].filter((name) => name.startsWith(prefix))
   }
 
@@ -115,7 +116,7 @@ export class ServiceResource<Session> implements Resource<Session> {
 
   /** Without evidence, this is recovery's rollback of a transaction that has ended. It ends all its branches. */
   async finish({ id, evidence }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    const tx = id.slice(0, id.lastIndexOf('/'))
+    const tx = transactionOf(id)
     if (evidence === '' && decision === 'rollback')
       return await this.sweep(tx, newScan(this.#context.clock, this.#timeoutMs))
     const parts = readStored('the decision log', branchesSchema, JSON.parse(evidence))

@@ -32,7 +32,7 @@ import type { Mode, Resource, Resources } from '../core/resource.ts'
 import { soundRules } from '../core/rules.ts'
 import { timeoutRule, deadlineOf } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import { checkResourceName } from '../core/transaction-id.ts'
+import { checkResourceName, coordinatorOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type OrderBody, tokenIn } from './body.ts'
 import { headerOf, type IncomingRequest, type OutgoingResponse } from './headers.ts'
@@ -229,10 +229,6 @@ export class Service<All extends Resources> {
       ? await this.#phaseTwo.list(request.coordinator, request.after, scan)
       : [await this.#phaseTwo.sweep(request.tx, scan)]
   }
-}
-
-function coordinatorOf(transaction: string): string {
-  return transaction.split('/')[1] ?? ''
 }
 
 function checkResource(service: string, name: string, resource: Resource): void {

@@ -1,7 +1,7 @@
 import type { SqlClient } from '@lockstep/drivers'
 import type { InterruptibleClock, Milliseconds, Signal } from '@lockstep/process'
 import { option, type OptionRules } from '@lockstep/process/async'
-import { clockRule, anyDuration, atLeast } from '../core/options.ts'
+import { clockRule, anyDuration } from '../core/options.ts'
 import type { Tracer } from '../core/tracing.ts'
 import type { SagaObserver } from '../saga/observer.ts'
 import type { Definition } from './plan.ts'
@@ -46,7 +46,7 @@ export const sqlSagasRules: OptionRules<SqlSagasOptions> = {
   leaseMs: option.duration(),
   pollMs: option.duration(),
   keepMs: anyDuration,
-  runningMax: atLeast(0),
+  runningMax: option.number({ min: 0 }),
   clock: clockRule,
   observer: option.any,
   tracer: option.having('startActiveSpan'),

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import type { BranchEnd } from '../core/resource.ts'
 
 /** A call of an action whose try has committed. `cancel` and `confirm` get the same input. */
 export interface TriedCall {
@@ -23,6 +24,13 @@ export interface Fence {
   readonly state: 'trying' | 'confirmed' | 'cancelled'
   /** The calls in the order of their tries. */
   readonly calls: readonly TriedCall[]
+}
+
+/** The outcome of a branch, by the state of its fence. */
+export const outcomeByState: Readonly<Record<Fence['state'], BranchEnd>> = {
+  trying: 'open',
+  confirmed: 'committed',
+  cancelled: 'rolled-back',
 }
 
 /** The result of a local transaction on a fence. */

@@ -1,14 +1,8 @@
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 import type { TccActions, TccCalls } from './action.ts'
-import type { Fence, Fences } from './fence.ts'
+import { type Fences, outcomeByState } from './fence.ts'
 import { TccParticipant } from './participant.ts'
-
-const ends: Readonly<Record<Fence['state'], BranchEnd>> = {
-  trying: 'open',
-  confirmed: 'committed',
-  cancelled: 'rolled-back',
-}
 
 /**
  * A business database whose branch of a transaction is reserved, and later confirmed or cancelled. No row
@@ -59,12 +53,12 @@ export class TccResource<Session, Actions extends TccActions<Session>>
         ? await this.#participant.confirm(id)
         : await this.#participant.cancel(id)
     // A confirm that leaves the branch open has found no try.
-    return state === 'trying' ? 'unknown' : ends[state]
+    return state === 'trying' ? 'unknown' : outcomeByState[state]
   }
 
   async endOf({ id }: BranchKey): Promise<BranchEnd> {
     const fence = await this.#fences.read(id)
-    return fence === undefined ? 'unknown' : ends[fence.state]
+    return fence === undefined ? 'unknown' : outcomeByState[fence.state]
   }
 
   async #commit(branch: string): Promise<void> {
@@ -94,7 +88,7 @@ class Tries {
 
   /** Reserves after the tries before it. Once one has failed, the branch can only be cancelled. */
   call(action: string, input: unknown): Promise<unknown> {
-    if (!this.#isOpen) return Promise.reject(this.#endedError())
+    if (!this.#isOpen) return Promise.reject(transactionOver(this.#branch.id))
     const number = ++this.#count
     const { id, timeoutMs, signal } = this.#branch
     const run = (): Promise<unknown> =>
@@ -108,7 +102,7 @@ class Tries {
 
   /** Returns the evidence of the changes. Rejects with the first failure. */
   async end(): Promise<string | undefined> {
-    if (!this.#isOpen) throw this.#endedError()
+    if (!this.#isOpen) throw transactionOver(this.#branch.id)
     this.#isOpen = false
     await this.#last
     return this.#count === 0 ? undefined : ''
@@ -118,9 +112,5 @@ class Tries {
   close(): number {
     this.#isOpen = false
     return this.#count
-  }
-
-  #endedError(): TxError {
-    return new TxError('transaction-over', `${this.#branch.id} has ended already`)
   }
 }

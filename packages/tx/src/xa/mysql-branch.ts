@@ -2,7 +2,7 @@ import type { SqlConnection } from '@lockstep/drivers'
 import type { Branch } from '../core/resource.ts'
 import { withQueryTimeout } from '../local/query-timeout.ts'
 import { StatementGuard } from '../local/statement-guard.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver } from '../core/tx-error.ts'
 import type { GlobalLockCheck } from '../local/mysql/global-locks.ts'
 import {
   guardedSession,
@@ -55,7 +55,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
     this.#guard.closeForCommit()
     await this.#context.locks.beforeCommit()
     // A rollback during that wait has released the connection.
-    if (this.#isEnded) throw new TxError('transaction-over', `${this.#id} has ended already`)
+    if (this.#isEnded) throw transactionOver(this.#id)
     await this.#connection.query(`xa end ${xidOf(this.#id)}`)
     return ''
   }
@@ -108,7 +108,7 @@ export class MysqlBranch<Connection extends MysqlConnection>
   }
 
   #end(): void {
-    if (this.#isEnded) throw new TxError('transaction-over', `${this.#id} has ended already`)
+    if (this.#isEnded) throw transactionOver(this.#id)
     this.#isEnded = true
   }
 }

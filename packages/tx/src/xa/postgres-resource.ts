@@ -154,8 +154,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     // A read-only branch commits at its vote, which would deliver a notification before the decision.
     const isWriter =
       this.#writes.hasWritten || this.#hasNotified || (await sendersIn(this.#local)).length > 0
-    // Once the transaction has ended, its connection may serve another caller.
-    if (this.#local.isEnded) throw this.#local.endedError()
+    this.#local.throwIfEnded()
     const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
     const { rows } = await this.#local.own.query(selectEvidence(xid))
     return rows[0]?.['xid'] ?? undefined

@@ -5,6 +5,7 @@ import { quotes } from '../../local/masked-sql.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import type { Statement } from '../../local/port.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
+import { groupBy } from '../group-by.ts'
 import { escapesOf } from './other-databases.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
@@ -140,12 +141,7 @@ type Rows = Awaited<ReturnType<Statement>>
 
 /** Groups rows by table, and returns the lookup. */
 function byTable(rows: Rows): (table: string) => Rows {
-  const groups = new Map<unknown, Rows[number][]>()
-  for (const row of rows) {
-    const group = groups.get(row['relation']) ?? []
-    group.push(row)
-    groups.set(row['relation'], group)
-  }
+  const groups = groupBy(rows, (row) => row['relation'])
   return (table) => groups.get(table) ?? []
 }
 

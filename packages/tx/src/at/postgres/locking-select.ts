@@ -1,3 +1,4 @@
+import { textBytes } from '@lockstep/process/validation'
 import type { Node, SelectStmt } from 'libpg-query'
 import { TxError } from '../../core/tx-error.ts'
 
@@ -77,8 +78,7 @@ function indexOfByte(text: string, byte: number): number {
   let bytes = 0
   for (const character of text) {
     if (bytes >= byte) break
-    const code = character.codePointAt(0) ?? 0
-    bytes += code < 0x80 ? 1 : code < 0x8_00 ? 2 : code < 0x1_00_00 ? 3 : 4
+    bytes += textBytes(character)
     index += character.length
   }
   return index

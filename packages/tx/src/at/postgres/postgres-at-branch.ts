@@ -57,8 +57,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
 
   async changes(): Promise<string | undefined> {
     await this.#endWork()
-    // Once the transaction has ended, its connection may serve another caller.
-    if (this.#local.isEnded) throw this.#local.endedError()
+    this.#local.throwIfEnded()
     const response = this.#local.own.query(selectEvidence(this.#prepareCall, isFlushed))
     this.#ending = response
     const { rows } = await response
@@ -124,8 +123,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
     const senders = await sendersIn(this.#local)
-    // Once the transaction has ended, its connection may serve another caller.
-    if (this.#local.isEnded) throw this.#local.endedError()
+    this.#local.throwIfEnded()
     if (senders.length > 0) this.#refuseNotification(sql, senders)
     const run = await withGlobalLockCheck(this.#local, statement)
     if (this.#savepoint !== 'fresh') {

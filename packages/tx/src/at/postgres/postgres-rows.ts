@@ -1,4 +1,5 @@
 import { jsonRows, type OwnStatements } from '../../local/postgres/postgres-client.ts'
+import { groupBy } from '../group-by.ts'
 import { type Image, type RowChange, rowsMax } from '../row-change.ts'
 
 /** A column, with its name quoted where it needs that. */
@@ -82,7 +83,7 @@ export class PostgresRows {
   /** Locks the rows of these changes, and returns their current images. */
   async lock(changes: readonly UndoRecord[]): Promise<ReadonlyMap<UndoRecord, Image>> {
     const images = new Map<UndoRecord, Image>()
-    for (const [table, own] of byTable(changes)) {
+    for (const [table, own] of groupBy(changes, tableOf)) {
       const { rows } = await this.#connection.query(
         `select found.image from ${given(table, 1)} left join lateral (
            select ${await this.#image(table)} as image from only ${table} t
@@ -103,7 +104,8 @@ export class PostgresRows {
     const steps: string[] = []
     const values: string[] = []
     for (const kind of kinds) {
-      for (const [table, own] of byTable(writes.filter((one) => kindOf(one) === kind))) {
+      const ofKind = writes.filter((one) => kindOf(one) === kind)
+      for (const [table, own] of groupBy(ofKind, tableOf)) {
         const sql = await this.#statement(kind, table, values.length + 1)
         if (sql === undefined) continue
         // The parts of a WITH have no order, unless each one reads the part before it.
@@ -119,7 +121,7 @@ export class PostgresRows {
   /** The rows that deleting these would cascade to: at most `rowsMax + 1` for each foreign key. */
   async childrenOf(parents: readonly UndoRecord[]): Promise<readonly Child[]> {
     const children: Child[] = []
-    for (const [table, own] of byTable(parents)) {
+    for (const [table, own] of groupBy(parents, tableOf)) {
       const cascades =
         this.#cascades.get(table) ??
         (await jsonRows<Cascade>(this.#connection, cascadesOf, [table]))
@@ -197,14 +199,4 @@ function kindOf({ from, to }: RowWrite): Kind {
   return from === null ? 'insert' : 'update'
 }
 
-function byTable<Item extends { readonly table: string }>(
-  items: readonly Item[],
-): ReadonlyMap<string, readonly Item[]> {
-  const tables = new Map<string, Item[]>()
-  for (const item of items) {
-    const own = tables.get(item.table) ?? []
-    own.push(item)
-    tables.set(item.table, own)
-  }
-  return tables
-}
+const tableOf = ({ table }: Pick<RowChange, 'table'>): string => table

@@ -12,6 +12,7 @@
 import type { TextRow } from '@lockstep/drivers'
 import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
+import { groupBy } from '../group-by.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
@@ -237,13 +238,7 @@ function imagesBefore(records: readonly UndoRecord[], current: Images): Images {
 
 /** One change for each row, from its first image to its last. `records` has the latest first. */
 function netChanges(records: readonly UndoRecord[]): readonly UndoRecord[] {
-  const rows = new Map<string, { readonly latest: UndoRecord; readonly all: RowChange[] }>()
-  for (const record of records) {
-    const row = rows.get(rowOf(record)) ?? { latest: record, all: [] }
-    row.all.push(record)
-    rows.set(rowOf(record), row)
-  }
-  return Array.from(rows.values(), ({ latest, all }) => ({ ...latest, ...endsOf(all) }))
+  return Array.from(groupBy(records, rowOf).values(), (all) => ({ ...all[0], ...endsOf(all) }))
 }
 
 /**

@@ -3,16 +3,14 @@ import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { automatic, globalLock } from './seata.ts'
 import {
+  inMode,
   ruleSwitch,
   staged,
   start,
-  steady,
   transfer,
-  verdict,
   type TxExperiment,
+  verdict,
 } from './steady.ts'
-
-const atScenario: typeof steady = { ...steady, config: { ...steady.config, mode: 'at' } }
 
 const deposit: ScriptedOperation<TxOp> = [
   1,
@@ -22,7 +20,7 @@ const deposit: ScriptedOperation<TxOp> = [
 
 /** Both branches have committed locally, and n1 is down. Then one of the accounts gets a deposit. */
 const disturbed: Scenario<TxLabConfig, TxOp> = {
-  ...atScenario,
+  ...inMode('at'),
   work: { script: [transfer(0, 0, 'n1'), deposit], timeoutMs: 800 },
   faults: [{ do: 'crash', node: 'n1', at: 130, for: 220 }],
 }

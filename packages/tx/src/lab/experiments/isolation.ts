@@ -1,12 +1,15 @@
-import { evenly, type Knob, type ScriptedOperation } from '@lockstep/sim'
+import { evenly, type Knob, type Outcome, type ScriptedOperation } from '@lockstep/sim'
 import { type LabMode, modes } from '../config.ts'
 import type { TxOp } from '../work.ts'
-import { staged, start, steady, transfer, type TxExperiment, verdict } from './steady.ts'
+import { inMode, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 /** Each run has the same timing in all modes, so the strip of verdicts shows which modes have its anomaly. */
 const modeSwitch: Knob = { id: 'mode', path: 'config.mode', values: [...modes] }
 
-const inMode = (mode: LabMode): typeof steady => ({ ...steady, config: { ...steady.config, mode } })
+/** What a lesson shows when it is switched to another mode. */
+function outcomeIn(mode: LabMode, when: Outcome['when'], expect: Outcome['expect']): Outcome {
+  return { id: mode, knobs: { mode: modes.indexOf(mode) }, keeps: [], when, expect }
+}
 
 /** A client reads the first account of some banks at once, and asks for serializability. */
 function read(
@@ -41,27 +44,9 @@ const dirtyRead: TxExperiment = {
     verdict,
   ],
   outcomes: [
-    {
-      id: 'xa',
-      knobs: { mode: 0 },
-      keeps: [],
-      when: { mark: 'rolled back', node: 'east' },
-      expect: { is: 'holds' },
-    },
-    {
-      id: 'tcc',
-      knobs: { mode: 2 },
-      keeps: [],
-      when: { mark: 'cancelled', node: 'east' },
-      expect: { is: 'holds' },
-    },
-    {
-      id: 'saga',
-      knobs: { mode: 3 },
-      keeps: [],
-      when: { mark: 'moved back', node: 'east' },
-      expect: { is: 'violated', by: 'anomalies' },
-    },
+    outcomeIn('xa', { mark: 'rolled back', node: 'east' }, { is: 'holds' }),
+    outcomeIn('tcc', { mark: 'cancelled', node: 'east' }, { is: 'holds' }),
+    outcomeIn('saga', { mark: 'moved back', node: 'east' }, caught),
   ],
   scenario: {
     ...inMode('at'),
@@ -96,27 +81,9 @@ const readSkew: TxExperiment = {
     verdict,
   ],
   outcomes: [
-    {
-      id: 'at',
-      knobs: { mode: 1 },
-      keeps: [],
-      when: { kind: 'phase', name: 'heal' },
-      expect: { is: 'violated', by: 'anomalies' },
-    },
-    {
-      id: 'tcc',
-      knobs: { mode: 2 },
-      keeps: [],
-      when: { kind: 'phase', name: 'heal' },
-      expect: { is: 'violated', by: 'anomalies' },
-    },
-    {
-      id: 'saga',
-      knobs: { mode: 3 },
-      keeps: [],
-      when: { kind: 'phase', name: 'heal' },
-      expect: { is: 'violated', by: 'anomalies' },
-    },
+    outcomeIn('at', { kind: 'phase', name: 'heal' }, caught),
+    outcomeIn('tcc', { kind: 'phase', name: 'heal' }, caught),
+    outcomeIn('saga', { kind: 'phase', name: 'heal' }, caught),
     {
       id: 'early',
       knobs: { read: [340, 360] },
@@ -166,27 +133,9 @@ const writeCycle: TxExperiment = {
     verdict,
   ],
   outcomes: [
-    {
-      id: 'xa',
-      knobs: { mode: 0 },
-      keeps: [],
-      when: { kind: 'phase', name: 'final' },
-      expect: { is: 'holds' },
-    },
-    {
-      id: 'at',
-      knobs: { mode: 1 },
-      keeps: [],
-      when: { kind: 'phase', name: 'final' },
-      expect: { is: 'holds' },
-    },
-    {
-      id: 'tcc',
-      knobs: { mode: 2 },
-      keeps: [],
-      when: { kind: 'phase', name: 'final' },
-      expect: { is: 'violated', by: 'anomalies' },
-    },
+    outcomeIn('xa', { kind: 'phase', name: 'final' }, { is: 'holds' }),
+    outcomeIn('at', { kind: 'phase', name: 'final' }, { is: 'holds' }),
+    outcomeIn('tcc', { kind: 'phase', name: 'final' }, caught),
   ],
   scenario: {
     ...inMode('saga'),

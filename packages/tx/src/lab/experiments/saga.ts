@@ -3,16 +3,14 @@ import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { backward, outbox, steps } from './textbook-sagas.ts'
 import {
+  inMode,
   ruleSwitch,
   staged,
   start,
-  steady,
   transfer,
-  verdict,
   type TxExperiment,
+  verdict,
 } from './steady.ts'
-
-const bySaga: typeof steady = { ...steady, config: { ...steady.config, mode: 'saga' } }
 
 /** The orchestrator crashes after both banks have moved the money, while their responses are in flight. */
 const forward: TxExperiment = {
@@ -42,7 +40,7 @@ const forward: TxExperiment = {
     { id: 'done', when: { mark: 'done after a crash' }, look: ['n1', 'verdict'] },
   ],
   scenario: {
-    ...bySaga,
+    ...inMode('saga'),
     work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
     faults: [{ do: 'crash', node: 'n1', at: 65, for: 120 }],
   },
@@ -52,7 +50,7 @@ const forward: TxExperiment = {
 
 /** The west bank has moved the money, but its response is lost. */
 const lostResponse: Scenario<TxLabConfig, TxOp> = {
-  ...bySaga,
+  ...inMode('saga'),
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 1_200 },
   faults: [{ do: 'cut', from: 'west', to: 'n1', at: 45, for: 100 }],
 }

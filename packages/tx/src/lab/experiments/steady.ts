@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { Experiment, Knob, Scenario, ScriptedOperation, Step } from '@lockstep/sim'
-import type { TxLabConfig } from '../config.ts'
+import type { LabMode, TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 
 export type TxExperiment = Experiment<TxLabConfig, TxOp>
@@ -17,6 +17,11 @@ export const steady: Omit<Scenario<TxLabConfig, TxOp>, 'work' | 'faults'> = {
   clocks: { skewMs: 0, drift: 0 },
   healMs: 640,
   quietMs: 20,
+}
+
+/** The same in one mode. */
+export function inMode(mode: LabMode): typeof steady {
+  return { ...steady, config: { ...steady.config, mode } }
 }
 
 /** The default picture: lanes for the client, the coordinator and two banks, next to their state. */

@@ -3,20 +3,19 @@ import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { tryConfirm } from './seata.ts'
 import {
+  inMode,
   ruleSwitch,
   staged,
   start,
   steady,
   transfer,
-  verdict,
   type TxExperiment,
+  verdict,
 } from './steady.ts'
-
-const reserving: typeof steady = { ...steady, config: { ...steady.config, mode: 'tcc' } }
 
 /** The first Try is delayed. The coordinator times out, and its Cancel overtakes the Try. */
 const overtaken: Scenario<TxLabConfig, TxOp> = {
-  ...reserving,
+  ...inMode('tcc'),
   net: { ...steady.net, fifo: false },
   work: { script: [transfer(0, 0, 'n1')], timeoutMs: 800 },
   faults: [{ do: 'slow', from: 'n1', to: 'east', by: 360, at: 0, for: 100 }],
@@ -133,12 +132,7 @@ const confirmTwice: TxExperiment = {
       when: { kind: 'deliver', name: 'Confirm', node: 'east' },
       look: ['east', 'logs'],
     },
-    {
-      id: 'break',
-      when: { kind: 'phase', name: 'final' },
-      look: ['verdict'],
-      ask: { task: { violated: 'money' } },
-    },
+    { ...verdict, id: 'break', ask: { task: { violated: 'money' } } },
   ],
   outcomes: [
     {
@@ -150,7 +144,7 @@ const confirmTwice: TxExperiment = {
     },
   ],
   scenario: {
-    ...reserving,
+    ...inMode('tcc'),
     work: { script: [transfer(0, 0, 'n1')], timeoutMs: 1_200 },
     // The response to the first Confirm is lost.
     faults: [{ do: 'cut', from: 'east', to: 'n1', at: 155, for: 100 }],

@@ -112,12 +112,7 @@ const completed: TxExperiment = {
       ask: { choices: ['commit', 'rollback'], right: 'commit' },
     },
     { id: 'whole', when: { mark: 'committed', node: 'west' }, look: ['west', 'logs'] },
-    {
-      id: 'break',
-      when: { kind: 'phase', name: 'final' },
-      look: ['verdict'],
-      ask: { task: { violated: 'atomicity' } },
-    },
+    { ...verdict, id: 'break', ask: { task: { violated: 'atomicity' } } },
   ],
   outcomes: [
     {

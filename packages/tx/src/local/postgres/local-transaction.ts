@@ -2,7 +2,7 @@ import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
 import { afterPin, inFormOf, textIn } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
-import { TxError } from '../../core/tx-error.ts'
+import { transactionOver, TxError } from '../../core/tx-error.ts'
 import { withQueryTimeout, queryTimeoutMs } from '../query-timeout.ts'
 import { type BranchWait, connectionTo, type TransactionConnection } from '../connection.ts'
 import { interrupt } from '../interrupt.ts'
@@ -171,7 +171,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     expected: 'PREPARE' | 'COMMIT' | 'ROLLBACK',
     then: 'release' | 'keep' | 'pin' = 'release',
   ): Promise<string> {
-    if (this.#isEnded) throw this.endedError()
+    this.throwIfEnded()
     this.#isOpen = false
     this.#isEnded = true
     const result = await this.#orDiscard(then === 'pin' ? `${sql}; begin` : sql)
@@ -225,8 +225,13 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     }
   }
 
+  /** Call this before each statement: once the transaction has ended, its connection may serve another caller. */
+  throwIfEnded(): void {
+    if (this.#isEnded) throw this.endedError()
+  }
+
   /** The error for a call after the transaction has ended. */
   endedError(): TxError {
-    return new TxError('transaction-over', `${this.#id} has ended already`)
+    return transactionOver(this.#id)
   }
 }

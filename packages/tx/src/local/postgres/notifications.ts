@@ -73,15 +73,14 @@ const known = new WeakMap<
 /** The names of the routines and views that send a notification, also through each other. */
 export async function sendersIn(local: LocalTransaction): Promise<readonly string[]> {
   const { driver, own } = local
-  if (local.isEnded) throw local.endedError()
+  local.throwIfEnded()
   const last = known.get(driver)
   if (last !== undefined && systemClock.elapsed() < last.until) return last.names
   const found = new Map<unknown, string>()
   let { rows } = await own.query(directSenders, [inBody])
   // One recursive query would take a second, because the server would compile it.
   while (rows.length > 0) {
-    // Once the transaction has ended, its connection may serve another caller.
-    if (local.isEnded) throw local.endedError()
+    local.throwIfEnded()
     for (const { oid, name } of rows) found.set(oid, String(name))
     const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))
     const values = [String.raw`\y(${words.join('|')})\y`, `{${rows.map(({ oid }) => oid).join()}}`]

@@ -44,7 +44,7 @@ export class PostgresTransactions<Connection extends PostgresConnection = Postgr
         return local.run(...statement)
       }
       const run: Statement = async (text, values) => {
-        if (local.isEnded) throw local.endedError()
+        local.throwIfEnded()
         let number = 0
         const numbered = text.replaceAll('?', () => `$${++number}`)
         return (await local.own.query(numbered, values?.map(String))).rows
