@@ -3,7 +3,7 @@ import type { Message } from './message.ts'
 import type { Build, Process, RecoveredState } from './process.ts'
 import { Refusal } from './refusal.ts'
 
-/** Drives a runtime in the conformance cases. */
+/** The runtime ('world') that the conformance cases drive. */
 export interface WorldUnderTest {
   /**
    * Starts a process of that id. The first start finds an empty disk, a later one finds what the
@@ -21,7 +21,7 @@ export interface WorldUnderTest {
 /** One guarantee of the contract as a test. It needs a fresh runtime and rejects if the runtime violates it. */
 export interface ConformanceCase {
   readonly name: string
-  readonly run: (world: WorldUnderTest) => Promise<void>
+  readonly run: (runtime: WorldUnderTest) => Promise<void>
 }
 
 /** The guarantees of every runtime to its processes: the doc comments of `Context` and `Process` as tests. */
@@ -109,20 +109,20 @@ class Probe implements Process {
 
 /** Starts a probe that runs `step` for every event, the start included. */
 async function probe(
-  world: WorldUnderTest,
+  runtime: WorldUnderTest,
   id: NodeId,
   step: (probe: Probe, event: string) => void = () => undefined,
 ): Promise<Probe> {
-  let made: Probe | undefined
-  await world.start(id, (context) => {
+  let built: Probe | undefined
+  await runtime.start(id, (context) => {
     const fresh = new Probe(context)
     fresh.step = (event) => step(fresh, event)
-    made = fresh
+    built = fresh
     return fresh
   })
-  await world.until(() => made?.seen[0] === 'start')
-  if (made === undefined) throw new Error(`${id} was not built`)
-  return made
+  await runtime.until(() => built?.seen[0] === 'start')
+  if (built === undefined) throw new Error(`${id} was not built`)
+  return built
 }
 
 function assertTrue(claim: boolean, text: string): void {
@@ -134,43 +134,43 @@ function assertEqual(found: unknown, expected: unknown, what: string): void {
   assertTrue(a === b, `${what}: expected ${b}, found ${a}`)
 }
 
-async function startsFirst(world: WorldUnderTest): Promise<void> {
-  const { context, saved, seen } = await probe(world, 'n1')
+async function startsFirst(runtime: WorldUnderTest): Promise<void> {
+  const { context, saved, seen } = await probe(runtime, 'n1')
   assertEqual([seen[0], context.id, context.incarnation], ['start', 'n1', 1], 'the first start')
   assertEqual(saved, [{ first: 0, entries: [] }], 'a fresh disk')
 }
 
-async function delivers(world: WorldUnderTest): Promise<void> {
-  const n2 = await probe(world, 'n2')
-  const n1 = await probe(world, 'n1', ({ context }, event) => {
+async function delivers(runtime: WorldUnderTest): Promise<void> {
+  const n2 = await probe(runtime, 'n2')
+  const n1 = await probe(runtime, 'n1', ({ context }, event) => {
     if (event === 'start') context.setTimer('go', 1)
     if (event === 'timeout go') {
       context.send('n2', { type: 'Hello' })
       context.setTimer('go', 50)
     }
   })
-  await world.until(() => n2.seen.includes('n1: Hello'))
+  await runtime.until(() => n2.seen.includes('n1: Hello'))
   assertEqual(n1.saved.length, 1, 'starts of n1')
 }
 
-async function dropsUnknown(world: WorldUnderTest): Promise<void> {
-  const n1 = await probe(world, 'n1', ({ context }, event) => {
+async function dropsUnknown(runtime: WorldUnderTest): Promise<void> {
+  const n1 = await probe(runtime, 'n1', ({ context }, event) => {
     if (event !== 'start') return
     context.send('n9', { type: 'Lost' })
     context.send('n1', { type: 'Found' })
   })
-  await world.until(() => n1.seen.includes('n1: Found'))
+  await runtime.until(() => n1.seen.includes('n1: Found'))
 }
 
-async function neverReenters(world: WorldUnderTest): Promise<void> {
+async function neverReenters(runtime: WorldUnderTest): Promise<void> {
   const order: string[] = []
-  const { seen } = await probe(world, 'n1', ({ context }, event) => {
+  const { seen } = await probe(runtime, 'n1', ({ context }, event) => {
     order.push(`begin ${event}`)
     if (event === 'start') context.send('n1', { type: 'First' })
     if (event === 'n1: First') context.send('n1', { type: 'Second' })
     order.push(`end ${event}`)
   })
-  await world.until(() => seen.includes('n1: Second'))
+  await runtime.until(() => seen.includes('n1: Second'))
   const events = ['start', 'n1: First', 'n1: Second']
   assertEqual(
     order,
@@ -179,15 +179,15 @@ async function neverReenters(world: WorldUnderTest): Promise<void> {
   )
 }
 
-async function appends(world: WorldUnderTest): Promise<void> {
+async function appends(runtime: WorldUnderTest): Promise<void> {
   const positions: number[] = []
-  const { syncs } = await probe(world, 'n1', ({ context }, event) => {
+  const { syncs } = await probe(runtime, 'n1', ({ context }, event) => {
     if (event === 'start' || event === 'timeout more') {
       for (let k = 0; k < 5; k++) positions.push(context.append({ k }))
       if (event === 'start') context.setTimer('more', 5)
     }
   })
-  await world.until(() => syncs.at(-1) === 9)
+  await runtime.until(() => syncs.at(-1) === 9)
   assertEqual(positions, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], 'positions')
   assertTrue(
     syncs.every((position, index) => position >= (syncs[index - 1] ?? 0)),
@@ -195,13 +195,13 @@ async function appends(world: WorldUnderTest): Promise<void> {
   )
 }
 
-async function holdsBack(world: WorldUnderTest): Promise<void> {
+async function holdsBack(runtime: WorldUnderTest): Promise<void> {
   let durable = -1
   let durableAtArrival: number | undefined
-  await probe(world, 'n2', (_probe, event) => {
+  await probe(runtime, 'n2', (_probe, event) => {
     if (event === 'n1: Held') durableAtArrival ??= durable
   })
-  const n1 = await probe(world, 'n1', ({ context, syncs }, event) => {
+  const n1 = await probe(runtime, 'n1', ({ context, syncs }, event) => {
     durable = syncs.at(-1) ?? -1
     if (event === 'start') context.setTimer('go', 1)
     if (event === 'timeout go') {
@@ -210,13 +210,13 @@ async function holdsBack(world: WorldUnderTest): Promise<void> {
       context.setTimer('go', 50)
     }
   })
-  await world.until(() => durableAtArrival !== undefined)
+  await runtime.until(() => durableAtArrival !== undefined)
   assertTrue((durableAtArrival ?? -1) >= 0, 'a held message left before its append was durable')
   assertTrue(n1.seen.includes('synced'), 'synced was never called')
 }
 
-async function timers(world: WorldUnderTest): Promise<void> {
-  const { seen } = await probe(world, 'n1', ({ context }, event) => {
+async function timers(runtime: WorldUnderTest): Promise<void> {
+  const { seen } = await probe(runtime, 'n1', ({ context }, event) => {
     if (event !== 'start') return
     context.setTimer('twice', 5)
     context.setTimer('cleared', 5)
@@ -225,56 +225,56 @@ async function timers(world: WorldUnderTest): Promise<void> {
     context.clearTimer('never set')
     context.setTimer('last', 60)
   })
-  await world.until(() => seen.includes('timeout last'))
+  await runtime.until(() => seen.includes('timeout last'))
   assertEqual(seen, ['start', 'timeout twice', 'timeout last'], 'the timers that fired')
 }
 
-async function flushes(world: WorldUnderTest): Promise<void> {
+async function flushes(runtime: WorldUnderTest): Promise<void> {
   const after = new Map([
     ['start', 'first'],
     ['timeout first', 'second'],
     ['timeout second', 'third'],
   ])
-  const { seen, flushed } = await probe(world, 'n1', ({ context }, event) => {
+  const { seen, flushed } = await probe(runtime, 'n1', ({ context }, event) => {
     const timer = after.get(event)
     if (timer !== undefined) context.setTimer(timer, 5)
   })
-  await world.until(() => seen.includes('timeout third'))
+  await runtime.until(() => seen.includes('timeout third'))
   assertEqual(flushed.slice(0, 3), [1, 2, 3], 'the number of steps before each flush')
 }
 
-async function restarts(world: WorldUnderTest): Promise<void> {
-  const before = await probe(world, 'n1', ({ context }, event) => {
+async function restarts(runtime: WorldUnderTest): Promise<void> {
+  const before = await probe(runtime, 'n1', ({ context }, event) => {
     if (event !== 'start') return
     context.append('a')
     context.append('b')
     context.setTimer('from before', 30)
   })
-  await world.until(() => before.syncs.at(-1) === 1)
-  await world.kill('n1')
+  await runtime.until(() => before.syncs.at(-1) === 1)
+  await runtime.kill('n1')
   const position: number[] = []
-  const after = await probe(world, 'n1', ({ context }, event) => {
+  const after = await probe(runtime, 'n1', ({ context }, event) => {
     if (event !== 'start') return
     position.push(context.append('c'))
     context.setTimer('later', 60)
   })
-  await world.until(() => after.seen.includes('timeout later'))
+  await runtime.until(() => after.seen.includes('timeout later'))
   assertEqual(after.saved, [{ first: 0, entries: ['a', 'b'] }], 'what the disk kept')
   assertEqual(position, [2], 'the next position')
   assertEqual(after.context.incarnation, 2, 'the incarnation')
   assertTrue(!after.seen.includes('timeout from before'), 'a timer outlived its incarnation')
 }
 
-async function snapshots(world: WorldUnderTest): Promise<void> {
-  const before = await probe(world, 'n1', ({ context }, event) => {
+async function snapshots(runtime: WorldUnderTest): Promise<void> {
+  const before = await probe(runtime, 'n1', ({ context }, event) => {
     if (event !== 'start') return
     for (const entry of ['a', 'b', 'c']) context.append(entry)
     context.saveSnapshot({ upTo: 'b' }, 2)
     context.append('d')
   })
-  await world.until(() => before.syncs.at(-1) === 3)
-  await world.kill('n1')
-  const { saved } = await probe(world, 'n1')
+  await runtime.until(() => before.syncs.at(-1) === 3)
+  await runtime.kill('n1')
+  const { saved } = await probe(runtime, 'n1')
   assertEqual(
     saved,
     [{ snapshot: { upTo: 'b' }, first: 2, entries: ['c', 'd'] }],
@@ -285,9 +285,9 @@ async function snapshots(world: WorldUnderTest): Promise<void> {
 const compactingIncarnations = 20
 
 /** The log grows while the snapshot is written. The snapshot replaces only the entries before it. */
-async function compacts(world: WorldUnderTest): Promise<void> {
+async function compacts(runtime: WorldUnderTest): Promise<void> {
   for (let incarnation = 0; incarnation < compactingIncarnations; incarnation++) {
-    const { saved, syncs } = await probe(world, 'n1', ({ context, seen }, event) => {
+    const { saved, syncs } = await probe(runtime, 'n1', ({ context, seen }, event) => {
       if (event === 'start') {
         context.append('a')
         context.append('b')
@@ -307,30 +307,30 @@ async function compacts(world: WorldUnderTest): Promise<void> {
       return
     }
     assertEqual(found?.first, 0, 'the first position without a snapshot')
-    await world.until(() => (syncs.at(-1) ?? 0) >= before + 7)
-    await world.kill('n1')
+    await runtime.until(() => (syncs.at(-1) ?? 0) >= before + 7)
+    await runtime.kill('n1')
   }
   throw new Error('no snapshot that compacts the log became durable')
 }
 
 /** Starts n1 and n2, and waits until a message of n1 reached n2. From then on n1 runs `step`. */
 async function connected(
-  world: WorldUnderTest,
+  runtime: WorldUnderTest,
   step: (probe: Probe, event: string) => void,
 ): Promise<{ readonly n1: Probe; readonly n2: Probe }> {
-  const n2 = await probe(world, 'n2')
-  const n1 = await probe(world, 'n1', (one, event) => {
+  const n2 = await probe(runtime, 'n2')
+  const n1 = await probe(runtime, 'n1', (one, event) => {
     if (event === 'start' || event === 'timeout hello') {
       one.context.send('n2', { type: 'Hello' })
       one.context.setTimer('hello', 10)
     } else step(one, event)
   })
-  await world.until(() => n2.seen.includes('n1: Hello'))
+  await runtime.until(() => n2.seen.includes('n1: Hello'))
   return { n1, n2 }
 }
 
-async function stopsFinished(world: WorldUnderTest): Promise<void> {
-  const { n1, n2 } = await connected(world, (one, event) => {
+async function stopsFinished(runtime: WorldUnderTest): Promise<void> {
+  const { n1, n2 } = await connected(runtime, (one, event) => {
     if (event === 'stop') {
       one.finishesAtOnce = false
       one.context.setTimer('hand over', 30)
@@ -339,49 +339,49 @@ async function stopsFinished(world: WorldUnderTest): Promise<void> {
       one.finished()
     }
   })
-  await world.stop('n1')
+  await runtime.stop('n1')
   const steps = n1.seen.filter((event) => event === 'stop' || event === 'timeout hand over')
   assertEqual(steps, ['stop', 'timeout hand over'], 'the steps of n1')
-  await world.until(() => n2.seen.includes('n1: Yours'))
+  await runtime.until(() => n2.seen.includes('n1: Yours'))
 }
 
-async function stopsDurably(world: WorldUnderTest): Promise<void> {
-  const { n2 } = await connected(world, ({ context }, event) => {
+async function stopsDurably(runtime: WorldUnderTest): Promise<void> {
+  const { n2 } = await connected(runtime, ({ context }, event) => {
     if (event !== 'stop') return
     for (const entry of ['a', 'b', 'c']) context.append(entry)
     context.sendOnceSynced('n2', { type: 'Held' })
   })
-  await world.stop('n1')
-  await world.until(() => n2.seen.includes('n1: Held'))
-  const { saved } = await probe(world, 'n1')
+  await runtime.stop('n1')
+  await runtime.until(() => n2.seen.includes('n1: Held'))
+  const { saved } = await probe(runtime, 'n1')
   assertEqual(saved, [{ first: 0, entries: ['a', 'b', 'c'] }], 'what the disk kept')
 }
 
-async function stopsAtOnce(world: WorldUnderTest): Promise<void> {
-  await world.start('n1', (context) => ({
+async function stopsAtOnce(runtime: WorldUnderTest): Promise<void> {
+  await runtime.start('n1', (context) => ({
     start: () => void context.append('a'),
     receive: () => undefined,
     timeout: () => undefined,
     view: () => undefined,
   }))
-  await world.stop('n1')
-  const { saved, context } = await probe(world, 'n1')
+  await runtime.stop('n1')
+  const { saved, context } = await probe(runtime, 'n1')
   assertEqual(saved, [{ first: 0, entries: ['a'] }], 'what the disk kept')
   assertEqual(context.incarnation, 2, 'the incarnation')
 }
 
-async function hangsUp(world: WorldUnderTest): Promise<void> {
-  const { n2 } = await connected(world, () => undefined)
+async function hangsUp(runtime: WorldUnderTest): Promise<void> {
+  const { n2 } = await connected(runtime, () => undefined)
   assertTrue(
     !n2.seen.includes('hang-up of n1'),
     'the connection to a running peer was reported as closed',
   )
-  await world.kill('n1')
-  await world.until(() => n2.seen.includes('hang-up of n1'))
+  await runtime.kill('n1')
+  await runtime.until(() => n2.seen.includes('hang-up of n1'))
 }
 
-async function refuses(world: WorldUnderTest): Promise<void> {
-  const { n1, n2 } = await connected(world, ({ context }, event) => {
+async function refuses(runtime: WorldUnderTest): Promise<void> {
+  const { n1, n2 } = await connected(runtime, ({ context }, event) => {
     if (event === 'n2: Leave') context.append('left')
     if (event !== 'synced') return
     context.setTimer('after the refusal', 0)
@@ -390,20 +390,20 @@ async function refuses(world: WorldUnderTest): Promise<void> {
   n2.step = (event) => {
     if (event === 'n1: Hello') n2.context.send('n1', { type: 'Leave' })
   }
-  await world.until(() => n2.seen.includes('hang-up of n1'))
+  await runtime.until(() => n2.seen.includes('hang-up of n1'))
   assertEqual(n1.seen.at(-1), 'synced', 'the last step of n1')
-  await world.kill('n1')
-  const { saved } = await probe(world, 'n1')
+  await runtime.kill('n1')
+  const { saved } = await probe(runtime, 'n1')
   assertEqual(saved[0]?.entries[0], 'left', 'what the disk kept')
 }
 
-async function clocks(world: WorldUnderTest): Promise<void> {
+async function clocks(runtime: WorldUnderTest): Promise<void> {
   let elapsed = -1
-  const { context, seen } = await probe(world, 'n1', (one, event) => {
+  const { context, seen } = await probe(runtime, 'n1', (one, event) => {
     if (event === 'start') one.context.setTimer('tick', 20)
     if (event === 'timeout tick') elapsed = one.context.elapsed()
   })
-  await world.until(() => seen.includes('timeout tick'))
+  await runtime.until(() => seen.includes('timeout tick'))
   assertTrue(elapsed >= 19, `a timer of 20 ms fired after ${elapsed} ms`)
   assertTrue(
     Number.isInteger(elapsed) && Number.isInteger(context.wall()),

@@ -8,9 +8,9 @@ export {
   type AsyncVariable,
   asyncLocalStorage,
   captureContext,
-  followTransactions,
-  leavingGlobalTransaction,
-  leavingTransactions,
+  enableTransactionTracking,
+  withoutGlobalTransaction,
+  withoutTransactions,
   transactionVariables,
 } from './async/transaction-variables.ts'
 export { Wakeup } from './async/wakeup.ts'

@@ -27,7 +27,7 @@ const unsentCodes = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)
 const tlsErrorCodes = /CERT_|_CERT|UNABLE_TO_VERIFY|ERR_SSL_|^EPROTO$/
 
 /** The failure for an error of `fetch`, whose own message says only 'fetch failed'. */
-export function unreachable(url: string, error: unknown): MemberFailure {
+export function unreachableMember(url: string, error: unknown): MemberFailure {
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
   const code = String((cause as { readonly code?: string } | undefined)?.code)
   const isPermanent = tlsErrorCodes.test(code)

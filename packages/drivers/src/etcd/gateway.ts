@@ -3,7 +3,7 @@ import type { AbortSignal, InterruptibleClock } from '@lockstep/process'
 import { platform } from '@lockstep/process/internal'
 import { versionGuard } from '../version-guard.ts'
 import type { Addresses } from './addresses.ts'
-import { errorOfReply, unreachable } from './failures.ts'
+import { errorOfReply, unreachableMember } from './failures.ts'
 import { Login } from './login.ts'
 import { Members } from './members.ts'
 import type { EtcdCall } from './port.ts'
@@ -116,7 +116,7 @@ async function read(
     const reply = await request()
     return { ok: reply.ok, status: reply.status ?? 500, text: await reply.text() }
   } catch (error) {
-    throw unreachable(url, error)
+    throw unreachableMember(url, error)
   }
 }
 

@@ -6,8 +6,8 @@ export type RunScript = (...call: Parameters<RedisCommands['eval']>) => Promise<
 
 /** The operations that differ between client libraries. `redisDriver` builds on them. */
 export interface RedisAdapter {
-  readonly byText: RunScript
-  readonly byDigest: RunScript
+  readonly evalScript: RunScript
+  readonly evalSha: RunScript
   /** Subscribes on a dedicated connection, which the signal closes. Absent if the client cannot subscribe. */
   readonly listen:
     | ((channel: string, listener: (message: string) => void, ended: Signal) => Promise<void>)

@@ -59,8 +59,8 @@ export function ioRedisAdapter(given: IoRedisClient): RedisAdapter {
   }
   const canWait = hasMethods(client, 'wait') && !isCluster
   return {
-    byText: (script, keys, values) => client.eval(script, keys.length, ...keys, ...values),
-    byDigest: (digest, keys, values) => client.evalsha(digest, keys.length, ...keys, ...values),
+    evalScript: (script, keys, values) => client.eval(script, keys.length, ...keys, ...values),
+    evalSha: (digest, keys, values) => client.evalsha(digest, keys.length, ...keys, ...values),
     listen: hasMethods(client, 'duplicate') ? listen : undefined,
     wait: canWait ? (replicas, forMs) => client.wait(replicas, forMs) : undefined,
     configGet: async (name) => client.config('GET', name),

@@ -57,9 +57,9 @@ export function nodeRedisAdapter(given: NodeRedisClient): RedisAdapter {
   // `WAIT` counts the writes of its own connection. A pool or a cluster may have written on another one.
   const canWait = has('wait') && !isPool && !has('nodeClient')
   return {
-    byText: (script, keys, values) =>
+    evalScript: (script, keys, values) =>
       client.eval(script, { keys: [...keys], arguments: [...values] }),
-    byDigest: (digest, keys, values) =>
+    evalSha: (digest, keys, values) =>
       client.evalSha(digest, { keys: [...keys], arguments: [...values] }),
     listen: isPool || has('duplicate') ? listen : undefined,
     wait: canWait ? (replicas, forMs) => client.wait(replicas, forMs) : undefined,

@@ -24,11 +24,11 @@ export class RedisCheck {
   }
 
   /** The pending check that a write of this key must await, if any. Rejects with `unsupported-server`. */
-  before(key: string): Promise<void> | undefined {
+  beforeWrite(key: string): Promise<void> | undefined {
     const connection = this.#redis.connection?.()
     if (this.#last !== undefined && this.#last.connection === connection) return this.#last.running
     if (this.#redis.evictionPolicy === undefined) return undefined
-    const running = this.now(key)
+    const running = this.checkNow(key)
     const check = { connection, running: running as Promise<void> | undefined }
     this.#last = check
     running.then(
@@ -39,7 +39,7 @@ export class RedisCheck {
   }
 
   /** Checks the server, ignoring any cached result. */
-  async now(key: string): Promise<void> {
+  async checkNow(key: string): Promise<void> {
     const { checksServer, moreRisks, onPolicy } = this.#requirements
     const policy = await this.#redis.evictionPolicy?.(key)
     onPolicy?.(policy)

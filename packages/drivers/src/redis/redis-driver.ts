@@ -6,7 +6,7 @@ import type { RedisAdapter } from './adapter.ts'
 import { ioRedisAdapter, type IoRedisClient } from './ioredis.ts'
 import { nodeRedisAdapter, type NodeRedisClient } from './node-redis.ts'
 import type { RedisCommands, RedisDriver } from './port.ts'
-import { cachingScripts, checkingVersion, evictionPolicyBy, syncPolicyBy } from './scripts.ts'
+import { cachingScripts, checkingVersion, readEvictionPolicy, readSyncPolicy } from './scripts.ts'
 
 /** A Redis argument: a driver, or the application's existing client. */
 export type RedisClient = RedisCommands | IoRedisClient | NodeRedisClient
@@ -43,7 +43,7 @@ function newDriver(client: RedisClient, options: RedisOptions): RedisDriver {
   if (has('subscribe', 'unsubscribe')) return client as RedisDriver
   if (has()) {
     const commands = client as RedisCommands
-    return { eval: (...call) => commands.eval(...call), ...subscriptionsBy(undefined) }
+    return { eval: (...call) => commands.eval(...call), ...subscriptionsOf(undefined) }
   }
   const text =
     'this is not a Redis client that Lockstep knows. Give a Redis or Cluster of ioredis, a client, pool or cluster of node-redis, or an object with eval()'
@@ -51,18 +51,21 @@ function newDriver(client: RedisClient, options: RedisOptions): RedisDriver {
 }
 
 function driverOf(adapter: RedisAdapter, { checksVersion = true }: RedisOptions): RedisDriver {
-  const { byText, byDigest, listen, wait, connection } = adapter
+  const { evalScript, evalSha, listen, wait, connection } = adapter
   return {
-    eval: cachingScripts({ byText: checksVersion ? checkingVersion(byText) : byText, byDigest }),
-    ...subscriptionsBy(listen),
+    eval: cachingScripts({
+      evalScript: checksVersion ? checkingVersion(evalScript) : evalScript,
+      evalSha,
+    }),
+    ...subscriptionsOf(listen),
     ...(wait && { wait }),
     connection,
-    evictionPolicy: (key) => evictionPolicyBy(byText, key),
-    syncPolicy: (key) => syncPolicyBy(adapter, key),
+    evictionPolicy: (key) => readEvictionPolicy(evalScript, key),
+    syncPolicy: (key) => readSyncPolicy(adapter, key),
   }
 }
 
-function subscriptionsBy(
+function subscriptionsOf(
   listen: RedisAdapter['listen'],
 ): Pick<RedisDriver, 'subscribe' | 'unsubscribe'> {
   const ends = new Map<string, Cancellation>()

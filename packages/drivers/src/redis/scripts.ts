@@ -14,11 +14,11 @@ if type(info) ~= 'string' then return {} end
 return {string.match(info, '%smaxmemory:0%s') and 'noeviction' or string.match(info, 'maxmemory_policy:(%S+)') or 'noeviction'}`
 
 /** Uses `INFO`, because hosted servers forbid `CONFIG`. */
-export async function evictionPolicyBy(
-  byText: RunScript,
+export async function readEvictionPolicy(
+  evalScript: RunScript,
   key: string,
 ): Promise<string | undefined> {
-  return toStrings(await byText(evictionScript, [key], []))[0]
+  return toStrings(await evalScript(evictionScript, [key], []))[0]
 }
 
 const appendOnlyScript = `
@@ -26,11 +26,11 @@ local info = redis.pcall('INFO', 'persistence')
 return {type(info) == 'string' and string.match(info, 'aof_enabled:(%d)') or ''}`
 
 /** Only `CONFIG` tells how often the file is synced. Its reply is a list or a map, by client and protocol. */
-export async function syncPolicyBy(
-  { byText, configGet }: Pick<RedisAdapter, 'byText' | 'configGet'>,
+export async function readSyncPolicy(
+  { evalScript, configGet }: Pick<RedisAdapter, 'evalScript' | 'configGet'>,
   key: string,
 ): Promise<string | undefined> {
-  if (toStrings(await byText(appendOnlyScript, [key], []))[0] === '0') return 'off'
+  if (toStrings(await evalScript(appendOnlyScript, [key], []))[0] === '0') return 'off'
   const setting = async (name: string): Promise<string | undefined> => {
     const reply = await configGet(name).catch(() => undefined)
     const values: readonly unknown[] =
@@ -43,30 +43,30 @@ export async function syncPolicyBy(
 }
 
 /** Before version 5, a script that has read the time cannot write. */
-export function checkingVersion(byText: RunScript): RunScript {
+export function checkingVersion(evalScript: RunScript): RunScript {
   const guard = versionGuard('Redis', '5')
   return (script, keys, values) =>
     guard(
-      async () => toStrings(await byText(versionScript, keys, []))[0] ?? '',
-      () => byText(script, keys, values),
+      async () => toStrings(await evalScript(versionScript, keys, []))[0] ?? '',
+      () => evalScript(script, keys, values),
     )
 }
 
 /** Sends a script's source once, and then only its digest, until the server's script cache loses it. */
 export function cachingScripts({
-  byText,
-  byDigest,
-}: Pick<RedisAdapter, 'byText' | 'byDigest'>): RedisCommands['eval'] {
+  evalScript,
+  evalSha,
+}: Pick<RedisAdapter, 'evalScript' | 'evalSha'>): RedisCommands['eval'] {
   const digests = new Map<string, string>()
   return async (script, keys, values) => {
     const digest = digests.get(script)
     try {
-      if (digest !== undefined) return toStrings(await byDigest(digest, keys, values))
+      if (digest !== undefined) return toStrings(await evalSha(digest, keys, values))
     } catch (error) {
       // After any other error the script may have run.
       if (!(error instanceof Error && error.message.startsWith('NOSCRIPT'))) throw error
     }
-    const [reply, known] = await Promise.all([byText(script, keys, values), sha1(script)])
+    const [reply, known] = await Promise.all([evalScript(script, keys, values), sha1(script)])
     digests.set(script, known)
     return toStrings(reply)
   }

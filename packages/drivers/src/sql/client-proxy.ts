@@ -19,7 +19,7 @@ export function isClientProxy(driver: SqlDriver): boolean {
 /** The driver of the underlying client, whose statements bypass the caller's global transaction. */
 export function unwrappedDriver(client: SqlClient): SqlDriver {
   const driver = sqlDriver(client)
-  const given = CommonDriver.of(driver)?.given ?? client
-  const real = Reflect.get(given, realClient) as SqlClient | undefined
+  const applicationClient = CommonDriver.of(driver)?.applicationClient ?? client
+  const real = Reflect.get(applicationClient, realClient) as SqlClient | undefined
   return real === undefined ? driver : unwrappedDriver(real)
 }

@@ -57,8 +57,8 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly direct: SqlRunner
   readonly connectionsMax: number | undefined
   readonly isPool: boolean
-  /** The client that the application gave. */
-  readonly given: object
+  /** The application's client or pool. */
+  readonly applicationClient: object
   readonly checksServer: boolean
   readonly #adapter: SqlAdapter<Client>
   readonly #connections: { connect(signal: Signal | undefined): Promise<SqlConnection<Client>> }
@@ -71,22 +71,24 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return #adapter in driver ? driver : undefined
   }
 
-  constructor(given: object, adapter: SqlAdapter<Client>, checksServer = true) {
+  constructor(applicationClient: object, adapter: SqlAdapter<Client>, checksServer = true) {
     const { direct, source } = adapter
     this.dialect = direct.dialect
     this.direct = direct
     this.connectionsMax = source.type === 'pool' ? source.size : 1
     this.isPool = source.type === 'pool'
-    this.given = given
+    this.applicationClient = applicationClient
     this.checksServer = checksServer
     this.#adapter = adapter
     this.#connections =
-      source.type === 'pool' ? source : new SingleConnection(given, direct, source.client)
+      source.type === 'pool'
+        ? source
+        : new SingleConnection(applicationClient, direct, source.client)
     if (adapter.probe === undefined) this.#probe = { server: undefined }
   }
 
   /** A driver like this one, whose connections all come from `connect`. A single connection has no other source. */
-  connectingBy(connect: (signal?: Signal) => Promise<SqlConnection<Client>>): SqlDriver<Client> {
+  withConnect(connect: (signal?: Signal) => Promise<SqlConnection<Client>>): SqlDriver<Client> {
     const { probe, autocommit, source } = this.#adapter
     if (source.type === 'single') return this
     const { autocommitOn } = source
@@ -99,7 +101,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
         ((sql, values) => onConnection(connect, ({ client }) => autocommitOn(client)(sql, values))),
       source: { ...source, connect },
     }
-    return new CommonDriver(this.given, adapter, this.checksServer)
+    return new CommonDriver(this.applicationClient, adapter, this.checksServer)
   }
 
   placeholder(position: number): string {
@@ -146,12 +148,12 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return retryOn('conflict', conflictsMax, () => this.#exclusively(work))
   }
 
-  /** The server's risks that `matter`. Such risks are not cached, so a fix takes effect immediately. */
-  async risks(matter: (risk: ServerRisk) => boolean): Promise<readonly ServerRisk[]> {
+  /** The server's relevant risks. They are not cached while there is one, so a fix takes effect immediately. */
+  async risks(isRelevant: (risk: ServerRisk) => boolean): Promise<readonly ServerRisk[]> {
     if (this.#adapter.probe === undefined) return []
     const isFresh = systemClock.elapsed() < this.#probedAtMs + risksTtlMs
-    if (isFresh && this.#probe?.risks?.some(matter) === false) return []
-    return (await this.#probed()).risks?.filter(matter) ?? []
+    if (isFresh && this.#probe?.risks?.some(isRelevant) === false) return []
+    return (await this.#probed()).risks?.filter(isRelevant) ?? []
   }
 
   async execute(sql: string, values?: readonly SqlValue[]): Promise<SqlResult> {

@@ -48,13 +48,13 @@ function plainRow(row: Row, fields: readonly Field[]): Row {
   const values: readonly unknown[] = Array.isArray(row) ? row : Object.values(row)
   const valueOf = ({ name, table }: Field, index: number): unknown => {
     const nested = row[table]
-    if (isNest(nested) && name in nested) return nested[name]
+    if (isNestedRow(nested) && name in nested) return nested[name]
     return !Array.isArray(row) && name in row ? row[name] : values[index]
   }
   return Object.fromEntries(fields.map((field, index) => [field.name, valueOf(field, index)]))
 }
 
-function isNest(value: unknown): value is Row {
+function isNestedRow(value: unknown): value is Row {
   return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)
 }
 

@@ -3,7 +3,7 @@
 type Callback = (error: unknown, ...results: readonly unknown[]) => void
 
 /** The SQL of a statement, which may be a query config. */
-export function textIn(statement: readonly unknown[]): string {
+export function sqlOf(statement: readonly unknown[]): string {
   const [first] = statement
   if (typeof first === 'string') return first
   const { text, sql } = Object(first) as Readonly<Record<string, unknown>>
@@ -25,7 +25,7 @@ function callbackIn(statement: readonly unknown[]): Callback | undefined {
  * Returns what the client would for this form: the cursor, nothing for a callback, or the promise. If the
  * promise rejects, the cursor or the callback gets the error. Nobody would hold the promise in these forms.
  */
-export function inFormOf(statement: readonly unknown[], result: Promise<unknown>): unknown {
+export function inQueryForm(statement: readonly unknown[], result: Promise<unknown>): unknown {
   const [first] = statement
   if (isCursor(first)) {
     result.catch((error: unknown) => first.handleError(error))
@@ -38,14 +38,14 @@ export function inFormOf(statement: readonly unknown[], result: Promise<unknown>
 }
 
 /** Offers all forms on top of a function that returns a promise. `results` makes the arguments of a callback. */
-export function withForms<Result>(
+export function withQueryForms<Result>(
   run: (...statement: readonly unknown[]) => Promise<Result>,
   results: (result: Result) => readonly unknown[] = (result) => [result],
 ): (...statement: readonly unknown[]) => unknown {
   return (...statement) => {
     const [first, ...rest] = statement
     const reply = isCursor(first) ? undefined : callbackIn(statement)
-    if (reply === undefined) return inFormOf(statement, run(...statement))
+    if (reply === undefined) return inQueryForm(statement, run(...statement))
     const config = typeof first === 'object' ? { ...first, callback: undefined } : first
     void run(config, ...rest.filter((one) => one !== reply)).then(
       (result) => reply(null, ...results(result)),

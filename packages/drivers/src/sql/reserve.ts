@@ -41,10 +41,10 @@ function addReserve(driver: SqlDriver, queuedMs: Milliseconds): SqlDriver {
   const common = CommonDriver.of(driver)
   if (common?.isPool !== true) return driver
   // The promise pool of `mysql2` wraps a callback pool.
-  const pool: unknown = Reflect.get(common.given, 'pool') ?? common.given
+  const pool: unknown = Reflect.get(common.applicationClient, 'pool') ?? common.applicationClient
   if (!hasMethods(pool, 'listeners', 'end')) return driver
   const reserve = new Reserve(pool as LibraryPool, driver.dialect === 'postgres')
-  return common.connectingBy((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
+  return common.withConnect((signal) => firstOf(driver.connect(signal), reserve, queuedMs))
 }
 
 /** Races the pool against the reserve. The loser is released, and a failure of the reserve is ignored. */

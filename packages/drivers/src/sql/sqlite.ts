@@ -47,13 +47,17 @@ export function sqliteDriver(
   options?: SqliteOptions,
 ): SqlDriver<SqliteClient> {
   const adapt = (): SqlAdapter<SqliteClient> => {
-    const own = ownStatements(client)
-    const { direct, autocommit } = runnersOf(client, own, options ?? {})
+    const prepareCached = statementCache(client)
+    const { direct, autocommit } = runnersOf(client, prepareCached, options ?? {})
     const isKnown = hasMethods(client, 'exec', 'close')
     return {
       direct,
       ...(isKnown && { probe, autocommit }),
-      source: { type: 'single', client, isInTransaction: () => isInTransaction(client, own) },
+      source: {
+        type: 'single',
+        client,
+        isInTransaction: () => isInTransaction(client, prepareCached),
+      },
     }
   }
   return options === undefined ? driverFor(client, adapt) : new CommonDriver(client, adapt())
@@ -71,16 +75,16 @@ const probe: SqlAdapter<unknown>['probe'] = {
  * A write that the application is still iterating blocks all commits. No client reports that, but SQLite then
  * rejects a savepoint. Before Node 22.16 there is no `isTransaction`, but a nested `begin` fails.
  */
-function isInTransaction(client: SqliteClient, own: Prepare): boolean {
+function isInTransaction(client: SqliteClient, prepareCached: Prepare): boolean {
   const reported: unknown = Reflect.get(client, 'isTransaction')
   if (reported === true) return true
   const opens = (begin: string, end: string): boolean => {
     try {
-      own(begin).all()
+      prepareCached(begin).all()
     } catch {
       return false
     }
-    own(end).all()
+    prepareCached(end).all()
     return true
   }
   if (!opens('savepoint lockstep', 'release lockstep')) return true
@@ -88,18 +92,18 @@ function isInTransaction(client: SqliteClient, own: Prepare): boolean {
 }
 
 /** `EXTRA` also syncs the removal of a rollback journal, which is the commit. */
-const extra = 3
+const synchronousExtra = 3
 
 /** Runs `work` with full syncing, in attached files too, and then restores the application's settings. */
-function synced<Result>(client: SqliteClient, own: Prepare, work: () => Result): Result {
-  const files = own("select name from pragma_database_list where name <> 'temp'").all()
+function synced<Result>(client: SqliteClient, prepareCached: Prepare, work: () => Result): Result {
+  const files = prepareCached("select name from pragma_database_list where name <> 'temp'").all()
   const lowered = (files as readonly Row[]).flatMap(({ name }) => {
     const pragma = `pragma "${String(name).replaceAll('"', '""')}".synchronous`
     // A pragma takes effect when it is prepared.
     const level = Number(Object.values(client.prepare(pragma).all()[0] ?? {})[0])
-    return level >= extra ? [] : { pragma, level }
+    return level >= synchronousExtra ? [] : { pragma, level }
   })
-  for (const { pragma } of lowered) client.prepare(`${pragma} = ${extra}`).all()
+  for (const { pragma } of lowered) client.prepare(`${pragma} = ${synchronousExtra}`).all()
   try {
     return work()
   } finally {
@@ -109,7 +113,7 @@ function synced<Result>(client: SqliteClient, own: Prepare, work: () => Result):
 
 function runnersOf(
   client: SqliteClient,
-  own: Prepare,
+  prepareCached: Prepare,
   options: SqliteOptions,
 ): { readonly direct: SqlRunner; readonly autocommit: Autocommit } {
   checkOptions(options, {
@@ -120,7 +124,7 @@ function runnersOf(
   let readsBigInts: boolean | undefined
   const run = (statement: SqliteStatement, values: readonly unknown[]): SqlResult => {
     const rows = statement.all(...(values as never[])) as readonly Row[]
-    const [changes] = own('select changes() as count').all() as readonly Row[]
+    const [changes] = prepareCached('select changes() as count').all() as readonly Row[]
     return { rows, insertId: '', changed: Number(changes?.['count'] ?? 0) }
   }
   const retryWhileBusy = async <Result>(attempt: () => Result): Promise<Result> => {
@@ -136,13 +140,13 @@ function runnersOf(
   }
   const autocommit: Autocommit = (sql, values = []) =>
     retryWhileBusy(() => {
-      const work = (): SqlResult<TextRow> => asText(run(own(sql), values))
-      if (isInTransaction(client, own)) return { result: work(), isCommitted: false }
-      return { result: synced(client, own, work), isCommitted: true }
+      const work = (): SqlResult<TextRow> => asText(run(prepareCached(sql), values))
+      if (isInTransaction(client, prepareCached)) return { result: work(), isCommitted: false }
+      return { result: synced(client, prepareCached, work), isCommitted: true }
     })
   const direct: SqlRunner = {
     dialect: 'sqlite',
-    query: (sql, values = []) => retryWhileBusy(() => asText(run(own(sql), values))),
+    query: (sql, values = []) => retryWhileBusy(() => asText(run(prepareCached(sql), values))),
     async execute(sql, values = []) {
       readsBigInts ??=
         typeof Object.values(client.prepare('select 1').all()[0] ?? {})[0] === 'bigint'
@@ -158,7 +162,7 @@ function runnersOf(
 }
 
 /** Prepares each of Lockstep's statements once, with settings of its own. */
-function ownStatements(client: SqliteClient): Prepare {
+function statementCache(client: SqliteClient): Prepare {
   const prepared = new Map<string, SqliteStatement>()
   return (sql) => {
     const known = prepared.get(sql)

@@ -108,7 +108,7 @@ export class ZooKeeperRequests {
     for (const send of buffered) send()
   }
 
-  /** Like `ask`, but resolves with `undefined` if the node does not exist or the session is over. */
+  /** Like `ask`, but resolves with `undefined` if the znode does not exist or the session is over. */
   ifThere<Result>(request: ZooKeeperRequest<Result>): Promise<Result | undefined> {
     return unlessZnodeGone(this.ask(request))
   }

@@ -6,7 +6,7 @@
  * Lockstep uses a factory method here: `getBean`. The singletons are in a registry, and a factory delegates
  * unknown beans to its parent.
  */
-import { leavingGlobalTransaction } from '@lockstep/process/internal'
+import { withoutGlobalTransaction } from '@lockstep/process/internal'
 import { BeanError } from './bean-error.ts'
 import type { BeanFactory } from './bean-factory.ts'
 import { BeanCreator } from './bean-creator.ts'
@@ -266,7 +266,7 @@ export class DefaultBeanFactory implements BeanFactory {
     const isSingleton = definition.scope === 'singleton'
     drive(this.creator.createBean(creation), {
       enter: (step) =>
-        runningCreation.run(creation, isSingleton ? () => leavingGlobalTransaction(step) : step),
+        runningCreation.run(creation, isSingleton ? () => withoutGlobalTransaction(step) : step),
       onValue: (bean) => this.#finish(creation, bean),
       onError: (error) => this.#fail(creation, error),
     })

@@ -6,7 +6,7 @@ import { type BeanDefinition, beanMethod, Lifecycle, Token } from '@lockstep/fra
 import { DispatcherServlet, type WebAnswer, type WebRequest } from '@lockstep/framework/mvc'
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, endsWithin, option } from '@lockstep/process/async'
-import { leavingTransactions } from '@lockstep/process/internal'
+import { withoutTransactions } from '@lockstep/process/internal'
 import { listenerRules, requestListener, type RequestListenerOptions } from './request-listener.ts'
 
 /** Options of `webServer`: its address and timeouts. */
@@ -103,7 +103,7 @@ function serverOf(
     sockets.add(socket.once('close', () => sockets.delete(socket))),
   )
   // Each request would inherit the transaction of the code that starts the server.
-  const listen = (): Server => leavingTransactions(() => server.listen(port, host))
+  const listen = (): Server => withoutTransactions(() => server.listen(port, host))
   return {
     phase: Number.MAX_SAFE_INTEGER,
     get port() {

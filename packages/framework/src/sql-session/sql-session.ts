@@ -1,6 +1,6 @@
 import type { SqlClient } from '@lockstep/drivers'
 import { checkOptions, option, type OptionRules, Semaphore } from '@lockstep/process/async'
-import { type AmbientTransaction, followTransactions } from '@lockstep/process/internal'
+import { type AmbientTransaction, enableTransactionTracking } from '@lockstep/process/internal'
 import { isolations } from '../transactions/isolation.ts'
 import { BaseExecutor, type Executor, type LocalCacheScope } from './base-executor.ts'
 import { CachingExecutor } from './caching-executor.ts'
@@ -45,7 +45,7 @@ export class SqlSessionFactory {
       cacheEnabled: option.flag,
       localCacheScope: option.oneOf('session', 'statement'),
     })
-    followTransactions()
+    enableTransactionTracking()
     const dataSource = dataSourceOf(configuration.dataSource, configuration)
     this.#configuration = { ...configuration, dataSource }
   }

@@ -18,8 +18,8 @@ export function ambientTransaction(): AmbientTransaction | undefined {
 }
 
 /** Whether work that has outlived a transaction is free to commit alone. */
-export function hasCommitted({ isOpen, isRolledBack, isCallers }: AmbientTransaction): boolean {
-  return !isOpen && isRolledBack !== true && isCallers !== true
+export function hasCommitted({ isOpen, isRolledBack, isJoined }: AmbientTransaction): boolean {
+  return !isOpen && isRolledBack !== true && isJoined !== true
 }
 
 /** The units of global transactions, whichever `Transactions` has made them. */

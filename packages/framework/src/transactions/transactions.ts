@@ -1,8 +1,8 @@
 import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
 import {
   type AsyncVariable,
-  followTransactions,
-  leavingGlobalTransaction,
+  enableTransactionTracking,
+  withoutGlobalTransaction,
   transactionVariables,
 } from '@lockstep/process/internal'
 import { requireAsyncVariable } from '../ioc/async-variable.ts'
@@ -103,7 +103,7 @@ export class Transactions<T> {
       run(value: unknown, work: () => unknown): unknown
     } = requireAsyncVariable(),
   ) {
-    followTransactions()
+    enableTransactionTracking()
     this.#manager = manager
     this.#units = variable as AsyncVariable<Unit<T> | undefined>
   }
@@ -160,7 +160,7 @@ export class Transactions<T> {
     // A local transaction is part of the global one, so it cannot be suspended alone.
     const suspends = propagation === 'requires-new' || propagation === 'not-supported'
     return suspends && this.#manager.globalOf !== undefined
-      ? leavingGlobalTransaction(() => this.#propagate(work, attributes))
+      ? withoutGlobalTransaction(() => this.#propagate(work, attributes))
       : this.#propagate(work, attributes)
   }
 

@@ -8,7 +8,7 @@ import { type DatabaseRules, soundDatabase } from './database.ts'
 import { type LeaseStoreRules, soundLeaseStore } from './lease-store.ts'
 import { soundStores, type StoreRules } from './store-rules.ts'
 
-/** The replaceable rules of all components. */
+/** The replaceable rules of all components. `lender` is the lease store. */
 export interface LabRules {
   readonly snowflake: SnowflakeRules
   readonly segment: SegmentRules

@@ -84,19 +84,19 @@ export class IdNode implements Process<Message, MarkEntry> {
   #segments: readonly Segment[] = []
   readonly #uuids = new Map<4 | 7, readonly string[]>()
 
-  /** `staticWorkerId` is used if the node does not lease one. `given` survives restarts. */
+  /** `staticWorkerId` is used if the node does not lease one. `issued` survives restarts. */
   constructor(
     context: Context<Message, MarkEntry>,
     staticWorkerId: number,
     config: IdLabConfig,
     rules: LabRules,
-    given: IssuedIds,
+    issued: IssuedIds,
   ) {
     this.#context = context
     this.#staticWorkerId = staticWorkerId
     this.#config = config
     this.#rules = rules
-    this.#issued = given
+    this.#issued = issued
     const port = new ProcessPort(context)
     this.#port = port
     this.#checks = new ServerChecks(config, rules.stores)
@@ -200,12 +200,12 @@ export class IdNode implements Process<Message, MarkEntry> {
     const times = { fromMs: now, toMs: now }
     this.#inFlight.add(times)
     try {
-      const known = kind === 'snowflake' ? await this.#open() : { ids: this.#shared(kind) }
-      const generator: IdGenerator<bigint> = known.ids
+      const source = kind === 'snowflake' ? await this.#open() : { ids: this.#shared(kind) }
+      const generator: IdGenerator<bigint> = source.ids
       const ids = (await generator.nextBatch(count)).map(String)
-      const of = 'workerId' in known ? this.#snowflakeMetadata(known.workerId) : {}
-      const made = { ids, node: this.#context.id, life: this.#context.incarnation, ...of }
-      const given: IssuedBatch = { type: 'ids', kind, serial: ++this.#serial, ...made, ...times }
+      const metadata = 'workerId' in source ? this.#snowflakeMetadata(source.workerId) : {}
+      const origin = { ids, node: this.#context.id, life: this.#context.incarnation, ...metadata }
+      const given: IssuedBatch = { type: 'ids', kind, serial: ++this.#serial, ...origin, ...times }
       this.#issued.add(given)
       return { type: 'Ids', re, given }
     } catch (error) {

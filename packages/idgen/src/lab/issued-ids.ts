@@ -17,7 +17,7 @@ export class IssuedIds {
     return this.#newest
   }
 
-  add(given: IssuedBatch): void {
-    this.#newest = [...this.#newest.slice(1 - shownMax), given]
+  add(batch: IssuedBatch): void {
+    this.#newest = [...this.#newest.slice(1 - shownMax), batch]
   }
 }

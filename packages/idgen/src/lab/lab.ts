@@ -57,9 +57,9 @@ function servers(
   const rules = rulesWith(flaws, replaced)
   const { evictShare = 0, evictsLeases = false } = config
   const workers = 2 ** config.workerBits
-  const node = (own: number): Build<Message, MarkEntry> => {
+  const node = (index: number): Build<Message, MarkEntry> => {
     const issued = new IssuedIds()
-    return (context) => new IdNode(context, own % workers, config, rules, issued)
+    return (context) => new IdNode(context, index % workers, config, rules, issued)
   }
   const operations = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
   // A live cluster has no planned workload, so it needs all services.
@@ -76,7 +76,7 @@ function servers(
     { id: redisId, build: redis, isUsed: isLive || operations.some(needsRedis) },
   ]
   return [
-    ...nodeIds(nodes).map((id, own) => ({ id, build: node(own) })),
+    ...nodeIds(nodes).map((id, index) => ({ id, build: node(index) })),
     ...services.flatMap(({ isUsed, id, build }) =>
       isUsed ? [{ id, is: 'service', build } as const] : [],
     ),

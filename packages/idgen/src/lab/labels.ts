@@ -8,36 +8,36 @@ type Glyphs = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph
 }
 
-function drawn(shape: Glyph['shape'], label: Label, workerId?: number): Glyph {
+function glyphOf(shape: Glyph['shape'], label: Label, workerId?: number): Glyph {
   return { shape, label, epoch: workerId === undefined ? undefined : workerId + 1 }
 }
 
 function quiet(label: Label, workerId?: number): Glyph {
-  return { ...drawn('dot', label, workerId), isQuiet: true }
+  return { ...glyphOf('dot', label, workerId), isQuiet: true }
 }
 
 const glyphs: Glyphs = {
-  Next: ({ count }) => drawn('chevron', count === 1 ? 'nextId' : `nextId ×${count}`),
-  Ids: ({ given }) => drawn('chevron', idsLabel(given), given.workerId),
-  NoIds: () => drawn('chevron', { say: 'error' }),
-  Insert: ({ version }) => drawn('chevron', `INSERT v${version}`),
-  InsertKeys: ({ version }) => drawn('square', `INSERT v${version}`),
-  Inserted: () => drawn('chevron', 'OK'),
-  Lend: () => drawn('triangle', { say: 'lease-request' }),
-  Lent: ({ workerId }) => drawn('triangle', { say: 'worker', worker: workerId }, workerId),
-  AllLent: () => drawn('triangle', { say: 'none-free' }),
-  Release: ({ workerId }) => drawn('triangle', { say: 'release' }, workerId),
+  Next: ({ count }) => glyphOf('chevron', count === 1 ? 'nextId' : `nextId ×${count}`),
+  Ids: ({ given }) => glyphOf('chevron', idsLabel(given), given.workerId),
+  NoIds: () => glyphOf('chevron', { say: 'error' }),
+  Insert: ({ version }) => glyphOf('chevron', `INSERT v${version}`),
+  InsertKeys: ({ version }) => glyphOf('square', `INSERT v${version}`),
+  Inserted: () => glyphOf('chevron', 'OK'),
+  Lend: () => glyphOf('triangle', { say: 'lease-request' }),
+  Lent: ({ workerId }) => glyphOf('triangle', { say: 'worker', worker: workerId }, workerId),
+  AllLent: () => glyphOf('triangle', { say: 'none-free' }),
+  Release: ({ workerId }) => glyphOf('triangle', { say: 'release' }, workerId),
   Renew: ({ workerId }) => quiet({ say: 'renew' }, workerId),
   SaveMark: ({ workerId }) => quiet({ say: 'mark' }, workerId),
   Kept: ({ isOurs }) => quiet(isOurs ? 'OK' : { say: 'error' }),
-  TakeSegment: ({ size }) => drawn('square', size === 1 ? 'nextval' : { say: 'segment-request' }),
-  SegmentTaken: ({ first, end }) => drawn('square', rangeText(first, end)),
+  TakeSegment: ({ size }) => glyphOf('square', size === 1 ? 'nextval' : { say: 'segment-request' }),
+  SegmentTaken: ({ first, end }) => glyphOf('square', rangeText(first, end)),
   Eval: ({ script, values }) =>
-    drawn('square', script === take ? `INCRBY ${values[1]}` : `SET ${values[2]}`),
-  Evaled: (m) => drawn('square', replyLabel(m)),
-  BeginEra: () => drawn('dot', { say: 'read-bound' }),
-  EraBegun: ({ bound }) => drawn('dot', { say: 'bound', bound: numberOfDay(bound) }),
-  RaiseFloor: ({ bound }) => drawn('dot', { say: 'raise-bound', bound: numberOfDay(bound) }),
+    glyphOf('square', script === take ? `INCRBY ${values[1]}` : `SET ${values[2]}`),
+  Evaled: (m) => glyphOf('square', replyLabel(m)),
+  BeginEra: () => glyphOf('dot', { say: 'read-bound' }),
+  EraBegun: ({ bound }) => glyphOf('dot', { say: 'bound', bound: numberOfDay(bound) }),
+  RaiseFloor: ({ bound }) => glyphOf('dot', { say: 'raise-bound', bound: numberOfDay(bound) }),
   FloorRaised: ({ isRaised }) => quiet(isRaised ? 'OK' : { say: 'error' }),
 }
 

@@ -104,10 +104,10 @@ export class LeaseStore implements Process<Message, LeaseEntry> {
 
   view(): LeaseStoreView {
     const now = this.#context.elapsed()
-    const loans = [...this.#leases.values()].filter(({ untilMs }) => untilMs >= now)
+    const leases = [...this.#leases.values()].filter(({ untilMs }) => untilMs >= now)
     return {
       is: 'lender',
-      loans: loans.map(({ workerId, holder, untilMs }) => ({
+      loans: leases.map(({ workerId, holder, untilMs }) => ({
         workerId,
         holder,
         leftMs: untilMs - now,
@@ -131,8 +131,8 @@ export class LeaseStore implements Process<Message, LeaseEntry> {
   }
 
   #evict(): void {
-    const loans = [...this.#leases.values()]
-    const lease = loans[Math.floor(this.#context.random('evicted key') * loans.length)]
+    const leases = [...this.#leases.values()]
+    const lease = leases[Math.floor(this.#context.random('evicted key') * leases.length)]
     if (lease === undefined) return
     this.#write({ ...lease, over: true, untilMs: ended, markMs: null })
     this.#context.mark('evicted a key')
@@ -162,7 +162,7 @@ export class LeaseStore implements Process<Message, LeaseEntry> {
   }
 }
 
-/** The lease store's displayed state. */
+/** The lease store's displayed state. `loans` are its unexpired leases. */
 export interface LeaseStoreView {
   readonly is: 'lender'
   readonly loans: readonly {

@@ -71,7 +71,7 @@ export type NextReply =
       readonly fact?: Fact
     }
 
-/** A request to the lease store. */
+/** A request to the lease store. `Lend` asks for a new lease. */
 export type LeaseRequest =
   | {
       readonly type: 'Lend'
@@ -110,7 +110,7 @@ export type LeaseReply =
       readonly markMs: Milliseconds | null
     }
   | { readonly type: 'AllLent'; readonly re: number }
-  /** Whether the caller still held the lease. */
+  /** The response to a renewal, release or save: whether the caller still held the lease. */
   | { readonly type: 'Kept'; readonly re: number; readonly isOurs: boolean }
 
 /** Options common to all database writes. */

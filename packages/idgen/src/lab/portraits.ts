@@ -29,9 +29,9 @@ export function name(id: NodeId): Label | undefined {
 /** A lane has room for few leases. */
 const leasesMax = 4
 
-function leaseStorePortrait({ loans }: LeaseStoreView): Portrait {
+function leaseStorePortrait({ loans: leases }: LeaseStoreView): Portrait {
   return {
-    spans: loans.slice(0, leasesMax).map(({ workerId, holder, leftMs }) => ({
+    spans: leases.slice(0, leasesMax).map(({ workerId, holder, leftMs }) => ({
       key: `${workerId} ${holder}`,
       label: { say: 'lease', worker: workerId, node: holder },
       colour: workerId + 1,

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { type IdLabConfig, idLabConfig } from './config.ts'
 import { countMax } from './work.ts'
 
-const span = v.pipe(v.number(), v.finite(), v.minValue(1))
+const duration = v.pipe(v.number(), v.finite(), v.minValue(1))
 const bits = (least: number, most: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most))
 
@@ -18,12 +18,12 @@ export const configSchema: v.GenericSchema = v.pipe(
     v.strictObject({
       workerIds: v.picklist(['own', 'leased']),
       clockBack: v.picklist(['wait', 'throw', 'borrow', 'reserve']),
-      aheadMaxMs: span,
+      aheadMaxMs: duration,
       turnBits: bits(0, 4),
       workerBits: bits(1, 10),
       sequenceBits: bits(1, 12),
       smallStepMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
-      waitMaxMs: span,
+      waitMaxMs: duration,
       markAheadMs: v.pipe(v.number(), v.finite(), v.minValue(8)),
       leaseTtlMs: v.pipe(v.number(), v.finite(), v.minValue(3)),
       lentMarks: v.boolean(),

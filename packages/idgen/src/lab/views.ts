@@ -103,12 +103,12 @@ export function logRows(view: unknown): readonly LogRow[] {
         },
       ]
     case 'node':
-      return one.given.map((given) => ({
-        index: given.serial,
-        epoch: (given.workerId ?? -1) + 1,
-        label: given.kind,
-        labelFact: { say: `kind-${given.kind}` },
-        text: idsText(given),
+      return one.given.map((batch) => ({
+        index: batch.serial,
+        epoch: (batch.workerId ?? -1) + 1,
+        label: batch.kind,
+        labelFact: { say: `kind-${batch.kind}` },
+        text: idsText(batch),
       }))
     default:
       return []

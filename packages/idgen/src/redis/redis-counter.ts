@@ -102,7 +102,7 @@ export class RedisCounter implements IdGenerator<bigint> {
 
   async #request(count: number, after: bigint): Promise<IdRange> {
     const key = this.#key
-    await this.#check?.before(key)?.catch((cause: unknown) => {
+    await this.#check?.beforeWrite(key)?.catch((cause: unknown) => {
       throw storeFailure(`Redis cannot count '${key}'`, cause)
     })
     try {

@@ -221,8 +221,8 @@ export class RedisSequence implements IdGenerator<bigint> {
       throw storeBehind(`the floor of '${this.#name}'`, bound, known.bound)
     }
     const day = Math.max(wantedDay, Number(bound / perDay))
-    const behind = bound / perDay === BigInt(day) ? bound % perDay : 0n
-    await this.#run(adopt, day, [String(era), String(behind), this.#keepForSeconds, identity])
+    const lastNumber = bound / perDay === BigInt(day) ? bound % perDay : 0n
+    await this.#run(adopt, day, [String(era), String(lastNumber), this.#keepForSeconds, identity])
     return day
   }
 

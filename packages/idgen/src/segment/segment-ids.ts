@@ -29,7 +29,7 @@ import { closedError, IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
 
 import { anyDuration, checkIdOptions } from '../options.ts'
-import { BackOff } from './back-off.ts'
+import { FailureBackoff } from './failure-backoff.ts'
 import { leaf, type SegmentRules } from './rules.ts'
 import type { Segment, SegmentStore } from './segment-store.ts'
 import { replacedRules } from '../replaced-rules.ts'
@@ -71,7 +71,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
   readonly #observer: IdObserver | undefined
   readonly #loadTimeoutMs: Milliseconds
   readonly #rules: SegmentRules
-  readonly #backOff: BackOff
+  readonly #backoff: FailureBackoff
 
   // The current segment: the next id, the number of ids left, and the prefetch threshold.
   #id = 0n
@@ -107,7 +107,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
     this.#observer = guardedIdObserver(observer)
     this.#loadTimeoutMs = loadTimeoutMs
     this.#rules = rules
-    this.#backOff = new BackOff(clock, randomness)
+    this.#backoff = new FailureBackoff(clock, randomness)
   }
 
   /** The number of ids that are available without the store. */
@@ -145,7 +145,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
       this.#observer?.issued?.(1)
       return id
     }
-    const failure = this.#closed ?? this.#backOff.failure()
+    const failure = this.#closed ?? this.#backoff.failure()
     if (failure === undefined) this.#loadInBackground()
     const text = `the next segment of '${this.tag}' is not loaded yet: use next(), or await prepare() first`
     throw this.#refused(failure ?? new IdError('exhausted', text))
@@ -225,7 +225,7 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
 
   /** Loads one segment. Calls during a load get the same promise. */
   #load(): Promise<void> {
-    const failure = this.#closed ?? this.#backOff.failure()
+    const failure = this.#closed ?? this.#backoff.failure()
     if (failure !== undefined) return Promise.reject(failure)
     this.#loading ??= this.#loadOnce().finally(() => {
       this.#loading = undefined
@@ -253,10 +253,10 @@ export class SegmentIds implements SyncIdGenerator<bigint> {
       this.#step = step ?? segment.step
       this.#leastStep = segment.step
       this.#ready = segment
-      this.#backOff.succeeded()
+      this.#backoff.succeeded()
       this.#observer?.loaded?.(now - began)
     } catch (error) {
-      throw this.#backOff.failed(error, `segments of '${this.tag}'`)
+      throw this.#backoff.failed(error, `segments of '${this.tag}'`)
     }
   }
 

@@ -15,8 +15,8 @@ export const snowflakeFlaws: readonly SnowflakeFlaw[] = [
     text: 'Does not remember the last tick. When the sequence runs out, the same tick starts again.',
     breaks: {
       standing: (clockTick, lastTick) => {
-        const standing = sound.standing(clockTick, lastTick)
-        return standing === 'same' ? 'later' : standing
+        const position = sound.standing(clockTick, lastTick)
+        return position === 'same' ? 'later' : position
       },
     },
   },

@@ -30,7 +30,7 @@ export function mayFollow(next: Layout, before: Layout): boolean {
  * It checks again after adding. Of two generators that add at the same time, at least one then sees the
  * other.
  *
- * `isOver` says that the layout has run out of timestamps. It is not added, or it could exclude the right
+ * `isExhausted` says that the layout has run out of timestamps. It is not added, or it could exclude the right
  * one.
  *
  * @throws {IdError} `invalid-layout`, `time-exhausted` or `unavailable`.
@@ -39,7 +39,7 @@ export async function adoptLayout(
   history: LayoutHistory,
   layout: Layout,
   markMs?: Milliseconds,
-  isOver = false,
+  isExhausted = false,
 ): Promise<void> {
   const own = fields.map((field) => layout[field]).join('_')
   const check = async (): Promise<void> => {
@@ -48,7 +48,7 @@ export async function adoptLayout(
     if (other !== undefined) throw layoutChangeError(layout, other)
     if (known.length === 0 && markMs !== undefined && markMs < layout.epochMs)
       throw laterEpochError()
-    if (isOver && !known.includes(own))
+    if (isExhausted && !known.includes(own))
       throw new IdError('time-exhausted', 'this layout has ended: check epochMs and timeBits')
   }
   await check()

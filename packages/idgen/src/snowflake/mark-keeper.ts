@@ -84,9 +84,9 @@ export class MarkKeeper {
       throw new IdError('unavailable', text, { kind: 'corrupt' })
     }
     const { layout, mark } = options
-    const isOver = layout.tickAt(Math.max(earlierMs, keeper.#wallMs)) > layout.tickMax
+    const isExhausted = layout.tickAt(Math.max(earlierMs, keeper.#wallMs)) > layout.tickMax
     if (mark.layouts !== undefined)
-      await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isOver), deadline)
+      await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isExhausted), deadline)
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs
     if (earlierMs <= keeper.#nowMs() + options.borrowMs) await keeper.extend(earlierMs)

@@ -124,11 +124,11 @@ export class Pacer {
   #refusal(): IdError {
     const { why, forMs } = this.#ticks.shortage
     this.#observer?.refused?.(why)
-    return refusalOf({ why, forMs }, this.#waitLimits.policy)
+    return shortageError({ why, forMs }, this.#waitLimits.policy)
   }
 }
 
-function refusalOf({ why, forMs }: Shortage, policy: ClockBack['policy']): IdError {
+function shortageError({ why, forMs }: Shortage, policy: ClockBack['policy']): IdError {
   if (forMs === undefined) {
     const text = 'the high-water mark is not saved yet: use next(), which waits for it'
     return new IdError('unavailable', text)
@@ -140,7 +140,7 @@ function refusalOf({ why, forMs }: Shortage, policy: ClockBack['policy']): IdErr
   return new IdError(why, text, { retryAfterMs })
 }
 
-/** Further advice for the error message. Borrowed ids are ahead by a second at most, unless that is changed. */
+/** Further advice for the error message. `borrow` is suggested only where its default limit would suffice. */
 function adviceFor({ why, forMs = 0 }: Shortage, policy: ClockBack['policy']): string {
   if (forMs > borrowableMs) {
     return ', correct the clock, or use another worker id if an earlier reading of the clock was wrong'

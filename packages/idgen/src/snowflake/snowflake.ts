@@ -35,7 +35,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
 
   /**
    * Creates a generator that persists nothing across restarts. `open` creates one with a high-water mark, and
-   * passes `memory`.
+   * passes `loadedMark`.
    *
    * This is safe in two cases. Either the worker id is never used again. Or the clock never goes back, the
    * layout never changes, and the next generator begins after `close` has resolved or after the tick of the
@@ -43,13 +43,13 @@ export class Snowflake implements SyncIdGenerator<bigint> {
    *
    * @throws {IdError} `invalid-layout` or `invalid-option`.
    */
-  constructor(options: SnowflakeOptions, memory?: LoadedMark) {
+  constructor(options: SnowflakeOptions, loadedMark?: LoadedMark) {
     const settings = settingsOf(options)
     const { lease } = settings
-    if (lease !== undefined && memory === undefined) checkWithoutMark(lease, settings.clockBack)
+    if (lease !== undefined && loadedMark === undefined) checkWithoutMark(lease, settings.clockBack)
     this.layout = settings.layout
-    this.#keeper = memory?.keeper
-    this.#ticks = new Ticks(settings, memory)
+    this.#keeper = loadedMark?.keeper
+    this.#ticks = new Ticks(settings, loadedMark)
     this.#pacer = new Pacer(this.#ticks, this.#keeper, settings)
     this.#aheadMs = (settings.aheadTicksMax + 1) * settings.layout.tickMs
     this.#words = new IdWords(this.#ticks)
@@ -79,7 +79,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
         `markAheadMs must be at least eight ticks: ${layout.tickMs * 8}`,
       )
     }
-    const memory = await MarkKeeper.open({
+    const loadedMark = await MarkKeeper.open({
       mark,
       layout,
       clock,
@@ -87,7 +87,7 @@ export class Snowflake implements SyncIdGenerator<bigint> {
       borrowMs: aheadTicksMax * layout.tickMs,
       observer,
     })
-    return new Snowflake(options, memory)
+    return new Snowflake(options, loadedMark)
   }
 
   nextSync(): bigint {

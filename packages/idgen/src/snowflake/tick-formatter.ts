@@ -7,7 +7,7 @@ interface Notation {
   /** Formats the high digits. */
   head(number: bigint): string
   /** Formats a number that has no high digits. */
-  alone(number: number): string
+  withoutHead(number: number): string
 }
 
 let decimalDigits: Notation | undefined
@@ -21,7 +21,7 @@ export function decimalNotation(): Notation {
   decimalDigits ??= {
     table: Array.from({ length: 1000 }, (_, number) => String(number).padStart(3, '0')),
     head: String,
-    alone: String,
+    withoutHead: String,
   }
   return decimalDigits
 }
@@ -31,7 +31,7 @@ export function base62Notation(): Notation {
   base62Digits ??= {
     table: Array.from({ length: 62 * 62 }, (_, number) => inBase62(BigInt(number), 2)),
     head: (number) => inBase62(number, 9),
-    alone: (number) => inBase62(BigInt(number), 11),
+    withoutHead: (number) => inBase62(BigInt(number), 11),
   }
   return base62Digits
 }
@@ -69,7 +69,7 @@ export class TickFormatter {
     const block = Math.trunc(number / this.#size)
     if (block !== this.#block) this.#enterBlock(block)
     const last = number - block * this.#size
-    if (this.#prefix === '') return this.#notation.alone(last)
+    if (this.#prefix === '') return this.#notation.withoutHead(last)
     return this.#prefix + this.#notation.table[last]!
   }
 

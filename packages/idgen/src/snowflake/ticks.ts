@@ -29,7 +29,7 @@ import type { SnowflakeSettings } from './options.ts'
 /** Why no id is available now. */
 export interface Shortage {
   readonly why: WaitReason
-  /** How long to wait, or `undefined` if the generator waits for the disk. */
+  /** How long to wait, or `undefined` while the high-water mark is being saved. */
   readonly forMs: Milliseconds | undefined
 }
 
@@ -50,17 +50,17 @@ export class Ticks {
   /** The last reading of the clock that fits this tick, and the latest reading ever. */
   #readMs = Number.NaN
   #latestMs = Number.NEGATIVE_INFINITY
-  /** One less than the first sequence number of this tick. */
-  #before: number
+  /** One less than the first sequence number of this tick, for counting the issued ids. */
+  #sequenceBase: number
   #shortage: Shortage = { why: 'exhausted', forMs: 0 }
   #closed = false
 
-  /** `memory` has the high-water mark of earlier incarnations. */
-  constructor(settings: SnowflakeSettings, memory: LoadedMark | undefined) {
+  /** `loadedMark` has the high-water mark of earlier incarnations. */
+  constructor(settings: SnowflakeSettings, loadedMark: LoadedMark | undefined) {
     const { layout, rules, randomness } = settings
-    const usedUntilMs = memory?.loadedMs
+    const usedUntilMs = loadedMark?.loadedMs
     this.#settings = settings
-    this.#keeper = memory?.keeper
+    this.#keeper = loadedMark?.keeper
     this.#pool = new RandomPool(randomness)
     const used =
       usedUntilMs === undefined
@@ -69,7 +69,7 @@ export class Ticks {
     this.#highest = new Float64Array(layout.turnMax + 1).fill(used)
     this.sequenceEnd = rules.sequenceEnd(layout.sequenceBits)
     this.sequence = this.sequenceEnd
-    this.#before = this.sequence
+    this.#sequenceBase = this.sequence
   }
 
   /** Why the last `claim` returned false. */
@@ -105,7 +105,7 @@ export class Ticks {
     this.#closed = true
     this.#readMs = Number.NaN
     this.#reportIssued()
-    this.#before = this.sequence
+    this.#sequenceBase = this.sequence
     return this.#settings.layout.timeOf(Math.max(...this.#highest) + 1)
   }
 
@@ -116,7 +116,7 @@ export class Ticks {
 
   #move(nowMs: Milliseconds, toleranceMs: Milliseconds): boolean {
     const { layout, rules, clockBack } = this.#settings
-    this.#mustBeOurs()
+    this.#checkOwnership()
     const clockTick = layout.tickAt(nowMs)
     if (clockTick < 0) return this.#recordShortage('clock-behind', layout.epochMs - nowMs)
     const lastTick = this.#highest[this.#turn]!
@@ -187,8 +187,8 @@ export class Ticks {
     this.#reportIssued()
     this.#turn = turn
     this.#highest[turn] = tick
-    this.#before = this.#randomStart() - 1
-    this.sequence = this.#before + 1
+    this.#sequenceBase = this.#randomStart() - 1
+    this.sequence = this.#sequenceBase + 1
     this.firstId = layout.firstId(tick, turn, workerId)
     this.tickCount++
     this.#read(nowMs)
@@ -213,7 +213,7 @@ export class Ticks {
     return false
   }
 
-  #mustBeOurs(): void {
+  #checkOwnership(): void {
     const { lease, clock, rules } = this.#settings
     if (this.#closed) {
       throw this.#refusal(closedError('this generator is closed: open a new one'))
@@ -231,7 +231,7 @@ export class Ticks {
   }
 
   #reportIssued(): void {
-    const issued = this.sequence - this.#before
+    const issued = this.sequence - this.#sequenceBase
     if (issued > 0) this.#settings.observer?.issued?.(issued)
   }
 }

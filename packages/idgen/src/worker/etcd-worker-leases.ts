@@ -86,7 +86,7 @@ export class EtcdWorkerLeases implements WorkerLeases {
         const put = { key, value: String(Math.ceil(markMs)) }
         if (!(await this.#etcd.putIf(holder, put).catch(fail))) throw leaseLost(workerId)
       },
-      // A role may be allowed to write nothing but holders and marks.
+      // Stored below `mark/`, because a role may be allowed to write only holders and marks.
       layouts: {
         list: async () =>
           (await this.#etcd.list(this.#keyOf('mark/layout/')).catch(fail)).map(

@@ -48,13 +48,13 @@ export class LeasedWorker implements WorkerLease {
   #heldUntilMs: Milliseconds
 
   private constructor(
-    lent: LentWorker,
+    lease: LentWorker,
     heldUntilMs: Milliseconds,
     { clock = systemClock, [replacedRules]: rules = soundLease }: LeasedWorkerOptions,
   ) {
-    this.workerId = lent.workerId
-    this.mark = lent.mark
-    this.#lease = lent
+    this.workerId = lease.workerId
+    this.mark = lease.mark
+    this.#lease = lease
     this.#clock = clock
     this.#rules = rules
     this.#heldUntilMs = heldUntilMs
@@ -70,9 +70,9 @@ export class LeasedWorker implements WorkerLease {
       waitMaxMs: anyDuration,
     })
     const { clock = systemClock, [replacedRules]: rules = soundLease } = options
-    const { requestedAtMs, lent } = await requestLease(options, clock)
-    const heldUntil = rules.heldUntil(requestedAtMs, clock.elapsed(), lent.forMs)
-    return new LeasedWorker(lent, heldUntil, options)
+    const { requestedAtMs, lease } = await requestLease(options, clock)
+    const heldUntil = rules.heldUntil(requestedAtMs, clock.elapsed(), lease.forMs)
+    return new LeasedWorker(lease, heldUntil, options)
   }
 
   heldUntilMs(): Milliseconds {
@@ -128,13 +128,13 @@ export class LeasedWorker implements WorkerLease {
 async function requestLease(
   { leases, workersMax, waitMaxMs = 60_000 }: LeasedWorkerOptions,
   clock: InterruptibleClock,
-): Promise<{ readonly requestedAtMs: Milliseconds; readonly lent: LentWorker }> {
+): Promise<{ readonly requestedAtMs: Milliseconds; readonly lease: LentWorker }> {
   const deadlineMs = clock.elapsed() + waitMaxMs
   for (;;) {
     const requestedAtMs = clock.elapsed()
     try {
-      const lent = await leases.lend(workersMax)
-      if (lent !== undefined) return { requestedAtMs, lent }
+      const lease = await leases.lend(workersMax)
+      if (lease !== undefined) return { requestedAtMs, lease }
     } catch (error) {
       const retryAfterMs = error instanceof IdError ? error.retryAfterMs : undefined
       if (retryAfterMs === undefined || requestedAtMs + retryAfterMs > deadlineMs) throw error

@@ -24,7 +24,7 @@ import type { LeaseSettings, LentWorker, WorkerLeases } from './worker-leases.ts
  * After a restart or failover, the server may have lost leases. It grants none during the quarantine, while
  * holders re-register with their layouts.
  */
-const head = `
+const prelude = `
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
@@ -45,7 +45,7 @@ end`
  * Arguments: the lease TTL, the holder, the number of workers, the latest mark with which an id can be used
  * soon. Ids with later marks come last.
  */
-const lend = `${head}
+const acquire = `${prelude}
 if waits > 0 then return {'wait', string.format('%.0f', waits)} end
 local id, late
 for _, free in ipairs(redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', now)) do
@@ -66,7 +66,7 @@ redis.call('HSET', KEYS[2], id, ARGV[2])
 return {'lent', id}`
 
 /** Continues only for the holder of a worker id, or for one that the server has forgotten. */
-const held = `${head}
+const holderCheck = `${prelude}
 local holder = redis.call('HGET', KEYS[2], ARGV[3])
 if holder ~= ARGV[2] then
   if holder or waits <= 0 then return {'lost'} end
@@ -75,12 +75,12 @@ if holder ~= ARGV[2] then
 end`
 
 /** Arguments: the lease TTL, the holder, the worker. */
-const renew = `${held}
+const renew = `${holderCheck}
 redis.call('ZADD', KEYS[1], until_ms, ARGV[3])
 return {'renewed'}`
 
 /** Arguments: the lease TTL, the holder, the worker. */
-const release = `${head}
+const release = `${prelude}
 if redis.call('HGET', KEYS[2], ARGV[3]) == ARGV[2] then
   redis.call('ZADD', KEYS[1], now, ARGV[3])
   redis.call('HSET', KEYS[2], ARGV[3], '')
@@ -88,15 +88,15 @@ end
 return {'released'}`
 
 /** Arguments: the lease TTL, the holder, the worker, the mark. */
-const save = `${held}
+const save = `${holderCheck}
 redis.call('HSET', KEYS[3], ARGV[3], ARGV[4])
 return {'saved'}`
 
 /** Arguments: the lease TTL, the holder, the worker. */
-const load = `${head}
+const load = `${prelude}
 return {redis.call('HGET', KEYS[3], ARGV[3]) or ''}`
 
-const listLayouts = `${head}
+const listLayouts = `${prelude}
 return {layouts}`
 
 /** Options of `RedisWorkerLeases`. */
@@ -158,13 +158,13 @@ export class RedisWorkerLeases implements WorkerLeases {
   /** Leases an id. Rejects with `unavailable` and `retryAfterMs` while a new server may have lost leases. */
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     // Leases are rare, so each one rechecks the eviction policy, which may have changed.
-    await this.#check.now(this.#keys[0] as string).catch((error: unknown) => {
+    await this.#check.checkNow(this.#keys[0] as string).catch((error: unknown) => {
       throw storeFailure('Redis cannot lend worker ids', error)
     })
     const holder = holderName(this.#randomness)
     const latestMs = String(latestMark(this.#settings))
     const workers = String(Math.min(this.#settings.workers, workersMax))
-    const [reply, value = ''] = await this.#run(lend, [holder, workers, latestMs])
+    const [reply, value = ''] = await this.#run(acquire, [holder, workers, latestMs])
     if (reply === 'lent') return this.#leaseOf(Number(value), holder)
     if (reply === 'none') return undefined
     const text =

@@ -211,7 +211,7 @@ export class SqlWorkerLeases implements WorkerLeases {
     return granted === 'none' ? undefined : granted
   }
 
-  /** The lease of a holder that has crashed is worth waiting for. One that is renewed is not. */
+  /** Waits out a crashed holder's lease, but gives up on a lease that is still being renewed. */
   async #leaseFixedId(workerId: number, holder: string): Promise<LentWorker | undefined> {
     const { add, take, end } = this.#statements
     const [id, lease, seenMs] = [String(workerId), String(this.#settings.leaseMs), this.#seenEndMs]

@@ -43,7 +43,7 @@ const createTable = (table: string, text: string): string =>
     node ${text} not null primary key, worker_id int not null unique, mark_ms bigint)`
 const layouts = (table: string): string =>
   `select worker_id, node as layout from ${table} where worker_id < 0`
-const unused = (table: string): string =>
+const nextUnusedId = (table: string): string =>
   `select coalesce(max(worker_id) + 1, 0) as worker_id from ${table} where worker_id >= 0`
 const insertClause = (table: string, node: string, workers: string): string =>
   `into ${table} (node, worker_id) select ${node}, coalesce(max(worker_id) + 1, 0) from ${table}
@@ -53,7 +53,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   postgres: (table) => ({
     createTable: createTable(table, 'varchar(128)'),
     select: `select node, worker_id, mark_ms from ${table} where node = $1`,
-    unused: unused(table),
+    unused: nextUnusedId(table),
     add: `insert ${insertClause(table, '$1', '$2::int')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = $1::bigint where node = $2`,
     layouts: layouts(table),
@@ -62,7 +62,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   sqlite: (table) => ({
     createTable: createTable(table, 'text'),
     select: `select node, worker_id, mark_ms from ${table} where node = ?`,
-    unused: unused(table),
+    unused: nextUnusedId(table),
     add: `insert ${insertClause(table, '?', 'cast(? as integer)')} on conflict do nothing`,
     saveMark: `update ${table} set mark_ms = cast(? as integer) where node = ?`,
     layouts: layouts(table),
@@ -71,7 +71,7 @@ const statements: Readonly<Record<SqlDialect, (table: string) => Statements>> = 
   mysql: (table) => ({
     createTable: `${createTable(table, mysqlNameType)} ${crashSafe}`,
     select: `select node, worker_id, mark_ms from ${table} where node = ?`,
-    unused: unused(table),
+    unused: nextUnusedId(table),
     add: `insert ignore ${insertClause(table, '?', 'cast(? as signed)')}`,
     saveMark: `update ${table} set mark_ms = cast(? as signed) where node = ?`,
     layouts: layouts(table),

@@ -109,7 +109,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
 
   #markOf(workerId: number, holder: string): HighWaterMark {
     const path = `${this.#path}/marks/${workerId}`
-    // An ACL may allow nothing but `leases` and `marks`.
+    // Stored below `marks`, because an ACL may allow only `leases` and `marks`.
     const layouts = `${this.#path}/marks/layouts`
     return {
       load: () =>

@@ -62,15 +62,16 @@ export class Acquisition {
     }
   }
 
-  /** Waits for the lock. Without `givenMs` it waits for the default timeout, not counting a quarantine. */
-  async wait(givenMs: Milliseconds | undefined): Promise<HeldLock> {
+  /** Waits for the lock. Without `requestedMs` it waits for the default timeout, not counting a quarantine. */
+  async wait(requestedMs: Milliseconds | undefined): Promise<HeldLock> {
     const { requests, localQueues, waiters } = this.#client
-    const waitMs = checkedWait(givenMs ?? defaultWaitMs)
+    const waitMs = checkedWait(requestedMs ?? defaultWaitMs)
     const beganMs = requests.clock.elapsed()
-    const release = localQueues.tryAcquire(this.#claim.resource) ?? (await this.#enter(waitMs))
+    const release =
+      localQueues.tryAcquire(this.#claim.resource) ?? (await this.#waitForLocalSlot(waitMs))
     try {
       const waits = waitMs > 0 && release !== undefined
-      const graceMs = givenMs === undefined ? defaultWaitMs : 0
+      const graceMs = requestedMs === undefined ? defaultWaitMs : 0
       const response = await (waits ? this.#queue(beganMs + waitMs, graceMs) : this.#request(false))
       if (response instanceof HeldLock) return response
       const why =
@@ -81,13 +82,13 @@ export class Acquisition {
       this.#giveUp()
       throw error
     } finally {
-      waiters.forget(this.#claim.holder)
+      waiters.unregister(this.#claim.holder)
       release?.()
     }
   }
 
   /** Resolves with `undefined` if no slot in the store's queue became free in time. */
-  async #enter(timeoutMs: Milliseconds): Promise<Release | undefined> {
+  async #waitForLocalSlot(timeoutMs: Milliseconds): Promise<Release | undefined> {
     const { requests, localQueues } = this.#client
     const late = (): string => 'late'
     const deadline = new Deadline({ clock: requests.clock, timeoutMs, late, signal: this.#signal })
@@ -105,7 +106,7 @@ export class Acquisition {
     const { requests, waiters, subscription } = this.#client
     let untilMs = dueMs
     let failures = 0
-    let waiter = waiters.expect(this.#claim.holder)
+    let waiter = waiters.register(this.#claim.holder)
     for (;;) {
       const sentAtMs = requests.clock.elapsed()
       let response: HeldLock | TakenResponse
@@ -132,7 +133,7 @@ export class Acquisition {
       await waiter.sleep(Math.min(leftMs, pauseMs), this.#signal)
       const { handover } = waiter
       if (handover === undefined || handover.stamp !== response.stamp) continue
-      const held = requests.takeOver(this.#claim, handover, sentAtMs)
+      const held = requests.acceptHandover(this.#claim, handover, sentAtMs)
       if (held !== undefined) return held
     }
   }
@@ -142,10 +143,10 @@ export class Acquisition {
     this.#signal?.throwIfAborted()
     throwIfAborted(requests.closed)
     this.#hasRequested = true
-    return requests.ask(this.#claim, waits, this.#signal)
+    return requests.acquire(this.#claim, waits, this.#signal)
   }
 
-  /** A waiter that retries at least this often keeps its queue position. */
+  /** The backoff after a failure. It is capped so that the waiter keeps its queue position. */
   #retryMs(failures: number): Milliseconds {
     const longestMs = Math.min(retryLongestMs, this.#claim.ttlMs * pollAfter)
     const jitter = this.#client.subscription.nextJitter()
@@ -162,10 +163,10 @@ export class Acquisition {
   #restart(): Waiter {
     const { waiters } = this.#client
     this.#giveUp()
-    waiters.forget(this.#claim.holder)
+    waiters.unregister(this.#claim.holder)
     this.#claim = this.#newClaim()
     this.#hasRequested = false
-    return waiters.expect(this.#claim.holder)
+    return waiters.register(this.#claim.holder)
   }
 
   /** Releases the claim, because the store may have granted it and the response been lost. */

@@ -52,7 +52,7 @@ export class HeldLock {
     this.#claim = claim
     this.#requests = requests
     this.#untilMs = untilMs
-    this.#extendLater()
+    this.#scheduleRenewal()
     if (session !== undefined) this.#watchSession(session.ended)
   }
 
@@ -75,7 +75,7 @@ export class HeldLock {
   /** Throws a `LockError` if the lock is lost or released. */
   enter(): LockHandle {
     throwIfAborted(this.#loss)
-    if (this.#end.aborted) throw this.released()
+    if (this.#end.aborted) throw this.releasedError()
     this.#holdCount++
     return new LockHandle(this)
   }
@@ -85,7 +85,7 @@ export class HeldLock {
    *
    * @throws {LockError} `invalid-option` or `lost`.
    */
-  enterAgain(holdersMax: number): LockHandle {
+  reenter(holdersMax: number): LockHandle {
     const allowed = this.#claim.holdersMax
     if (holdersMax >= allowed) return this.enter()
     const text = `the lock of '${this.resource}' may have ${allowed} holders, so nobody within it can ask for ${holdersMax}: give the same holdersMax, or release the lock first`
@@ -98,7 +98,7 @@ export class HeldLock {
     return this.#holdCount > 0 ? this.isHeld() : this.#release()
   }
 
-  released(): LockError {
+  releasedError(): LockError {
     return this.#lostError('the lock was released')
   }
 
@@ -112,15 +112,15 @@ export class HeldLock {
   }
 
   /** Most locks are released before their first renewal, and so need only one timer. */
-  #extendLater(): void {
+  #scheduleRenewal(): void {
     const { clock } = this.#requests
     // A lock whose grant arrived late has less time left.
     const pauseMs = extendAfter * Math.min(this.#claim.ttlMs, this.#untilMs - clock.elapsed())
-    const begin = (): void => void this.#extendAlways()
+    const begin = (): void => void this.#renewLoop()
     this.#end.addEventListener('abort', setAlarm(clock, pauseMs, begin, { background: true }))
   }
 
-  async #extendAlways(): Promise<void> {
+  async #renewLoop(): Promise<void> {
     assert(!this.#end.aborted, 'the alarm for the first extension ends with the lock')
     const { ttlMs } = this.#claim
     let pauseMs: Milliseconds
@@ -199,7 +199,7 @@ export class LockHandle implements Lock {
   }
 
   async extend(): Promise<void> {
-    if (this.#released !== undefined) throw this.held.released()
+    if (this.#released !== undefined) throw this.held.releasedError()
     await this.held.extend()
   }
 

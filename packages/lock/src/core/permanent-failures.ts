@@ -3,7 +3,8 @@ import { LockstepError, messageOf } from '@lockstep/process/async'
 
 const redisRights =
   'allow the Redis user EVAL, EVALSHA, GET, SET, PEXPIRE and TIME on the keys of the locks'
-export const foreignKey = 'another program uses this key: give the locks a prefix of their own'
+export const foreignKeyRemedy =
+  'another program uses this key: give the locks a prefix of their own'
 const credentials = 'check the user and the password'
 const zooKeeperRights = 'allow the ZooKeeper client to read, write, create and delete below path'
 
@@ -21,7 +22,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     'give the locks a client that does not subscribe',
   ],
   [/^ NOPERM\b|^ ERR .*(executing the script can't|ACL failure|unknown command)/, redisRights],
-  [/^ (ERR .*)?WRONGTYPE\b/, foreignKey],
+  [/^ (ERR .*)?WRONGTYPE\b/, foreignKeyRemedy],
   [/\b(NO_AUTH|INVALID_ACL|AUTH_FAILED)\[/, zooKeeperRights],
   [
     /^\w*(CERT_|_CERT)|self.signed certificate|unable to (verify|get local issuer)|certificate('s altnames| has expired)/,

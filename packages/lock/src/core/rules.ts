@@ -11,7 +11,7 @@ export interface LockRules {
    */
   heldUntil(sentAtMs: Milliseconds, receivedAtMs: Milliseconds, ttlMs: Milliseconds): Milliseconds
   /**
-   * The name by which a store knows one acquisition. No other acquisition may ever have it.
+   * The holder ID by which a store knows one acquisition. No other acquisition may ever have it.
    *
    * The name of the client and a counter would not do:
    *

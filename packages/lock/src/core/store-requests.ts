@@ -46,7 +46,7 @@ export class StoreRequests implements HeldLockRequests {
   }
 
   /** @throws {LockError} `unavailable` if the store fails or is late; or the reason of the signal. */
-  async ask(
+  async acquire(
     claim: LockClaim,
     waits: boolean,
     signal: Signal | undefined,
@@ -78,7 +78,11 @@ export class StoreRequests implements HeldLockRequests {
   }
 
   /** Accepts a lock that the store has handed over. If little time is left, another request renews it instead. */
-  takeOver(claim: LockClaim, handover: Handover, sentAtMs: Milliseconds): HeldLock | undefined {
+  acceptHandover(
+    claim: LockClaim,
+    handover: Handover,
+    sentAtMs: Milliseconds,
+  ): HeldLock | undefined {
     const nowMs = this.clock.elapsed()
     const untilMs = this.#rules.heldUntil(sentAtMs, nowMs, claim.ttlMs)
     if (untilMs - nowMs < claim.ttlMs / 2 || this.closed.aborted) return undefined

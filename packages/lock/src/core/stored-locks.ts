@@ -107,7 +107,7 @@ export class StoredLocks implements Locks {
     const { within } = options
     if (within instanceof LockHandle && within.resource === resource) {
       options.signal?.throwIfAborted()
-      return within.held.enterAgain(checkedHoldersMax(options.holdersMax ?? 1))
+      return within.held.reenter(checkedHoldersMax(options.holdersMax ?? 1))
     }
     return (await this.#run(resource, options, (call) => call.wait(options.waitMs))).enter()
   }

@@ -12,14 +12,14 @@ export class Waiters {
   }
 
   /** Registers a waiter. No later wake-up is missed. */
-  expect(holder: string): Waiter {
+  register(holder: string): Waiter {
     assert(!this.#waiters.has(holder), 'each acquisition has a holder name of its own')
     const waiter = new Waiter(this.#clock)
     this.#waiters.set(holder, waiter)
     return waiter
   }
 
-  forget(holder: string): void {
+  unregister(holder: string): void {
     this.#waiters.delete(holder)
   }
 

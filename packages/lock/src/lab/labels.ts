@@ -1,6 +1,6 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
-import { wordsOf } from '../redis/scripts.ts'
+import { replyFields } from '../redis/scripts.ts'
 import { ensembleGlyph } from './ensemble/labels.ts'
 import type { Eval, EvalReply, LabMessage } from './messages.ts'
 import { tokenNumber } from './short-token.ts'
@@ -10,37 +10,37 @@ type Glyphs = {
   readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph
 }
 
-function drawn(shape: Glyph['shape'], label: Label): Glyph {
+function glyphOf(shape: Glyph['shape'], label: Label): Glyph {
   return { shape, label, epoch: undefined }
 }
 
 function quiet(shape: Glyph['shape'], label: Label): Glyph {
-  return { ...drawn(shape, label), isQuiet: true }
+  return { ...glyphOf(shape, label), isQuiet: true }
 }
 
 const glyphs: Glyphs = {
-  Book: () => drawn('chevron', { say: 'book' }),
-  Booked: ({ seat }) => drawn('chevron', { say: 'seat', seat }),
-  NotBooked: () => drawn('chevron', { say: 'refused' }),
-  InDoubt: () => drawn('chevron', { say: 'in-doubt' }),
+  Book: () => glyphOf('chevron', { say: 'book' }),
+  Booked: ({ seat }) => glyphOf('chevron', { say: 'seat', seat }),
+  NotBooked: () => glyphOf('chevron', { say: 'refused' }),
+  InDoubt: () => glyphOf('chevron', { say: 'in-doubt' }),
   Eval: scriptGlyph,
   Evaled: replyGlyph,
   Subscribe: () => quiet('triangle', 'SUBSCRIBE'),
   Subscribed: () => quiet('triangle', 'OK'),
   Published: ({ text }) => {
     const [, token] = text.split(' ')
-    if (token === undefined) return drawn('disc', { say: 'your-turn' })
-    return drawn('disc', { say: 'handed-over', token: tokenNumber(Number(token)) })
+    if (token === undefined) return glyphOf('disc', { say: 'your-turn' })
+    return glyphOf('disc', { say: 'handed-over', token: tokenNumber(Number(token)) })
   },
-  Wait: () => drawn('triangle', 'WAIT'),
-  Waited: () => drawn('triangle', { say: 'replicated' }),
-  Copy: () => drawn('diamond', { say: 'replicate' }),
-  Copied: () => drawn('diamond', 'ACK'),
-  Read: () => drawn('square', { say: 'read' }),
-  Write: ({ sold }) => drawn('square', { say: 'write', sold }),
-  Sold: ({ sold }) => drawn('square', { say: 'count', sold }),
-  Written: () => drawn('square', 'OK'),
-  TokenRefused: () => drawn('square', { say: 'stale-token' }),
+  Wait: () => glyphOf('triangle', 'WAIT'),
+  Waited: () => glyphOf('triangle', { say: 'replicated' }),
+  Copy: () => glyphOf('diamond', { say: 'replicate' }),
+  Copied: () => glyphOf('diamond', 'ACK'),
+  Read: () => glyphOf('square', { say: 'read' }),
+  Write: ({ sold }) => glyphOf('square', { say: 'write', sold }),
+  Sold: ({ sold }) => glyphOf('square', { say: 'count', sold }),
+  Written: () => glyphOf('square', 'OK'),
+  TokenRefused: () => glyphOf('square', { say: 'stale-token' }),
 }
 
 /** How a message is drawn. It takes the colour of its application. */
@@ -51,17 +51,17 @@ export function glyph(message: Message): Glyph {
 }
 
 function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {
-  if (script === 'ask') return drawn('triangle', { say: 'acquire', ttl })
-  if (script === 'extend') return drawn('triangle', { say: 'renew' })
+  if (script === 'ask') return glyphOf('triangle', { say: 'acquire', ttl })
+  if (script === 'extend') return glyphOf('triangle', { say: 'renew' })
   return script === 'leave'
-    ? drawn('triangle', { say: 'release' })
+    ? glyphOf('triangle', { say: 'release' })
     : quiet('triangle', { say: 'return-vote' })
 }
 
 function replyGlyph({ answer }: EvalReply): Glyph {
-  const [status] = wordsOf(answer)
-  if (status === 'granted') return drawn('triangle', 'OK')
+  const [status] = replyFields(answer)
+  if (status === 'granted') return glyphOf('triangle', 'OK')
   return status === 'taken'
-    ? drawn('triangle', { say: 'taken' })
+    ? glyphOf('triangle', { say: 'taken' })
     : quiet('triangle', status === '1' ? 'OK' : { say: 'refused' })
 }

@@ -38,14 +38,14 @@ export type EvalReply = Response<'Evaled', { answer: readonly string[]; run: num
 export type Subscribed = Response<'Subscribed', { run: number }>
 export type Waited = Response<'Waited'>
 
-/** All data of a Redis, for its replica. The copies of one `run` of the server are numbered. */
+/** A full snapshot for the replica, numbered within the master's incarnation (`run`). */
 export interface Copy extends Message {
   readonly type: 'Copy'
   readonly run: number
   readonly number: number
   readonly states: readonly KeyState[]
 }
-/** The replica has this copy. */
+/** The replica's acknowledgement of a snapshot. */
 export interface Copied extends Message {
   readonly type: 'Copied'
   readonly run: number

@@ -22,8 +22,8 @@ const text = v.pipe(v.string(), v.maxLength(textLengthMax))
 const show = v.picklist(shows)
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 
-/** Every script comes with two such lists, and a schema for each of their strings would be slow. */
-function texts(least: number, most: number): v.GenericSchema<readonly string[]> {
+/** A bounded list of strings. Every script has two, and a schema for each string would be slow. */
+function strings(least: number, most: number): v.GenericSchema<readonly string[]> {
   const isText = (one: unknown): boolean => typeof one === 'string' && one.length <= textLengthMax
   return v.custom(
     (list) =>
@@ -49,8 +49,8 @@ export const isRedisRequest: Guard<RedisRequest> = oneOf<RedisRequest>({
   Eval: v.object({
     id,
     script: v.picklist(['ask', 'extend', 'leave', 'stepBack']),
-    keys: texts(1, 3),
-    values: texts(2, 9),
+    keys: strings(1, 3),
+    values: strings(2, 9),
   }),
   Subscribe: v.object({ id, channel: text }),
   Wait: v.object({ id }),

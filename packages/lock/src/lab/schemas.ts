@@ -2,15 +2,15 @@ import * as v from 'valibot'
 import type { LockLabConfig } from './config.ts'
 import { shows } from './messages.ts'
 
-const span = (least: number) =>
+const duration = (least: number) =>
   v.pipe(v.number(), v.finite(), v.minValue(least), v.maxValue(60_000))
 
 /** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.partial(
   v.strictObject({
-    ttlMs: span(100),
-    waitMs: span(0),
-    workMs: span(0),
+    ttlMs: duration(100),
+    waitMs: duration(0),
+    workMs: duration(0),
     masters: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(5)),
     store: v.picklist(['redis', 'zookeeper', 'raft']),
     hasReplica: v.boolean(),

@@ -54,7 +54,7 @@ export function generateWork(
   }))
 }
 
-/** Every box office must be able to sell a seat of every show again: nobody waits for ever. */
+/** Checks liveness: after healing, every box office must be able to sell a seat of every show. */
 export function finalReads(work: readonly LockOp[]): readonly LockOp[] {
   const nodes = [...new Set(work.map(({ node }) => node))].sort()
   const wanted = shows.filter((show) => work.some((op) => op.show === show))

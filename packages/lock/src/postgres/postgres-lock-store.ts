@@ -154,7 +154,7 @@ export class PostgresLockStore implements LockStore {
 
   async holderOf(resource: string): Promise<Holder | undefined> {
     const ended = this.#newCancellation()
-    // This call is not notified when its caller times out.
+    // The store is not told when its caller times out, so it closes a hung connection itself.
     const late = (): void => ended.cancel(new Error(`no answer came within ${lookupTimeoutMs} ms`))
     ended.addEventListener(
       'abort',

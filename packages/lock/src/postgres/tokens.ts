@@ -53,7 +53,7 @@ const draw = (
     pg_advisory_unlock(${tokenMutexKey}), set_config('application_name', token || ' ' || $1, false)
   from drawn`
 
-/** Draws the tokens of one store, whose connections all have the same role. */
+/** Issues the fencing tokens of one store, whose connections all have the same role. */
 export class Tokens {
   readonly #checksServer: boolean
   #flush: string | undefined

@@ -22,7 +22,7 @@ export class OrphanedEntries {
   }
 
   /** Records that the request for an entry has failed. */
-  expect(claim: LockClaim): void {
+  track(claim: LockClaim): void {
     this.#extensions.set(claim, 0)
     const [oldest = claim] = this.#extensions.keys()
     if (this.#extensions.size > claimsMax) this.#extensions.delete(oldest)

@@ -121,7 +121,7 @@ export class QueueLockStore implements LockStore {
     await shared?.session.close()
   }
 
-  /** Appends an entry. A mere read could not justify a refusal, because the server can be stale. */
+  /** Appends an entry, even for a try. A read could not prove that the lock is taken: the server can be stale. */
   async #enter(claim: LockClaim): Promise<Contender> {
     const { resource, holder } = claim
     for (let left = sessionsMax; left > 0; left--) {
@@ -139,7 +139,7 @@ export class QueueLockStore implements LockStore {
       try {
         if (await session.enter(resource, claim)) return contender
       } catch (error) {
-        shared.orphans.expect(claim)
+        shared.orphans.track(claim)
         throw error
       }
     }

@@ -3,8 +3,8 @@ import { RedisCheck } from '@lockstep/drivers/internal'
 import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
 import { type LockClaim, type LockStore } from '../core/lock-store.ts'
 import { decodeName } from '../queue/names.ts'
-import { foreignKey } from '../core/permanent-failures.ts'
-import { type LockScripts, soundScripts, defaultArguments, wordsOf } from './scripts.ts'
+import { foreignKeyRemedy } from '../core/permanent-failures.ts'
+import { type LockScripts, soundScripts, defaultArguments, replyFields } from './scripts.ts'
 import { subscribe, unsubscribe } from './subscriptions.ts'
 
 /** Where the scripts run, and how their keys are named. */
@@ -97,15 +97,15 @@ export class ScriptRunner {
     // Lua has no literal for infinity that every version reads.
     const allows = Math.min(holdersMax, Number.MAX_SAFE_INTEGER)
     const key = `${this.#prefix}:{${resource}}`
-    const checking = script === 'ask' ? this.#check.before(key) : undefined
+    const checking = script === 'ask' ? this.#check.beforeWrite(key) : undefined
     if (checking !== undefined) await checking.catch(refused)
     const evicts = this.#evictsExpiring ? '1' : '0'
     const sent = [encodeURI(holder), String(ttlMs), String(allows), this.#channels, evicts]
     for (const value of values) sent.push(String(value))
     while (sent.at(-1) === defaultArguments[sent.length - 1]) sent.pop()
     const reply = await this.#redis.eval(soundScripts[script], [key, ...this.#moreKeys], sent)
-    if (reply[0] === 'foreign') throw permanentFailure(`${reply[1]}: ${foreignKey}`)
-    if (reply[0] !== 'full') return wordsOf(reply)
+    if (reply[0] === 'foreign') throw permanentFailure(`${reply[1]}: ${foreignKeyRemedy}`)
+    if (reply[0] !== 'full') return replyFields(reply)
     throw new LockError(
       'unavailable',
       `too many callers hold or want the lock of '${resource}': try again later`,

@@ -10,7 +10,7 @@
  * would have, so the waiter knows its validity without another request. If its next request comes after the
  * entry or that lock has expired, it names its position and returns to it.
  *
- * A master of Redlock gets two more keys, see `youth`. It only wakes the first waiter, who must count votes.
+ * A master of Redlock gets two more keys, see `quarantine`. It only wakes the first waiter, who must count votes.
  *
  * Every script gets five arguments: the requester's holder ID (`asker`), its TTL in milliseconds, the most
  * holders that it allows, the prefix of each client's channel, and '1' if Redis evicts keys that expire. A
@@ -180,7 +180,7 @@ end`
  *
  * All Redlock masters must break ties alike, and Lua's own string order depends on the locale.
  */
-const placing = String.raw`
+const positioning = String.raw`
 local function isBehindAsker(name)
   for i = 1, #name do
     local difference = name:byte(i) - (asker:byte(i) or 0)
@@ -232,7 +232,7 @@ end`
  * newest locks, so the third key has the `run_id` of the server that wrote it. Where only the third key is
  * missing, an operator has declared the master new (0), or an earlier release has used it.
  */
-const youth = `
+const quarantine = `
 local youngMs = 0
 if KEYS[2] then
   local since, known = redis.call('GET', KEYS[2]), redis.call('GET', KEYS[3])
@@ -257,7 +257,7 @@ const proposing = `
 if ARGV[9] then micros = math.min(micros, math.max(ARGV[9] + 0, micros - ${proposalAgeMsMax * 1000})) end`
 
 /** The fast path for an uncontended lock, which needs no lists of holders and waiters. */
-const askAlone = String.raw`
+const acquireUncontended = String.raw`
 local token, least = text:match('^(%d+)|$'), (ARGV[8] or 0) + 0
 if token and youngMs <= 0 then
   token = ${nextToken}
@@ -265,7 +265,7 @@ if token and youngMs <= 0 then
   return 'granted ' .. token
 end`
 
-const ask = String.raw`${get}${plainSet}${clock}${youth}${proposing}${askAlone}${parse}${granting}${queueing}${placing}
+const ask = String.raw`${get}${plainSet}${clock}${quarantine}${proposing}${acquireUncontended}${parse}${granting}${queueing}${positioning}
 if not KEYS[2] and ARGV[7] and not isHolder then
   local _, at = takeOut(asker)
   queueUp(ARGV[7] + 0, at or slotOf(ARGV[7] + 0))
@@ -296,21 +296,21 @@ ${write}
 return {1}`
 
 /** A sole holder need not check its expiry: its line would be gone if another had acquired the lock. */
-const leaveAlone = String.raw`
+const releaseUncontended = String.raw`
 local token, only = text:match('^(%d+)\n(%S+) %d+ %d+|$')
 if only == asker then ${micros}${setFree}
   return 1
 end`
 
 const leave = `${get}
-if text == '0|' then return {0} end${forcedSet}${leaveAlone}${clock}${parse}${granting}${queueing}
+if text == '0|' then return {0} end${forcedSet}${releaseUncontended}${clock}${parse}${granting}${queueing}
 takeOut(asker)
 local mayServe = true
 ${serve}
 return {isHolder and 1 or 0}`
 
 /** A vote has dequeued the requester here, so it returns to the position that the other masters have. */
-const stepBack = `${read}${plainSet}${granting}${queueing}${placing}${youth}
+const stepBack = `${read}${plainSet}${granting}${queueing}${positioning}${quarantine}
 if isHolder and token ~= ARGV[8] then hold(asker, heldUntil, allowed) end
 if ARGV[6] ~= '0' then
   local place = math.max(ARGV[6] + 0, takeOut(asker) or 0)
@@ -327,7 +327,7 @@ return holders[1] and {holders[1]:match('%S+'), token} or {}`
 export const soundScripts: LockScripts = { ask, extend, leave, stepBack, look }
 
 /** Splits a reply into fields. A grant is one string, because a list costs Redis and its client more time. */
-export function wordsOf(reply: readonly string[]): readonly string[] {
+export function replyFields(reply: readonly string[]): readonly string[] {
   const text = reply[0]
   return text?.startsWith('granted ') === true ? ['granted', text.slice('granted '.length)] : reply
 }

@@ -9,7 +9,7 @@ test('the newest thousand failed requests are looked for, at ever longer interva
     async ({ holder }) => void looks.set(holder, [...(looks.get(holder) ?? []), extensions]),
   )
   for (let i = 0; i <= 1_000; i++)
-    orphans.expect({ resource: 'r', holder: `a/${i}`, ttlMs: 100, holdersMax: 1 })
+    orphans.track({ resource: 'r', holder: `a/${i}`, ttlMs: 100, holdersMax: 1 })
   while (++extensions <= 20) orphans.sweep()
   expect([looks.size, looks.get('a/0'), looks.get('a/1000')]).toEqual([
     1_000,

@@ -18,7 +18,7 @@ test.for([
     redis.server.call('SET', key, value)
     const master = new Master({ redis, checksServer: false }, 100)
     const claim = { resource: 'r', holder: 'a/1', ttlMs: 100, holdersMax: 1 }
-    await expect(master.ask(claim, 'waiting')).rejects.toMatchObject({
+    await expect(master.vote(claim, 'waiting')).rejects.toMatchObject({
       kind: 'invalid',
       message: expect.stringContaining(key),
     })

@@ -85,9 +85,9 @@ describe('Redlock', () => {
       let last = 0
       for (const offset of offsets) {
         shaky.forget()
-        await master.ask(claim, 'once')
+        await master.vote(claim, 'once')
         await time.run(100)
-        const vote = await master.ask(claim, 'once', 0, time.wall() * 1000 + offset)
+        const vote = await master.vote(claim, 'once', 0, time.wall() * 1000 + offset)
         const token = vote.is === 'granted' ? vote.token : 0
         expect(token).toBeGreaterThan(last)
         last = token
@@ -204,10 +204,10 @@ describe('Redlock', () => {
   test('a step back that comes late does not take a newer vote away', async () => {
     const master = new Master({ redis: masters[0] as ShakyMaster }, ttlMsMax)
     const claim = { resource: 'r', holder: 'a/1', ttlMs: 1_000, holdersMax: 1 }
-    const old = await bench.done(master.ask(claim, 'once'))
-    await bench.done(master.ask(claim, 'once'))
+    const old = await bench.done(master.vote(claim, 'once'))
+    await bench.done(master.vote(claim, 'once'))
     await bench.done(master.stepBack(claim, old.is === 'granted' ? old.token : 0, 0))
-    const rival = await bench.done(master.ask({ ...claim, holder: 'b/1' }, 'once'))
+    const rival = await bench.done(master.vote({ ...claim, holder: 'b/1' }, 'once'))
     expect([old.is, rival.is]).toEqual(['granted', 'taken'])
   })
 

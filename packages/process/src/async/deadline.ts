@@ -7,7 +7,7 @@ import { setAlarm, systemClock } from '../system-clock.ts'
 export interface DeadlineOptions {
   /** `Infinity` never expires. */
   readonly timeoutMs: Milliseconds
-  /** Creates the abort reason for a timeout. */
+  /** Creates the timeout error, which becomes the abort reason. */
   readonly late: () => unknown
   /** Default: `systemClock`. */
   readonly clock?: InterruptibleClock | undefined
@@ -23,7 +23,7 @@ export class Deadline implements Signal {
   readonly #clock: InterruptibleClock
   readonly #dueMs: Milliseconds
   readonly #parent: Signal | undefined
-  readonly #follow = (): void => this.cancel(this.#parent?.reason)
+  readonly #onParentAbort = (): void => this.cancel(this.#parent?.reason)
   #clearAlarm: (() => void) | undefined
 
   constructor({ timeoutMs, late, clock = systemClock, signal, background }: DeadlineOptions) {
@@ -31,10 +31,10 @@ export class Deadline implements Signal {
     this.#dueMs = clock.elapsed() + timeoutMs
     this.#parent = signal
     if (signal?.aborted === true) {
-      this.#follow()
+      this.#onParentAbort()
       return
     }
-    signal?.addEventListener('abort', this.#follow)
+    signal?.addEventListener('abort', this.#onParentAbort)
     if (timeoutMs === Number.POSITIVE_INFINITY) return
     const callback = (): void => this.cancel(late())
     this.#clearAlarm = setAlarm(clock, timeoutMs, callback, { background: background === true })
@@ -61,7 +61,7 @@ export class Deadline implements Signal {
   /** Clears the timer, and stops following the caller's signal. */
   clear(): void {
     this.#clearAlarm?.()
-    this.#parent?.removeEventListener('abort', this.#follow)
+    this.#parent?.removeEventListener('abort', this.#onParentAbort)
   }
 
   /** Aborts the deadline now. */

@@ -2,8 +2,8 @@
 export function isMisspelling(name: string, known: string): boolean {
   if (name.length > 2 * known.length + 8) return false
   const { letters: a, stem } = spellingOf(name)
-  const { letters: b, stem: meant } = spellingOf(known)
-  if (stem === meant) return true
+  const { letters: b, stem: knownStem } = spellingOf(known)
+  if (stem === knownStem) return true
   // Among short names, one letter often makes another word: `host` and `post`, `lock` and `clock`.
   return a === b || (Math.min(a.length, b.length) >= 5 && isOneEditApart(a, b))
 }

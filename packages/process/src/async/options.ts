@@ -6,23 +6,23 @@ import type { OptionRule } from './option-rules.ts'
 export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionRule }
 
 /**
- * Checks options before anything starts. `refusal` makes the package's own error.
+ * Checks options before anything starts. `createError` makes the package's own error.
  *
  * An unknown name is refused if it resembles a known one that was not given, such as `ttlMS`, `timeout` or
  * `maxHolders`. Other names are left alone, because applications share one object of settings between
  * libraries.
  *
- * @throws {InvalidOptionError} unless `refusal` is given.
+ * @throws {InvalidOptionError} unless `createError` is given.
  * @example
  * checkOptions(options, { ttlMs: option.duration(), client: option.text })
  */
 export function checkOptions<Options extends object>(
   options: Options,
   rules: NoInfer<OptionRules<Options>>,
-  refusal: (message: string) => Error = (message) => new InvalidOptionError(message),
+  createError: (message: string) => Error = (message) => new InvalidOptionError(message),
 ): void {
   const problem = mistakeIn(options, rules)
-  if (problem !== undefined) throw refusal(problem)
+  if (problem !== undefined) throw createError(problem)
 }
 
 /** The error message of `checkOptions`, for calls that never throw; `undefined` if nothing is wrong. @internal */
@@ -35,10 +35,10 @@ export function mistakeIn(
   }
   for (const name in options) {
     if (Object.hasOwn(rules, name)) continue
-    const meant = Object.keys(rules).find(
+    const suggestion = Object.keys(rules).find(
       (known) => Reflect.get(options, known) === undefined && isMisspelling(name, known),
     )
-    if (meant !== undefined) return `there is no option ${name}: did you mean ${meant}?`
+    if (suggestion !== undefined) return `there is no option ${name}: did you mean ${suggestion}?`
   }
   for (const name in rules) {
     const value: unknown = Reflect.get(options, name)

@@ -32,8 +32,8 @@ export interface AmbientTransaction {
   /** Whether work may still use it. */
   readonly isOpen: boolean
   readonly isRolledBack?: boolean
-  /** Whether a remote caller propagated it. It may then roll back long after this service has voted. */
-  readonly isCallers?: boolean
+  /** Whether this service joined a remote caller's transaction, which may roll back long after the vote. */
+  readonly isJoined?: boolean
   /** Marks it rollback-only. Returns a function that withdraws the veto. */
   veto(reason: string): () => void
 }
@@ -53,18 +53,18 @@ export function transactionVariables(): TransactionVariables | undefined {
 }
 
 /** Creates the variables for all work that begins from now on, if the platform can. */
-export function followTransactions(): TransactionVariables | undefined {
+export function enableTransactionTracking(): TransactionVariables | undefined {
   const Storage = asyncLocalStorage()
   return (variables ??= Storage && { global: new Storage(), scope: new Storage() })
 }
 
 /** Runs work outside of the global transaction. Local transactions of the framework stay active. */
-export function leavingGlobalTransaction<Result>(work: () => Result): Result {
+export function withoutGlobalTransaction<Result>(work: () => Result): Result {
   return variables?.global.getStore() === undefined ? work() : variables.global.run(undefined, work)
 }
 
 /** Runs work outside all of its caller's transactions, so that their rollback cannot undo it. */
-export function leavingTransactions<Result>(work: () => Result): Result {
+export function withoutTransactions<Result>(work: () => Result): Result {
   if (variables === undefined) return work()
   const { global, scope } = variables
   return global.run(undefined, () => scope.run({}, work))

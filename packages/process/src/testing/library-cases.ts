@@ -56,13 +56,13 @@ export function libraryCases(library: Library, operations = 100_000): readonly L
   ]
 }
 
-function must(isTrue: boolean, problem: string): void {
+function assertTrue(isTrue: boolean, problem: string): void {
   if (!isTrue) throw new Error(problem)
 }
 
 async function dispose({ closable }: LibraryInstance): Promise<void> {
   if (closable === undefined) return
-  must(Symbol.asyncDispose in closable, 'the library has no Symbol.asyncDispose')
+  assertTrue(Symbol.asyncDispose in closable, 'the library has no Symbol.asyncDispose')
   await (closable as AsyncDisposable)[Symbol.asyncDispose]()
 }
 
@@ -96,8 +96,8 @@ async function refusesBad(library: Library, name: string): Promise<void> {
       () => undefined,
       (thrown: unknown) => thrown,
     )
-    must(error !== undefined, `${key}: ${value} was accepted`)
-    must(
+    assertTrue(error !== undefined, `${key}: ${value} was accepted`)
+    assertTrue(
       error instanceof LockstepError && error.kind === 'invalid' && error.message.includes(name),
       `${key}: ${value} needs a LockstepError of kind 'invalid' that names ${name}, not: ${messageOf(error)}`,
     )
@@ -107,12 +107,15 @@ async function refusesBad(library: Library, name: string): Promise<void> {
 function hasRealSignals(library: Library): Promise<void> {
   return using(library, {}, async (instance) => {
     const signals = (await instance.signals?.()) ?? []
-    must(signals.length > 0, 'the library has `hasSignals`, and hands out none')
+    assertTrue(signals.length > 0, 'the library has `hasSignals`, and hands out none')
     for (const signal of signals) {
-      must(signal instanceof AbortSignal, 'a signal is not an AbortSignal')
+      assertTrue(signal instanceof AbortSignal, 'a signal is not an AbortSignal')
       // `fetch` makes this request before it uses the network.
       const request = new Request('http://localhost/', { signal: signal as AbortSignal })
-      must(request.signal.aborted === (signal as AbortSignal).aborted, 'fetch misreads a signal')
+      assertTrue(
+        request.signal.aborted === (signal as AbortSignal).aborted,
+        'fetch misreads a signal',
+      )
     }
   })
 }
@@ -122,7 +125,7 @@ function closes(library: Library): Promise<void> {
     await using(library, {}, async (instance) => void (await instance.operate(0)))
     const untilMs = systemClock.elapsed() + closingMsMax
     while (alive().length > 0 && systemClock.elapsed() < untilMs) await setImmediate()
-    must(alive().length === 0, `these keep the program running: ${alive().join(', ')}`)
+    assertTrue(alive().length === 0, `these keep the program running: ${alive().join(', ')}`)
   })
 }
 
@@ -140,8 +143,8 @@ function endsRetries(library: Library): Promise<void> {
     await setImmediate()
     const before = requests()
     await clock.skip(sleepsSkipped)
-    must(requests() === before, `${requests() - before} requests were sent after close`)
-    must(clock.sleeping === 0, 'a timer is set again and again after close')
+    assertTrue(requests() === before, `${requests() - before} requests were sent after close`)
+    assertTrue(clock.sleeping === 0, 'a timer is set again and again after close')
   })
 }
 
@@ -167,8 +170,8 @@ async function survivesObservers(library: Library): Promise<void> {
     })
       .then(() => setImmediate())
       .finally(() => process.off('unhandledRejection', count))
-    must(calls > 0, 'no observer was called')
-    must(unhandled === 0, "an observer's rejection would have ended the program")
+    assertTrue(calls > 0, 'no observer was called')
+    assertTrue(unhandled === 0, "an observer's rejection would have ended the program")
   }
 }
 
@@ -188,7 +191,7 @@ function leaksNothing(library: Library, operations: number): Promise<void> {
       const after = await measureAfter(operations)
       const leak = leakBetween(before, after, operations)
       if (leak === undefined) return
-      must(run < leakRunsMax, leak)
+      assertTrue(run < leakRunsMax, leak)
       before = after
     }
   })

@@ -111,19 +111,21 @@ export type KnownFields = Readonly<Record<string, Check | Optional>>
 
 /** A record with these fields and no others. */
 export function record(known: KnownFields): Check {
-  const needed: (readonly [name: string, check: Check])[] = []
-  const others = new Map<string, Check>()
+  const required: (readonly [name: string, check: Check])[] = []
+  const optionals = new Map<string, Check>()
   for (const [name, field] of Object.entries(known)) {
-    if (typeof field === 'function') needed.push([name, field])
-    else others.set(name, field.optional)
+    if (typeof field === 'function') required.push([name, field])
+    else optionals.set(name, field.optional)
   }
   return (value) => {
     if (!isRecord(value) || Array.isArray(value)) return ' must be an object'
-    for (const [name, check] of needed) {
+    for (const [name, check] of required) {
       const problem = check(value[name])
       if (problem !== undefined) return `.${name}${problem}`
     }
-    return hasFields(value, needed.length) ? undefined : checkOptionalFields(value, known, others)
+    return hasFields(value, required.length)
+      ? undefined
+      : checkOptionalFields(value, known, optionals)
   }
 }
 
@@ -173,12 +175,12 @@ const anything: Check = () => undefined
 function checkOptionalFields(
   value: Fields,
   known: KnownFields,
-  others: ReadonlyMap<string, Check>,
+  optionals: ReadonlyMap<string, Check>,
 ): string | undefined {
   for (const name in value) {
     if (!Object.hasOwn(known, name)) return `.${name.slice(0, 40)} is not a known field`
     const field = value[name]
-    const problem = field === undefined ? undefined : others.get(name)?.(field)
+    const problem = field === undefined ? undefined : optionals.get(name)?.(field)
     if (problem !== undefined) return `.${name}${problem}`
   }
   return undefined

@@ -25,13 +25,13 @@ export async function beginIncarnation(
   )
   if (checks.length > 0)
     await endsWithin(Promise.all(checks), { clock, timeoutMs: patienceMs }).catch(refuse)
-  const remembered = await log.begin()
-  const needed = remembered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
+  const recovered = await log.begin()
+  const needed = recovered.decisions.flatMap(({ branches, last }) => branches.concat(last ?? []))
   const missing = needed.find(
     ({ resource, kind = 'xa' }) =>
       !resources.has(resource) || (resources.get(resource)?.kind ?? 'xa') !== kind,
   )
-  if (missing === undefined) return remembered
+  if (missing === undefined) return recovered
   const text = `a committed transaction waits for the resource '${missing.resource}' of the kind ${missing.kind ?? 'xa'}: add it to the resources`
   return await refuse(new TxError('invalid-option', text))
 }

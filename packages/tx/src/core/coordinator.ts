@@ -27,7 +27,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, Semaphore } from '@lockstep/process/async'
-import { leavingTransactions } from '@lockstep/process/internal'
+import { withoutTransactions } from '@lockstep/process/internal'
 import {
   type Committed,
   coordinatorOptionRules,
@@ -37,7 +37,7 @@ import {
   type RunOptions,
 } from './coordinator-options.ts'
 import { asCurrent } from './current.ts'
-import { DecidedTransactions } from './decided.ts'
+import { DecidedTransactions } from './decided-transactions.ts'
 import type { DecidedBranch, Decision, Remembered } from './decision-log.ts'
 import {
   type VoteResult,
@@ -104,7 +104,7 @@ export class Coordinator<All extends Resources> {
   private constructor(
     options: CoordinatorOptions<All>,
     resources: ReadonlyMap<string, Resource>,
-    remembered: Remembered,
+    recovered: Remembered,
   ) {
     const { clock = systemClock, observer, log } = options
     this.#options = options
@@ -112,9 +112,9 @@ export class Coordinator<All extends Resources> {
     this.#clock = clock
     this.#rules = options[labRules] ?? soundRules
     this.#observer = guardedObserver(observer, ['decided', 'recovered', 'damaged', 'failed'])
-    this.#incarnation = remembered.life
-    this.#incarnations = new Set([...remembered.lives, remembered.life])
-    this.#decided = new DecidedTransactions(log, remembered.decisions)
+    this.#incarnation = recovered.life
+    this.#incarnations = new Set([...recovered.lives, recovered.life])
+    this.#decided = new DecidedTransactions(log, recovered.decisions)
     this.#scanLocks = new Map(Array.from(resources.keys(), (name) => [name, new Semaphore()]))
     this.#recoveryLoops = Promise.all(
       Array.from(resources.keys(), (name) => this.#recoverPeriodically(name)),
@@ -306,10 +306,10 @@ export class Coordinator<All extends Resources> {
     const { id: transaction } = participants
     try {
       await this.#commitInOnePhase(last)
-      this.#decided.lastEnded(transaction, 'committed')
+      this.#decided.recordLastOutcome(transaction, 'committed')
     } catch (error) {
       if (error instanceof TxError && error.code === 'rolled-back') {
-        this.#decided.lastEnded(transaction, 'rolled-back')
+        this.#decided.recordLastOutcome(transaction, 'rolled-back')
         await this.#rollback(participants)
       } else this.#active.delete(transaction)
       throw error
@@ -419,7 +419,7 @@ export class Coordinator<All extends Resources> {
       committed: new Set(this.#decided.ids),
     }
     // Confirms and compensations run application code, which belongs to no caller of `open` or `recover`.
-    return leavingTransactions(() => recoverOnce(recovery, known))
+    return withoutTransactions(() => recoverOnce(recovery, known))
   }
 
   #resource(name: string): Resource {

@@ -82,7 +82,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #joined: ParticipantsOptions<In>['joined']
   readonly #vetoes = new Vetoes()
   #voters: readonly Enlisted[] = []
-  /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
+  /** The valid transitions: work → votes → commit, and from work or votes → rollback. */
   #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
 
   constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
@@ -123,7 +123,7 @@ export class Participants<All extends Resources, In extends Mode>
     return this.#phase === 'rollback'
   }
 
-  get isCallers(): boolean {
+  get isJoined(): boolean {
     return this.#joined !== undefined
   }
 
@@ -181,12 +181,12 @@ export class Participants<All extends Resources, In extends Mode>
     const written = inspected.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
-    const isAlone =
+    const isOnePhase =
       written.length === 1 &&
       inspected.every((one) => one.key === undefined || rules.mayCommitAlone(one))
-    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || isAlone)
-    if (last !== undefined && rival !== undefined) {
-      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
+    const [last, secondLast] = written.filter(({ key }) => key.kind === 'last' || isOnePhase)
+    if (last !== undefined && secondLast !== undefined) {
+      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${secondLast.key.resource}'`
       throw new TxError('invalid-option', text)
     }
     await tallyVotes(

@@ -1,4 +1,4 @@
-import type { DecidedTransactions } from './decided.ts'
+import type { DecidedTransactions } from './decided-transactions.ts'
 import type { TxObserver } from './observer.ts'
 import { parseBranchName } from './branch-name.ts'
 import type { BranchEnd, BranchKey, Resource } from './resource.ts'
@@ -67,14 +67,21 @@ export async function recoverOnce(
     }
     return end
   }
-  const lasts = await failuresOf(decided.lastIn(name).filter(isAbandoned), async (branch) => {
-    decided.lastEnded(branch.transaction, await resource.endOf(branch))
-  })
-  const forward = await failuresOf(decided.waitingIn(name).filter(isAbandoned), async (branch) => {
-    const end = await finish(branch, 'commit')
-    if (end === 'rolled-back' || end === 'unknown') observer.damaged(branch.transaction, name, end)
-    await decided.ended(branch.transaction, name, end)
-  })
+  const lasts = await failuresOf(
+    decided.lastBranchesIn(name).filter(isAbandoned),
+    async (branch) => {
+      decided.recordLastOutcome(branch.transaction, await resource.endOf(branch))
+    },
+  )
+  const forward = await failuresOf(
+    decided.uncommittedIn(name).filter(isAbandoned),
+    async (branch) => {
+      const end = await finish(branch, 'commit')
+      if (end === 'rolled-back' || end === 'unknown')
+        observer.damaged(branch.transaction, name, end)
+      await decided.ended(branch.transaction, name, end)
+    },
+  )
   // Another resource or a service in the same database resolves its own branches, in its own way.
   const isOfAnother = (owner: string): boolean =>
     owner !== name && (names.has(owner) || parseBranchName(owner) !== undefined)

@@ -32,16 +32,16 @@ export function checkStoreId(id: string | undefined): void {
 }
 
 export function sagaId({ name, store }: SagaIssuer, incarnation: string, number: number): string {
-  const life = store === undefined ? incarnation : `${store}_${incarnation}`
-  return formatTransactionId({ coordinator: name, life, number })
+  const qualified = store === undefined ? incarnation : `${store}_${incarnation}`
+  return formatTransactionId({ coordinator: name, life: qualified, number })
 }
 
 /** Finds the ID of one of this engine's sagas inside a key. */
 export function ownSagaIn(key: string, issuer: SagaIssuer): string | undefined {
-  const [id, name, life = ''] = inKey.exec(key) ?? []
+  const [id, name, qualified = ''] = inKey.exec(key) ?? []
   if (name !== issuer.name) return undefined
-  if (issuer.store !== undefined && life.startsWith(`${issuer.store}_`)) return id
-  const isOfAnotherStore = life.indexOf('_') === storeIdLength
-  const kind = life.length === sqlIncarnationLength ? 'sql' : 'log'
+  if (issuer.store !== undefined && qualified.startsWith(`${issuer.store}_`)) return id
+  const isOfAnotherStore = qualified.indexOf('_') === storeIdLength
+  const kind = qualified.length === sqlIncarnationLength ? 'sql' : 'log'
   return !isOfAnotherStore && kind === issuer.kind ? id : undefined
 }

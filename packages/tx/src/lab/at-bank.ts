@@ -75,10 +75,10 @@ export class AtBank implements Process<Message, AtEntry> {
         pending: amountOf([...this.#open.values()].flat().filter(({ key }) => key === account)),
         lockedBy: this.#rowLockHolders(account)[0] ?? this.#globalLockHolders(account)[0] ?? null,
       })),
-      undoLog: [...this.#ledger.notes].flatMap(([branch, changes]) =>
+      undoLog: [...this.#ledger.undoRecords].flatMap(([branch, changes]) =>
         changes.map((change) => ({ ...change, branch, isDirty: this.#dirty.has(branch) })),
       ),
-      promised: [...this.#ledger.notes.keys()],
+      promised: [...this.#ledger.undoRecords.keys()],
       bookings: this.#ledger.bookings.length,
     }
   }
@@ -121,7 +121,7 @@ export class AtBank implements Process<Message, AtEntry> {
       case 'EndOf':
         return this.#xids.status(request, (branch) => this.#endOf(branch))
       case 'FindPrepared': {
-        const branches = [...this.#ledger.notes.keys()]
+        const branches = [...this.#ledger.undoRecords.keys()]
         return {
           type: 'Found',
           re,
@@ -130,7 +130,7 @@ export class AtBank implements Process<Message, AtEntry> {
       }
       case 'Read': {
         const balance = Number(this.#ledger.imageOf(`${request.account}`))
-        return this.#ledger.statements.answer(request, balance)
+        return this.#ledger.statements.respond(request, balance)
       }
       case 'Count':
         return this.#count(re)
@@ -149,7 +149,7 @@ export class AtBank implements Process<Message, AtEntry> {
       ...this.#rowLockHolders(key),
       ...(this.#rules.mayOverwrite() ? [] : this.#globalLockHolders(key)),
     ]
-    if (holders.some((holder) => holder !== branch) || this.#others.lock(account))
+    if (holders.some((holder) => holder !== branch) || this.#others.locks(account))
       return lockConflict(re, account)
     const before = changes.findLast((one) => one.key === key)?.after ?? this.#ledger.imageOf(key)
     const after = `${Number(before) + amount}`
@@ -191,8 +191,8 @@ export class AtBank implements Process<Message, AtEntry> {
     this.#open.delete(branch)
     const end = this.#ledger.endOf(branch)
     if (end === 'committed' || end === 'rolled-back') return
-    const notes = this.#ledger.notes.get(branch) ?? []
-    const locked = notes.find(({ key }) => this.#isRowLocked(key))
+    const undoRecords = this.#ledger.undoRecords.get(branch) ?? []
+    const locked = undoRecords.find(({ key }) => this.#isRowLocked(key))
     if (locked !== undefined) throw english.error({ say: 'why-locked', n: locked.key })
     const undo = this.#ledger.undo(branch)
     try {
@@ -213,8 +213,8 @@ export class AtBank implements Process<Message, AtEntry> {
    * its global locks. Until then they also hold up a Confirm or a compensation of another mode.
    */
   #resolve(branch: string): void {
-    const { notes, deposits, balances } = this.#ledger
-    const changes = notes.get(branch) ?? []
+    const { undoRecords, deposits, balances } = this.#ledger
+    const changes = undoRecords.get(branch) ?? []
     if (!changes.some(({ key }) => deposits.has(key))) return
     const corrected = changes.map(({ key }) => {
       const amount = amountOf(changes.filter((one) => one.key === key))
@@ -230,7 +230,7 @@ export class AtBank implements Process<Message, AtEntry> {
   }
 
   #isRowLocked(account: string): boolean {
-    return this.#rowLockHolders(account).length > 0 || this.#others.lock(Number(account))
+    return this.#rowLockHolders(account).length > 0 || this.#others.locks(Number(account))
   }
 
   /** The local transactions that have changed an account and have not committed. */
@@ -240,26 +240,27 @@ export class AtBank implements Process<Message, AtEntry> {
 
   /** The transactions that may still undo a change of an account. */
   #globalLockHolders(account: string): readonly string[] {
-    return branchesWith(this.#ledger.notes, account)
+    return branchesWith(this.#ledger.undoRecords, account)
   }
 
   /** Money that may still be rolled back is counted at its source. */
   #count(re: number): BankReply {
-    const { balances, notes, deposits, bookings } = this.#ledger
+    const { balances, undoRecords, deposits, bookings } = this.#ledger
     const sumOf = (numbers: Iterable<number>): number =>
       Array.from(numbers).reduce((sum, one) => sum + one, 0)
-    const dirty = [...notes].filter(([branch]) => this.#dirty.has(branch))
+    const dirty = [...undoRecords].filter(([branch]) => this.#dirty.has(branch))
     return {
       type: 'Counted',
       re,
       money:
-        sumOf(Array.from(balances.values(), Number)) - sumOf(Array.from(notes.values(), amountOf)),
+        sumOf(Array.from(balances.values(), Number)) -
+        sumOf(Array.from(undoRecords.values(), amountOf)),
       deposited: sumOf(deposits.values()),
       // An operator must resolve an external dirty write. Any other dirty write is a bug.
       overwritten: dirty.filter(([, changes]) => changes.every(({ key }) => !deposits.has(key)))
         .length,
       bookings: [...bookings],
-      prepared: [...notes.keys()].filter((branch) => !this.#dirty.has(branch)),
+      prepared: [...undoRecords.keys()].filter((branch) => !this.#dirty.has(branch)),
     }
   }
 }

@@ -5,7 +5,7 @@ import { transactionOf } from '../core/transaction-id.ts'
 import { accounts, openingBalance } from './bank.ts'
 import type { Booking } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { Statements } from './statements.ts'
+import { AccountHistory } from './account-history.ts'
 
 /** A log record of an AT bank. */
 export type AtEntry =
@@ -28,7 +28,7 @@ export type AtEntry =
 
 /** An AT bank's accounts and undo log. */
 export class AtLedger {
-  readonly statements: Statements = new Statements('at')
+  readonly statements: AccountHistory = new AccountHistory('at')
   readonly #context: Context<Message, AtEntry>
   readonly #others: OtherModes
   readonly #balances = new Map(
@@ -54,7 +54,7 @@ export class AtLedger {
   }
 
   /** The undo records of all undecided branches. */
-  get notes(): ReadonlyMap<string, readonly RowChange[]> {
+  get undoRecords(): ReadonlyMap<string, readonly RowChange[]> {
     return this.#undoRecords
   }
 
@@ -69,7 +69,7 @@ export class AtLedger {
 
   /** The row of an account, with the changes of all modes. */
   imageOf(account: string): Image {
-    return shifted(this.#balances.get(account) ?? null, this.#others.movedIn(Number(account)))
+    return shifted(this.#balances.get(account) ?? null, this.#others.netChangeOf(Number(account)))
   }
 
   endOf(branch: string): 'committed' | 'rolled-back' | 'open' | undefined {
@@ -84,18 +84,18 @@ export class AtLedger {
   /** Undoes a branch in memory. `balances` has the accounts that get other balances. */
   undo(branch: string): UndoTransaction & { readonly balances: ReadonlyMap<string, Image> } {
     const balances = new Map<string, Image>()
-    const movedIn = (key: string): number => this.#others.movedIn(Number(key))
+    const netChangeOf = (key: string): number => this.#others.netChangeOf(Number(key))
     return {
       balances,
       changes: () => Promise.resolve((this.#undoRecords.get(branch) ?? []).toReversed()),
       lock: (changes) =>
         Promise.resolve(
           changes.map(({ key }) =>
-            shifted(balances.get(key) ?? this.#balances.get(key) ?? null, movedIn(key)),
+            shifted(balances.get(key) ?? this.#balances.get(key) ?? null, netChangeOf(key)),
           ),
         ),
       restore: (changes) => {
-        for (const { key, before } of changes) balances.set(key, shifted(before, -movedIn(key)))
+        for (const { key, before } of changes) balances.set(key, shifted(before, -netChangeOf(key)))
         return Promise.resolve()
       },
     }

@@ -14,7 +14,7 @@ import { transactionOf } from '../core/transaction-id.ts'
 import { english } from './english.ts'
 import type { BankReply, BankRequest, Booking, BranchRequest, Change, Read } from './messages.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { Statements } from './statements.ts'
+import { AccountHistory } from './account-history.ts'
 import { Xids } from './xids.ts'
 
 /** The number of accounts of each bank, counted from 1. */
@@ -25,7 +25,7 @@ export const openingBalance = 100
 /** An account, and how its balance changes. */
 type Entry = readonly [account: number, amount: number]
 
-/** A log record of an XA bank. */
+/** A log record of an XA bank. `promised` is the prepare record. */
 export type BankEntry =
   | {
       readonly type: 'promised' | 'committed'
@@ -80,7 +80,7 @@ export class BankServer implements Process<Message, BankEntry> {
   readonly #balances = Array.from({ length: accounts }, () => openingBalance)
   readonly #open = new Map<string, Branch>()
   readonly #bookings = new Map<string, Booking>()
-  readonly #statements = new Statements('xa')
+  readonly #statements = new AccountHistory('xa')
 
   constructor(
     context: Context<Message, BankEntry>,
@@ -213,7 +213,7 @@ export class BankServer implements Process<Message, BankEntry> {
     const holder = this.#rules.showsUncommitted() ? this.#holderOf(account) : undefined
     const pending = pendingIn(this.#open.get(holder ?? '')?.changes ?? [], account)
     const balance = (this.#balances[account - 1] ?? 0) + pending
-    return this.#statements.answer(request, balance, holder === undefined ? [] : [holder])
+    return this.#statements.respond(request, balance, holder === undefined ? [] : [holder])
   }
 
   /** Executes a statement. Returns the reason if it fails. */
@@ -222,12 +222,12 @@ export class BankServer implements Process<Message, BankEntry> {
     const isNext = open.changes.length === statement - 1
     if (!isNext || open.isPrepared || this.#bookings.has(branch)) return { say: 'why-rolled-back' }
     const holder = this.#holderOf(account)
-    if ((holder !== undefined && holder !== branch) || this.#others.lock(account))
+    if ((holder !== undefined && holder !== branch) || this.#others.locks(account))
       return { say: 'why-locked', n: account }
     const balance = this.#balances[account - 1]
     if (balance === undefined) return { say: 'why-no-account', n: account }
     const pending = pendingIn(open.changes, account)
-    if (balance + this.#others.movedIn(account) + pending + amount < 0)
+    if (balance + this.#others.netChangeOf(account) + pending + amount < 0)
       return { say: 'why-no-money', n: account }
     if (statement === 1) this.#xids.assign(branch)
     this.#open.set(branch, { changes: [...open.changes, [account, amount]], isPrepared: false })
@@ -300,7 +300,7 @@ export interface BankView {
   }[]
   /** Only a bank in AT mode has one. */
   readonly undoLog?: readonly UndoRecord[]
-  /** The branches that wait for a decision. */
+  /** The prepared branches, which wait for a decision. */
   readonly promised: readonly string[]
   readonly bookings: number
 }

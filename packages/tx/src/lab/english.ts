@@ -14,11 +14,16 @@ export function reasonOf(error: unknown): { readonly text: string; readonly fact
 }
 
 /** Why the outcome of a transaction is unknown, by the error's code and its cause. */
-export function doubtOf(error: unknown): Fact {
+export function unknownOutcomeFact(error: unknown): Fact {
   const text = messageOf(error)
   if (!(error instanceof TxError) || error.cause === undefined) return { say: 'error.other', text }
   const { code, transaction, cause } = error
-  return { say: `error.${code}`, text, transaction, why: factOf(cause) ?? doubtOf(cause) }
+  return {
+    say: `error.${code}`,
+    text,
+    transaction,
+    why: factOf(cause) ?? unknownOutcomeFact(cause),
+  }
 }
 
 /** A bank as operations and errors name it. */

@@ -26,30 +26,30 @@ function violated(invariant: string, fact: Fact): InvariantViolation {
 
 function judge(
   { node, look, replies }: Observation<TxLook>,
-  past: CheckerState,
+  state: CheckerState,
 ): InvariantViolation | undefined {
-  if (look !== null) past.set(node, look)
+  if (look !== null) state.set(node, look)
   for (const reply of replies) {
     if (reply.type === 'Transferred') {
       const { transaction, isCommitted } = reply as Transferred
-      past.set('told', { ...reportedIn(past), [transaction]: isCommitted })
+      state.set('told', { ...reportedIn(state), [transaction]: isCommitted })
     }
     if (reply.type !== 'Statement') continue
     // A read changes no bank. Without this trace, a search would report that it never read.
-    past.set('was read', true)
+    state.set('was read', true)
     if ((reply as Statement).transactions.some((one) => !has(look?.committed ?? [], one))) {
       return violated('anomalies', { say: 'saw-uncommitted' })
     }
   }
-  const all = banks.flatMap((bank) => (past.get(bank) as Outcomes | undefined) ?? [])
+  const all = banks.flatMap((bank) => (state.get(bank) as Outcomes | undefined) ?? [])
   const committed = all.flatMap((one) => one.committed)
   const kept = [...committed, ...all.flatMap((one) => one.prepared)]
-  return atomicity(committed, kept) ?? truth(committed, kept, reportedIn(past))
+  return atomicity(committed, kept) ?? truth(committed, kept, reportedIn(state))
 }
 
 /** The outcomes reported to the client, by transaction: true for committed. */
-function reportedIn(past: CheckerState): Readonly<Record<string, boolean>> {
-  return (past.get('told') ?? {}) as Readonly<Record<string, boolean>>
+function reportedIn(state: CheckerState): Readonly<Record<string, boolean>> {
+  return (state.get('told') ?? {}) as Readonly<Record<string, boolean>>
 }
 
 function has(bookings: readonly Booking[], transaction: string): boolean {

@@ -143,7 +143,7 @@ export class FencedBank implements Process<Message, LedgerEntry> {
         return { type: 'Found', re, branches: await this.#ledger.trying(request.prefix) }
       case 'Read': {
         const { statements, accounts } = this.#ledger
-        return statements.answer(request, accounts[request.account - 1]?.balance ?? 0)
+        return statements.respond(request, accounts[request.account - 1]?.balance ?? 0)
       }
       case 'Count':
         return this.#count(re)

@@ -4,7 +4,7 @@ import type { TccAction } from '../tcc/action.ts'
 import { accounts, openingBalance } from './bank.ts'
 import { english } from './english.ts'
 import type { OtherModes } from './shared-accounts.ts'
-import { Statements } from './statements.ts'
+import { AccountHistory } from './account-history.ts'
 
 /** An account of a bank that reserves money. */
 export interface Account {
@@ -77,7 +77,7 @@ export const move: TccAction<Accounts, Move, null> = {
 
 /** A bank's accounts and TCC fence records, on the process's disk. */
 export class FencedLedger implements Fences<Accounts> {
-  readonly statements: Statements
+  readonly statements: AccountHistory
   readonly #context: Context<Message, LedgerEntry>
   readonly #accounts: Accounts = new Map(
     Array.from({ length: accounts }, (_, index) => [
@@ -96,7 +96,7 @@ export class FencedLedger implements Fences<Accounts> {
     others: OtherModes,
   ) {
     this.#others = others
-    this.statements = new Statements(mode)
+    this.statements = new AccountHistory(mode)
     this.#context = context
     for (const entry of saved) this.#apply(entry)
   }
@@ -123,7 +123,7 @@ export class FencedLedger implements Fences<Accounts> {
       const entry = { branch, fence, accounts: this.#shifted(session, -1) }
       for (const [number, { balance, reserved }] of entry.accounts) {
         const old = accountOf(this.#accounts, number)
-        if ((balance !== old.balance || reserved !== old.reserved) && this.#others.lock(number))
+        if ((balance !== old.balance || reserved !== old.reserved) && this.#others.locks(number))
           throw english.error({ say: 'why-locked', n: number })
       }
       this.#apply(entry)
@@ -151,7 +151,7 @@ export class FencedLedger implements Fences<Accounts> {
   #shifted(book: Accounts, sign: 1 | -1): LedgerEntry['accounts'] {
     return Array.from(book, ([number, { balance, reserved }]) => [
       number,
-      { balance: balance + sign * this.#others.movedIn(number), reserved },
+      { balance: balance + sign * this.#others.netChangeOf(number), reserved },
     ])
   }
 

@@ -236,7 +236,7 @@ export const flaws: readonly LabFlaw[] = [
     name: 'scan-not-passed-on',
     text: 'A service does not pass the recovery scan on to the services that it calls.',
     where: only('xa', 'chain'),
-    service: { passesOn: () => false },
+    service: { forwardsScan: () => false },
   },
 ]
 

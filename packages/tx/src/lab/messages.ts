@@ -112,7 +112,7 @@ export interface Read extends Request {
   readonly account: number
 }
 
-/** The response to a read. */
+/** The response to a read: an account statement. */
 export interface Statement extends Reply {
   readonly type: 'Statement'
   readonly mode: LabMode
@@ -126,7 +126,7 @@ interface Count extends Request {
   readonly type: 'Count'
 }
 
-/** The request succeeded. */
+/** The request succeeded. `Promised` is a yes vote. */
 interface Done extends Reply {
   readonly type: 'Changed' | 'Promised' | 'Committed' | 'Tried' | 'Moved' | 'MovedBack'
   /** After a statement of a branch. */

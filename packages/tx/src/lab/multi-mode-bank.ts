@@ -102,9 +102,9 @@ export class MultiModeBank implements Process<Message, ModeEntry> {
       [...this.#books].flatMap(([own, book]) => (own === mode ? [] : [book]))
     return {
       exist: true,
-      movedIn: (account) =>
+      netChangeOf: (account) =>
         others().reduce((sum, book) => sum + balanceIn(book, account) - openingBalance, 0),
-      lock: (account) => others().some((book) => locks(book, account)),
+      locks: (account) => others().some((book) => locks(book, account)),
     }
   }
 
@@ -133,7 +133,7 @@ export class MultiModeBank implements Process<Message, ModeEntry> {
     const last = this.#seen.get(mode)
     const heldMs = { 'row lock': 0, 'global lock': 0, reservation: 0, ...last?.view.heldMs }
     if (last !== undefined && last.view.hold !== null) heldMs[last.view.hold] += at - last.at
-    const balance = (book.accounts[0]?.balance ?? 0) + this.#othersOf(mode).movedIn(1)
+    const balance = (book.accounts[0]?.balance ?? 0) + this.#othersOf(mode).netChangeOf(1)
     this.#seen.set(mode, { at, view: { mode, balance, hold: holdIn(mode, book), heldMs } })
   }
 }

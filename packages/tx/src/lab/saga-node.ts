@@ -16,7 +16,7 @@ import { Sagas } from '../saga/sagas.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
-import { doubtOf } from './english.ts'
+import { unknownOutcomeFact } from './english.ts'
 import type { Doubtful, FencedRequest, Found, Transfer, Transferred } from './messages.ts'
 import { callBank } from './remote-bank.ts'
 export interface SagaNodeOptions {
@@ -68,7 +68,7 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
 
   start(saved: RecoveredState<SagaRecord, readonly UnfinishedSaga[]>): void {
     const context = this.#context
-    const left = new Set<string>()
+    const recovered = new Set<string>()
     this.#sagas = new Sagas({
       name: context.id,
       sagas: [this.#transfer],
@@ -81,11 +81,11 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
         ended: (transaction, end) => {
           if (end === 'done') this.#done++
           else this.#undone++
-          if (left.has(transaction)) context.mark(`${end} after a crash`, { transaction })
+          if (recovered.has(transaction)) context.mark(`${end} after a crash`, { transaction })
         },
       },
     })
-    for (const { id } of this.#sagas.unfinished) left.add(id)
+    for (const { id } of this.#sagas.unfinished) recovered.add(id)
   }
 
   receive(from: NodeId, message: Message): void {
@@ -130,13 +130,13 @@ export class SagaNode implements Process<Message, SagaRecord, readonly Unfinishe
     const { timeoutMs } = this.#options.config
     try {
       if (this.#sagas === undefined) throw new Error('the node has not started')
-      const order = { from, to, account, amount }
-      const { id } = await this.#sagas.run(this.#transfer, order, { timeoutMs })
+      const input = { from, to, account, amount }
+      const { id } = await this.#sagas.run(this.#transfer, input, { timeoutMs })
       return { type: 'Transferred', re, transaction: id, isCommitted: true, why: '' }
     } catch (error) {
       const why = messageOf(error)
       const isUndone = error instanceof TxError && error.code === 'rolled-back'
-      if (!isUndone) return { type: 'Doubtful', re, why, fact: doubtOf(error) }
+      if (!isUndone) return { type: 'Doubtful', re, why, fact: unknownOutcomeFact(error) }
       return { type: 'Transferred', re, transaction: error.transaction, isCommitted: false, why }
     }
   }

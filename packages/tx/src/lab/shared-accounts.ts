@@ -2,10 +2,10 @@
 export interface OtherModes {
   readonly exist: boolean
   /** The sum of their committed changes of an account. */
-  movedIn(account: number): number
+  netChangeOf(account: number): number
   /** Whether they keep this mode from changing an account, by a row lock or a global lock. */
-  lock(account: number): boolean
+  locks(account: number): boolean
 }
 
 /** For a mode with accounts of its own. */
-export const noOtherModes: OtherModes = { exist: false, movedIn: () => 0, lock: () => false }
+export const noOtherModes: OtherModes = { exist: false, netChangeOf: () => 0, locks: () => false }

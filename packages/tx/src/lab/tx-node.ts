@@ -19,7 +19,7 @@ import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from '../services/rules.ts'
 import { type LabMode, modeOf, type TxLabConfig } from './config.ts'
 import { contextStore } from './context-store.ts'
-import { doubtOf } from './english.ts'
+import { unknownOutcomeFact } from './english.ts'
 import type { ApplicationRules } from './flaws.ts'
 import type { Doubtful, Transfer, Transferred } from './messages.ts'
 import { type Phase, PhasePort } from './phase-port.ts'
@@ -184,7 +184,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     } catch (error) {
       const why = messageOf(error)
       if (error instanceof TxError && error.code === 'outcome-unknown') {
-        return { type: 'Doubtful', re, why, fact: { ...doubtOf(error), transaction } }
+        return { type: 'Doubtful', re, why, fact: { ...unknownOutcomeFact(error), transaction } }
       }
       return { type: 'Transferred', re, transaction, isCommitted: false, why }
     }

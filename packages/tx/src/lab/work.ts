@@ -146,10 +146,10 @@ const perform: Perform<TxLabConfig, TxOp, TxValue> = async (op, { port, nodes, s
 }
 
 async function deposit(
-  { to, account: number, amount: brought }: Extract<TxOp, { readonly type: 'deposit' }>,
+  { to, account: number, amount: deposited }: Extract<TxOp, { readonly type: 'deposit' }>,
   port: Port,
 ): Promise<OperationOutcome<TxValue>> {
-  const request = { type: 'Deposit', account: number, amount: brought }
+  const request = { type: 'Deposit', account: number, amount: deposited }
   const reply = (await port.call(to, request, attemptMs)) as BankReply | undefined
   if (reply === undefined) return english.failure('info', { say: 'no-response' })
   if (reply.type === 'Refused') return { type: 'fail', why: reply.text, fact: reply.fact }

@@ -30,7 +30,7 @@ export async function connectionTo<Client>(
 }
 
 /** Runs work with a signal that is aborted on timeout, or with the global transaction. */
-export async function within<Value>(
+export async function withBranchDeadline<Value>(
   { timeoutMs, lifetime }: BranchWait,
   work: (deadline: Signal) => Promise<Value>,
 ): Promise<Value> {

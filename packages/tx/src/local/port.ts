@@ -32,7 +32,7 @@ export interface SqlDialect {
 export interface LocalUse {
   /** Set if the transaction is part of a global one. */
   readonly branch?: BranchWait
-  /** Is called with the SQL of each statement of the session. */
+  /** A statement listener: it is called with the SQL of each statement of the session. */
   readonly heard?: (sql: string) => void
   /** Set for a statement of an AT branch, which checks the global locks itself. */
   readonly isAt?: boolean
@@ -42,7 +42,7 @@ export interface LocalUse {
 export interface SqlDatabase<Session> {
   readonly dialect: SqlDialect
   /**
-   * Only the databases of this package have one, and only they follow a `LocalUse`.
+   * The underlying driver. Only the databases of this package have one, and only they follow a `LocalUse`.
    *
    * @internal
    */

@@ -108,15 +108,15 @@ export class PostgresLog implements DecisionLog {
     const { name } = this.#options
     const [row] = (await this.#query(begin, [name, String(version)])).rows
     if (row === undefined) return undefined
-    const lives = JSON.parse(String(row['lives'])) as readonly string[]
-    this.#incarnation = lives.at(-1) ?? ''
+    const incarnations = JSON.parse(String(row['lives'])) as readonly string[]
+    this.#incarnation = incarnations.at(-1) ?? ''
     // The earlier incarnation can save nothing any more, so this is everything that it decided.
     const found = await this.#query(
       'select decision::text from lockstep_decision where coordinator = $1',
       [name],
     )
     const decisions = found.rows.map(({ decision }) => readDecision(JSON.parse(String(decision))))
-    return { life: this.#incarnation, lives: lives.slice(0, -1), decisions }
+    return { life: this.#incarnation, lives: incarnations.slice(0, -1), decisions }
   }
 
   save(decision: Decision): Promise<void> {

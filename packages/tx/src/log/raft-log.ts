@@ -90,9 +90,9 @@ export class RaftLog implements DecisionLog {
   async #begin(version: number): Promise<Remembered | undefined> {
     const store = this.#options.store.try
     const known = valueOf(await store.keyValue(this.#incarnationsKey))
-    const lives = parseIncarnations(known?.value)
-    const life = nextIncarnation(lives.at(-1), this.#options.clock ?? systemClock)
-    const value = JSON.stringify([...lives, life].slice(-incarnationsMax))
+    const incarnations = parseIncarnations(known?.value)
+    const incarnation = nextIncarnation(incarnations.at(-1), this.#options.clock ?? systemClock)
+    const value = JSON.stringify([...incarnations, incarnation].slice(-incarnationsMax))
     // Each new incarnation writes the lease. So an unchanged lease means unchanged incarnations.
     const written = valueOf(
       await store.txn({
@@ -108,7 +108,11 @@ export class RaftLog implements DecisionLog {
     // The earlier incarnation can save nothing any more, so this is everything that it decided.
     const prefix = this.#decisionKey('')
     const { kvs } = valueOf(await store.range({ key: prefix, end: `${prefix.slice(0, -1)}0` }))
-    return { life, lives, decisions: kvs.map((one) => readDecision(JSON.parse(one.value))) }
+    return {
+      life: incarnation,
+      lives: incarnations,
+      decisions: kvs.map((one) => readDecision(JSON.parse(one.value))),
+    }
   }
 
   save(decision: Decision): Promise<void> {

@@ -5,7 +5,7 @@ import { type LogRecord, type LogSnapshot, readRecord, readSnapshot } from './lo
 export interface RecordStore<One = LogRecord, All = LogSnapshot> {
   /** The recovered records, in order. */
   readonly saved: { readonly snapshot: unknown; readonly entries: readonly unknown[] }
-  /** Draws a name that no earlier incarnation has. */
+  /** Generates a unique name for a new incarnation. */
   newLife(): string
   /** Resolves once the record, and everything before it, is durable. */
   append(record: One): Promise<void>
@@ -37,10 +37,10 @@ export class RecordedDecisions implements DecisionLog {
     this.#incarnations = lives
     for (const decision of decisions) this.#decisions.set(decision.transaction, decision)
     for (const entry of this.#store.saved.entries) this.#apply(readRecord(entry))
-    const remembered = { lives: this.#incarnations, decisions: [...this.#decisions.values()] }
-    const life = this.#store.newLife()
-    await this.#write({ type: 'life', life })
-    return { ...remembered, life }
+    const recovered = { lives: this.#incarnations, decisions: [...this.#decisions.values()] }
+    const incarnation = this.#store.newLife()
+    await this.#write({ type: 'life', life: incarnation })
+    return { ...recovered, life: incarnation }
   }
 
   save(decision: Decision): Promise<void> {

@@ -1,4 +1,4 @@
-import { textIn } from '@lockstep/drivers/internal'
+import { sqlOf } from '@lockstep/drivers/internal'
 import type { CurrentTransaction } from '../core/current.ts'
 import { transactionOver, TxError } from '../core/tx-error.ts'
 import { type Control, controlIn } from './control.ts'
@@ -45,7 +45,7 @@ export class BranchConnection {
 
   /** After the end of the transaction, this rejects. It never falls back to a connection of the pool. */
   async run(method: Method, statement: readonly unknown[]): Promise<unknown> {
-    const control = controlIn(textIn(statement))
+    const control = controlIn(sqlOf(statement))
     if (control !== undefined) {
       this.#control(control)
       return this.#emptyResult()

@@ -1,6 +1,6 @@
 import type { SqlDriver } from '@lockstep/drivers'
 import { haveDifferentClients, markAsProxyOf } from '@lockstep/drivers/internal'
-import { followTransactions, warn } from '@lockstep/process/internal'
+import { enableTransactionTracking, warn } from '@lockstep/process/internal'
 import { asCurrent, type CurrentTransaction, currentTransaction, Vetoes } from '../core/current.ts'
 import { checkResourceName } from '../core/transaction-id.ts'
 import { transactionOver, TxError } from '../core/tx-error.ts'
@@ -8,7 +8,7 @@ import { BranchConnection } from './branch-connection.ts'
 
 // Enables async context tracking on import, so that a pool created in the middle of a transaction finds that
 // transaction too.
-if (followTransactions() === undefined) {
+if (enableTransactionTracking() === undefined) {
   throw new TxError('invalid-option', 'this needs AsyncLocalStorage, which browsers lack')
 }
 

@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { markAsProxyOf, textIn, withReserve } from '@lockstep/drivers/internal'
+import { markAsProxyOf, sqlOf, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
@@ -198,7 +198,7 @@ function sequelizeConnection(
   const client = new RoutedClient(driver, resolver)
   let isNew = true
   const run: Run = (method, statement) => {
-    const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(textIn(statement)) : null) ?? []
+    const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(sqlOf(statement)) : null) ?? []
     isNew = false
     return zone === undefined ? client.run(method, statement) : checkZone(driver, zone)
   }

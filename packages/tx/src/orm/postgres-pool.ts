@@ -1,5 +1,5 @@
 import type { PostgresPool, SqlDriver } from '@lockstep/drivers'
-import { textIn, withForms, withReserve } from '@lockstep/drivers/internal'
+import { sqlOf, withQueryForms, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection } from './branch-connection.ts'
@@ -70,7 +70,7 @@ function branchClient(branchConnection: BranchConnection): {
   readonly query: Send
   release(): void
 } {
-  const query = withForms((...statement) => branchConnection.run('query', statement))
+  const query = withQueryForms((...statement) => branchConnection.run('query', statement))
   return { ...noopEmitter, query, release: () => undefined }
 }
 
@@ -108,8 +108,8 @@ function sequelizeClient(driver: SqlDriver, resolver: BranchResolver, types: unk
   return {
     ...noopEmitter,
     connection: noopEmitter,
-    query: withForms((...statement) => {
-      const text = textIn(statement)
+    query: withQueryForms((...statement) => {
+      const text = sqlOf(statement)
       const [settings, zone] = (isNew ? setup.exec(text) : null) ?? []
       isNew = false
       if (settings !== undefined) return checkSettings(driver, zone)

@@ -1,5 +1,5 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { textIn } from '@lockstep/drivers/internal'
+import { sqlOf } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
 import { controlIn } from './control.ts'
@@ -40,7 +40,7 @@ export class RoutedClient {
     if (this.#awaitsBegin && this.#resolver.currentConnection() !== undefined) void this.end()
     const isInOwnTransaction =
       this.#local !== undefined || this.#branchConnection?.hasBegun === true
-    if (!isInOwnTransaction && sessionSetting.test(textIn(statement)))
+    if (!isInOwnTransaction && sessionSetting.test(sqlOf(statement)))
       return Promise.reject(sessionSettingError())
     if (this.#branchConnection?.hasBegun !== true)
       this.#branchConnection =
@@ -61,7 +61,7 @@ export class RoutedClient {
   }
 
   async #runOutside(method: Method, statement: readonly unknown[]): Promise<unknown> {
-    const control = controlIn(textIn(statement))
+    const control = controlIn(sqlOf(statement))
     if (control === 'set-default-mode') throw sessionSettingError()
     const hadOnlyMode = this.#awaitsBegin
     this.#awaitsBegin = control === 'set-mode' && (this.#local === undefined || hadOnlyMode)

@@ -6,7 +6,7 @@
  * `idempotentConsumer`.
  */
 import { type Milliseconds, systemClock } from '@lockstep/process'
-import { leavingTransactions } from '@lockstep/process/internal'
+import { withoutTransactions } from '@lockstep/process/internal'
 import { blockingGlobalAccess } from '../core/current.ts'
 import type { Resource } from '../core/resource.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -17,8 +17,8 @@ import { TccResource } from '../tcc/tcc-resource.ts'
 import { publishBatch } from './batch.ts'
 import { insertsOf } from './literal-inserts.ts'
 import { messageOf, type OutgoingMessage, type Publish, rowOf, type Send } from './message.ts'
-import { relayFrom, type RelayOptions, defaultPublishTimeoutMs } from './relay.ts'
-import { sendingIn, storeMessage } from './sending.ts'
+import { runRelay, type RelayOptions, defaultPublishTimeoutMs } from './relay.ts'
+import { transactionWithMessages, storeMessage } from './sending.ts'
 
 /** A message that a relay has given up on. */
 export interface DeadLetter extends OutgoingMessage {
@@ -54,7 +54,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
     timeoutMs: Milliseconds,
     work: (session: Session, send: Send) => Promise<Value>,
   ): Promise<Value> {
-    return sendingIn(this.#database, timeoutMs, (session, send) =>
+    return transactionWithMessages(this.#database, timeoutMs, (session, send) =>
       blockingGlobalAccess('an Outbox', () => work(session, send)),
     )
   }
@@ -101,7 +101,7 @@ export class Outbox<Session extends SessionIn<Client>, Client extends Database =
    * dead letter. Several processes with a pool can run a relay: one works, and the others wait.
    */
   relay(options: RelayOptions): Promise<void> {
-    return leavingTransactions(() => relayFrom(this.#database, options))
+    return withoutTransactions(() => runRelay(this.#database, options))
   }
 
   /** Publishes one batch of messages. Returns how many. Rejects with the error of `publish`. */

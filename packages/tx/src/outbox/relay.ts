@@ -36,7 +36,7 @@ const pauseMsMax: Milliseconds = 30_000
 const lastBatchMs: Milliseconds = 1_000
 
 /** Publishes messages until the signal is aborted. Rejects only with `invalid-option`. */
-export async function relayFrom(
+export async function runRelay(
   database: SqlDatabase<unknown>,
   options: RelayOptions,
 ): Promise<void> {

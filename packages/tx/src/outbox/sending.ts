@@ -20,7 +20,7 @@ interface Pending {
 }
 
 /** Runs the work in a local transaction, and then stores what it has sent. */
-export function sendingIn<Session, Value>(
+export function transactionWithMessages<Session, Value>(
   database: SqlDatabase<Session>,
   timeoutMs: number,
   work: (session: Session, send: Send) => Promise<Value>,

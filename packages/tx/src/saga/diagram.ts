@@ -30,15 +30,15 @@ function boxes(
   prefix: string,
 ): readonly string[] {
   const indent = '  '.repeat(prefix.split('/').length)
-  const parts = new Set<string>()
+  const subSagas = new Set<string>()
   return steps.flatMap(({ name }): readonly string[] => {
     const [first = '', ...inside] = name.slice(prefix.length).split('/')
     if (inside.length === 0) return [`${indent}${ids.get(name)}["${first}"]`]
-    const part = `${prefix}${first}/`
-    if (parts.has(part)) return []
-    parts.add(part)
-    const own = steps.filter((step) => step.name.startsWith(part))
+    const subSaga = `${prefix}${first}/`
+    if (subSagas.has(subSaga)) return []
+    subSagas.add(subSaga)
+    const own = steps.filter((step) => step.name.startsWith(subSaga))
     const id = `${ids.get(name)}part`
-    return [`${indent}subgraph ${id}["${first}"]`, ...boxes(own, ids, part), `${indent}end`]
+    return [`${indent}subgraph ${id}["${first}"]`, ...boxes(own, ids, subSaga), `${indent}end`]
   })
 }

@@ -17,7 +17,7 @@ import {
   systemClock,
 } from '@lockstep/process'
 import { endsWithin, guardedObserver, messageOf, option } from '@lockstep/process/async'
-import { leavingTransactions } from '@lockstep/process/internal'
+import { withoutTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import { checkStoreId, ownSagaIn, sagaId, type SagaIssuer } from '../core/saga-id.ts'
@@ -216,7 +216,7 @@ export class Sagas {
     const { log, tracer } = this.#context
     const details = { transaction: id, saga: log.saga(id).saga }
     // A saga outlives the transactions of its caller.
-    return leavingTransactions(() =>
+    return withoutTransactions(() =>
       traced(tracer, 'saga', details, () => this.#forwardOrBackward(id, steps, start)),
     )
   }

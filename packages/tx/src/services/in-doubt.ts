@@ -35,8 +35,8 @@ export async function partsInDoubt(resource: Resource, coordinator?: string): Pr
         'invalid-option',
         `'${resource.name}' lists parts only for a named coordinator`,
       )
-    const { parts, silent } = await resource.inDoubt(coordinator)
-    return { parts: parts.map((id) => branchOf(id, undefined)), silent }
+    const { parts: branches, silent: unreachable } = await resource.inDoubt(coordinator)
+    return { parts: branches.map((id) => branchOf(id, undefined)), silent: unreachable }
   }
   const prefix = coordinator === undefined ? 'lockstep/' : prefixOf(coordinator)
   const ids = await resource.prepared(prefix)

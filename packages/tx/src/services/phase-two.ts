@@ -6,7 +6,7 @@ import type { BranchEnd, BranchKey, Resource } from '../core/resource.ts'
 import { formatBranchId, parseBranch, prefixOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
-import { hasHopsLeft, passedOn, type Scan, Scans } from './scans.ts'
+import { hasHopsLeft, forwardedScan, type Scan, Scans } from './scans.ts'
 import { ServiceResource } from './service-resource.ts'
 import {
   type EndResult,
@@ -36,9 +36,12 @@ export class PhaseTwoHandler {
   }
 
   /** Commits or rolls back only the named branches: sequentially per resource, and latest first for a rollback. */
-  async end({ tx, decision, parts }: BranchDecision, ms: Milliseconds): Promise<EndResult> {
+  async end(
+    { tx, decision, parts: branches }: BranchDecision,
+    ms: Milliseconds,
+  ): Promise<EndResult> {
     const byResource = new Map<string, BranchKey[]>()
-    for (const [name, evidence] of decision === 'commit' ? parts : parts.toReversed()) {
+    for (const [name, evidence] of decision === 'commit' ? branches : branches.toReversed()) {
       const branch = parseBranchName(name)
       if (branch?.service !== this.#options.name)
         return { failed: `${name} is not a part of this service` }
@@ -66,22 +69,22 @@ export class PhaseTwoHandler {
 
   /** A resource that does not respond must not hide the others, or one dead service would stop all recovery. */
   async #list(coordinator: string, after: string, scan: Scan): Promise<ListResponse> {
-    const forwarded = passedOn(scan, this.#options.name)
+    const forwarded = forwardedScan(scan, this.#options.name)
     const responses = await this.#callAll(forwarded, scan.ms, async (resource, name) =>
       resource instanceof ServiceResource
         ? await resource.list(coordinator, after, forwarded)
         : { parts: await this.#ownBranchesIn(resource, name, prefixOf(coordinator)), silent: [] },
     )
-    const parts = new Set(responses.flatMap((one) => ('failed' in one ? [] : one.parts)))
-    const silent = new Set(
+    const branches = new Set(responses.flatMap((one) => ('failed' in one ? [] : one.parts)))
+    const unreachable = new Set(
       responses.flatMap((one) => ('failed' in one ? [one.failed] : one.silent)),
     )
-    const page = [...parts].filter((branch) => branch > after).sort()
-    return { parts: page.slice(0, pageMax), silent: [...silent].slice(0, itemsMax) }
+    const page = [...branches].filter((branch) => branch > after).sort()
+    return { parts: page.slice(0, pageMax), silent: [...unreachable].slice(0, itemsMax) }
   }
 
   async #sweep(tx: string, scan: Scan): Promise<EndResult> {
-    const forwarded = passedOn(scan, this.#options.name)
+    const forwarded = forwardedScan(scan, this.#options.name)
     const ends = await this.#callAll(forwarded, scan.ms, async (resource, name) => {
       if (resource instanceof ServiceResource) return await resource.sweep(tx, forwarded)
       // Within one resource, branch names sort by their start time.
@@ -147,7 +150,7 @@ export class PhaseTwoHandler {
     const targets = [...resources].filter(
       ([, one]) =>
         !(one instanceof ServiceResource) ||
-        (hasHopsLeft(scan) && rules.passesOn(one.name, scan.via)),
+        (hasHopsLeft(scan) && rules.forwardsScan(one.name, scan.via)),
     )
     return Promise.all(
       targets.map(([name]) => this.#callResource(name, ms, (one) => call(one, name))),

@@ -28,15 +28,15 @@ export class RequestVote {
 
   /** Adds branches to the vote. Throws if they cannot be reported to the caller. */
   cast(more: readonly PreparedBranch[]): void {
-    const parts = [...this.#branches, ...more]
-    const vote = this.#sign({ parts, hasFailed: this.#hasFailed })
+    const branches = [...this.#branches, ...more]
+    const vote = this.#sign({ parts: branches, hasFailed: this.#hasFailed })
     if (vote.length > headerLengthMax)
       throw new TxError(
         'invalid-option',
         'the request has prepared more parts than a header can name',
       )
     if (this.#working === 1) this.#response.setHeader(voteHeader, vote)
-    this.#branches = parts
+    this.#branches = branches
     this.#working--
   }
 

@@ -1,5 +1,5 @@
 /** The outcome of one call, as its caller sees it. */
-interface CallEnd {
+interface CallOutcome {
   /** Whether the service responded with success. */
   readonly isOk: boolean
   /** `missing` unless the response has a vote that was signed for this call. */
@@ -11,26 +11,26 @@ export interface ServiceRules {
   /**
    * What becomes of the branches of a call.
    *
-   * - `count`: they share the transaction's outcome.
+   * - `accept`: they share the transaction's outcome.
    * - `discard`: they are rolled back, and the transaction may continue, because the application sees the
    *   failure.
-   * - `doom`: the transaction becomes rollback-only. Without a vote nobody knows what the service has done,
-   *   and branches that no vote has named never commit. A success whose work has failed would look like a
-   *   whole commit to the application.
+   * - `rollback-only`: the transaction can no longer commit. Without a vote nobody knows what the service has
+   *   done, and branches that no vote has named never commit. A success whose work has failed would look like
+   *   a whole commit to the application.
    */
-  afterCall(end: CallEnd): 'count' | 'discard' | 'doom'
+  afterCall(end: CallOutcome): 'accept' | 'discard' | 'rollback-only'
   /**
    * Whether a service forwards a recovery scan to a service that it calls. The coordinator knows only its own
    * resources, so nobody else would find the branches there. `via` are the services that have it already.
    */
-  passesOn(next: string, via: readonly string[]): boolean
+  forwardsScan(next: string, via: readonly string[]): boolean
 }
 
 /** The correct rules. */
 export const soundServiceRules: ServiceRules = {
   afterCall: ({ isOk, vote }) => {
-    if (isOk) return vote === 'yes' ? 'count' : 'doom'
-    return vote === 'missing' ? 'doom' : 'discard'
+    if (isOk) return vote === 'yes' ? 'accept' : 'rollback-only'
+    return vote === 'missing' ? 'rollback-only' : 'discard'
   },
-  passesOn: (next, via) => !via.includes(next),
+  forwardsScan: (next, via) => !via.includes(next),
 }

@@ -2,8 +2,8 @@
  * A recovery scan floods the services. Each one handles a scan once, however many paths lead to it, so a scan
  * takes one request for each pair of a service and a service that it calls.
  *
- * The id of a scan travels as the first item of `via`. An earlier release takes it for a name, and passes it
- * on.
+ * The id of a scan travels as the first item of `via`. An earlier release takes it for a name, and forwards
+ * it.
  */
 import type { Clock, Milliseconds } from '@lockstep/process'
 import { randomId } from '../core/jitter.ts'
@@ -29,7 +29,7 @@ function idOf({ via: [first] }: Scan): string | undefined {
 }
 
 /** The scan to forward downstream. One with an id may take any number of hops, and keeps the last ones. */
-export function passedOn(scan: Scan, service: string): Scan {
+export function forwardedScan(scan: Scan, service: string): Scan {
   const via = [...scan.via, service]
   const isFull = idOf(scan) !== undefined && via.length > hopsMax
   return { via: isFull ? via.toSpliced(1, 1) : via, ms: scan.ms }

@@ -116,8 +116,8 @@ export class ServiceBranch<Session> implements Branch<Session> {
   }
 
   #join(): Join {
-    const { passedOn, timeoutMs } = this.#options
-    const { mode = 'xa', hops = 0, deadline } = passedOn ?? {}
+    const { passedOn: propagated, timeoutMs } = this.#options
+    const { mode = 'xa', hops = 0, deadline } = propagated ?? {}
     if (hops >= hopsMax)
       throw new TxError(
         'invalid-option',
@@ -129,7 +129,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
 
   #voteIn(vote: string | undefined, token: string): Vote | undefined {
     if (vote === undefined || vote.length > headerLengthMax) return undefined
-    if (!this.#context.key.hasSigned({ answers: token }, vote)) return undefined
+    if (!this.#context.key.hasSigned({ respondsTo: token }, vote)) return undefined
     try {
       return messageIn(vote, voteSchema)
     } catch {
@@ -137,25 +137,25 @@ export class ServiceBranch<Session> implements Branch<Session> {
     }
   }
 
-  async #acceptVote({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
+  async #acceptVote({ parts: branches, hasFailed }: Vote, isOk: boolean): Promise<void> {
     const { name, rules } = this.#context
     const action = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
     let refusal = this.#isOpen ? undefined : transactionOver(this.#tx)
-    if (action === 'doom')
+    if (action === 'rollback-only')
       refusal ??= new TxError(
         'rolled-back',
         `'${name}' answered with success, but its work has failed`,
       )
     if (
-      action === 'count' &&
-      JSON.stringify([...this.#branches, ...parts]).length > branchesLengthMax
+      action === 'accept' &&
+      JSON.stringify([...this.#branches, ...branches]).length > branchesLengthMax
     ) {
       const text = `the transaction has too many parts in '${name}'. Do more work in each call`
       refusal ??= new TxError('invalid-option', text)
     }
     this.#rollbackOnly ??= refusal
-    if (action === 'count' && refusal === undefined) this.#branches.push(...parts)
-    else await this.#discard(parts)
+    if (action === 'accept' && refusal === undefined) this.#branches.push(...branches)
+    else await this.#discard(branches)
     if (refusal !== undefined) throw refusal
   }
 
@@ -164,14 +164,16 @@ export class ServiceBranch<Session> implements Branch<Session> {
     const failure = new TxError('rolled-back', `'${this.#context.name}' ${what}${warning}`, {
       cause,
     })
-    if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'doom')
+    if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'rollback-only')
       this.#rollbackOnly ??= failure
     return failure
   }
 
   /** Rolls branches back. Recovery handles any that this misses. */
-  async #discard(parts: readonly PreparedBranch[]): Promise<void> {
-    if (parts.length > 0)
-      await this.#context.end({ tx: this.#tx, decision: 'rollback', parts }).catch(() => undefined)
+  async #discard(branches: readonly PreparedBranch[]): Promise<void> {
+    if (branches.length > 0)
+      await this.#context
+        .end({ tx: this.#tx, decision: 'rollback', parts: branches })
+        .catch(() => undefined)
   }
 }

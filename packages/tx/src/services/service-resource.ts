@@ -89,29 +89,29 @@ export class ServiceResource<Session> implements Resource<Session> {
 
   /** One name for each transaction of a coordinator that has branches in this service, or behind it. */
   async prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]> {
-    const { parts, silent } = await this.inDoubt(coordinatorOf(prefix))
-    for (const reason of silent) {
+    const { parts: branches, silent: unreachable } = await this.inDoubt(coordinatorOf(prefix))
+    for (const reason of unreachable) {
       unreached?.(new TxError('outcome-unknown', `branches may be prepared in ${reason}`))
     }
-    const names = parts.map((branch) => `${transactionOf(branch)}/*`)
+    const names = branches.map((branch) => `${transactionOf(branch)}/*`)
     return [...new Set(names)].filter((name) => name.startsWith(prefix))
   }
 
   /** The prepared branches of a coordinator in this service and behind it, and the resources that did not respond. */
   async inDoubt(coordinator: string): Promise<ListResponse> {
-    const parts: string[] = []
-    const silent = new Set<string>()
+    const branches: string[] = []
+    const unreachable = new Set<string>()
     for (let pages = 0; pages < pagesMax; pages++) {
       const page = await this.list(
         coordinator,
-        parts.at(-1) ?? '',
+        branches.at(-1) ?? '',
         newScan(this.#context.clock, this.#timeoutMs),
       )
-      parts.push(...page.parts)
-      for (const one of page.silent) silent.add(one)
+      branches.push(...page.parts)
+      for (const one of page.silent) unreachable.add(one)
       if (page.parts.length < pageMax) break
     }
-    return { parts, silent: [...silent] }
+    return { parts: branches, silent: [...unreachable] }
   }
 
   /** Without evidence, this is recovery's rollback of a transaction that has ended. It ends all its branches. */
@@ -119,8 +119,8 @@ export class ServiceResource<Session> implements Resource<Session> {
     const tx = transactionOf(id)
     if (evidence === '' && decision === 'rollback')
       return await this.sweep(tx, newScan(this.#context.clock, this.#timeoutMs))
-    const parts = readStored('the decision log', branchesSchema, JSON.parse(evidence))
-    return await this.#end({ tx, decision, parts })
+    const branches = readStored('the decision log', branchesSchema, JSON.parse(evidence))
+    return await this.#end({ tx, decision, parts: branches })
   }
 
   /** Only the log knows how a service's branch ends, because it never commits in one phase. */
@@ -158,7 +158,7 @@ export class ServiceResource<Session> implements Resource<Session> {
     const { key } = this.#context
     const token = key.sign('order', request)
     const response = await this.#link.deliver(token, request)
-    if (key.hasSigned({ answers: token }, response)) return messageIn(response, schema)
+    if (key.hasSigned({ respondsTo: token }, response)) return messageIn(response, schema)
     throw new TxError('outcome-unknown', `the answer to an order was not signed by '${this.name}'`)
   }
 }

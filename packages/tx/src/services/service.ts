@@ -151,7 +151,7 @@ export class Service<All extends Resources> {
     const join = messageIn(token, joinSchema)
     caller.authorize(coordinatorOf(join.tx))
     const requestVote = voteOf(request, response, (vote) =>
-      caller.key.sign({ answers: token }, vote),
+      caller.key.sign({ respondsTo: token }, vote),
     )
     const attributes = { transaction: join.tx, mode: join.mode, service: name }
     return await inTraceOf(traceContext, request, () =>
@@ -169,7 +169,7 @@ export class Service<All extends Resources> {
     const token = await tokenIn(body)
     const caller = this.#callers.signerOf('order', token, bodyLengthMax)
     const response = await this.#handle(messageIn(token, phaseTwoSchema), caller)
-    return { token: caller.key.sign({ answers: token }, response) }
+    return { token: caller.key.sign({ respondsTo: token }, response) }
   }
 
   async #prepare<Value>(

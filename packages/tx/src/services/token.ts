@@ -12,8 +12,8 @@ import * as v from 'valibot'
 import { asciiJson } from '../core/stored-value.ts'
 import { ServiceError } from './service-error.ts'
 
-/** A token's purpose: a join, a phase-two request, or the response to another token. */
-export type TokenUse = 'join' | 'order' | { readonly answers: string }
+/** A token's purpose: a join, a phase-two request (`order`), or the response to another token. */
+export type TokenUse = 'join' | 'order' | { readonly respondsTo: string }
 
 const tokenPattern = /^[\w-]+\.[\w-]{43}$/
 
@@ -44,7 +44,7 @@ export class Key {
   }
 
   #macOf(use: TokenUse, payload: string): string {
-    const purpose = typeof use === 'string' ? use : `answer ${use.answers.slice(-43)}`
+    const purpose = typeof use === 'string' ? use : `answer ${use.respondsTo.slice(-43)}`
     const text = `lockstep 1\n${this.#service}\n${purpose}\n${payload}`
     return base64url(String.fromCharCode(...this.#keyed.clone().update(utf8ToBytes(text)).digest()))
   }

@@ -35,6 +35,6 @@ export function inTraceOf<Value>(
 ): Value {
   if (trace === undefined) return work()
   const { context, propagation } = trace
-  const callers = propagation.extract(context.active() as never, allHeadersOf(request))
-  return context.with(callers as never, work)
+  const parentContext = propagation.extract(context.active() as never, allHeadersOf(request))
+  return context.with(parentContext as never, work)
 }

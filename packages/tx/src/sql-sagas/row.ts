@@ -68,7 +68,7 @@ export interface SagaRow extends RowUpdate {
   /** Grows with each change of the owner or the progress. */
   readonly version: number
   readonly inbox: Inbox
-  /** The inbox's version, which grows with each change. */
+  /** The inbox's version, which grows with each change. The name is that of its column. */
   readonly pokes: number
 }
 

@@ -190,7 +190,7 @@ export class SagaTable {
   }
 
   /** Sagas of these plans whose owner is gone, and then waiting ones that are due. The rows are unparsed. */
-  async free(
+  async claimable(
     plans: readonly string[],
     now: Milliseconds,
     limit: number,
@@ -201,10 +201,10 @@ export class SagaTable {
         `${condition} and plan in ${listOf(plans)} and owner <> ? order by due limit ${count}`,
         [...plans, this.#incarnation],
       )
-    const left = await some(`${isOwned} and owner not in (${live})`, limit)
+    const orphaned = await some(`${isOwned} and owner not in (${live})`, limit)
     return [
-      ...left,
-      ...(await some(`state = 'waiting' and due <= ${Math.floor(now)}`, limit - left.length)),
+      ...orphaned,
+      ...(await some(`state = 'waiting' and due <= ${Math.floor(now)}`, limit - orphaned.length)),
     ]
   }
 

@@ -136,7 +136,7 @@ export class SqlSagas {
       engines: this.#engines,
       stalled: this.#stalled,
       parked: (id) => observer.parked(id),
-      left: (row) => this.#onLeft(row),
+      onReleased: (row) => this.#onReleased(row),
       incarnation,
       plans,
       clock,
@@ -367,7 +367,7 @@ export class SqlSagas {
       const text = `the id '${id}' belongs to a saga '${found.origin.saga}' with another input or name`
       throw new TxError('invalid-option', text, { transaction: id })
     }
-    if (!this.#worker.takesNew(id)) return await insert(row).then(() => this.#worker.queued())
+    if (!this.#worker.canAdmit(id)) return await insert(row).then(() => this.#worker.queued())
     const inFlight = soundSagaRules.ready(
       this.#plans.get(row.plan)?.definition.steps ?? [],
       new Set(),
@@ -421,7 +421,7 @@ export class SqlSagas {
     }
   }
 
-  #onLeft(row: SagaRow): void {
+  #onReleased(row: SagaRow): void {
     const watch = this.#watches.get(row.id)
     if (watch === undefined || !hasEnded(row)) return
     this.#watches.delete(row.id)

@@ -1,5 +1,5 @@
 import { Cancellation, type Milliseconds } from '@lockstep/process'
-import { captureContext, leavingTransactions, Wakeup } from '@lockstep/process/internal'
+import { captureContext, withoutTransactions, Wakeup } from '@lockstep/process/internal'
 import type { Engines } from './engines.ts'
 import { Execution, type ExecutionContext } from './execution.ts'
 import type { Plan } from './plan.ts'
@@ -13,7 +13,7 @@ export interface WorkerOptions extends ExecutionContext {
   readonly runningMax: number
   readonly parked: (id: string) => void
   /** Is called when a saga has left this process. */
-  readonly left: (row: SagaRow) => void
+  readonly onReleased: (row: SagaRow) => void
 }
 
 /** The maximum number of sagas that one statement looks for. */
@@ -23,7 +23,7 @@ const pageMax = 100
 const inFirstContext = captureContext()
 
 function detached(work: () => Promise<void>): Promise<void> {
-  return inFirstContext(() => leavingTransactions(work))
+  return inFirstContext(() => withoutTransactions(work))
 }
 
 /** Runs sagas in this process, and claims those that are due or have lost their owner. */
@@ -72,7 +72,7 @@ export class Worker {
   }
 
   /** Whether a new saga may run here immediately. Otherwise it must be stored as waiting, and `queued` be called. */
-  takesNew(id: string): boolean {
+  canAdmit(id: string): boolean {
     return !this.#hasBacklog && this.#hasCapacityFor(id)
   }
 
@@ -128,7 +128,7 @@ export class Worker {
     await detached(() => execution.run(isTakeover))
     this.#executions.delete(id)
     if (this.#hasBacklog) this.pollNow()
-    this.#options.left(execution.owned.row)
+    this.#options.onReleased(execution.owned.row)
   }
 
   async #poll(): Promise<void> {
@@ -155,7 +155,7 @@ export class Worker {
     const capacity = Math.min(pageMax, Math.floor(runningMax - this.#executions.size))
     if (capacity <= 0) return
     let claimed = 0
-    for (const found of await table.free(this.#hashes, clock.wall(), capacity))
+    for (const found of await table.claimable(this.#hashes, clock.wall(), capacity))
       if (
         await this.#claim(
           idOf(String(found['id'])),

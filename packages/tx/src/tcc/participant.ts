@@ -9,7 +9,7 @@
  * Source: Pat Helland, 'Life beyond distributed transactions', 2007, section 5 (tentative operations).
  */
 import type { AbortSignal, Milliseconds } from '@lockstep/process'
-import { leavingTransactions } from '@lockstep/process/internal'
+import { withoutTransactions } from '@lockstep/process/internal'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import { asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
@@ -99,7 +99,7 @@ export class TccParticipant<Session> {
     branch: string,
     work: (session: Session, fence: Fence) => Promise<FenceChange<Fence['state']>>,
   ): Promise<Fence['state']> {
-    return leavingTransactions(() => this.#fences.change(branch, phaseTwoTimeoutMs, work))
+    return withoutTransactions(() => this.#fences.change(branch, phaseTwoTimeoutMs, work))
   }
 
   #action(name: string): AnyAction<Session> {

@@ -4,7 +4,7 @@ import { type Milliseconds, orAborted, systemClock } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
 import { withQueryTimeout, queryTimeoutMs } from '../local/query-timeout.ts'
-import { connectionTo, within } from '../local/connection.ts'
+import { connectionTo, withBranchDeadline } from '../local/connection.ts'
 import { checkMysqlServer, driverOf } from '../local/client-checks.ts'
 import { interrupt } from '../local/interrupt.ts'
 import { GlobalLockCheck } from '../local/mysql/global-locks.ts'
@@ -45,7 +45,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
   async begin(options: BranchOptions): Promise<Branch<MysqlSession<Connection>>> {
     const { id } = options
     await this.#driver.require('XA', { MariaDB: '10.5' })
-    const connection = await within(options, async (deadline) => {
+    const connection = await withBranchDeadline(options, async (deadline) => {
       await orAborted(checkMysqlServer(this.#driver), deadline)
       return connectionTo(this.#driver, deadline, options)
     })
@@ -121,7 +121,7 @@ export class MysqlResource<Connection extends MysqlConnection = MysqlConnection>
 
   /** The waiters of a prepared branch may have taken all connections of the pool. */
   #connect(): Promise<SqlConnection> {
-    return within({ timeoutMs: queryTimeoutMs }, (deadline) =>
+    return withBranchDeadline({ timeoutMs: queryTimeoutMs }, (deadline) =>
       withReserve(this.#driver).connect(deadline),
     )
   }

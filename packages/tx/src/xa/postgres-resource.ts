@@ -1,24 +1,24 @@
 import { postgresLiteral, type SqlDriver, sqlFailureOf } from '@lockstep/drivers'
-import { hasPooler, textIn, withReserve } from '@lockstep/drivers/internal'
+import { hasPooler, sqlOf, withReserve } from '@lockstep/drivers/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { resourceDrivers } from '../core/resource-drivers.ts'
 import { withQueryTimeout } from '../local/query-timeout.ts'
-import { within } from '../local/connection.ts'
+import { withBranchDeadline } from '../local/connection.ts'
 import { driverOf } from '../local/client-checks.ts'
 import {
   endByEvidence,
   selectEvidence,
   selectWriterEvidence,
-  withEvidence,
+  evidenceVersions,
 } from '../local/postgres/evidence.ts'
-import { failedBefore, LocalTransaction } from '../local/postgres/local-transaction.ts'
+import { abortedTransactionError, LocalTransaction } from '../local/postgres/local-transaction.ts'
 import type {
   PostgresConnection,
   PostgresSession,
   PostgresSource,
 } from '../local/postgres/postgres-client.ts'
-import { hasNotifyingFunction, notifies, sendersIn } from '../local/postgres/notifications.ts'
+import { hasNotifyingFunction, notifies, notifiersIn } from '../local/postgres/notifications.ts'
 import { WriteDetector } from '../local/postgres/write-detector.ts'
 
 /**
@@ -60,19 +60,19 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
 {
   readonly #driver: SqlDriver<Connection>
   /** Uses the reserve connection to list and finish prepared branches, whose waiters may have exhausted the pool. */
-  readonly #urgent: SqlDriver
+  readonly #withReserve: SqlDriver
   readonly #kept: KeptConnections = new Map()
 
   constructor(database: PostgresSource<Connection>) {
     this.#driver = driverOf(database, 'postgres')
     resourceDrivers.set(this, this.#driver)
-    this.#urgent = withReserve(this.#driver)
+    this.#withReserve = withReserve(this.#driver)
   }
 
   async begin(options: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
     const { id, timeoutMs, isDetached = false } = options
-    await this.#driver.require('XA', withEvidence)
-    return await within(options, async (deadline) => {
+    await this.#driver.require('XA', evidenceVersions)
+    return await withBranchDeadline(options, async (deadline) => {
       const isPooled = await hasPooler(this.#driver, deadline)
       const local = await LocalTransaction.begin(this.#driver, deadline, {
         id,
@@ -88,7 +88,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   async prepared(prefix: string): Promise<readonly string[]> {
     // The view shows the prepared transactions of all databases of the server.
     const { rows } = await withQueryTimeout(
-      this.#urgent.query(
+      this.#withReserve.query(
         'select gid from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)',
         [prefix],
       ),
@@ -99,7 +99,7 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
   async ages(prefix: string): Promise<ReadonlyMap<string, Milliseconds>> {
     const sql = `select gid, round(extract(epoch from now() - prepared) * 1000)::text as age
       from pg_prepared_xacts where database = current_database() and starts_with(gid, $1)`
-    const { rows } = await withQueryTimeout(this.#urgent.query(sql, [prefix]))
+    const { rows } = await withQueryTimeout(this.#withReserve.query(sql, [prefix]))
     return new Map(rows.map(({ gid, age }) => [String(gid), Number(age)]))
   }
 
@@ -110,17 +110,17 @@ export class PostgresResource<Connection extends PostgresConnection = PostgresCo
     try {
       // `query` may open a transaction, in which this statement cannot run.
       await (kept === undefined
-        ? withQueryTimeout(this.#urgent.execute(sql))
+        ? withQueryTimeout(this.#withReserve.execute(sql))
         : kept.releaseAfter(sql))
       return decision === 'commit' ? 'committed' : 'rolled-back'
     } catch (error) {
       if (sqlFailureOf(error) !== 'missing-transaction') throw error
-      return endByEvidence(this.#urgent, branch.evidence, 'prepared')
+      return endByEvidence(this.#withReserve, branch.evidence, 'prepared')
     }
   }
 
   endOf({ evidence }: BranchKey): Promise<BranchEnd> {
-    return endByEvidence(this.#urgent, evidence, 'unprepared')
+    return endByEvidence(this.#withReserve, evidence, 'unprepared')
   }
 }
 
@@ -141,7 +141,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#context = context
     const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
-      this.#hasNotified ||= notifies(textIn(statement), local.findStatement)
+      this.#hasNotified ||= notifies(sqlOf(statement), local.findStatement)
       // With a cursor or a callback, `pg` returns no promise.
       const result = local.run(...statement)
       return result instanceof Promise ? result.then(this.#writes.observe) : result
@@ -153,7 +153,7 @@ class PostgresBranch<Connection extends PostgresConnection>
     this.#local.close()
     // A read-only branch commits at its vote, which would deliver a notification before the decision.
     const isWriter =
-      this.#writes.hasWritten || this.#hasNotified || (await sendersIn(this.#local)).length > 0
+      this.#writes.hasWritten || this.#hasNotified || (await notifiersIn(this.#local)).length > 0
     this.#local.throwIfEnded()
     const xid = `case when ${isWriter || hasNotifyingFunction} then pg_current_xact_id() else pg_current_xact_id_if_assigned() end`
     const { rows } = await this.#local.own.query(selectEvidence(xid))
@@ -208,7 +208,7 @@ class PostgresBranch<Connection extends PostgresConnection>
 /** Explains why `PREPARE TRANSACTION` failed. Callers read the code of the server's error, so that error stays. */
 function explainPrepareError(cause: unknown): never {
   // The statements before it are refused, so the server never answers with `ROLLBACK`.
-  if (sqlFailureOf(cause) === 'failed-transaction') throw failedBefore(cause)
+  if (sqlFailureOf(cause) === 'failed-transaction') throw abortedTransactionError(cause)
   if (cause instanceof Error && /PREPARE.*temporary/.test(cause.message))
     cause.message += ". Sequelize's findOrCreate makes such an object; use findCreateFind"
   throw cause

@@ -2,7 +2,7 @@
 import { systemClock } from '@lockstep/process'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { partsInDoubt, Service, ServiceError } from '../../src/services/index.ts'
-import { hasHopsLeft, newScan, passedOn, Scans } from '../../src/services/scans.ts'
+import { hasHopsLeft, newScan, forwardedScan, Scans } from '../../src/services/scans.ts'
 import { Key } from '../../src/services/token.ts'
 import { MemoryResource } from '../memory-resource.ts'
 import { handlerOf, isCall, isOrder, Network, posting, secret } from './network.ts'
@@ -32,12 +32,12 @@ async function branchOf(remoteOptions = {}, branchOptions = {}) {
     (network.meddler = async (request, pass) => {
       if (!isOrder(request, 'stock')) return pass(request)
       const { token } = await request.json()
-      return Response.json({ token: key.sign({ answers: token }, answer()) })
+      return Response.json({ token: key.sign({ respondsTo: token }, answer()) })
     })
   /** Answers each call with this vote. */
   const voting = (vote, status = 200) =>
     onCall(async (request) => {
-      const signed = key.sign({ answers: request.headers.get('lockstep-transaction') }, vote)
+      const signed = key.sign({ respondsTo: request.headers.get('lockstep-transaction') }, vote)
       return new Response('', { status, headers: { 'lockstep-vote': signed } })
     })
   const sell = (init?) => branch.session.fetch('/sell', init)
@@ -286,7 +286,7 @@ describe('a scan', () => {
 
   test('of an earlier release has no id, takes eight hops, and is worked on each time', async () => {
     expect([7, 8].map((hops) => hasHopsLeft({ via: names(hops), ms: 1 }))).toEqual([true, false])
-    expect(passedOn({ via: names(8), ms: 1 }, 's8').via).toEqual(names(9))
+    expect(forwardedScan({ via: names(8), ms: 1 }, 's8').via).toEqual(names(9))
     const scans = new Scans(systemClock)
     const once = (answer) => scans.once('shop', { via: ['a'], ms: 1e6 }, 0, async () => answer)
     expect([await once(1), await once(2)]).toEqual([1, 2])
@@ -294,7 +294,7 @@ describe('a scan', () => {
 
   test('with an id keeps it and its last hops, until its time is used up', () => {
     const first = newScan(systemClock, 6)
-    const after = (hops: number) => names(hops).reduce(passedOn, first)
+    const after = (hops: number) => names(hops).reduce(forwardedScan, first)
     expect([after(7).via, after(8).via]).toEqual([
       [...first.via, ...names(7)],
       [...first.via, ...names(8).slice(1)],
@@ -426,7 +426,7 @@ describe('a service', () => {
 })
 
 test('an answer has the MAC that a68699f5 gives it', () => {
-  expect(key.sign({ answers: key.sign('order', 1) }, 2)).toBe(
+  expect(key.sign({ respondsTo: key.sign('order', 1) }, 2)).toBe(
     'Mg.zimAuxRmZO7SS9iT_TFl_Iu4GBnhVy0-3K6UOtRxKhQ',
   )
 })

@@ -131,7 +131,7 @@ describe('scenario 45: a forged or malformed message is refused, and has no effe
     const { value: first } = await sell()
     network.meddler = async (request, pass) => (isCall(request, 'stock') ? first : pass(request))
     await expect(sell()).rejects.toMatchObject({ code: 'rolled-back' })
-    const token = key.sign({ answers: '' }, ['committed'])
+    const token = key.sign({ respondsTo: '' }, ['committed'])
     network.meddler = async (request, pass) =>
       isOrder(request, 'stock') ? Response.json({ token }) : pass(request)
     expect([(await sell()).isComplete, db.open.size]).toEqual([false, 1])

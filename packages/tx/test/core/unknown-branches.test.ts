@@ -13,7 +13,7 @@ test('a prepared branch of a process that the log does not know stays, and is re
         prepared: async () => [known, unknown, active].map((id) => `${id}/db`),
         finish: async ({ id }) => (ended.push(id), 'rolled-back'),
       },
-      decided: { lastIn: () => [], waitingIn: () => [] },
+      decided: { lastBranchesIn: () => [], uncommittedIn: () => [] },
       rules: soundRules,
       observer: { recovered() {}, failed: (_, error) => failures.push(error.message) },
     },

@@ -1,5 +1,5 @@
 /** Pools that never connect. They note where each statement went, and what became of each connection. */
-import { textIn } from '@lockstep/drivers/internal'
+import { sqlOf } from '@lockstep/drivers/internal'
 import { createPool } from 'mysql2/promise'
 import { Pool } from 'pg'
 import { onTestFinished } from 'vitest'
@@ -15,7 +15,7 @@ async function recorder(answerTo: (sql: string, values: unknown) => unknown) {
   const sender =
     (place: string) =>
     async (...statement: unknown[]) => {
-      const sql = textIn(statement)
+      const sql = sqlOf(statement)
       // The drivers ask for the server's version and settings.
       if (!/version|offsets|convert_tz/.test(sql)) log.push(`${place}: ${sql}`)
       sent.push(statement)

@@ -121,7 +121,7 @@ describe('the table', () => {
     const { table } = await opened()
     await table.insert(rowOf('left', { owner: 'gone' }))
     for (const id of ['a', 'b']) await table.insert(rowOf(id, { state: 'waiting', owner: '' }))
-    expect((await table.free(['plan'], 0, 2)).map(({ id }) => id)).toEqual(['left', 'a'])
+    expect((await table.claimable(['plan'], 0, 2)).map(({ id }) => id)).toEqual(['left', 'a'])
     expect([await table.isOpen('run a'), await table.isOpen('run c')]).toEqual([true, false])
   })
 

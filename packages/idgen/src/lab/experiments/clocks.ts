@@ -3,12 +3,12 @@ import {
   caller,
   type IdExperiment,
   type IdScenario,
-  own,
+  staticWorkers,
   steady,
   work,
   ruleKnob,
   source,
-  standard,
+  twitterLayout,
 } from './steady.ts'
 
 const snowflake: IdExperiment = {
@@ -38,7 +38,7 @@ const snowflake: IdExperiment = {
   scenario: {
     ...steady,
     nodes: 2,
-    config: standard,
+    config: twitterLayout,
     work: work(
       caller(0, 'n1', { count: 3, fromMs: 400, everyMs: 100, times: 3 }),
       caller(1, 'n2', { count: 2, fromMs: 500, everyMs: 100, times: 2 }),
@@ -69,7 +69,7 @@ const tickUsedUp: IdExperiment = {
   ],
   scenario: {
     ...steady,
-    config: own,
+    config: staticWorkers,
     work: work(caller(0, 'n1', { count: 20, times: 3, everyMs: 100 })),
     faults: [],
     healMs: 1000,
@@ -81,7 +81,7 @@ const tickUsedUp: IdExperiment = {
 /** The clock of a node is set back while clients ask the node. */
 const setBack: IdScenario = {
   ...steady,
-  config: standard,
+  config: twitterLayout,
   work: work(caller(0, 'n1')),
   faults: [{ at: 600, do: 'clock', node: 'n1', jump: -80 }],
 }
@@ -217,7 +217,7 @@ const borrowedTime: IdExperiment = {
       expect: { is: 'holds' },
     },
   ],
-  scenario: { ...setBack, config: { ...standard, clockBack: 'borrow', aheadMaxMs: 100 } },
+  scenario: { ...setBack, config: { ...twitterLayout, clockBack: 'borrow', aheadMaxMs: 100 } },
   expect: { is: 'holds' },
 }
 
@@ -251,7 +251,7 @@ const reservedTurns: IdExperiment = {
   ],
   scenario: {
     ...setBack,
-    config: { ...standard, clockBack: 'reserve', turnBits: 2, workerBits: 8 },
+    config: { ...twitterLayout, clockBack: 'reserve', turnBits: 2, workerBits: 8 },
   },
   expect: { is: 'holds' },
 }

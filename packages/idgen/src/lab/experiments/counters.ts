@@ -2,7 +2,7 @@ import {
   caller,
   type IdExperiment,
   type IdScenario,
-  own,
+  staticWorkers,
   steady,
   work,
   ruleKnob,
@@ -13,7 +13,7 @@ import {
 const database: IdScenario = {
   ...steady,
   nodes: 2,
-  config: { ...own, step: 10 },
+  config: { ...staticWorkers, step: 10 },
   work: work(
     caller(0, 'n1', { kind: 'segment', count: 4, fromMs: 300, everyMs: 50, times: 30 }),
     caller(1, 'n2', { kind: 'segment', count: 4, fromMs: 300, everyMs: 50, times: 30 }),
@@ -44,7 +44,7 @@ const sequence: IdExperiment = {
   scenario: {
     ...database,
     net: { ...steady.net, delayMinMs: 15 },
-    config: { ...own, step: 1, takesEachId: true },
+    config: { ...staticWorkers, step: 1, takesEachId: true },
     work: work(
       caller(0, 'n1', { kind: 'segment', fromMs: 300, everyMs: 200, times: 2 }),
       caller(1, 'n2', { kind: 'segment', fromMs: 390, times: 1 }),
@@ -158,7 +158,7 @@ const segmentBeforeSync: IdExperiment = {
 const redisFailOver: IdScenario = {
   ...steady,
   nodes: 2,
-  config: own,
+  config: staticWorkers,
   disk: { syncMinMs: 60, syncSpreadMs: 0, loseAll: 1 },
   work: work(
     caller(0, 'n1', { kind: 'counter', count: 2, fromMs: 300, everyMs: 40, times: 4 }),

@@ -7,14 +7,14 @@ import {
   work,
   ruleKnob,
   source,
-  standard,
+  twitterLayout,
 } from './steady.ts'
 
 /** A node crashes, and its clock is set back before the node starts again. */
 const restartBehind: IdScenario = {
   ...steady,
   // The mark is near, so the node waits for a moment only.
-  config: { ...standard, markAheadMs: 100 },
+  config: { ...twitterLayout, markAheadMs: 100 },
   // The first client is still waiting for the crashed node, so another one calls after the restart.
   work: work(caller(0, 'n1', { times: 5 }), caller(1, 'n1', { fromMs: 660, times: 10 })),
   faults: [

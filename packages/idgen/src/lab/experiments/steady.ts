@@ -44,10 +44,14 @@ export function work(...callers: readonly ScriptedOperation<IdOp>[][]): IdScenar
 }
 
 /** Static worker ids and no turn bits. A distant high-water mark is rarely saved, which reduces noise. */
-export const own = { workerIds: 'own', turnBits: 0, markAheadMs: 800 } as const
+export const staticWorkers = { workerIds: 'own', turnBits: 0, markAheadMs: 800 } as const
 
 /** The same with Twitter's layout: 41 bits of time, 10 of worker id and 12 of sequence. */
-export const standard: Partial<IdLabConfig> = { ...own, workerBits: 10, sequenceBits: 12 }
+export const twitterLayout: Partial<IdLabConfig> = {
+  ...staticWorkers,
+  workerBits: 10,
+  sequenceBits: 12,
+}
 
 /** A switch between a flaw and the correct rule. */
 export function ruleKnob(flaw: string): Knob {

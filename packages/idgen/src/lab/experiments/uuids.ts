@@ -1,6 +1,6 @@
 import type { ScriptedOperation } from '@lockstep/sim'
 import type { IdOp } from '../work.ts'
-import { type IdExperiment, own, steady, work, source } from './steady.ts'
+import { type IdExperiment, staticWorkers, steady, work, source } from './steady.ts'
 
 /** Inserts of twenty UUIDs each. */
 function inserts(client: number, version: 4 | 7, fromMs: number): ScriptedOperation<IdOp>[] {
@@ -32,7 +32,7 @@ const randomKeys: IdExperiment = {
   ],
   scenario: {
     ...steady,
-    config: own,
+    config: staticWorkers,
     work: work(inserts(0, 4, 300), inserts(1, 7, 330)),
     faults: [],
     healMs: 2500,

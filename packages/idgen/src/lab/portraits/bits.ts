@@ -4,7 +4,7 @@ import { epochMs } from '../layout.ts'
 import type { IssuedBatch } from '../messages.ts'
 
 /** A Snowflake id and its batch. */
-interface Issued {
+interface IssuedId {
   readonly id: string
   readonly tick: number
   readonly batch: IssuedBatch
@@ -42,13 +42,13 @@ export function snowflakeDots(batches: readonly IssuedBatch[]): readonly ChartDo
   )
 }
 
-function issuedBy(batch: IssuedBatch): readonly Issued[] {
+function issuedBy(batch: IssuedBatch): readonly IssuedId[] {
   if (batch.kind !== 'snowflake') return []
   const layout = new SnowflakeLayout(batch.layout)
   return batch.ids.map((id) => ({ id, batch, tick: layout.fieldsOf(BigInt(id)).tick }))
 }
 
-function snowflakeRow({ id, batch }: Issued): BitRow {
+function snowflakeRow({ id, batch }: IssuedId): BitRow {
   const layout = new SnowflakeLayout(batch.layout)
   const { tick, turn, workerId, sequence } = layout.fieldsOf(BigInt(id))
   const { timeBits, turnBits, workerBits, sequenceBits } = layout
@@ -83,13 +83,13 @@ export function uuidRows(uuids: Readonly<Record<string, readonly string[]>>): re
   )
 }
 
-type Part = readonly [say: string, bits: number, value: Label, colour: number]
+type FieldSpec = readonly [say: string, bits: number, value: Label, colour: number]
 
-/** Cuts the bits of a number into parts, from the highest one down. */
-function fieldsOf(number: bigint, parts: readonly Part[]): readonly BitField[] {
-  const length = parts.reduce((sum, [, bits]) => sum + bits, 0)
+/** Splits a number into bit fields, from the highest one down. */
+function fieldsOf(number: bigint, specs: readonly FieldSpec[]): readonly BitField[] {
+  const length = specs.reduce((sum, [, bits]) => sum + bits, 0)
   const digits = Array.from(number.toString(2).padStart(length, '0'))
-  return parts
+  return specs
     .filter(([, bits]) => bits > 0)
     .map(([say, bits, value, colour]) => ({
       name: { say },

@@ -8,10 +8,10 @@ const issuedMax = 4
 
 /** A generator: its newest ids, its clock, its worker id and its segments. */
 export function nodePortrait(view: IdNodeView): Portrait {
-  const { given, uuids, workerId, isLeased } = view
-  const bits = [...snowflakeRows(given), ...uuidRows(uuids)]
+  const { given: batches, uuids, workerId, isLeased } = view
+  const bits = [...snowflakeRows(batches), ...uuidRows(uuids)]
   const boxes = [...segmentBox(view), ...issuedBox(view)]
-  const dots = snowflakeDots(given)
+  const dots = snowflakeDots(batches)
   const held: Span = {
     key: `${workerId}`,
     label: { say: 'worker', worker: workerId ?? 0 },
@@ -58,9 +58,9 @@ function segmentBox({ segments, held }: IdNodeView): readonly Box[] {
   return [{ title: { say: 'double-buffer' }, rows }]
 }
 
-/** The newest counted ids. They stay in use after a crash. */
-function issuedBox({ given }: IdNodeView): readonly Box[] {
-  const rows = given
+/** The newest segment and counter ids. They stay in use after a crash. */
+function issuedBox({ given: batches }: IdNodeView): readonly Box[] {
+  const rows = batches
     .filter(({ kind }) => kind !== 'snowflake')
     .slice(-issuedMax)
     .map(({ kind, ids }) => ({ name: countedText(ids), unique: `${kind} ${ids[0]}` }))

@@ -70,17 +70,20 @@ function inTree({ replica }: ZabNode, show: Show): readonly LockView[] {
     query: { type: 'children', path },
     who: { digests: [], address: null, isSuper: true },
   }) as { answer: { names?: readonly string[] } }
-  return shown(show, queueBelow(path, answer.names ?? []))
+  return lockViewsOf(show, queueBelow(path, answer.names ?? []))
 }
 
 function inStore({ store }: StoreNode, show: Show): readonly LockView[] {
   const start = `${queuesPath}/${show}/`
   const found = store.query({ type: 'range', ...prefixOf(start) })
   const kvs = found.type === 'range' ? found.kvs : []
-  return shown(show, queueOfKeys(start, kvs))
+  return lockViewsOf(show, queueOfKeys(start, kvs))
 }
 
-function shown(resource: Show, [first, ...others]: readonly QueueEntry[]): readonly LockView[] {
+function lockViewsOf(
+  resource: Show,
+  [first, ...others]: readonly QueueEntry[],
+): readonly LockView[] {
   if (first === undefined) return []
   const waiting = others.map(({ holder }) => clientOf(holder))
   const entries = [first, ...others].map(({ id }) => id)

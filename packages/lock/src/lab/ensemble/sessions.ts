@@ -37,7 +37,7 @@ export const watchHolder: WatchStrategy = async (tree, path, changed, signal) =>
 export function treeSessions(
   port: Port,
   { ttlMs: sessionTimeoutMs, sharesServer }: LockLabConfig,
-  watching: WatchStrategy,
+  strategy: WatchStrategy,
   { watched, woken }: Readonly<Record<'watched' | 'woken', (path: string) => void>>,
 ): OpenQueueSession {
   const all = memberIds('zookeeper')
@@ -46,15 +46,15 @@ export function treeSessions(
   const nodes = [...all.slice(first), ...all.slice(0, first)]
   const open = (): TreeSession => {
     const tree = zabSession(new TreeClient(port, { nodes, sessionTimeoutMs, ...timeouts }))
-    const noted: TreeSession['watch'] = (path, ...rest) => {
+    const reportingWatch: TreeSession['watch'] = (path, ...rest) => {
       watched(path)
       return tree.watch(path, ...rest)
     }
     const watch: TreeSession['watch'] = (path, changed, signal) =>
       signal.aborted
         ? tree.watch(path, changed, signal)
-        : watching(
-            { ...tree, watch: noted },
+        : strategy(
+            { ...tree, watch: reportingWatch },
             path,
             (gone) => {
               if (!signal.aborted) woken(gone)

@@ -120,7 +120,7 @@ const forgets: LockExperiment = {
   chapter: 'expiry',
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2'],
-  code: source('redis/scripts.ts#askAlone'),
+  code: source('redis/scripts.ts#acquireUncontended'),
   knobs: [
     { id: 'crash', path: 'faults.0.at', values: evenly(360, 520, 20) },
     ruleKnob('redis-answers-early'),

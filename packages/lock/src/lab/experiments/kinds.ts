@@ -9,7 +9,7 @@ interface Kind {
   /** The servers of the lock. */
   readonly servers: readonly string[]
   readonly code: string
-  readonly turns?: Pick<LockExperiment, 'knobs' | 'outcomes'>
+  readonly variants?: Pick<LockExperiment, 'knobs' | 'outcomes'>
   /** The mark of a holder, if it is not the library's. */
   readonly mark?: string
   readonly config: Partial<LockLabConfig>
@@ -52,7 +52,7 @@ const kinds: readonly Kind[] = [
     servers: ['redis', replicaId, sentinelId],
     code: 'lab/textbook/sentinel.ts##monitor',
     mark: 'set the key',
-    turns: {
+    variants: {
       knobs: [{ id: 'lost', path: 'faults.0.for', values: [500, 50] }],
       outcomes: [
         {
@@ -72,13 +72,13 @@ const kinds: readonly Kind[] = [
 
 /** The same sales and the same crash for each kind of lock that should survive the loss of a server. */
 export const kindExperiments: readonly LockExperiment[] = kinds.map(
-  ({ id, servers, code, turns, mark = 'has the lock', config, faults, expect }) => ({
+  ({ id, servers, code, variants, mark = 'has the lock', config, faults, expect }) => ({
     id,
     chapter: 'compared',
     pictures: ['lanes'],
     cast: ['n1', ...servers, 'n2'],
     code: source(code),
-    ...turns,
+    ...variants,
     minutes: 2,
     after: ['lock-failover', 'lock-redlock', 'lock-zookeeper'],
     compare: kinds.map((other) => other.id).filter((other) => other !== id),

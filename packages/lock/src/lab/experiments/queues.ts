@@ -42,7 +42,7 @@ const unfair: LockExperiment = {
   chapter: 'redis',
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2', 'n3'],
-  code: source('redis/scripts.ts#placing'),
+  code: source('redis/scripts.ts#positioning'),
   knobs: [ruleKnob('newest-first')],
   minutes: 2,
   after: ['lock-turns'],
@@ -105,7 +105,7 @@ const watchdog: LockExperiment = {
   chapter: 'redis',
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2'],
-  code: source('core/held-lock.ts##extendAlways'),
+  code: source('core/held-lock.ts##renewLoop'),
   minutes: 3,
   after: ['lock-holder-crashes'],
   steps: [

@@ -55,7 +55,7 @@ const forgetful: LockScenario = {
 const early: LockExperiment = {
   id: 'lock-redlock-early',
   ...redlockView,
-  code: source('redis/scripts.ts#youth'),
+  code: source('redis/scripts.ts#quarantine'),
   knobs: [ruleKnob('redis-votes-early')],
   minutes: 3,
   after: ['lock-redlock'],
@@ -89,7 +89,7 @@ const early: LockExperiment = {
 const late: LockExperiment = {
   id: 'lock-redlock-late',
   ...redlockView,
-  code: source('redis/scripts.ts#youth'),
+  code: source('redis/scripts.ts#quarantine'),
   knobs: [ruleKnob('redis-votes-early')],
   minutes: 2,
   after: ['lock-redlock-early'],

@@ -67,7 +67,7 @@ export class RedisServer implements Process<Message, readonly KeyState[], readon
     if (message.type === 'Eval') return this.#eval(from, message)
     if (message.type === 'Wait') this.#replication.wait(from, message.id)
     if (message.type === 'Copied' && message.run === this.#run)
-      this.#replication.copied(message.number)
+      this.#replication.acknowledge(message.number)
     for (const { client, id: re } of this.#replication.takeDone()) {
       const waited: Waited = { type: 'Waited', re }
       this.#context.send(client, waited)

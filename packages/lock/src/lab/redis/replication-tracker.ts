@@ -10,17 +10,17 @@ interface Waiter {
 /** Tracks the snapshots sent to the replica, and the clients that wait for them. */
 export class ReplicationTracker {
   #sent = 0
-  #arrived = 0
+  #acknowledged = 0
   #waiters: readonly Waiter[] = []
 
-  /** The number of the next copy. */
+  /** The number of the next snapshot. */
   next(): number {
     return ++this.#sent
   }
 
-  /** The replica has this copy, and so everything before it. */
-  copied(number: number): void {
-    this.#arrived = Math.max(this.#arrived, number)
+  /** Records the replica's acknowledgement of this snapshot, which covers all earlier ones. */
+  acknowledge(number: number): void {
+    this.#acknowledged = Math.max(this.#acknowledged, number)
   }
 
   /** Blocks a client until the replica has everything sent so far. */
@@ -30,8 +30,8 @@ export class ReplicationTracker {
 
   /** Removes and returns the clients whose wait is over. */
   takeDone(): readonly Waiter[] {
-    const done = this.#waiters.filter(({ copy }) => copy <= this.#arrived)
-    this.#waiters = this.#waiters.filter(({ copy }) => copy > this.#arrived)
+    const done = this.#waiters.filter(({ copy }) => copy <= this.#acknowledged)
+    this.#waiters = this.#waiters.filter(({ copy }) => copy > this.#acknowledged)
     return done
   }
 }

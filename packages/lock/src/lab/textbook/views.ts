@@ -9,7 +9,7 @@ import type { SentinelView } from './sentinel.ts'
 
 export type TextbookView = PlainOfficeView | PlainRedisView | SentinelView
 
-function drawn(label: Label, isQuiet = false, shape: Glyph['shape'] = 'triangle'): Glyph {
+function glyphOf(label: Label, isQuiet = false, shape: Glyph['shape'] = 'triangle'): Glyph {
   return { shape, label, epoch: undefined, isQuiet }
 }
 
@@ -18,26 +18,26 @@ export function textbookGlyph(any: Message): Glyph | undefined {
   const message = any as Command | CommandReply
   switch (message.type) {
     case 'SetNxPx':
-      return drawn(`SET NX PX ${message.ttlMs}`)
+      return glyphOf(`SET NX PX ${message.ttlMs}`)
     case 'Del':
-      return drawn(message.value === undefined ? 'DEL' : { say: 'del-if-mine' })
+      return glyphOf(message.value === undefined ? 'DEL' : { say: 'del-if-mine' })
     case 'WaitForReplica':
-      return drawn('WAIT')
+      return glyphOf('WAIT')
     case 'Ping':
-      return drawn('PING', true)
+      return glyphOf('PING', true)
     case 'Psync':
-      return drawn('PSYNC', true)
+      return glyphOf('PSYNC', true)
     case 'GetMaster':
-      return drawn({ say: 'get-master' })
+      return glyphOf({ say: 'get-master' })
     case 'Replicate':
-      return drawn({ say: 'replicate' }, false, 'diamond')
+      return glyphOf({ say: 'replicate' }, false, 'diamond')
     case 'ReplicaOf':
-      return drawn(message.master === undefined ? 'REPLICAOF NO ONE' : 'REPLICAOF')
+      return glyphOf(message.master === undefined ? 'REPLICAOF NO ONE' : 'REPLICAOF')
     case 'CommandReply':
-      if (message.to === 'GetMaster') return drawn({ say: 'name', node: message.text })
+      if (message.to === 'GetMaster') return glyphOf({ say: 'name', node: message.text })
       return message.to === 'Ping'
-        ? drawn('PONG', true)
-        : drawn(message.text, ['Replicate', 'ReplicaOf', 'Psync'].includes(message.to))
+        ? glyphOf('PONG', true)
+        : glyphOf(message.text, ['Replicate', 'ReplicaOf', 'Psync'].includes(message.to))
     default:
       return undefined
   }

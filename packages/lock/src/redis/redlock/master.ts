@@ -52,7 +52,7 @@ export class Master {
   /** The time of the last response, or of the first request after it. */
   #lastProgressAtMs: Milliseconds = 0
   /** Whether this master timed out. Later rounds do not wait for it until it responds again. */
-  isSilent = false
+  isUnresponsive = false
 
   constructor(options: ScriptRunnerOptions, ttlMsMax: Milliseconds, clock: Clock = systemClock) {
     this.#clock = clock
@@ -61,7 +61,7 @@ export class Master {
   }
 
   /** Requests the lock, with a token that is not lower than `tokenMin`, and near the `proposal`. */
-  ask(claim: LockClaim, mode: RequestMode, tokenMin = 0, proposal = 0): Promise<Vote> {
+  vote(claim: LockClaim, mode: RequestMode, tokenMin = 0, proposal = 0): Promise<Vote> {
     const values = [codeOf[mode], this.#ttlMsMax, tokenMin, proposal]
     /** Forgets the request. Returns whether it was the holder's last one. */
     const settled = (): boolean =>
@@ -140,7 +140,7 @@ export class Master {
     this.#inFlight++
     try {
       const response = await send()
-      this.isSilent = false
+      this.isUnresponsive = false
       this.#lastProgressAtMs = this.#clock.elapsed()
       return response
     } finally {

@@ -73,13 +73,13 @@ export class RedlockStore implements LockStore {
     this.#check(claim)
     const round = await this.#vote(claim, waits ? 'waiting' : 'once')
     const tokens = tokensOf(round)
-    if (tokens.length < this.#majority) return this.#stepBack(claim, waits, round)
+    if (tokens.length < this.#majority) return this.#releaseVotes(claim, waits, round)
     const { token, isKnown } = agreedToken(tokens, this.#masters.length)
     if (isKnown) return { is: 'granted', token }
     // Too few masters know this token, so a later holder could get a lower one.
     const again = await this.#vote(claim, waits ? 'waiting' : 'once', token)
     if (tokensOf(again).length >= this.#majority) return { is: 'granted', token }
-    return this.#stepBack(claim, waits, again)
+    return this.#releaseVotes(claim, waits, again)
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
@@ -87,7 +87,7 @@ export class RedlockStore implements LockStore {
     const isOurs = this.#agreed(round)
     for (const { master, response } of round) {
       // Restore the lock on a restarted master, so that it survives a rolling restart.
-      if (isOurs && response === false) void master.ask(claim, 'holding').catch(() => undefined)
+      if (isOurs && response === false) void master.vote(claim, 'holding').catch(() => undefined)
     }
     return isOurs
   }
@@ -144,7 +144,10 @@ export class RedlockStore implements LockStore {
     tokenMin = 0,
   ): Promise<readonly MasterRequest<Vote>[]> {
     const proposal = proposedToken(this.#timeout.clock.wall())
-    return this.#broadcast((master) => master.ask(claim, mode, tokenMin, proposal), this.#isGranted)
+    return this.#broadcast(
+      (master) => master.vote(claim, mode, tokenMin, proposal),
+      this.#isGranted,
+    )
   }
 
   readonly #isGranted = (round: readonly MasterRequest<Vote>[]): boolean => {
@@ -156,7 +159,7 @@ export class RedlockStore implements LockStore {
     yesIn(round) >= this.#majority
 
   /** Releases minority votes, which would block others, and queues the holder at one position on all masters. */
-  async #stepBack(
+  async #releaseVotes(
     claim: LockClaim,
     waits: boolean,
     round: readonly MasterRequest<Vote>[],
@@ -171,7 +174,7 @@ export class RedlockStore implements LockStore {
     const stepBack = async (master: Master): Promise<boolean> => {
       // A vote can also come too late to count.
       const vote = await pendingOf.get(master)
-      // The later request may have come first, and its vote may count for a lock by now.
+      // The newer request may have run first, and its vote may count for a lock by now.
       if (vote?.is === 'outdated') return false
       return master.stepBack(claim, vote?.is === 'granted' ? vote.token : 0, position)
     }

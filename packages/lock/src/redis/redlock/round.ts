@@ -38,14 +38,14 @@ export function broadcast<Result>(
   isEnough: (round: readonly MasterRequest<Result>[]) => boolean = () => false,
 ): Promise<readonly MasterRequest<Result>[]> {
   const quorum = majority(masters.length)
-  const needsAll = masters.filter(({ isSilent }) => !isSilent).length < quorum
+  const needsAll = masters.filter(({ isUnresponsive }) => !isUnresponsive).length < quorum
   const requests = masters.map(
     (master): PendingRequest<Result> => ({
       master,
       pending: send(master),
       response: undefined,
       isOpen: true,
-      isAwaited: needsAll || !master.isSilent,
+      isAwaited: needsAll || !master.isUnresponsive,
     }),
   )
   return new Promise((resolve) => {
@@ -61,7 +61,7 @@ export function broadcast<Result>(
     }
     const clearAlarm = setAlarm(clock, timeoutMs, () => {
       state = 'late'
-      for (const { master, isOpen } of requests) if (isOpen) master.isSilent = true
+      for (const { master, isOpen } of requests) if (isOpen) master.isUnresponsive = true
       check()
     })
     for (const request of requests) {

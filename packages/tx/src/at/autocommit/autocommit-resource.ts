@@ -153,7 +153,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
         rules,
         tables: await engine.tables(run),
       }
-      await undoChanges(new LiteralUndo({ ...options, run: await engine.undoing(run) }), rules)
+      await undoChanges(new LiteralUndo({ ...options, run: await engine.beginUndo(run) }), rules)
       return await this.#end(run, branch, 'rolled-back')
     }, longWorkMs)
   }
@@ -185,10 +185,10 @@ export class AutocommitResource<Session> implements Resource<Session> {
     const until = (this.#options.clock ?? systemClock).elapsed() + catalogMs
     const found = await this.#markers.transaction((run) => catalogOf(this.#engine, run))
     this.#catalog = { found, until }
-    if (found.unguarded !== undefined && !this.#hasWarned) {
+    if (found.unguardedTable !== undefined && !this.#hasWarned) {
       this.#hasWarned = true
       warn(
-        `XA, TCC and sagas ignore the global locks of AT on ${found.unguarded}. Call enable() again`,
+        `XA, TCC and sagas ignore the global locks of AT on ${found.unguardedTable}. Call enable() again`,
       )
     }
     return found

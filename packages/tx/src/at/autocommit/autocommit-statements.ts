@@ -9,7 +9,7 @@ import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
 import { joinedTargetsOf } from './joined-targets.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
-import { checkEscapes, checkWatched, targetOf } from './statement-reach.ts'
+import { checkCrossDatabasePaths, refuseStaleTables, targetOf } from './statement-reach.ts'
 import { type Catalog, typedRefusal } from './triggers.ts'
 
 interface StatementsOptions<Session> extends BranchOptions, AtOptions {
@@ -89,8 +89,9 @@ export class AutocommitStatements<Session> {
     // The table may be newer than the cached catalog.
     if (target !== undefined && this.#tableNamed(target.table) === undefined)
       this.#catalog = await freshCatalog()
-    checkWatched(sql, this.#catalog)
-    if (this.#catalog.escapes !== undefined) checkEscapes(sql, targets, this.#catalog.escapes)
+    refuseStaleTables(sql, this.#catalog)
+    if (this.#catalog.crossDatabasePaths !== undefined)
+      checkCrossDatabasePaths(sql, targets, this.#catalog.crossDatabasePaths)
   }
 
   #tableNamed(table: string): Table | undefined {

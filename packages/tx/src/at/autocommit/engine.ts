@@ -75,10 +75,10 @@ export interface Engine {
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** The names through which a statement can change a table that it does not name, such as views. */
   indirectNames(run: Statement): Promise<readonly string[]>
-  /** Only for a server with several databases. */
-  escapes?(run: Statement): Promise<CrossDatabasePaths>
+  /** Finds the views and routines that can change another database. Only for a server with several databases. */
+  crossDatabasePaths?(run: Statement): Promise<CrossDatabasePaths>
   /** Drops the cache of `tables`, because the schema may have changed. */
-  forget?(): void
+  clearCache?(): void
   /** An expression that writes values as exact literals, with commas between them and none within. */
   literals(values: readonly { readonly value: string; readonly type: string }[]): string
   /** Quotes a string literal. */
@@ -91,12 +91,12 @@ export interface Engine {
   failIf(condition: string, text: string): string
   /** Runs work while the triggers record its changes for the branch. */
   recording<Value>(run: Statement, branch: string, work: () => Promise<Value>): Promise<Value>
-  /** A statement that the settings of the session do not affect. A trigger keeps those of its creation. */
-  exact(sql: string): string
-  /** Like `exact`, without foreign keys. Only for a server that cannot delete a row that refers to itself. */
-  unchecked?(sql: string): string
+  /** Wraps a statement so that session settings do not affect it. A trigger keeps the settings of its creation. */
+  withFixedSettings(sql: string): string
+  /** Like `withFixedSettings`, without foreign keys. Only for a server that cannot delete a row that refers to itself. */
+  withoutForeignKeys?(sql: string): string
   /** Sets up a local transaction for a rollback. Returns the runner for its statements. */
-  undoing(run: Statement): Promise<Statement>
+  beginUndo(run: Statement): Promise<Statement>
 }
 
 /** Quotes an identifier. Both databases understand backticks. */

@@ -64,8 +64,8 @@ export function joinedTargetsOf(
   return changed
     .flatMap((names) => {
       if (names.length > 1) return [names]
-      const meant = tables.filter((table) => isSame(table.alias ?? table.names.at(-1), names[0]))
-      return meant.length === 0 ? [names] : meant.map((table) => table.names)
+      const matches = tables.filter((table) => isSame(table.alias ?? table.names.at(-1), names[0]))
+      return matches.length === 0 ? [names] : matches.map((table) => table.names)
     })
     .map((names) => ({ database: names.at(-2), table: names.at(-1) ?? '' }))
 }

@@ -16,7 +16,7 @@ import {
 /** The context of one branch's rollback. */
 interface UndoOptions {
   readonly engine: Engine
-  /** `plainRun`, as wrapped by `Engine.undoing`. */
+  /** `plainRun`, as wrapped by `Engine.beginUndo`. */
   readonly run: Statement
   readonly plainRun: Statement
   readonly tables: readonly Table[]
@@ -34,7 +34,7 @@ export class LiteralUndo implements UndoTransaction {
   readonly #options: UndoOptions
   readonly #foreignKeys = new Map<string, readonly ForeignKeyColumn[]>()
   /** The oldest change of each row that is not fully undone yet. */
-  readonly #waiting = new Map<string, RowChange>()
+  readonly #pending = new Map<string, RowChange>()
   #group: readonly RowChange[] = []
 
   constructor(options: UndoOptions) {
@@ -50,13 +50,13 @@ export class LiteralUndo implements UndoTransaction {
       before: row['image_before'] as Image,
       after: row['image_after'] as Image,
     }))
-    for (const change of changes) this.#waiting.set(rowOf(change), change)
+    for (const change of changes) this.#pending.set(rowOf(change), change)
     return changes
   }
 
   async lock(changes: readonly RowChange[]): Promise<readonly Image[]> {
     for (const done of this.#group)
-      if (this.#waiting.get(rowOf(done)) === done) this.#waiting.delete(rowOf(done))
+      if (this.#pending.get(rowOf(done)) === done) this.#pending.delete(rowOf(done))
     this.#group = changes
     const images: Image[] = []
     for (const change of changes) images.push(await this.#imageNow(change))
@@ -77,28 +77,30 @@ export class LiteralUndo implements UndoTransaction {
   async #mustStay(change: RowChange): Promise<boolean> {
     const cascading = (await this.#keysTo(change.table)).filter(({ cascades }) => cascades === '1')
     const foreignChild = (await this.#childrenOf(change, cascading)).find(
-      (one) => !this.#waiting.has(rowOf(one)),
+      (one) => !this.#pending.has(rowOf(one)),
     )
     if (
       foreignChild === undefined ||
       undoWithChildren(change, foreignChild, this.#options.rules) === 'restore'
     )
       return false
-    // It keeps its own parents too.
-    this.#waiting.delete(rowOf(change))
+    // A row that stays is no longer pending, so its own parents stay too.
+    this.#pending.delete(rowOf(change))
     return true
   }
 
   async #write(change: RowChange): Promise<void> {
     const { engine, run, plainRun } = this.#options
     const sql = this.#restoreStatement(change, await this.#imageNow(change))
-    const keys = engine.unchecked === undefined ? [] : await this.#keysTo(change.table)
+    const keys = engine.withoutForeignKeys === undefined ? [] : await this.#keysTo(change.table)
     const children = keys.some(({ child }) => child === change.table)
       ? await this.#childrenOf(change, keys)
       : []
     // InnoDB lets a row refer to itself, and then counts that as a reason to keep the row as it is.
     const isOwnChild = children.length > 0 && children.every((one) => rowOf(one) === rowOf(change))
-    await (isOwnChild && engine.unchecked ? plainRun(engine.unchecked(sql)) : run(sql))
+    await (isOwnChild && engine.withoutForeignKeys
+      ? plainRun(engine.withoutForeignKeys(sql))
+      : run(sql))
   }
 
   async #keysTo(table: string): Promise<readonly ForeignKeyColumn[]> {

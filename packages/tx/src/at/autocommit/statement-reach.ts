@@ -37,10 +37,10 @@ export function unquoted(text: string): string {
  *
  * @throws {TxError} `cannot-undo`.
  */
-export function checkWatched(sql: string, { unwatched }: Catalog): void {
-  if (unwatched.size === 0) return
+export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
+  if (staleTables.size === 0) return
   const words = new Set(wordsIn(sql))
-  for (const [alias, table] of unwatched)
+  for (const [alias, table] of staleTables)
     if (wordsIn(alias).every((word) => words.has(word)))
       throw new TxError('cannot-undo', `the table ${table} is new or has changed. Call enable()`)
 }
@@ -50,19 +50,21 @@ export function checkWatched(sql: string, { unwatched }: Catalog): void {
  *
  * @throws {TxError} `cannot-undo`.
  */
-export function checkEscapes(
+export function checkCrossDatabasePaths(
   sql: string,
   targets: readonly Target[],
-  escapes: CrossDatabasePaths,
+  crossDatabasePaths: CrossDatabasePaths,
 ): void {
-  const view = escapes.views.find((one) =>
+  const view = crossDatabasePaths.views.find((one) =>
     targets.some(({ table }) => table.toLowerCase() === one.toLowerCase()),
   )
   if (view !== undefined) {
     const text = `a change of the view ${view} may reach another database. Change its table, or grant SHOW VIEW if that is in this one`
     throw new TxError('cannot-undo', text)
   }
-  const routine = escapes.routines.find((one) => mentions(sql, escapes.database, one))
+  const routine = crossDatabasePaths.routines.find((one) =>
+    mentions(sql, crossDatabasePaths.database, one),
+  )
   if (routine === undefined) return
   const text = `${routine.name} may change another database. If it does not, let this user read its definition, or declare it READS SQL DATA`
   throw new TxError('cannot-undo', text)

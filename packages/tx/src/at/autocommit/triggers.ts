@@ -27,7 +27,7 @@ export async function setTriggers(
   run: Statement,
   state: 'on' | 'off',
 ): Promise<readonly string[]> {
-  engine.forget?.()
+  engine.clearCache?.()
   const tables = await businessTables(engine, run)
   const wanted =
     state === 'on'
@@ -39,7 +39,7 @@ export async function setTriggers(
     if (!names.has(name)) await run(`drop trigger if exists ${quoted(name)}`)
   for (const { name, definition } of wanted)
     if (!present.has(name))
-      await run(engine.exact(`create trigger if not exists ${name} ${definition}`))
+      await run(engine.withFixedSettings(`create trigger if not exists ${name} ${definition}`))
   const reasons = tables.flatMap((table) =>
     events.flatMap((event) => refusalOf(table, event) ?? []),
   )
@@ -50,10 +50,10 @@ export async function setTriggers(
 export interface Catalog {
   readonly tables: readonly Table[]
   /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
-  readonly unwatched: ReadonlyMap<string, string>
-  readonly escapes: CrossDatabasePaths | undefined
+  readonly staleTables: ReadonlyMap<string, string>
+  readonly crossDatabasePaths: CrossDatabasePaths | undefined
   /** A table that AT can change, but on which the other modes would ignore its global locks. */
-  readonly unguarded: string | undefined
+  readonly unguardedTable: string | undefined
 }
 
 export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog> {
@@ -62,19 +62,20 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
     .filter((table) => triggersOf(engine, table).some(({ name }) => !table.triggers.includes(name)))
     .map(({ name }) => name)
   const [first] = stale
-  const escapes = await engine.escapes?.(run)
-  const unguarded = tables.find(
+  const crossDatabasePaths = await engine.crossDatabasePaths?.(run)
+  const unguardedTable = tables.find(
     (table) =>
       !stale.includes(table.name) &&
       guardsOf(engine, table).some(({ name }) => !table.triggers.includes(name)),
   )?.name
-  if (first === undefined) return { tables, escapes, unguarded, unwatched: new Map() }
+  if (first === undefined)
+    return { tables, crossDatabasePaths, unguardedTable, staleTables: new Map() }
   const indirect = (await engine.indirectNames(run)).map((name) => [name, first] as const)
   return {
     tables,
-    escapes,
-    unguarded,
-    unwatched: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
+    crossDatabasePaths,
+    unguardedTable,
+    staleTables: new Map([...indirect, ...stale.map((name) => [name, name] as const)]),
   }
 }
 

@@ -6,7 +6,7 @@ import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import type { Statement } from '../../local/port.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
 import { groupBy } from '../group-by.ts'
-import { escapesOf } from './other-databases.ts'
+import { findCrossDatabasePaths } from './other-databases.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
 const text = (value: string): string =>
@@ -18,7 +18,7 @@ const branch = '@lockstep_branch'
 /** Under these settings every stored value can be written again, also a zero in an auto-increment column or a date. */
 const settings = `set statement time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
   sql_select_limit = 18446744073709551615, sql_safe_updates = 0`
-const exactly = `${settings} for`
+const fixedSettings = `${settings} for`
 
 /** To find the foreign keys of other databases, the server opens all their tables. So the result is cached. */
 const outerKeysMs: Milliseconds = 60_000
@@ -29,11 +29,12 @@ export function mariadbEngine(driver: SqlDriver): Engine {
   return {
     ...statements,
     check: () => refuseMysql(driver),
-    escapes: (run) => escapesOf((sql) => run(`${exactly} ${sql}`), statements.quotes),
-    forget: () => void (outer = undefined),
+    crossDatabasePaths: (run) =>
+      findCrossDatabasePaths((sql) => run(`${fixedSettings} ${sql}`), statements.quotes),
+    clearCache: () => void (outer = undefined),
     async tables(run) {
       if (outer === undefined || outer.until <= systemClock.elapsed()) {
-        const cascades = await run(`${exactly} ${catalog.cascades('<>')}`)
+        const cascades = await run(`${fixedSettings} ${catalog.cascades('<>')}`)
         outer = { cascades, until: systemClock.elapsed() + outerKeysMs }
       }
       return tables(run, outer.cascades)
@@ -88,9 +89,9 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
     await run(`set ${branch} = null`)
     return value
   },
-  exact: (sql) => `${exactly} ${sql}`,
-  unchecked: (sql) => `${settings}, foreign_key_checks = 0 for ${sql}`,
-  undoing: (run) => Promise.resolve((sql, values) => run(`${exactly} ${sql}`, values)),
+  withFixedSettings: (sql) => `${fixedSettings} ${sql}`,
+  withoutForeignKeys: (sql) => `${settings}, foreign_key_checks = 0 for ${sql}`,
+  beginUndo: (run) => Promise.resolve((sql, values) => run(`${fixedSettings} ${sql}`, values)),
 }
 
 /** The arguments of a `concat` that writes a value. `type` is a data type, and then a character set. */
@@ -146,7 +147,7 @@ function byTable(rows: Rows): (table: string) => Rows {
 }
 
 async function tables(run: Statement, outerCascades: Rows): Promise<readonly Table[]> {
-  const read = (sql: string): Promise<Rows> => run(`${exactly} ${sql}`)
+  const read = (sql: string): Promise<Rows> => run(`${fixedSettings} ${sql}`)
   const columns = byTable(await read(catalog.columns))
   const triggers = byTable(await read(catalog.triggers))
   const cascades = byTable([...(await read(catalog.cascades('='))), ...outerCascades])

@@ -34,7 +34,10 @@ const qualifier = new RegExp(
 )
 
 /** `quotes` finds strings, quoted names and comments. */
-export async function escapesOf(run: Statement, quotes: RegExp): Promise<CrossDatabasePaths> {
+export async function findCrossDatabasePaths(
+  run: Statement,
+  quotes: RegExp,
+): Promise<CrossDatabasePaths> {
   const all = await read(run, definitions)
   if (all.length === 0) return { database: '', views: [], routines: [] }
   const visible = await run(databases)

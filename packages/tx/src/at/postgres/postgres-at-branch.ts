@@ -1,5 +1,5 @@
 import { postgresLiteral } from '@lockstep/drivers'
-import { withForms } from '@lockstep/drivers/internal'
+import { withQueryForms } from '@lockstep/drivers/internal'
 import { Semaphore } from '@lockstep/process/async'
 import { selectEvidence, selectWriterEvidence } from '../../local/postgres/evidence.ts'
 import type { LocalTransaction } from '../../local/postgres/local-transaction.ts'
@@ -9,7 +9,7 @@ import { WriteDetector } from '../../local/postgres/write-detector.ts'
 import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../../local/lock-wait.ts'
-import { notifies, sendersIn } from '../../local/postgres/notifications.ts'
+import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
 import { refuseOutbox } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { withGlobalLockCheck, checkForm, textOfStatement } from './global-lock-check.ts'
@@ -49,7 +49,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     this.#id = id
     this.#lockWait = lockWait
     this.#undo = undo
-    const query = withForms((...statement) =>
+    const query = withQueryForms((...statement) =>
       this.#mutex.run(() => this.#run(statement)).then(this.#writes.observe),
     )
     this.session = { query: query as Connection['query'] }
@@ -122,9 +122,9 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
       this.#savepoint = 'covered'
       return (connection.query as (...any: readonly unknown[]) => unknown)(...statement)
     }
-    const senders = await sendersIn(this.#local)
+    const notifiers = await notifiersIn(this.#local)
     this.#local.throwIfEnded()
-    if (senders.length > 0) this.#refuseNotification(sql, senders)
+    if (notifiers.length > 0) this.#refuseNotification(sql, notifiers)
     const run = await withGlobalLockCheck(this.#local, statement)
     if (this.#savepoint !== 'fresh') {
       const release = this.#savepoint === 'used' ? `release savepoint ${savepoint}; ` : ''
@@ -161,14 +161,14 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
     )
   }
 
-  #refuseNotification(sql: string, senders: readonly string[]): void {
-    if (!notifies(sql, this.#local.findStatement, senders)) return
+  #refuseNotification(sql: string, notifiers: readonly string[]): void {
+    if (!notifies(sql, this.#local.findStatement, notifiers)) return
     const text =
       'a notification cannot be undone, also that of a function or view. Send it after the commit'
     throw new TxError('cannot-undo', text)
   }
 
-  /** Refuses DDL before it runs. `lockstep.promise` finds the DDL of tables that a function has run. */
+  /** Refuses DDL before it runs. The prepare function (`lockstep.promise`) finds DDL that ran inside a function. */
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal

@@ -4,9 +4,9 @@ import type { Milliseconds } from '@lockstep/process'
 import { Semaphore } from '@lockstep/process/async'
 import { warn } from '@lockstep/process/internal'
 import { withQueryTimeout } from '../../local/query-timeout.ts'
-import { within } from '../../local/connection.ts'
+import { withBranchDeadline } from '../../local/connection.ts'
 import { driverOf } from '../../local/client-checks.ts'
-import { endByEvidence, withEvidence } from '../../local/postgres/evidence.ts'
+import { endByEvidence, evidenceVersions } from '../../local/postgres/evidence.ts'
 import { LocalTransaction } from '../../local/postgres/local-transaction.ts'
 import {
   type OwnStatements,
@@ -71,14 +71,14 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
 
   async begin(branch: BranchOptions): Promise<Branch<PostgresSession<Connection>>> {
     const { id, timeoutMs } = branch
-    await this.#driver.require('AT', withEvidence)
+    await this.#driver.require('AT', evidenceVersions)
     const settings = [
       `set local lockstep.branch = ${postgresLiteral(id)}`,
       "select set_config('lockstep.role', current_user, true)",
       `savepoint ${savepoint}`,
     ]
     const options = { id, timeoutMs, isolation, settings, branch }
-    const local = await within(branch, (deadline) =>
+    const local = await withBranchDeadline(branch, (deadline) =>
       LocalTransaction.begin(this.#driver, deadline, options),
     )
     return new PostgresAtBranch(local, id, this.#lockWait, () => this.#undo(id, soundAtRules))
@@ -93,7 +93,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
     return rows.map(({ branch }) => String(branch))
   }
 
-  /** An earlier release has enabled its tables without the trigger for the other modes. */
+  /** Warns of tables that an earlier release enabled without the trigger for the other modes. */
   async #warnIfUnguarded(): Promise<void> {
     const sql = `select tgrelid::regclass::text as name from pg_trigger own where tgname = $1
       and not exists (select from pg_trigger where tgrelid = own.tgrelid and tgname = $2) limit 1`
@@ -178,7 +178,7 @@ export class PostgresAtResource<Connection extends PostgresConnection = Postgres
       ...imageSettings.map((setting) => `set local ${setting}`),
     ]
     const options = { id, timeoutMs: undoTimeoutMs, isolation, settings }
-    const local = await within(options, (deadline) =>
+    const local = await withBranchDeadline(options, (deadline) =>
       LocalTransaction.begin(this.#driver, deadline, options),
     )
     const own: OwnStatements = {

@@ -166,7 +166,7 @@ export class PostgresUndo {
   ): Promise<readonly UndoRecord[]> {
     let undone = 0
     for (const record of all) {
-      if (!(await this.#stepBack(record))) break
+      if (!(await this.#undoRecord(record))) break
       undone++
     }
     const records = all.slice(undone)
@@ -187,14 +187,14 @@ export class PostgresUndo {
     const skipped: UndoRecord[] = []
     const lastUndone = new Map<string, number>()
     for (const record of records) {
-      if (await this.#stepBack(record)) lastUndone.set(rowOf(record), skipped.length)
+      if (await this.#undoRecord(record)) lastUndone.set(rowOf(record), skipped.length)
       else skipped.push(record)
     }
     // A row that has reached an older image needs its newer ones no more.
     return skipped.filter((record, at) => at >= (lastUndone.get(rowOf(record)) ?? 0))
   }
 
-  async #stepBack(record: UndoRecord): Promise<boolean> {
+  async #undoRecord(record: UndoRecord): Promise<boolean> {
     const { before } = record
     const now = (await this.#rows.lock([record])).get(record) ?? null
     if (now === before) return true

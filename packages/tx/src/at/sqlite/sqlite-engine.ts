@@ -56,8 +56,8 @@ export const sqliteEngine: Engine = {
     await run('delete from lockstep_writer')
     return value
   },
-  exact: (sql) => sql,
-  undoing: async (run) => {
+  withFixedSettings: (sql) => sql,
+  beginUndo: async (run) => {
     await run('pragma defer_foreign_keys = on')
     // A table with `on conflict replace` would destroy the row of another writer.
     return (sql, values) => run(sql.replace(/^(?:insert|update)/, '$& or abort'), values)

@@ -2,15 +2,7 @@ import { evenly, type Scenario, type ScriptedOperation } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { automatic, globalLock } from './seata.ts'
-import {
-  inMode,
-  ruleSwitch,
-  staged,
-  start,
-  transfer,
-  type TxExperiment,
-  verdict,
-} from './steady.ts'
+import { inMode, ruleKnob, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 const deposit: ScriptedOperation<TxOp> = [
   1,
@@ -31,7 +23,7 @@ const dirtyWrite: TxExperiment = {
   chapter: 'at',
   code: 'packages/tx/src/at/rules.ts#soundAtRules',
   cast: ['n1', 'east', 'west', 'c2'],
-  knobs: [ruleSwitch('dirty-write-destroyed')],
+  knobs: [ruleKnob('dirty-write-destroyed')],
   minutes: 3,
   after: ['tx-global-lock'],
   compare: ['tx-dirty-write-destroyed'],
@@ -71,7 +63,7 @@ const destroyed: TxExperiment = {
   cast: ['n1', 'east', 'west', 'c2'],
   knobs: [
     { id: 'deposit', path: 'work.script.1.1', values: evenly(0, 560, 40) },
-    ruleSwitch('dirty-write-destroyed'),
+    ruleKnob('dirty-write-destroyed'),
   ],
   minutes: 2,
   after: ['tx-dirty-write'],

@@ -4,7 +4,7 @@ import type { TxOp } from '../work.ts'
 import { inMode, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 /** Each run has the same timing in all modes, so the strip of verdicts shows which modes have its anomaly. */
-const modeSwitch: Knob = { id: 'mode', path: 'config.mode', values: [...modes] }
+const modeKnob: Knob = { id: 'mode', path: 'config.mode', values: [...modes] }
 
 /** What a lesson shows when it is switched to another mode. */
 function outcomeIn(mode: LabMode, when: Outcome['when'], expect: Outcome['expect']): Outcome {
@@ -20,12 +20,12 @@ function read(
   return [client, atMs, { type: 'read', account: 1, banks, level: 'serializable' }]
 }
 
-const shown = { ...staged, chapter: 'isolation', knobs: [modeSwitch], minutes: 3 } as const
-const caught = { is: 'violated', by: 'anomalies' } as const
+const isolationLesson = { ...staged, chapter: 'isolation', knobs: [modeKnob], minutes: 3 } as const
+const anomalyFound = { is: 'violated', by: 'anomalies' } as const
 
 /** The west bank crashes before any of the transfer is durable there. */
 const dirtyRead: TxExperiment = {
-  ...shown,
+  ...isolationLesson,
   id: 'tx-dirty-read',
   code: 'packages/tx/src/lab/at-bank.ts##commit',
   cast: ['n1', 'east', 'west', 'c2'],
@@ -46,7 +46,7 @@ const dirtyRead: TxExperiment = {
   outcomes: [
     outcomeIn('xa', { mark: 'rolled back', node: 'east' }, { is: 'holds' }),
     outcomeIn('tcc', { mark: 'cancelled', node: 'east' }, { is: 'holds' }),
-    outcomeIn('saga', { mark: 'moved back', node: 'east' }, caught),
+    outcomeIn('saga', { mark: 'moved back', node: 'east' }, anomalyFound),
   ],
   scenario: {
     ...inMode('at'),
@@ -56,17 +56,17 @@ const dirtyRead: TxExperiment = {
       { do: 'crash', node: 'west', at: 85, for: 400 },
     ],
   },
-  expect: caught,
+  expect: anomalyFound,
 }
 
 /** Every message of the coordinator reaches the west late. */
 const readSkew: TxExperiment = {
-  ...shown,
+  ...isolationLesson,
   id: 'tx-read-skew',
   code: 'packages/tx/src/lab/anomalies.ts#allowedAnomalies',
   cast: ['n1', 'east', 'west', 'c2'],
   windowMs: [0, 580],
-  knobs: [modeSwitch, { id: 'read', path: 'work.script.3.1', values: evenly(340, 520, 20) }],
+  knobs: [modeKnob, { id: 'read', path: 'work.script.3.1', values: evenly(340, 520, 20) }],
   after: ['tx-dirty-read'],
   steps: [
     start,
@@ -81,9 +81,9 @@ const readSkew: TxExperiment = {
     verdict,
   ],
   outcomes: [
-    outcomeIn('at', { kind: 'phase', name: 'heal' }, caught),
-    outcomeIn('tcc', { kind: 'phase', name: 'heal' }, caught),
-    outcomeIn('saga', { kind: 'phase', name: 'heal' }, caught),
+    outcomeIn('at', { kind: 'phase', name: 'heal' }, anomalyFound),
+    outcomeIn('tcc', { kind: 'phase', name: 'heal' }, anomalyFound),
+    outcomeIn('saga', { kind: 'phase', name: 'heal' }, anomalyFound),
     {
       id: 'early',
       knobs: { read: [340, 360] },
@@ -110,12 +110,12 @@ const readSkew: TxExperiment = {
     },
     faults: [{ do: 'slow', from: 'n1', to: 'west', by: 100, at: 0, for: 600 }],
   },
-  expect: caught,
+  expect: anomalyFound,
 }
 
 /** Each coordinator is near one bank, and far from the other. */
 const writeCycle: TxExperiment = {
-  ...shown,
+  ...isolationLesson,
   id: 'tx-write-cycle',
   code: 'packages/tx/src/lab/anomalies.ts#allowedAnomalies',
   cast: ['n1', 'east', 'west', 'n2'],
@@ -135,7 +135,7 @@ const writeCycle: TxExperiment = {
   outcomes: [
     outcomeIn('xa', { kind: 'phase', name: 'final' }, { is: 'holds' }),
     outcomeIn('at', { kind: 'phase', name: 'final' }, { is: 'holds' }),
-    outcomeIn('tcc', { kind: 'phase', name: 'final' }, caught),
+    outcomeIn('tcc', { kind: 'phase', name: 'final' }, anomalyFound),
   ],
   scenario: {
     ...inMode('saga'),
@@ -150,7 +150,7 @@ const writeCycle: TxExperiment = {
     ],
     healMs: 800,
   },
-  expect: caught,
+  expect: anomalyFound,
 }
 
 /** Lessons on the read anomalies of the four modes. */

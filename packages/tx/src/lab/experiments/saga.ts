@@ -2,15 +2,7 @@ import type { Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { backward, outbox, steps } from './textbook-sagas.ts'
-import {
-  inMode,
-  ruleSwitch,
-  staged,
-  start,
-  transfer,
-  type TxExperiment,
-  verdict,
-} from './steady.ts'
+import { inMode, ruleKnob, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 /** The orchestrator crashes after both banks have moved the money, while their responses are in flight. */
 const forward: TxExperiment = {
@@ -61,7 +53,7 @@ const lostReply: TxExperiment = {
   chapter: 'saga',
   code: 'packages/tx/src/saga/rules.ts#soundSagaRules',
   windowMs: [0, 460],
-  knobs: [ruleSwitch('lost-answer-forgotten')],
+  knobs: [ruleKnob('lost-answer-forgotten')],
   minutes: 2,
   after: ['tx-saga-backward'],
   compare: ['tx-saga-backward'],

@@ -1,12 +1,4 @@
-import {
-  ruleSwitch,
-  staged,
-  start,
-  steady,
-  transfer,
-  type TxExperiment,
-  verdict,
-} from './steady.ts'
+import { ruleKnob, staged, start, steady, transfer, type TxExperiment, verdict } from './steady.ts'
 
 const acrossServices: TxExperiment = {
   ...staged,
@@ -52,7 +44,7 @@ const lateRequest: TxExperiment = {
   code: 'packages/tx/src/services/phase-two.ts#sweep',
   cast: ['n1', 's1', 'east', 's2', 'west'],
   windowMs: [0, 1_150],
-  knobs: [ruleSwitch('scan-not-passed-on')],
+  knobs: [ruleKnob('scan-not-passed-on')],
   minutes: 4,
   after: ['tx-services'],
   compare: ['tx-late-try'],

@@ -42,7 +42,7 @@ export const verdict: Step = {
 }
 
 /** A switch between a flaw and the sound rule. */
-export function ruleSwitch(flaw: string): Knob {
+export function ruleKnob(flaw: string): Knob {
   return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 

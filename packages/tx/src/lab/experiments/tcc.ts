@@ -4,7 +4,7 @@ import type { TxOp } from '../work.ts'
 import { tryConfirm } from './seata.ts'
 import {
   inMode,
-  ruleSwitch,
+  ruleKnob,
   staged,
   start,
   steady,
@@ -27,7 +27,7 @@ const lateTry: TxExperiment = {
   chapter: 'tcc',
   code: 'packages/tx/src/tcc/rules.ts#soundTccRules',
   cast: ['c1', 'n1', 'east'],
-  knobs: [ruleSwitch('late-try-accepted')],
+  knobs: [ruleKnob('late-try-accepted')],
   minutes: 3,
   after: ['tx-tcc'],
   compare: ['tx-late-try-accepted'],
@@ -70,7 +70,7 @@ const lateTryAccepted: TxExperiment = {
   cast: ['c1', 'n1', 'east'],
   knobs: [
     { id: 'delay', path: 'faults.0.by', values: evenly(40, 400, 40) },
-    ruleSwitch('late-try-accepted'),
+    ruleKnob('late-try-accepted'),
   ],
   minutes: 2,
   after: ['tx-late-try'],
@@ -113,7 +113,7 @@ const confirmTwice: TxExperiment = {
   id: 'tx-confirm-twice',
   chapter: 'tcc',
   code: 'packages/tx/src/tcc/rules.ts#soundTccRules',
-  knobs: [ruleSwitch('confirm-repeated')],
+  knobs: [ruleKnob('confirm-repeated')],
   minutes: 3,
   after: ['tx-late-try'],
   steps: [

@@ -2,15 +2,7 @@ import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { seataXa } from './seata.ts'
-import {
-  ruleSwitch,
-  staged,
-  start,
-  steady,
-  transfer,
-  verdict,
-  type TxExperiment,
-} from './steady.ts'
+import { ruleKnob, staged, start, steady, transfer, verdict, type TxExperiment } from './steady.ts'
 
 const twoPhases: TxExperiment = {
   ...staged,
@@ -92,7 +84,7 @@ const completed: TxExperiment = {
   chapter: 'xa',
   code: 'packages/tx/src/core/recovery.ts#recoverOnce',
   cast: ['n1', 'east', 'west'],
-  knobs: [ruleSwitch('promise-given-up')],
+  knobs: [ruleKnob('promise-given-up')],
   minutes: 3,
   after: ['tx-blocked'],
   compare: ['tx-promise-given-up'],
@@ -136,7 +128,7 @@ const givenUp: TxExperiment = {
   cast: ['n1', 'east', 'west'],
   knobs: [
     { id: 'downtime', path: 'faults.0.for', values: evenly(40, 400, 40) },
-    ruleSwitch('promise-given-up'),
+    ruleKnob('promise-given-up'),
   ],
   minutes: 2,
   after: ['tx-half-told'],

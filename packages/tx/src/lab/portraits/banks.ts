@@ -18,12 +18,12 @@ function accountsBox(accounts: readonly AccountRow[]): Box {
 }
 
 /** A bank in XA or AT mode: its locks, its accounts and its undo log. */
-export function lockingBankPortrait({ accounts, promised, undoLog }: BankView): Portrait {
+export function lockingBankPortrait({ accounts, promised: prepared, undoLog }: BankView): Portrait {
   const colourOf = (branch: string): number =>
-    promised.includes(branch) ? colours.first : colours.work
-  const holders = new Set([...promised, ...accounts.flatMap(({ lockedBy }) => lockedBy ?? [])])
+    prepared.includes(branch) ? colours.first : colours.work
+  const holders = new Set([...prepared, ...accounts.flatMap(({ lockedBy }) => lockedBy ?? [])])
   const holdsOf = (branch: string): readonly string[] => {
-    if (!promised.includes(branch)) return ['row-lock']
+    if (!prepared.includes(branch)) return ['row-lock']
     return undoLog === undefined ? ['row-lock', 'prepared'] : ['global-lock']
   }
   const spans = [...holders].slice(0, shownMax).flatMap((branch) =>

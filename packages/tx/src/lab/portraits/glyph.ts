@@ -8,7 +8,7 @@ import { colours } from '../views.ts'
 
 const { first, second } = colours
 
-function drawn(shape: GlyphShape, label: Label, epoch?: number): Glyph {
+function glyphOf(shape: GlyphShape, label: Label, epoch?: number): Glyph {
   return { shape, label, epoch }
 }
 
@@ -29,78 +29,81 @@ export function glyph(any: Message): Glyph {
 }
 
 function serviceGlyph(message: ServiceMessage): Glyph {
-  if (message.type === 'Call') return drawn('square', { say: 'ask-service' }, first)
+  if (message.type === 'Call') return glyphOf('square', { say: 'ask-service' }, first)
   if (message.type === 'Answered') {
-    if (message.refusal !== null) return drawn('disc', { say: 'refusal' })
-    return drawn('triangle', message.parts > 0 ? 'YES' : 'OK', first)
+    if (message.refusal !== null) return glyphOf('disc', { say: 'refusal' })
+    return glyphOf('triangle', message.parts > 0 ? 'YES' : 'OK', first)
   }
   const isRequest = message.type === 'Order'
   if (message.kind === 'list')
-    return { ...drawn('dot', { say: isRequest ? 'recovery-scan' : 'scan-result' }), isQuiet: true }
+    return {
+      ...glyphOf('dot', { say: isRequest ? 'recovery-scan' : 'scan-result' }),
+      isQuiet: true,
+    }
   const decision = message.kind === 'commit' ? 'COMMIT' : 'ROLLBACK'
-  return drawn('diamond', isRequest ? decision : 'ACK', second)
+  return glyphOf('diamond', isRequest ? decision : 'ACK', second)
 }
 
 function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {
   switch (message.type) {
     case 'Transfer':
-      return drawn('chevron', { say: 'ask-transfer' })
+      return glyphOf('chevron', { say: 'ask-transfer' })
     case 'Transferred':
-      return drawn('chevron', { say: message.isCommitted ? 'is-committed' : 'is-rolled-back' })
+      return glyphOf('chevron', { say: message.isCommitted ? 'is-committed' : 'is-rolled-back' })
     case 'Doubtful':
-      return drawn('chevron', { say: 'is-unknown' })
+      return glyphOf('chevron', { say: 'is-unknown' })
     case 'Deposit':
-      return drawn('square', { say: 'ask-deposit' })
+      return glyphOf('square', { say: 'ask-deposit' })
     case 'Change':
-      return drawn('square', 'UPDATE')
+      return glyphOf('square', 'UPDATE')
     case 'Changed':
-      return drawn('square', 'OK')
+      return glyphOf('square', 'OK')
     case 'Prepare':
-      return drawn('triangle', 'PREPARE', first)
+      return glyphOf('triangle', 'PREPARE', first)
     case 'Promised':
-      return drawn('triangle', 'YES', first)
+      return glyphOf('triangle', 'YES', first)
     case 'Try':
-      return drawn('square', 'TRY', first)
+      return glyphOf('square', 'TRY', first)
     case 'Move':
-      return drawn('square', { say: 'step', amount: signed(message.amount) }, first)
+      return glyphOf('square', { say: 'step', amount: signed(message.amount) }, first)
     case 'Tried':
     case 'Moved':
-      return drawn('square', 'OK', first)
+      return glyphOf('square', 'OK', first)
     case 'Commit':
     case 'Rollback':
     case 'Confirm':
     case 'Cancel':
-      return drawn('diamond', message.type.toUpperCase(), second)
+      return glyphOf('diamond', message.type.toUpperCase(), second)
     case 'CommitAlone':
-      return drawn('diamond', 'COMMIT ONE PHASE', second)
+      return glyphOf('diamond', 'COMMIT ONE PHASE', second)
     case 'MoveBack':
-      return drawn('diamond', { say: 'compensate' }, second)
+      return glyphOf('diamond', { say: 'compensate' }, second)
     case 'Committed':
     case 'MovedBack':
-      return drawn('diamond', 'ACK', second)
+      return glyphOf('diamond', 'ACK', second)
     case 'Ended':
-      return drawn('diamond', ends[message.end], second)
+      return glyphOf('diamond', ends[message.end], second)
     case 'Refused':
-      return drawn('disc', {
+      return glyphOf('disc', {
         say: message.fact?.say === 'why-locked' ? 'lock-conflict' : 'refusal',
       })
     case 'EndOf':
-      return drawn('dot', { say: 'ask-status' })
+      return glyphOf('dot', { say: 'ask-status' })
     case 'FindPrepared':
-      return { ...drawn('dot', { say: 'recovery-scan' }), isQuiet: true }
+      return { ...glyphOf('dot', { say: 'recovery-scan' }), isQuiet: true }
     case 'Found':
       return {
-        ...drawn('dot', { say: 'open-branches', count: message.branches.length }),
+        ...glyphOf('dot', { say: 'open-branches', count: message.branches.length }),
         isQuiet: true,
       }
     case 'Statement':
-      return drawn('dot', `${message.balance}`)
+      return glyphOf('dot', `${message.balance}`)
     case 'Read':
     case 'Count':
-      return drawn('dot', 'SELECT')
+      return glyphOf('dot', 'SELECT')
     case 'Counted':
-      return drawn('dot', { say: 'total', money: message.money })
+      return glyphOf('dot', { say: 'total', money: message.money })
     default:
-      return { ...drawn('dot', { say: 'log-message' }), isQuiet: true }
+      return { ...glyphOf('dot', { say: 'log-message' }), isQuiet: true }
   }
 }

@@ -10,7 +10,7 @@ import {
 import type { Numbered, Result, SeataRequest } from './messages.ts'
 
 /** The request timeouts. The TM's requests include retries for a global lock, or all of phase two. */
-const timeoutsMs = { usual: 150, long: 900 } as const
+const timeoutsMs = { short: 150, long: 900 } as const
 /** The pause before a request is repeated. */
 export const retryMs: Milliseconds = 20
 
@@ -74,7 +74,7 @@ export class StoredNode<State> implements Process<Message, State, State> {
   /** Resolves to `undefined` after a timeout. */
   call(to: NodeId, request: SeataRequest): Promise<Result | undefined> {
     const timeoutMs =
-      request.type === 'BusinessCall' || 'xid' in request ? timeoutsMs.long : timeoutsMs.usual
+      request.type === 'BusinessCall' || 'xid' in request ? timeoutsMs.long : timeoutsMs.short
     return this.port.call(to, request, timeoutMs) as Promise<Result | undefined>
   }
 

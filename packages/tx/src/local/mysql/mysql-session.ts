@@ -1,5 +1,5 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { textIn, withForms } from '@lockstep/drivers/internal'
+import { sqlOf, withQueryForms } from '@lockstep/drivers/internal'
 import type { LocalUse } from '../port.ts'
 import type { StatementGuard } from '../statement-guard.ts'
 import type { EarlyEndCheck } from './early-end-check.ts'
@@ -29,27 +29,33 @@ export function mysqlSession<Connection extends MysqlConnection>(
   send: (method: 'query' | 'execute', sql: string, values: unknown) => Promise<readonly unknown[]>,
 ): MysqlSession<Connection> {
   const formsOf = (method: 'query' | 'execute'): unknown =>
-    withForms(
+    withQueryForms(
       (sql, values) => send(method, sql as string, values),
       (result) => result,
     )
   return { query: formsOf('query'), execute: formsOf('execute') } as MysqlSession<Connection>
 }
 
-/** The session of one transaction on a connection. It has an `ending` check unless the server or AT refuses what would end it. */
+/**
+ * The session of one transaction on a connection. It needs an `earlyEndCheck` unless the server or AT refuses
+ * the statements that would end the transaction.
+ */
 export function guardedSession<Connection extends MysqlConnection>(
   connection: Connection,
   guard: StatementGuard,
   locks: GlobalLockCheck | undefined,
-  { heard, ending }: Pick<LocalUse, 'heard'> & { readonly ending?: EarlyEndCheck | undefined } = {},
+  {
+    heard: onStatement,
+    earlyEndCheck,
+  }: Pick<LocalUse, 'heard'> & { readonly earlyEndCheck?: EarlyEndCheck | undefined } = {},
 ): MysqlSession<Connection> {
   return mysqlSession<Connection>((method, sql, values) => {
-    heard?.(textIn([sql]))
+    onStatement?.(sqlOf([sql]))
     return guard.run(async () => {
-      await ending?.beforeStatement(textIn([sql]))
+      await earlyEndCheck?.beforeStatement(sqlOf([sql]))
       await locks?.beforeStatement()
       const result = await connection[method](sql, values)
-      ending?.afterStatement(result[0])
+      earlyEndCheck?.afterStatement(result[0])
       return result
     })
   })

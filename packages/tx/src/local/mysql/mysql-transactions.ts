@@ -1,7 +1,7 @@
 import type { SqlConnection, SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
 import { withQueryTimeout } from '../query-timeout.ts'
-import { connectionTo, within } from '../connection.ts'
+import { connectionTo, withBranchDeadline } from '../connection.ts'
 import { checkMysqlServer, driverOf } from '../client-checks.ts'
 import { interrupt } from '../interrupt.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
@@ -53,35 +53,35 @@ export class MysqlTransactions<Connection extends MysqlConnection = MysqlConnect
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: MysqlSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard, isAt = false }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false }: LocalUse = {},
   ): Promise<Value> {
-    return within(branch ?? { timeoutMs }, async (deadline) => {
+    return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       await orAborted(checkMysqlServer(this.builtOn), deadline)
       const { completion } = await orAborted(this.builtOn.defaults(), deadline)
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
       const locks = isAt ? undefined : new GlobalLockCheck(this.builtOn, connection, branch?.id)
-      const ending = isAt ? undefined : new EarlyEndCheck(connection)
+      const earlyEndCheck = isAt ? undefined : new EarlyEndCheck(connection)
       const run: Statement = async (sql, values) =>
         (await guard.run(() => connection.query(sql, values?.map(String)))).rows
       const begunWork = async (): Promise<Value> => {
         if (this.options.isolation !== undefined)
           await run('set transaction isolation level read committed')
         await run('start transaction')
-        const use = { ...(heard && { heard }), ending }
+        const use = { ...(onStatement && { heard: onStatement }), earlyEndCheck }
         return await work(guardedSession(connection.client, guard, locks, use), run)
       }
       try {
         const value = await orAborted(begunWork(), deadline)
         guard.closeForCommit()
-        await ending?.beforeCommit()
+        await earlyEndCheck?.beforeCommit()
         await locks?.beforeCommit()
         await withQueryTimeout(connection.query(`commit${completion}`))
         connection.release()
         return value
       } catch (error) {
         guard.close()
-        const reported = guard.isBusy ? error : ((await ending?.explain(error)) ?? error)
+        const reported = guard.isBusy ? error : ((await earlyEndCheck?.explain(error)) ?? error)
         // The server rolls back what a closed connection left. After a failure or a timeout, the work could
         // not reset its variables.
         if (guard.isBusy) await interrupt(this.builtOn, connection)

@@ -1,4 +1,4 @@
-import { inFormOf } from '@lockstep/drivers/internal'
+import { inQueryForm } from '@lockstep/drivers/internal'
 import type { PostgresConnection } from './postgres-client.ts'
 
 /** The `query` of `pg`, in any of its forms. */
@@ -38,7 +38,7 @@ export function begin<Client extends Pick<PostgresConnection, 'query'>>(
   const query: Run = (...statement) =>
     hasBegun
       ? run(...statement)
-      : inFormOf(
+      : inQueryForm(
           statement,
           begun.then(() => run(...statement)),
         )

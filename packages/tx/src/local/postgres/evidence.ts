@@ -6,7 +6,7 @@ import { type BranchPhase, provenEnd, soundXidRules } from '../xid-rules.ts'
 import type { OwnStatements } from './postgres-client.ts'
 
 /** The functions for transaction IDs of 64 bits came with this version. */
-export const withEvidence: SqlVersions = { PostgreSQL: '13' }
+export const evidenceVersions: SqlVersions = { PostgreSQL: '13' }
 
 /** Aurora refuses the WAL functions. Its replicas share their storage with the primary. */
 const timelineSql = `case when to_regproc('aurora_version') is null

@@ -1,5 +1,5 @@
 import { postgresLiteral, type SqlDriver } from '@lockstep/drivers'
-import { afterPin, inFormOf, textIn } from '@lockstep/drivers/internal'
+import { afterPin, inQueryForm, sqlOf } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted, type Signal } from '@lockstep/process'
 import { endsWithin } from '@lockstep/process/async'
 import { transactionOver, TxError } from '../../core/tx-error.ts'
@@ -39,7 +39,7 @@ export const ending: StatementKind = {
 }
 
 /** The error of a transaction that cannot commit, because the application continued after a failed statement. */
-export function failedBefore(cause?: unknown): TxError {
+export function abortedTransactionError(cause?: unknown): TxError {
   const text = 'a statement of this transaction failed before, so the database rolled it back'
   return new TxError('rolled-back', text, cause === undefined ? {} : { cause })
 }
@@ -129,9 +129,9 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
 
   /** Runs a statement of the application, in any form of `pg`, unless it is forbidden. */
   run(...statement: Parameters<PostgresConnection['query']>): unknown {
-    const refusal = this.refusalOf(textIn(statement))
+    const refusal = this.refusalOf(sqlOf(statement))
     if (refusal === undefined) return this.connection.query(...statement)
-    return inFormOf(statement, Promise.reject(refusal))
+    return inQueryForm(statement, Promise.reject(refusal))
   }
 
   /**
@@ -180,7 +180,7 @@ export class LocalTransaction<Connection extends PostgresConnection = PostgresCo
     const results: readonly (typeof result)[] = Array.isArray(result) ? result : [result]
     const hasSucceeded = results.at(then === 'pin' ? -2 : -1)?.command === expected
     if (then === 'release' || !hasSucceeded) this.release(then === 'pin')
-    if (!hasSucceeded) throw failedBefore()
+    if (!hasSucceeded) throw abortedTransactionError()
     return (results[0]?.rows[0] as { readonly xid?: string | null } | undefined)?.xid ?? ''
   }
 

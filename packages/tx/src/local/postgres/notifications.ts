@@ -22,12 +22,12 @@ const notifyingBody = new RegExp(inBody, 'i')
 export function notifies(
   sql: string,
   find: FindStatement,
-  senders: readonly string[] = [],
+  notifiers: readonly string[] = [],
 ): boolean {
   if (find(sql, notify) !== undefined) return true
   if (notifyingBody.test(sql) && find(sql, block) !== undefined) return true
   const lower = sql.toLowerCase()
-  const named = ['pg_notify', ...senders].filter((name) => lower.includes(name.toLowerCase()))
+  const named = ['pg_notify', ...notifiers].filter((name) => lower.includes(name.toLowerCase()))
   return named.length > 0 && find.names(sql).some((name) => named.includes(name))
 }
 
@@ -46,7 +46,7 @@ const routines = `(select oid, proname, lower((${body}) collate "C") as source
 const views = `pg_rewrite r join pg_class c on c.oid = ev_class and ev_type = '1' and r.oid >= ${firstOid}`
 
 /** The server records no dependency on its own functions, so the trees of the views are searched for `pg_notify`. */
-const directSenders = String.raw`
+const directNotifiers = String.raw`
 select oid::text, name::text from (
   select oid, proname as name from ${routines}
   where case when strpos(source, 'notify') > 0 then regexp_replace(source, '--[^\n]*', '', 'g') ~ $1 end
@@ -56,7 +56,7 @@ select oid::text, name::text from (
 ) found where not pg_is_in_recovery()`
 
 /** The routines that mention one of the given names, and the views that depend on one of the given objects. */
-const usersOfSenders = `
+const callersOfNotifiers = `
 select oid::text, proname::text as name from ${routines} where source ~ lower($1 collate "C")
 union all
 select c.oid::text, relname::text from ${views}
@@ -65,28 +65,28 @@ where refclassid in ('pg_proc'::regclass, 'pg_class'::regclass) and refobjid = a
 
 /** Reading the catalog is slow, so the result is cached for this time. */
 const catalogMs: Milliseconds = 1_000
-const known = new WeakMap<
+const cache = new WeakMap<
   SqlDriver,
   { readonly names: readonly string[]; readonly until: Milliseconds }
 >()
 
 /** The names of the routines and views that send a notification, also through each other. */
-export async function sendersIn(local: LocalTransaction): Promise<readonly string[]> {
+export async function notifiersIn(local: LocalTransaction): Promise<readonly string[]> {
   const { driver, own } = local
   local.throwIfEnded()
-  const last = known.get(driver)
+  const last = cache.get(driver)
   if (last !== undefined && systemClock.elapsed() < last.until) return last.names
   const found = new Map<unknown, string>()
-  let { rows } = await own.query(directSenders, [inBody])
+  let { rows } = await own.query(directNotifiers, [inBody])
   // One recursive query would take a second, because the server would compile it.
   while (rows.length > 0) {
     local.throwIfEnded()
     for (const { oid, name } of rows) found.set(oid, String(name))
     const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))
     const values = [String.raw`\y(${words.join('|')})\y`, `{${rows.map(({ oid }) => oid).join()}}`]
-    rows = (await own.query(usersOfSenders, values)).rows.filter(({ oid }) => !found.has(oid))
+    rows = (await own.query(callersOfNotifiers, values)).rows.filter(({ oid }) => !found.has(oid))
   }
   const names = [...found.values()]
-  known.set(driver, { names, until: systemClock.elapsed() + catalogMs })
+  cache.set(driver, { names, until: systemClock.elapsed() + catalogMs })
   return names
 }

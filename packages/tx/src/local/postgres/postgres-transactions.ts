@@ -1,7 +1,7 @@
 import type { SqlDriver } from '@lockstep/drivers'
-import { textIn } from '@lockstep/drivers/internal'
+import { sqlOf } from '@lockstep/drivers/internal'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { within } from '../connection.ts'
+import { withBranchDeadline } from '../connection.ts'
 import { driverOf } from '../client-checks.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
 import { LocalTransaction } from './local-transaction.ts'
@@ -34,13 +34,13 @@ export class PostgresTransactions<Connection extends PostgresConnection = Postgr
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: PostgresSession<Connection>, run: Statement) => Promise<Value>,
-    { branch, heard }: LocalUse = {},
+    { branch, heard: onStatement }: LocalUse = {},
   ): Promise<Value> {
     const id = 'the local transaction of this session'
-    return within(branch ?? { timeoutMs }, async (deadline) => {
+    return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       const local = await LocalTransaction.begin(this.builtOn, deadline, { id, timeoutMs, branch })
       const query = (...statement: Parameters<PostgresConnection['query']>): unknown => {
-        heard?.(textIn(statement))
+        onStatement?.(sqlOf(statement))
         return local.run(...statement)
       }
       const run: Statement = async (text, values) => {

@@ -1,6 +1,6 @@
 import type { SqlDriver, SqliteClient, SqlValue } from '@lockstep/drivers'
 import { type Milliseconds, orAborted } from '@lockstep/process'
-import { connectionTo, within } from '../connection.ts'
+import { connectionTo, withBranchDeadline } from '../connection.ts'
 import { driverOf } from '../client-checks.ts'
 import { refuseEnding } from '../ending-statements.ts'
 import type { LocalUse, SqlDatabase, SqlDialect, Statement } from '../port.ts'
@@ -43,9 +43,9 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
   transaction<Value>(
     timeoutMs: Milliseconds,
     work: (session: SqliteSession, run: Statement) => Promise<Value>,
-    { branch, heard, isAt = false }: LocalUse = {},
+    { branch, heard: onStatement, isAt = false }: LocalUse = {},
   ): Promise<Value> {
-    return within(branch ?? { timeoutMs }, async (deadline) => {
+    return withBranchDeadline(branch ?? { timeoutMs }, async (deadline) => {
       const connection = await connectionTo(this.builtOn, deadline, branch)
       const guard = new StatementGuard()
       const run: Statement = async (sql, values) =>
@@ -53,7 +53,7 @@ export class SqliteTransactions implements SqlDatabase<SqliteSession> {
       let isGuarded: boolean | undefined = isAt ? false : undefined
       const session: SqliteSession = {
         query: async (sql, values) => {
-          heard?.(sql)
+          onStatement?.(sql)
           const { rows } = await guard.run(async () => {
             refuseEnding(sql, 'sqlite')
             isGuarded ??= await guardWrites(connection, branch?.id)

@@ -5,7 +5,7 @@ import { IdError, storeFailure } from '../id-error.ts'
 const pauses: BackoffOptions = { firstMs: 10, longestMs: 1_000 }
 
 /** Fails fast for a while after a failure, with exponential backoff and jitter. */
-export class BackOff {
+export class FailureBackoff {
   readonly #clock: Pick<InterruptibleClock, 'elapsed'>
   readonly #randomness: Randomness
   #failures = 0

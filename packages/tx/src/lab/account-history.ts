@@ -6,7 +6,7 @@ import type { Read, Statement } from './messages.ts'
  * For each account, the transactions whose effect its balance has, in the order in which they took effect.
  * A reader gets this list with the balance, so a checker can tell exactly which writes it saw.
  */
-export class Statements {
+export class AccountHistory {
   readonly #mode: LabMode
   readonly #branches = new Map<number, Set<string>>()
 
@@ -26,7 +26,7 @@ export class Statements {
   }
 
   /** The response to a read. `more` lists further branches to include. */
-  answer({ id: re, account }: Read, balance: number, more: readonly string[] = []): Statement {
+  respond({ id: re, account }: Read, balance: number, more: readonly string[] = []): Statement {
     const branches = [...(this.#branches.get(account) ?? []), ...more]
     const transactions = [...new Set(branches.map(transactionOf))]
     return { type: 'Statement', re, mode: this.#mode, balance, transactions }

@@ -55,14 +55,14 @@ export class DecidedTransactions {
   }
 
   /** The last-resource branches in one resource whose outcome is unknown. */
-  lastIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
+  lastBranchesIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
     return Array.from(this.#entries.values()).flatMap(({ decision: { last, transaction } }) =>
       last?.resource === resource ? [{ ...last, transaction }] : [],
     )
   }
 
   /** Records the last resource's outcome. After a rollback the decision is void. */
-  lastEnded(transaction: string, end: BranchEnd): void {
+  recordLastOutcome(transaction: string, end: BranchEnd): void {
     const decision = this.#entries.get(transaction)?.decision
     if (decision?.last === undefined) return
     if (end === 'committed') this.add({ transaction, branches: decision.branches })
@@ -70,7 +70,7 @@ export class DecidedTransactions {
   }
 
   /** The branches in one resource that must still commit. */
-  waitingIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
+  uncommittedIn(resource: string): readonly (DecidedBranch & { readonly transaction: string })[] {
     const certain = [...this.#entries.values()].filter(
       ({ decision }) => decision.last === undefined,
     )
