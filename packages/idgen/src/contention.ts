@@ -16,6 +16,6 @@ export async function retryOnConflict<T>(
     const won = await attempt()
     if (won !== undefined) return won
   }
-  const text = `${what} changed ${attemptsMax} times in one call: check the place where it is kept`
+  const text = `${what} changed ${attemptsMax} times in one call: check its store`
   throw new IdError('unavailable', text)
 }

@@ -46,7 +46,7 @@ export class GlobalTransactionManager<All extends Resources, In extends Mode = '
           resolve(transaction)
         })
         if (!commits)
-          throw new TxError('rolled-back', `the program has rolled back ${transaction.id}`)
+          throw new TxError('rolled-back', `the application has rolled back ${transaction.id}`)
       }
       const running = this.#coordinator.run(work, this.#options)
       running.catch(reject)

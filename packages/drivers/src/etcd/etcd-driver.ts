@@ -73,7 +73,7 @@ export function etcdDriver(client: EtcdClient, options: EtcdOptions = {}): EtcdD
     if (password !== undefined && (name === undefined || typeof password !== 'string')) {
       throw new DriverError(
         'unsupported-client',
-        'the password for etcd must be a text, and needs a user',
+        'the password for etcd must be a string, and needs a user',
       )
     }
     return driverOf(gatewayAt({ urls, credentials }, fetch, clock), clock)

@@ -232,7 +232,7 @@ function defaultsOf({ defaults }: Probe): SqlDefaults {
 
 function inTransactionError(): DriverError {
   const text =
-    'this connection is in a transaction or has autocommit off, so a rollback would take the write back: give a pool or a connection of its own, or accept the risk with checksServer: false'
+    'this connection is in a transaction or has autocommit off, so a rollback would undo the write: give a pool or a connection of its own, or accept the risk with checksServer: false'
   return new DriverError('unsupported-client', text)
 }
 

@@ -38,7 +38,7 @@ export function sqlDriver(client: SqlClient): SqlDriver {
   if (isPostgres) return postgresDriver(client as PostgresClient)
   if (has('prepare')) return sqliteDriver(client as SqliteClient)
   if (has('reserve', 'unsafe') || has('$transaction')) {
-    const text = `${has('reserve') ? 'postgres.js' : 'Prisma'} cannot lend its connections to Lockstep. Give a Pool of pg or mysql2 for the same database. Statements of the other client then take no part in Lockstep's transactions`
+    const text = `${has('reserve') ? 'postgres.js' : 'Prisma'} cannot share its connections with Lockstep. Give a Pool of pg or mysql2 for the same database. Statements of the other client then take no part in Lockstep's transactions`
     throw new DriverError('unsupported-client', text)
   }
   const text =

@@ -124,7 +124,7 @@ const flaws: ReadonlyMap<string, readonly [string, string]> = new Map([
 
 function riskOf(table: string, flaw: string): ServerRisk {
   const [problem, remedy] = flaws.get(flaw) ?? [
-    `has the engine ${flaw}, which a crash can set back`,
+    `has the engine ${flaw}, which can lose writes in a crash`,
     'alter it with ENGINE InnoDB',
   ]
   return { problem: `${table} ${problem}`, remedy, needsPowerLoss: false }

@@ -80,7 +80,8 @@ export class MarkKeeper {
     const loadedMs = await withDeadline(loading, deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     if (!(earlierMs < Number.POSITIVE_INFINITY)) {
-      const text = 'the high-water mark is not a time: check whose data is in its place'
+      const text =
+        'the high-water mark is not a time: check whether another application writes to its store'
       throw new IdError('unavailable', text, { kind: 'corrupt' })
     }
     const { layout, mark } = options

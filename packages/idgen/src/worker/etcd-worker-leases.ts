@@ -109,5 +109,5 @@ export class EtcdWorkerLeases implements WorkerLeases {
 }
 
 function fail(error: unknown): never {
-  throw storeFailure('etcd did not answer for worker ids', error)
+  throw storeFailure('etcd did not answer a request for worker ids', error)
 }

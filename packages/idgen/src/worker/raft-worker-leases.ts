@@ -162,7 +162,10 @@ export class RaftWorkerLeases implements WorkerLeases {
 
 function valueOf<Value>(response: RaftAnswer<Value>): Value {
   if (response.type === 'ok') return response.value
-  throw new IdError('unavailable', `the store did not answer for worker ids: ${response.text}`)
+  throw new IdError(
+    'unavailable',
+    `the store did not answer a request for worker ids: ${response.text}`,
+  )
 }
 
 /** Clients of earlier releases return outcomes directly, without `try`. */

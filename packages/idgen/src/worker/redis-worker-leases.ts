@@ -159,7 +159,7 @@ export class RedisWorkerLeases implements WorkerLeases {
   async lend(workersMax: number = Number.POSITIVE_INFINITY): Promise<LentWorker | undefined> {
     // Leases are rare, so each one rechecks the eviction policy, which may have changed.
     await this.#check.checkNow(this.#keys[0] as string).catch((error: unknown) => {
-      throw storeFailure('Redis cannot lend worker ids', error)
+      throw storeFailure('Redis cannot lease worker ids', error)
     })
     const holder = holderName(this.#randomness)
     const latestMs = String(latestMark(this.#settings))
@@ -215,7 +215,7 @@ export class RedisWorkerLeases implements WorkerLeases {
     try {
       return await this.#redis.eval(script, this.#keys, [String(leaseMs), ...values, ...last])
     } catch (error) {
-      throw storeFailure('Redis did not answer for worker ids', error)
+      throw storeFailure('Redis did not answer a request for worker ids', error)
     }
   }
 }

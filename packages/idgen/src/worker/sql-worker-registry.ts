@@ -151,7 +151,7 @@ export class SqlWorkerRegistry implements WorkerRegistry {
     const { rows } = await this.#query(this.#statements.select, [node])
     const [row] = rows
     if (row === undefined || row['node'] === node) return row
-    const text = `this table takes node '${node}' for '${String(row['node'])}': give its column 'node' a binary collation`
+    const text = `this table treats node '${node}' as '${String(row['node'])}': give its column 'node' a binary collation`
     throw new IdError('invalid-option', text)
   }
 

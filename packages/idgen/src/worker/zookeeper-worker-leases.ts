@@ -144,7 +144,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
         const text = `ZooKeeper refuses: allow the client to read, write, create and delete below ${this.#leases} and ${this.#path}/marks`
         throw new IdError('unavailable', text, { kind: 'invalid', cause: error })
       }
-      throw storeFailure('ZooKeeper did not answer for worker ids', error)
+      throw storeFailure('ZooKeeper did not answer a request for worker ids', error)
     }
   }
 }

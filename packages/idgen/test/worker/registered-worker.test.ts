@@ -24,7 +24,7 @@ describe('a registry in SQLite', () => {
     await registry.register('n1')
     await expect(registry.register('N1')).rejects.toMatchObject({
       code: 'invalid-option',
-      message: expect.stringContaining("takes node 'N1' for 'n1'"),
+      message: expect.stringContaining("treats node 'N1' as 'n1'"),
     })
   })
 

@@ -67,7 +67,7 @@ export class HeldLock {
   async extend(): Promise<void> {
     throwIfAborted(this.#loss)
     const untilMs = await this.#requests.extend(this.#claim, this.#loss)
-    if (untilMs === undefined) this.#lose('it has another holder, or its time was over')
+    if (untilMs === undefined) this.#lose('it has another holder, or it has expired')
     else this.#untilMs = Math.max(this.#untilMs, untilMs)
     throwIfAborted(this.#loss)
   }
@@ -137,7 +137,7 @@ export class HeldLock {
   async #watchExpiry(): Promise<void> {
     while (await this.#sleepWhileHeld(this.#untilMs - this.#requests.clock.elapsed())) {
       if (this.isHeld()) continue
-      this.#lose('its time was over before it could be extended')
+      this.#lose('it expired before it could be extended')
       // The lock may not have expired in the store yet, so release it for the waiters.
       if (!this.#requests.closed.aborted) await this.#requests.leave(this.#claim).catch(() => false)
     }

@@ -139,9 +139,9 @@ export class StoreRequests implements HeldLockRequests {
   }
 
   readonly #timeoutError = (): LockError =>
-    new LateResponseError(`the store of the locks did not answer within ${this.#timeoutMs} ms`)
+    new LateResponseError(`the lock store did not answer within ${this.#timeoutMs} ms`)
 }
 
 function fail(error: unknown): never {
-  throw storeFailure('the store of the locks failed', error)
+  throw storeFailure('the lock store failed', error)
 }

@@ -100,6 +100,6 @@ async function firstChange(
 
 function valueOf<Value>(outcome: RaftOutcome<Value>): Value {
   if (outcome.type === 'ok') return outcome.value
-  const text = `the store of Raft did not answer for locks: ${outcome.text}`
+  const text = `the Raft store did not answer a lock request: ${outcome.text}`
   throw outcome.code === 'closed' ? permanentFailure(text) : new Error(text)
 }

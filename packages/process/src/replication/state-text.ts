@@ -66,7 +66,7 @@ function refuseLoss(
   const lost = value === undefined && Array.isArray(this) ? 'undefined' : lostKindOf(value)
   if (lost === undefined) return serialized
   throw new InvalidOptionError(
-    `the state of the machine cannot be sent to another node, because it has ${lost} at '${name.slice(0, 40)}'. Let save() return only what JSON can say, and let restore() read that.`,
+    `the state of the machine cannot be sent to another node, because it has ${lost} at '${name.slice(0, 40)}'. Let save() return only what JSON can represent, and let restore() read that.`,
   )
 }
 

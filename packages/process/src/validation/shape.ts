@@ -49,11 +49,11 @@ export function isWhole(value: unknown): boolean {
 
 /** A non-negative integer. */
 export const count: Check = (value) =>
-  isCount(value) ? undefined : ' must be a whole number from 0 on'
+  isCount(value) ? undefined : ' must be a whole number of at least 0'
 
 /** A positive integer. @internal */
 export const positive: Check = (value) =>
-  isPositive(value) ? undefined : ' must be a whole number from 1 on'
+  isPositive(value) ? undefined : ' must be a whole number of at least 1'
 
 /** An integer. */
 export const whole: Check = (value) => (isWhole(value) ? undefined : ' must be a whole number')
@@ -67,7 +67,7 @@ export const text: Check = (value) => {
   if (isText(value)) return undefined
   return typeof value === 'string'
     ? ' must be well-formed Unicode, without half of a surrogate pair'
-    : ' must be a text'
+    : ' must be a string'
 }
 
 /** A string, or `null` for a missing one. */
@@ -77,7 +77,7 @@ export const textOrNull: Check = (value) => (value === null ? undefined : text(v
 export function shortText(lengthMax: number): Check {
   return (value) => {
     const isShort = isText(value) && value !== '' && value.length <= lengthMax
-    return isShort ? undefined : ` must be a text of 1 to ${lengthMax} characters`
+    return isShort ? undefined : ` must be a string of 1 to ${lengthMax} characters`
   }
 }
 
@@ -156,7 +156,7 @@ export function listOf(check: Check, lengthMax: number = Number.POSITIVE_INFINIT
 }
 
 /**
- * Formats a check's error: 'key must be a text' for a part of the value, and 'the command must be an object'
+ * Formats a check's error: 'key must be a string' for a part of the value, and 'the command must be an object'
  * for the whole.
  *
  * @internal

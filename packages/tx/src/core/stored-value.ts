@@ -40,7 +40,9 @@ function refuseLoss(key: string, value: unknown): unknown {
   const lost = lostIn(value)
   if (lost === undefined) return value
   const subject = key === '' ? 'it' : `'${key}'`
-  throw new TypeError(`${subject} is ${lost}. Use plain objects, arrays, text and finite numbers`)
+  throw new TypeError(
+    `${subject} is ${lost}. Use plain objects, arrays, strings and finite numbers`,
+  )
 }
 
 function lostIn(value: unknown): string | undefined {

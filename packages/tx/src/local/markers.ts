@@ -77,7 +77,10 @@ export class Markers {
    */
   async open(run: Statement, branch: string): Promise<void> {
     if ((await this.#lockOrInsert(run, branch, 'open')) === 'open') return
-    throw new TxError('suspended', 'the transaction was rolled back before this part could commit')
+    throw new TxError(
+      'suspended',
+      'the transaction was rolled back before this branch could commit',
+    )
   }
 
   /** Locks the marker. A branch without a marker is rolled back from now on, and can never commit. */

@@ -52,7 +52,7 @@ export function messageOf({ id, topic, body }: Readonly<Record<string, unknown>>
 
 function stored(dialect: SqlDialect, name: string | number): string {
   if (typeof name !== 'string' && typeof name !== 'number')
-    throw new TxError('invalid-option', 'a message needs a text as its id and as its topic')
+    throw new TxError('invalid-option', 'a message needs a string as its id and as its topic')
   const text = String(name)
   // MySQL ignores spaces at the end when it compares.
   const fits = dialect.isName === undefined || (dialect.isName(text) && !text.endsWith(' '))

@@ -111,7 +111,7 @@ export class SagaLogFailure extends LockstepError<'log-failed'> {
   override readonly name = 'SagaLogFailure'
 
   constructor(cause: unknown) {
-    const text = `the log of the sagas failed: ${messageOf(cause)}`
+    const text = `the saga log failed: ${messageOf(cause)}`
     super('log-failed', text, { kind: 'unavailable', maybeApplied: true, cause })
   }
 }
@@ -234,5 +234,5 @@ export function applyRecord(
 }
 
 function read<Value>(schema: v.GenericSchema<Value>, input: unknown): Value {
-  return readStored('the log of the sagas', schema, input)
+  return readStored('the saga log', schema, input)
 }

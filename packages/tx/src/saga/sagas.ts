@@ -197,7 +197,7 @@ export class Sagas {
 
   /** Refuses new sagas, waits for the steps that are running, and closes the log. */
   async close(): Promise<void> {
-    this.#refusal ??= new TxError('closed', 'the engine of the sagas is closed')
+    this.#refusal ??= new TxError('closed', 'the saga engine is closed')
     this.#closing.cancel(this.#refusal)
     while (this.#tasks.size > 0) await Promise.allSettled(this.#tasks)
     await this.#context.log.close()

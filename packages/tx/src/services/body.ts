@@ -8,7 +8,10 @@ export interface OrderBody {
 }
 
 const tooLarge = (): ServiceError =>
-  new ServiceError('too-large', `an order or its answer may have ${bodyLengthMax} bytes`)
+  new ServiceError(
+    'too-large',
+    `a phase-two request or its response may have ${bodyLengthMax} bytes`,
+  )
 
 /**
  * Finds the token in a body: parsed JSON, its text, or a stream of its bytes.

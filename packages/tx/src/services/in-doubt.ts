@@ -33,7 +33,7 @@ export async function partsInDoubt(resource: Resource, coordinator?: string): Pr
     if (coordinator === undefined)
       throw new TxError(
         'invalid-option',
-        `'${resource.name}' lists parts only for a named coordinator`,
+        `'${resource.name}' lists branches only for a named coordinator`,
       )
     const { parts: branches, silent: unreachable } = await resource.inDoubt(coordinator)
     return { parts: branches.map((id) => branchOf(id, undefined)), silent: unreachable }

@@ -132,7 +132,7 @@ class HttpLink implements Link<ServiceSession> {
     } catch (cause) {
       // Frees the connection of a response that was not read to its end.
       deadline.cancel(cause)
-      const text = `'${name}' did not take an order at ${this.#phaseTwoUrl}: ${messageOf(cause)}`
+      const text = `'${name}' did not accept a phase-two request at ${this.#phaseTwoUrl}: ${messageOf(cause)}`
       throw new TxError('outcome-unknown', text, { cause })
     } finally {
       deadline.clear()

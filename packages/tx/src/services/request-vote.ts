@@ -33,7 +33,7 @@ export class RequestVote {
     if (vote.length > headerLengthMax)
       throw new TxError(
         'invalid-option',
-        'the request has prepared more parts than a header can name',
+        'the request has prepared more branches than a header can name',
       )
     if (this.#working === 1) this.#response.setHeader(voteHeader, vote)
     this.#branches = branches

@@ -13,7 +13,7 @@ const isSecret = (value: unknown): boolean =>
   typeof value === 'string' && value.trim().length >= secretMin
 
 export const secretRule: OptionRule = (value) =>
-  isSecret(value) ? undefined : `a random text of at least ${secretMin} characters`
+  isSecret(value) ? undefined : `a random string of at least ${secretMin} characters`
 
 export const serviceNameRule: OptionRule = (value) =>
   typeof value === 'string' && /^[\w-]{1,24}$/.test(value)
@@ -26,7 +26,7 @@ export const secretsRule: OptionRule = (value) => {
     /^(?:[\w.-]+\*?|\*)$/.test(name) && [secrets].flat().every(isSecret)
   return entries.length > 0 && entries.every(isValid)
     ? undefined
-    : `an object with the names of coordinators, each with random texts of at least ${secretMin} characters`
+    : `an object with the names of coordinators, each with random strings of at least ${secretMin} characters`
 }
 
 /** A caller, identified by its secret. */

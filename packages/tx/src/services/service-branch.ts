@@ -150,7 +150,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
       action === 'accept' &&
       JSON.stringify([...this.#branches, ...branches]).length > branchesLengthMax
     ) {
-      const text = `the transaction has too many parts in '${name}'. Do more work in each call`
+      const text = `the transaction has too many branches in '${name}'. Do more work in each call`
       refusal ??= new TxError('invalid-option', text)
     }
     this.#rollbackOnly ??= refusal

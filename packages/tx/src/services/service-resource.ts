@@ -159,6 +159,9 @@ export class ServiceResource<Session> implements Resource<Session> {
     const token = key.sign('order', request)
     const response = await this.#link.deliver(token, request)
     if (key.hasSigned({ respondsTo: token }, response)) return messageIn(response, schema)
-    throw new TxError('outcome-unknown', `the answer to an order was not signed by '${this.name}'`)
+    throw new TxError(
+      'outcome-unknown',
+      `the response to a phase-two request was not signed by '${this.name}'`,
+    )
   }
 }

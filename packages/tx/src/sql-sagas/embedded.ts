@@ -18,7 +18,7 @@ export interface OpenedDatabase {
 export async function openDatabase(database: SqlClient | string): Promise<OpenedDatabase> {
   if (typeof database !== 'string') return { driver: ownDriverOf(database), close: () => undefined }
   if (database.includes('://'))
-    throw new TxError('invalid-option', 'a text names a SQLite file. For a server, give a pool')
+    throw new TxError('invalid-option', 'a string names a SQLite file. For a server, give a pool')
   const sqlite = platform.process?.getBuiltinModule?.('node:sqlite') as SqliteModule | undefined
   if (sqlite === undefined) {
     const text = 'SQLite needs Node 22.13 or later. Give a pool of pg or mysql2 as the database'

@@ -92,7 +92,7 @@ export function storedId(id: string): string {
   const escape = (unit: string): string => `%${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
   const stored = typeof id === 'string' ? id.replace(/[^ -$&-~]| $/g, escape) : ''
   if (stored !== '' && stored.length <= idMax) return stored
-  const text = `the id of a saga is a text with 1 to ${idMax} characters of ASCII. Each other character counts as 5`
+  const text = `the id of a saga is a string with 1 to ${idMax} characters of ASCII. Each other character counts as 5`
   throw new TxError('invalid-option', text)
 }
 

@@ -305,7 +305,7 @@ export class SqlSagas {
 
   /** Waits for the steps that are running. Other processes then take over immediately. */
   close(): Promise<void> {
-    const reason = new TxError('closed', 'the engine of the sagas is closed')
+    const reason = new TxError('closed', 'the saga engine is closed')
     return (this.#closed ??= this.#worker.close(reason).finally(this.#database.close))
   }
 

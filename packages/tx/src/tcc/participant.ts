@@ -116,6 +116,6 @@ export class TccParticipant<Session> {
 function checkLength(calls: readonly TriedCall[]): void {
   const { length } = JSON.stringify(calls)
   if (length <= callsLengthMax) return
-  const text = `the inputs and results of one part have ${length} characters, and may have ${callsLengthMax}`
+  const text = `the inputs and results of one branch have ${length} characters, and may have ${callsLengthMax}`
   throw new TxError('invalid-option', text)
 }

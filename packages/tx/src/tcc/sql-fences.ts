@@ -170,7 +170,7 @@ export class SqlFences<Session extends SessionIn<Client>, Client extends Databas
 function fenceOf(branch: string, row: Readonly<Record<string, unknown>>): Fence {
   const { branch: found, state, calls } = row
   if (found !== branch && String(found).trimEnd() === branch.trimEnd()) {
-    const text = `the database takes the key '${branch}' for '${String(found)}': leave out the spaces at the end`
+    const text = `the database treats the key '${branch}' as '${String(found)}': leave out the spaces at the end`
     throw new TxError('invalid-option', text)
   }
   const result = v.safeParse(fenceSchema, { state, calls: JSON.parse(String(calls)) })

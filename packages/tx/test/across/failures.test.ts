@@ -124,8 +124,8 @@ describe('a call', () => {
     voting(vote, 409)
     await sell()
     voting(vote)
-    await expect(sell()).rejects.toThrow('too many parts')
-    await expect(branch.changes()).rejects.toThrow('too many parts')
+    await expect(sell()).rejects.toThrow('too many branches')
+    await expect(branch.changes()).rejects.toThrow('too many branches')
   })
 
   test.each(['changes', 'rollback'])('that is answered after `%s` is rolled back', async (end) => {
@@ -181,7 +181,7 @@ describe('an order', () => {
     const { network, stock } = await branchOf({ orderTimeoutMs: 5, fetch: sent })
     network.meddler = meddler
     await expect(commit(stock)).rejects.toMatchObject({
-      message: `'stock' did not take an order at http://stock/lockstep: ${text}`,
+      message: `'stock' did not accept a phase-two request at http://stock/lockstep: ${text}`,
       cause: { message: text },
     })
     expect(sent.mock.calls[0][1]).toMatchObject({

@@ -239,7 +239,7 @@ describe('a handler', () => {
     expect(sold).toEqual({ end: 'rolled-back', commits: 0 })
   })
 
-  test('that prepares more parts than a header holds fails, and leaves none', async () => {
+  test('that prepares more branches than a header holds fails, and leaves none', async () => {
     const sold = await sellBy(async (one) => {
       for (let count = 0; count < 70; count++) await one().catch(() => undefined)
     })

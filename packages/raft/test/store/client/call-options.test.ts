@@ -62,9 +62,9 @@ describe('calls with limits of their own', () => {
 
 describe('a call that does not succeed', () => {
   it.each<[code: string, text: string, (store: StoreClient) => Promise<unknown>]>([
-    ['malformed', 'value must be a text', (store) => store.put('n', 5 as never)],
+    ['malformed', 'value must be a string', (store) => store.put('n', 5 as never)],
     ['malformed', 'needs a value', (store) => store.put('n', undefined as never)],
-    ['malformed', 'key must be a text', (store) => store.namespace('a/').get(5 as never)],
+    ['malformed', 'key must be a string', (store) => store.namespace('a/').get(5 as never)],
     ['malformed', 'if is not a known field', (store) => store.txn({ if: [] } as never)],
     ['malformed', 'by must be a whole', (store) => store.increment('n', 0.5)],
     [

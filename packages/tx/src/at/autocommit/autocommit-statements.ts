@@ -57,7 +57,10 @@ export class AutocommitStatements<Session> {
     this.guard.run(async () => {
       const { engine, database } = this.#options
       if (typeof sql !== 'string')
-        throw new TxError('invalid-option', 'a session with undo records takes a text and values')
+        throw new TxError(
+          'invalid-option',
+          'a session with undo records takes a SQL string and values',
+        )
       refuseOutbox(sql)
       const read = lockingReadIn(sql, values, engine.quotes)
       await this.#checkReach(sql)

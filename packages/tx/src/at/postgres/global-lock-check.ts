@@ -38,7 +38,7 @@ export function checkForm(statement: readonly unknown[]): Statement {
     typeof sql === 'string' || (typeof sql === 'object' && sql !== null && 'text' in sql)
   const isPlain = isQuery && !(typeof sql === 'object' && 'submit' in sql)
   if (isPlain) return statement as unknown as Statement
-  const text = 'a session with undo records takes a text or a configuration, and no cursor'
+  const text = 'a session with undo records takes a SQL string or a query config, and no cursor'
   throw new TxError('invalid-option', text)
 }
 
