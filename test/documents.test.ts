@@ -134,9 +134,8 @@ describe('the English manual', () => {
     expect(pages.filter((name) => read(name).split(/\s+/).length > 2500)).toEqual([])
   })
 
-  test('has at most 50,000 words outside code blocks', () => {
-    const prose = pages.map((name) => read(name).replaceAll(/^```[^]*?^```$/gm, '')).join('\n')
-    expect(prose.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThanOrEqual(50_000)
+  test('has at most 50,000 words, code and markup included', () => {
+    expect(pages.map(read).join('\n').split(/\s+/).length).toBeLessThanOrEqual(50_000)
   })
 })
 
