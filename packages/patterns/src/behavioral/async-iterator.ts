@@ -57,15 +57,15 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
   }
 
   /** Maps the elements one at a time. */
-  map<R>(change: (element: T) => R | Promise<R>): AsyncSequence<R> {
-    return this.#then(async function* (elements) {
-      for await (const element of elements) yield await change(element)
+  map<R>(transform: (element: T) => R | Promise<R>): AsyncSequence<R> {
+    return this.#pipe(async function* (elements) {
+      for await (const element of elements) yield await transform(element)
     })
   }
 
-  filter(fits: (element: T) => boolean | Promise<boolean>): AsyncSequence<T> {
-    return this.#then(async function* (elements) {
-      for await (const element of elements) if (await fits(element)) yield element
+  filter(predicate: (element: T) => boolean | Promise<boolean>): AsyncSequence<T> {
+    return this.#pipe(async function* (elements) {
+      for await (const element of elements) if (await predicate(element)) yield element
     })
   }
 
@@ -76,13 +76,13 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
    */
   take(count: number): AsyncSequence<T> {
     checkBound('count', count, 0)
-    return this.#then(async function* (elements) {
-      let left = count
-      if (left <= 0) return
+    return this.#pipe(async function* (elements) {
+      let remaining = count
+      if (remaining <= 0) return
       for await (const element of elements) {
         yield element
-        left -= 1
-        if (left <= 0) return
+        remaining -= 1
+        if (remaining <= 0) return
       }
     })
   }
@@ -95,9 +95,12 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
    *
    * @throws {RangeError} if `concurrency` is not a positive integer.
    */
-  mapConcurrent<R>(change: (element: T) => R | Promise<R>, concurrency: number): AsyncSequence<R> {
+  mapConcurrent<R>(
+    transform: (element: T) => R | Promise<R>,
+    concurrency: number,
+  ): AsyncSequence<R> {
     checkBound('concurrency', concurrency, 1)
-    return this.#then((elements) => inOrder(elements, change, concurrency))
+    return this.#pipe((elements) => mapInOrder(elements, transform, concurrency))
   }
 
   async toArray(): Promise<T[]> {
@@ -106,7 +109,7 @@ export class AsyncSequence<T> implements AsyncIterable<T> {
     return all
   }
 
-  #then<R>(
+  #pipe<R>(
     step: (elements: ClosableIterator<T>) => AsyncGenerator<R, void, undefined>,
   ): AsyncSequence<R> {
     return new AsyncSequence(() => {
@@ -208,9 +211,9 @@ class ClosableIterator<T> implements AsyncIterableIterator<T, undefined> {
   }
 }
 
-async function* inOrder<T, R>(
+async function* mapInOrder<T, R>(
   source: ClosableIterator<T>,
-  change: (element: T) => R | Promise<R>,
+  transform: (element: T) => R | Promise<R>,
   concurrency: number,
 ): AsyncGenerator<R, void, undefined> {
   const inFlight: Promise<{ readonly result: R } | undefined>[] = []
@@ -235,7 +238,7 @@ async function* inOrder<T, R>(
     pulls.isDone ||= next.done === true
     if (next.done === true) return undefined
     pull()
-    return { result: await change(next.value) }
+    return { result: await transform(next.value) }
   }
   try {
     for (;;) {

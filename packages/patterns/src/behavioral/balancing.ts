@@ -24,10 +24,10 @@ export interface Target {
  * if (picked.join() !== 'n1,n2,n1') throw new Error(picked.join())
  * ```
  */
-export function roundRobin<T extends Target>(all: readonly T[], turn: number): T {
-  const one = all[turn % all.length]
-  if (one === undefined) throw new RangeError('the list of targets is empty')
-  return one
+export function roundRobin<T extends Target>(targets: readonly T[], turn: number): T {
+  const target = targets[turn % targets.length]
+  if (target === undefined) throw new RangeError('the list of targets is empty')
+  return target
 }
 
 /**
@@ -49,16 +49,20 @@ export function roundRobin<T extends Target>(all: readonly T[], turn: number): T
  *   throw new Error('only keys of the missing node move')
  * ```
  */
-export function rendezvous(key: string): <T extends Target>(all: readonly T[]) => T {
-  return <T extends Target>(all: readonly T[]): T => {
+export function rendezvous(key: string): <T extends Target>(targets: readonly T[]) => T {
+  return <T extends Target>(targets: readonly T[]): T => {
     let best: T | undefined
-    let most = -1
-    for (const one of all) {
-      const weight = hashOf(`${one.id.length} ${one.id}${key}`)
+    let bestWeight = -1
+    for (const target of targets) {
+      const weight = hashOf(`${target.id.length} ${target.id}${key}`)
       // If two hashes are equal, the smaller id wins. So the order of the list does not matter.
-      if (weight < most || (weight === most && best !== undefined && best.id < one.id)) continue
-      best = one
-      most = weight
+      if (
+        weight < bestWeight ||
+        (weight === bestWeight && best !== undefined && best.id < target.id)
+      )
+        continue
+      best = target
+      bestWeight = weight
     }
     if (best === undefined) throw new RangeError('the list of targets is empty')
     return best

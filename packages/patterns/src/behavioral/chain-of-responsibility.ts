@@ -17,7 +17,7 @@
  * found'. Each step answers a request or hands it on.
  */
 
-/** Handles a request. */
+/** Handles a request. `Answer` is the type of the response. */
 export type Handler<Request, Answer> = (request: Request) => Promise<Answer>
 
 /**
@@ -118,10 +118,10 @@ function nextTwice(index: number): ChainError {
  * ```
  */
 export function handler<Request, Answer>(link: Link<Request, Answer>): Handler<Request, Answer> {
-  const whole = chain(link)
+  const composed = chain(link)
   return (request) =>
     Promise.resolve(
-      whole(request, () =>
+      composed(request, () =>
         Promise.reject(new ChainError('unhandled', 'no link of the chain answered')),
       ),
     )

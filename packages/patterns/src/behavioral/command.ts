@@ -158,18 +158,18 @@ export class CommandHistory<State, Command> {
   /** Applies and logs commands, and returns the inverse step. */
   #step(commands: readonly Command[]): readonly Command[] {
     const before = this.#state
-    const back = this.#run(commands)
-    if (this.#undoMax === Number.POSITIVE_INFINITY) return back
+    const inverse = this.#applyAll(commands)
+    if (this.#undoMax === Number.POSITIVE_INFINITY) return inverse
     this.#logged.push({ before, count: commands.length })
-    if (this.#logged.length <= this.#undoMax) return back
+    if (this.#logged.length <= this.#undoMax) return inverse
     this.#log.splice(0, this.#logged.shift()?.count)
     this.#start = this.#logged[0]?.before ?? this.#state
-    return back
+    return inverse
   }
 
-  #run(commands: readonly Command[]): readonly Command[] {
+  #applyAll(commands: readonly Command[]): readonly Command[] {
     const [only] = commands
-    if (commands.length === 1) return [this.#one(only as Command)]
+    if (commands.length === 1) return [this.#applyOne(only as Command)]
     const inverses: Command[] = []
     let state = this.#state
     for (const command of commands) {
@@ -183,7 +183,7 @@ export class CommandHistory<State, Command> {
   }
 
   /** The fast path for a single command, which needs no intermediate array. */
-  #one(command: Command): Command {
+  #applyOne(command: Command): Command {
     const { state, inverse } = this.#apply(this.#state, command)
     this.#state = state
     this.#log.push(command)

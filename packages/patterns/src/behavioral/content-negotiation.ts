@@ -5,7 +5,7 @@
  * `Accept` gives the quality. The offer with the highest quality wins.
  */
 
-interface Range {
+interface MediaRange {
   readonly type: string
   readonly subtype: string
   readonly parameters: ReadonlyMap<string, string>
@@ -19,7 +19,7 @@ const QUALITY = /^(?:0(?:\.\d{0,3})?|1(?:\.0{0,3})?)$/
 const QUOTED = /"(?:\\[\s\S]|[^"\\])*"/y
 
 /** Splits a string at a separator, but not within quotes. A quote that never closes is a plain character. */
-function partsOf(text: string, separator: ',' | ';'): readonly string[] {
+function splitOutsideQuotes(text: string, separator: ',' | ';'): readonly string[] {
   const parts: string[] = []
   let start = 0
   // After a quote that does not close, no later one does. Trying each would take quadratic time.
@@ -43,8 +43,8 @@ function unquoted(value: string): string {
 }
 
 /** Parses one media range. Returns `undefined` if the range is malformed, so that it is ignored. */
-function rangeOf(text: string): Range | undefined {
-  const [media = '', ...rest] = partsOf(text, ';').map((part) => part.trim())
+function rangeOf(text: string): MediaRange | undefined {
+  const [media = '', ...rest] = splitOutsideQuotes(text, ';').map((part) => part.trim())
   const [type = '', subtype = '', extra] = media.toLowerCase().split('/')
   if (!TOKEN.test(type) || !TOKEN.test(subtype) || extra !== undefined) return undefined
   if (type === '*' && subtype !== '*') return undefined
@@ -61,7 +61,7 @@ function rangeOf(text: string): Range | undefined {
 }
 
 /** How specifically a range matches an offer: higher is more specific, `undefined` is no match. */
-function specificity(range: Range, offer: Range): number | undefined {
+function specificity(range: MediaRange, offer: MediaRange): number | undefined {
   if (range.type === '*') return range.parameters.size === 0 ? 0 : undefined
   if (range.type !== offer.type) return undefined
   if (range.subtype !== '*' && range.subtype !== offer.subtype) return undefined
@@ -93,27 +93,27 @@ export function negotiate(
   offers: readonly string[],
 ): string | undefined {
   if (accept === undefined) return offers[0]
-  const ranges = partsOf(accept, ',').flatMap((text) => rangeOf(text) ?? [])
+  const ranges = splitOutsideQuotes(accept, ',').flatMap((text) => rangeOf(text) ?? [])
   if (ranges.length === 0) return offers[0]
   let best: string | undefined
-  let most = 0
+  let bestQuality = 0
   for (const text of offers) {
     const quality = qualityOf(text, ranges)
-    if (quality <= most) continue
+    if (quality <= bestQuality) continue
     best = text
-    most = quality
+    bestQuality = quality
   }
   return best
 }
 
-function qualityOf(text: string, ranges: readonly Range[]): number {
+function qualityOf(text: string, ranges: readonly MediaRange[]): number {
   const offer = rangeOf(text)
-  let closest = -1
+  let bestScore = -1
   let quality = 0
   for (const range of offer === undefined ? [] : ranges) {
-    const close = specificity(range, offer as Range)
-    if (close === undefined || close <= closest) continue
-    closest = close
+    const score = specificity(range, offer as MediaRange)
+    if (score === undefined || score <= bestScore) continue
+    bestScore = score
     quality = range.quality
   }
   return quality

@@ -51,43 +51,43 @@ export class Sequence<T> implements Iterable<T> {
     return this.#source()
   }
 
-  map<R>(change: (element: T) => R): Sequence<R> {
-    return this.#then(function* (elements) {
-      for (const element of elements) yield change(element)
+  map<R>(transform: (element: T) => R): Sequence<R> {
+    return this.#pipe(function* (elements) {
+      for (const element of elements) yield transform(element)
     })
   }
 
-  filter(fits: (element: T) => boolean): Sequence<T> {
-    return this.#then(function* (elements) {
-      for (const element of elements) if (fits(element)) yield element
+  filter(predicate: (element: T) => boolean): Sequence<T> {
+    return this.#pipe(function* (elements) {
+      for (const element of elements) if (predicate(element)) yield element
     })
   }
 
-  flatMap<R>(change: (element: T) => Iterable<R>): Sequence<R> {
-    return this.#then(function* (elements) {
-      for (const element of elements) yield* change(element)
+  flatMap<R>(transform: (element: T) => Iterable<R>): Sequence<R> {
+    return this.#pipe(function* (elements) {
+      for (const element of elements) yield* transform(element)
     })
   }
 
   /** Ends after `count` elements, without pulling another. */
   take(count: number): Sequence<T> {
     checkBound('count', count, 0)
-    return this.#then(function* (elements) {
-      let left = count
-      if (left <= 0) return
+    return this.#pipe(function* (elements) {
+      let remaining = count
+      if (remaining <= 0) return
       for (const element of elements) {
         yield element
-        left -= 1
-        if (left <= 0) return
+        remaining -= 1
+        if (remaining <= 0) return
       }
     })
   }
 
   /** Ends before the first element that fails the predicate. */
-  takeWhile(fits: (element: T) => boolean): Sequence<T> {
-    return this.#then(function* (elements) {
+  takeWhile(predicate: (element: T) => boolean): Sequence<T> {
+    return this.#pipe(function* (elements) {
       for (const element of elements) {
-        if (!fits(element)) return
+        if (!predicate(element)) return
         yield element
       }
     })
@@ -96,10 +96,10 @@ export class Sequence<T> implements Iterable<T> {
   /** Skips the first `count` elements. */
   drop(count: number): Sequence<T> {
     checkBound('count', count, 0)
-    return this.#then(function* (elements) {
-      let left = count
+    return this.#pipe(function* (elements) {
+      let remaining = count
       for (const element of elements) {
-        if (left > 0) left -= 1
+        if (remaining > 0) remaining -= 1
         else yield element
       }
     })
@@ -112,7 +112,7 @@ export class Sequence<T> implements Iterable<T> {
    */
   chunk(size: number): Sequence<readonly T[]> {
     checkBound('size', size, 1)
-    return this.#then(function* (elements) {
+    return this.#pipe(function* (elements) {
       let chunk: T[] = []
       for (const element of elements) {
         chunk.push(element)
@@ -124,7 +124,7 @@ export class Sequence<T> implements Iterable<T> {
     })
   }
 
-  #then<R>(step: (elements: Iterable<T>) => Iterator<R>): Sequence<R> {
+  #pipe<R>(step: (elements: Iterable<T>) => Iterator<R>): Sequence<R> {
     return new Sequence(() => step(this))
   }
 }

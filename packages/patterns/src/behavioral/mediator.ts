@@ -88,7 +88,7 @@ interface Lease<Address> {
 
 interface Watcher<Address> {
   readonly service: string
-  readonly see: (change: Change<Address>) => unknown
+  readonly listener: (change: Change<Address>) => unknown
   readonly onError: ((error: unknown) => void) | undefined
   active: boolean
 }
@@ -191,20 +191,20 @@ export class ServiceRegistry<Address> {
   }
 
   /**
-   * Calls `see` with each healthy instance as `up`, and then with every change.
+   * Calls `listener` with each healthy instance as `up`, and then with every change.
    *
-   * `onError` gets what `see` throws or rejects with. The watch continues after an error. `onError` itself
-   * must not throw: its errors are swallowed. A watch without `onError` is deprecated: then the call that
-   * causes a change throws.
+   * `onError` gets what `listener` throws or rejects with. The watch continues after an error. `onError`
+   * itself must not throw: its errors are swallowed. A watch without `onError` is deprecated: then the call
+   * that causes a change throws.
    *
    * @returns a function that ends the watch.
    */
   watch(
     service: string,
-    see: (change: Change<Address>) => unknown,
+    listener: (change: Change<Address>) => unknown,
     onError?: (error: unknown) => void,
   ): () => void {
-    const watcher = { service, see, onError, active: true }
+    const watcher = { service, listener, onError, active: true }
     for (const instance of this.instances(service)) {
       this.#undelivered.push([{ type: 'up', instance }, [watcher]])
     }
@@ -281,7 +281,7 @@ export class ServiceRegistry<Address> {
 /** Delivers a change to one watcher. Its errors go to its `onError`, if it has one. */
 function deliver<Address>(
   change: Change<Address>,
-  { see, onError }: Watcher<Address>,
+  { listener, onError }: Watcher<Address>,
   unhandled: unknown[],
 ): void {
   const failed = (error: unknown): void => {
@@ -293,7 +293,7 @@ function deliver<Address>(
     }
   }
   try {
-    onRejection(see(change), onError && failed)
+    onRejection(listener(change), onError && failed)
   } catch (error) {
     failed(error)
   }

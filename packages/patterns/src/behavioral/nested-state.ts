@@ -42,7 +42,7 @@ export interface ChartState {
   readonly on?: Readonly<Record<string, string>>
   readonly initial?: string
   readonly states?: Readonly<Record<string, ChartState>>
-  /** Whether entering this state returns to the inner state that was left last. */
+  /** Deep history: whether entering this state returns to the inner state that was left last. */
   readonly remembers?: boolean
 }
 
@@ -61,13 +61,13 @@ export type ChartEvent<N> =
       : never)
 
 /** A chart whose targets are all paths of the chart, and whose initial states all exist. */
-type SoundChart<N, C> = {
+type ValidChart<N, C> = {
   readonly [K in keyof N]: K extends 'on'
     ? { readonly [E in keyof N[K]]: PathOf<C> }
     : K extends 'initial'
       ? keyof (N extends { readonly states: infer S } ? S : never)
       : K extends 'states'
-        ? { readonly [S in keyof N[K]]: SoundChart<N[K][S], C> }
+        ? { readonly [S in keyof N[K]]: ValidChart<N[K][S], C> }
         : N[K]
 }
 
@@ -81,10 +81,7 @@ type PerTransition<C, F> = PerPath<C, { readonly [E in ChartEvent<C>]?: F }>
  * in.
  */
 export interface ChartBehaviour<C, Context> {
-  /**
-   * Allows a transition or refuses it; then the next outer state is asked. Must not change
-   * anything.
-   */
+  /** Allows or refuses a transition. After a refusal, the event bubbles up. Must have no side effects. */
   readonly guard?: PerTransition<C, (context: Context) => boolean>
   readonly exit?: PerPath<C, (context: Context) => void>
   /** Runs before the state changes. If it throws, the transition has not happened. */
@@ -145,7 +142,7 @@ export class Chart<const C extends Region> {
   readonly #nodes = new Map<string, StateNode>()
   readonly #initial: StateNode
 
-  constructor(chart: C & SoundChart<C, C>) {
+  constructor(chart: C & ValidChart<C, C>) {
     this.#add(chart.states, undefined)
     for (const { path, initial, on } of this.#nodes.values()) {
       if (initial !== undefined) this.#node(`${path}.${initial}`)
@@ -206,7 +203,7 @@ export class Chart<const C extends Region> {
       const own = guard(path, event)
       return isAbsent(own) || isAllowing(own(context))
     }
-    const chosen = (from: StateNode, event: string): readonly [StateNode, StateNode] => {
+    const selectTransition = (from: StateNode, event: string): readonly [StateNode, StateNode] => {
       const candidates = withAncestors(from).filter(({ on }) => on.has(event))
       const source = candidates.find(({ path }) => isAllowed(path, event))
       if (source !== undefined) return [source, this.#node(source.on.get(event) ?? '')]
@@ -218,30 +215,36 @@ export class Chart<const C extends Region> {
       throw new TransitionRefused(code, from.path, `${event}: ${why}`)
     }
     return {
-      may: ({ state }, event) => {
+      canTake: ({ state }, event) => {
         const candidates = withAncestors(this.#node(state)).filter(({ on }) => on.has(event))
         return candidates.some(({ path }) => isAllowed(path, event))
       },
       take: ({ state, history }, event, commit) => {
         const from = this.#node(state)
-        const [source, target] = chosen(from, event)
-        const stays = new Set(withAncestors(target).slice(1))
-        const shared = withAncestors(source)
+        const [source, target] = selectTransition(from, event)
+        const targetAncestors = new Set(withAncestors(target).slice(1))
+        const commonAncestor = withAncestors(source)
           .slice(1)
-          .find((node) => stays.has(node))
+          .find((node) => targetAncestors.has(node))
         const leaving = withAncestors(from)
-        const exits = leaving.slice(0, shared === undefined ? undefined : leaving.indexOf(shared))
+        const exits = leaving.slice(
+          0,
+          commonAncestor === undefined ? undefined : leaving.indexOf(commonAncestor),
+        )
         for (const { path } of exits) exit.get(path)?.(context)
         action(source.path, event)?.(context)
         const remembering = exits.filter(({ remembers }) => remembers)
-        const known = {
+        const remembered = {
           ...history,
           ...Object.fromEntries(remembering.map(({ path }) => [path, state])),
         }
-        const leaf = this.#innermost(target, new Map(Object.entries(known)))
-        commit({ state: leaf.path, history: known })
+        const leaf = this.#innermost(target, new Map(Object.entries(remembered)))
+        commit({ state: leaf.path, history: remembered })
         const within = withAncestors(leaf)
-        const entries = within.slice(0, shared === undefined ? undefined : within.indexOf(shared))
+        const entries = within.slice(
+          0,
+          commonAncestor === undefined ? undefined : within.indexOf(commonAncestor),
+        )
         for (const { path } of entries.toReversed()) entry.get(path)?.(context)
       },
     }
@@ -278,15 +281,15 @@ export class Chart<const C extends Region> {
 
   /** The leaf state that entering a state resolves to. */
   #innermost(node: StateNode, history?: ReadonlyMap<string, string>): StateNode {
-    const known = node.remembers ? history?.get(node.path) : undefined
-    if (known !== undefined) return this.#node(known)
+    const remembered = node.remembers ? history?.get(node.path) : undefined
+    if (remembered !== undefined) return this.#node(remembered)
     if (node.initial === undefined) return node
     return this.#innermost(this.#node(`${node.path}.${node.initial}`), history)
   }
 }
 
 interface Transitions {
-  may(snapshot: ChartSnapshot, event: string): boolean
+  canTake(snapshot: ChartSnapshot, event: string): boolean
   /** `commit` is called between the action and the entry hooks. */
   take(snapshot: ChartSnapshot, event: string, commit: (after: ChartSnapshot) => void): void
 }
@@ -335,7 +338,7 @@ export class ChartInstance<C> {
 
   /** Whether `send` would accept this event now. */
   can(event: ChartEvent<C>): boolean {
-    return !this.#busy && this.#transitions.may(this.#snapshot, event)
+    return !this.#busy && this.#transitions.canTake(this.#snapshot, event)
   }
 
   /**

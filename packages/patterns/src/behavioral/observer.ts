@@ -64,7 +64,7 @@ interface Subscription {
   readonly priority: number
   readonly once: boolean
   readonly onError: ((error: unknown) => void) | undefined
-  spent: boolean
+  hasFired: boolean
 }
 
 /** The listeners of one event, in order. */
@@ -99,7 +99,7 @@ export class EventBus<Events extends object> {
   readonly #routes = new Map<string, Route>()
   /** The listeners of every event. Each of them is also in every route. */
   readonly #wildcard: Route = { list: [], readers: 0 }
-  /** Made with the first weak subscription. */
+  /** Created with the first weak subscription. */
   #finalizer: FinalizationRegistry<Unsubscribe> | undefined
 
   /** Subscribes to one event. A listener may subscribe any number of times. */
@@ -131,18 +131,18 @@ export class EventBus<Events extends object> {
     listener: (target: T, payload: Events[E]) => unknown,
     options: SubscribeOptions = {},
   ): Unsubscribe {
-    const held = new WeakRef(target)
+    const reference = new WeakRef(target)
     const callback = (payload: Events[E]): unknown => {
-      const alive = held.deref()
+      const alive = reference.deref()
       // The target may be collected already, before the registry ends the subscription.
       return alive === undefined ? undefined : listener(alive, payload)
     }
     const end = this.on(event, callback, options)
-    const finalizer = (this.#finalizer ??= new FinalizationRegistry((endOfTarget) => endOfTarget()))
-    finalizer.register(target, end, held)
+    const finalizer = (this.#finalizer ??= new FinalizationRegistry((unsubscribe) => unsubscribe()))
+    finalizer.register(target, end, reference)
     return () => {
       end()
-      finalizer.unregister(held)
+      finalizer.unregister(reference)
     }
   }
 
@@ -206,7 +206,7 @@ export class EventBus<Events extends object> {
     callback: Subscription['callback'],
     { priority = 0, once = false, onError }: SubscribeOptions,
   ): Unsubscribe {
-    const subscription = { event, callback, priority, once, onError, spent: false }
+    const subscription = { event, callback, priority, once, onError, hasFired: false }
     if (event === undefined) {
       insert(writableList(this.#wildcard), subscription)
       for (const route of this.#routes.values()) insert(writableList(route), subscription)
@@ -242,8 +242,8 @@ export class EventBus<Events extends object> {
 
   /** Consumes a one-shot subscription. Returns false if an earlier event already did. */
   #consume(subscription: Subscription): boolean {
-    if (subscription.spent) return false
-    subscription.spent = true
+    if (subscription.hasFired) return false
+    subscription.hasFired = true
     this.#remove(subscription)
     return true
   }

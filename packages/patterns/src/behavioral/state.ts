@@ -52,7 +52,7 @@ type PerTransition<T extends Table, Context, Payloads, Result> = {
  * `Payloads` says what events carry, such as `{ pay: number }`. Guards and actions get the payload.
  */
 export interface Behaviour<T extends Table, Context, Payloads = object> {
-  /** Allows a transition or refuses it. Must not change anything. */
+  /** Allows or refuses a transition. Must have no side effects. */
   readonly guard?: PerTransition<T, Context, Payloads, boolean>
   readonly exit?: { readonly [S in StateOf<T>]?: (context: Context) => void }
   /** Runs before the state changes. If it throws, the transition has not happened. */
@@ -207,7 +207,7 @@ export class Machine<const T extends Table> {
  * Returns the hook with this name. A state or an event may have the name of an inherited method,
  * such as `valueOf`.
  */
-function ownOf<Hooks extends object, K extends keyof Hooks>(
+function ownHook<Hooks extends object, K extends keyof Hooks>(
   hooks: Hooks | undefined,
   name: K,
 ): Hooks[K] | undefined {
@@ -254,8 +254,8 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
   }
 
   /** Whether `send` would accept this event now. */
-  can(...sent: EventArguments<Payloads, EventOf<T>>): boolean {
-    const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
+  can(...args: EventArguments<Payloads, EventOf<T>>): boolean {
+    const [event, payload] = args as readonly unknown[] as readonly [EventOf<T>, unknown]
     return (
       !this.#busy &&
       this.#machine.eventsFrom(this.#state).includes(event) &&
@@ -268,8 +268,8 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
    *
    * @throws {TransitionRefused} and the errors of hooks
    */
-  send(...sent: EventArguments<Payloads, EventOf<T>>): StateOf<T> {
-    const [event, payload] = sent as readonly unknown[] as readonly [EventOf<T>, unknown]
+  send(...args: EventArguments<Payloads, EventOf<T>>): StateOf<T> {
+    const [event, payload] = args as readonly unknown[] as readonly [EventOf<T>, unknown]
     const from = this.#state
     if (this.#busy) {
       throw new TransitionRefused('busy', from, `${event} came in the middle of a transition`)
@@ -279,10 +279,10 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
       throw new TransitionRefused('guarded', from, `the guard refuses ${event}`)
     this.#busy = true
     try {
-      ownOf(this.#behaviour.exit, from)?.(this.#context)
+      ownHook(this.#behaviour.exit, from)?.(this.#context)
       this.#hookFor(this.#behaviour.action, event)?.(this.#context, payload)
       this.#state = target
-      ownOf(this.#behaviour.entry, target)?.(this.#context)
+      ownHook(this.#behaviour.entry, target)?.(this.#context)
     } finally {
       this.#busy = false
     }
@@ -298,10 +298,10 @@ export class MachineInstance<T extends Table, Context, Payloads = object> {
     functions: PerTransition<T, Context, Payloads, Result> | undefined,
     event: EventOf<T>,
   ): Hook<Context, Result> | undefined {
-    const here = ownOf(functions, this.#state) as
+    const byEvent = ownHook(functions, this.#state) as
       | Readonly<Record<string, Hook<Context, Result>>>
       | undefined
-    return ownOf(here, event)
+    return ownHook(byEvent, event)
   }
 }
 

@@ -36,20 +36,20 @@ export class TokenBucket {
   readonly #burst: number
   readonly #perSecond: number
   #tokens: number
-  #at: number
+  #refilledAt: number
 
   constructor(burst: number, perSecond: number, now: number) {
     this.#burst = burst
     this.#perSecond = perSecond
     this.#tokens = burst
-    this.#at = now
+    this.#refilledAt = now
   }
 
   /** Takes `count` tokens at time `now`. Takes nothing and returns `false` when there are fewer. */
   take(now: number, count = 1): boolean {
-    const refill = (Math.max(0, now - this.#at) / 1000) * this.#perSecond
+    const refill = (Math.max(0, now - this.#refilledAt) / 1000) * this.#perSecond
     this.#tokens = Math.min(this.#burst, this.#tokens + refill)
-    this.#at = Math.max(this.#at, now)
+    this.#refilledAt = Math.max(this.#refilledAt, now)
     if (this.#tokens < count) return false
     this.#tokens -= count
     return true

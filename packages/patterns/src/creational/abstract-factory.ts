@@ -30,14 +30,14 @@ export interface TwoPhase<F extends string> {
   rollback(id: string): readonly Sql<F>[]
 }
 
-/** The family of products of one database. */
+/** The SQL dialect of one database: an abstract factory of fragments that fit each other. */
 export interface Dialect<F extends string> {
   readonly family: F
   /** Quotes an identifier, which may contain anything but NUL. */
   name(text: string): Sql<F>
   /** Makes a placeholder bound to a value. */
   value(value: SqlValue): Sql<F>
-  /** Makes a statement of text and parts of this family. */
+  /** A template tag that joins SQL text and fragments of this dialect. */
   sql(texts: TemplateStringsArray, ...parts: readonly Sql<NoInfer<F>>[]): Sql<F>
   /** Inserts a row, or updates the row with the same key. Throws `RangeError` without a key. */
   upsert(table: string, key: readonly string[], row: Readonly<Record<string, SqlValue>>): Sql<F>
@@ -113,7 +113,7 @@ function literal(id: string): string {
   return `'${id}'`
 }
 
-const onKey = (key: readonly string[], others: readonly string[]): string => {
+const onConflictClause = (key: readonly string[], others: readonly string[]): string => {
   const updates = others.map((column) => `${column} = excluded.${column}`).join(', ')
   const action = others.length === 0 ? 'NOTHING' : `UPDATE SET ${updates}`
   return `ON CONFLICT (${key.join(', ')}) DO ${action}`
@@ -135,7 +135,7 @@ export const postgres: Dialect<'postgres'> = dialect({
   family: 'postgres',
   quote: '"',
   placeholder: (index) => `$${index + 1}`,
-  onConflict: onKey,
+  onConflict: onConflictClause,
   twoPhase: (id) => ({
     begin: () => ['BEGIN'],
     prepare: (name) => [`PREPARE TRANSACTION ${id(name)}`],
@@ -190,5 +190,5 @@ export const sqlite: Dialect<'sqlite'> = dialect({
   family: 'sqlite',
   quote: '"',
   placeholder: () => '?',
-  onConflict: onKey,
+  onConflict: onConflictClause,
 })

@@ -118,11 +118,12 @@ export function stagedBuilder<T extends object>(): <
 ) => Builders<T, Order> {
   return (order, defaults, check = () => undefined) => {
     const names: readonly string[] = order
-    const all = new Set([...names, ...Object.keys(defaults)])
-    if (all.has('build')) throw new BuilderError('reserved', "a field cannot be named 'build'")
+    const fieldNames = new Set([...names, ...Object.keys(defaults)])
+    if (fieldNames.has('build'))
+      throw new BuilderError('reserved', "a field cannot be named 'build'")
     const spec: BuilderSpec = {
       order: names,
-      all,
+      fieldNames,
       defaults: {},
       check: (object) => check(object as T),
     }
@@ -136,7 +137,7 @@ export function stagedBuilder<T extends object>(): <
 
 interface BuilderSpec {
   readonly order: readonly string[]
-  readonly all: ReadonlySet<string>
+  readonly fieldNames: ReadonlySet<string>
   readonly defaults: Fields
   readonly check: (object: unknown) => string | undefined
 }
@@ -151,14 +152,14 @@ function builderAt(spec: BuilderSpec, fields: Fields, stage: number): unknown {
       throw new BuilderError('out-of-order', `'${name}' was set too early; set '${next}' first`)
     return builderAt(spec, { ...fields, [name]: value }, Math.min(stage + 1, spec.order.length))
   }
-  const names = new Set([...spec.all, ...Object.keys(fields)])
+  const names = new Set([...spec.fieldNames, ...Object.keys(fields)])
   return Object.freeze({
     ...Object.fromEntries([...names].map((name) => [name, (value: unknown) => set(name, value)])),
-    build: () => built(spec, fields, next),
+    build: () => buildObject(spec, fields, next),
   })
 }
 
-function built(spec: BuilderSpec, fields: Fields, next: string | undefined): Fields {
+function buildObject(spec: BuilderSpec, fields: Fields, next: string | undefined): Fields {
   if (next !== undefined)
     throw new BuilderError('missing', `'${next}' is missing; set it before build`)
   const object = { ...(copyData(spec.defaults) as Fields), ...fields }

@@ -70,11 +70,11 @@ export const cloneOf: unique symbol = Symbol.for('@lockstep/patterns/cloneOf')
  * ```
  */
 export function shallowClone<T>(value: T): T {
-  return copyOf(value, shared, ignored)
+  return copyOf(value, identity, noop)
 }
 
-const shared: Cloner = (value) => value
-const ignored = (): void => {}
+const identity: Cloner = (value) => value
+const noop = (): void => {}
 
 /**
  * Copies a value with all its changeable parts, and keeps aliases and cycles.
@@ -259,7 +259,7 @@ function isBuiltIn(prototype: object, tag: string): boolean {
 }
 
 /** Whether a class belongs to the platform, whose internal state may be impossible to copy. */
-function isOfPlatform(kind: string): boolean {
+function isPlatformClass(kind: string): boolean {
   const [root = ''] = kind.split('.')
   return typeof classes[root] === 'function' || /^Intl\b|(?:Iterator|Generator)$/.test(kind)
 }
@@ -270,7 +270,7 @@ const privateState = /\.#|(?:\.set|[pP]rivate\w*)\(this\b/
 /** Whether a library's class has the tag of a platform class, and hides its content as that one does. */
 function isPolyfill(source: object): boolean {
   const tag: unknown = Reflect.get(source, Symbol.toStringTag)
-  if (typeof tag !== 'string' || plainKinds.has(tag) || !isOfPlatform(tag)) return false
+  if (typeof tag !== 'string' || plainKinds.has(tag) || !isPlatformClass(tag)) return false
   for (let at: unknown = source; at !== null; at = Object.getPrototypeOf(at)) {
     const own: unknown = Object.getOwnPropertyDescriptor(at, 'constructor')?.value
     if (typeof own === 'function' && privateState.test(String(own))) return true
@@ -306,11 +306,11 @@ function copyBuiltIn(
     return copy
   }
   if (boxedKinds.has(kind)) return Object(source.valueOf()) as object
-  return sharedKinds.has(kind) || isOfPlatform(kind) ? source : undefined
+  return sharedKinds.has(kind) || isPlatformClass(kind) ? source : undefined
 }
 
 /** The constructor of one kind of view. */
-type ViewOf = (new (
+type ViewConstructor = (new (
   buffer: ArrayBufferLike,
   offset: number,
   length: number,
@@ -323,11 +323,11 @@ const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object
 /** Copies a view. Views of the same buffer stay views of the same buffer. */
 function copyView(source: ArrayBufferView, clone: Cloner): ArrayBufferView {
   // A shallow copy shares objects but not bytes, so its elements are its own.
-  const buffer = clone === shared ? source.buffer.slice(0) : clone(source.buffer)
+  const buffer = clone === identity ? source.buffer.slice(0) : clone(source.buffer)
   // A view reports its kind even if its class is a subclass or one of another realm.
   const kind: unknown = Reflect.get(typedArray, Symbol.toStringTag, source)
   if (typeof kind !== 'string') return new DataView(buffer, source.byteOffset, source.byteLength)
-  const View = classes[kind] as ViewOf
+  const View = classes[kind] as ViewConstructor
   const length = source.byteLength / View.BYTES_PER_ELEMENT
   return new View(buffer, source.byteOffset, length)
 }

@@ -64,7 +64,7 @@ export const sharedOnceCells = 2
  */
 export function sharedOnce(cells: Int32Array<SharedArrayBuffer>, make: () => void): boolean {
   if (Atomics.load(cells, ready) === 1) return false
-  take(cells)
+  acquire(cells)
   try {
     if (Atomics.load(cells, ready) === 1) return false
     make()
@@ -76,7 +76,7 @@ export function sharedOnce(cells: Int32Array<SharedArrayBuffer>, make: () => voi
 }
 
 /** A mutex of three states: only a contended lock pays for a wake-up. */
-function take(cells: Int32Array<SharedArrayBuffer>): void {
+function acquire(cells: Int32Array<SharedArrayBuffer>): void {
   if (Atomics.compareExchange(cells, lock, unlocked, locked) === unlocked) return
   while (Atomics.exchange(cells, lock, contended) !== unlocked) Atomics.wait(cells, lock, contended)
 }

@@ -93,8 +93,8 @@ export interface SingletonAccess<T extends Singleton> {
   is(value: unknown): value is T
 }
 
-const markKey = '$sole'
-const known = new Map<string, () => Singleton>()
+const markerKey = '$sole'
+const accessorsByName = new Map<string, () => Singleton>()
 
 /**
  * Declares the one instance of a class, under a name that is unique in the realm.
@@ -119,13 +119,13 @@ export function singleton<T extends Singleton>(
     underConstruction = Class
     try {
       const made = new Class()
-      const toJSON = { value: () => ({ [markKey]: name }) }
+      const toJSON = { value: () => ({ [markerKey]: name }) }
       return Object.freeze(Object.defineProperties(made, { toJSON }))
     } finally {
       underConstruction = undefined
     }
   })
-  known.set(name, instance)
+  accessorsByName.set(name, instance)
   const access = Object.assign(() => instance(), {
     is: (value: unknown): value is T => value === instance(),
   })
@@ -149,9 +149,9 @@ export function singleton<T extends Singleton>(
  */
 export function reviveSingleton(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Object.keys(value).length !== 1) return value
-  const name: unknown = (value as Record<string, unknown>)[markKey]
+  const name: unknown = (value as Record<string, unknown>)[markerKey]
   if (typeof name !== 'string') return value
-  const instance = known.get(name)
+  const instance = accessorsByName.get(name)
   if (instance === undefined) throw new SingletonError('unknown-name', name)
   return instance()
 }

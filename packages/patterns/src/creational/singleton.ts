@@ -81,17 +81,17 @@ export function eager<T>(create: () => T): () => T {
  * ```
  */
 export function lazy<T>(create: () => T): () => T {
-  let state: 'empty' | 'making' | 'made' = 'empty'
+  let state: 'empty' | 'creating' | 'created' = 'empty'
   let instance: T | undefined
   return () => {
-    if (state === 'making') throw new SingletonCycleError()
+    if (state === 'creating') throw new SingletonCycleError()
     if (state === 'empty') {
-      state = 'making'
+      state = 'creating'
       try {
         instance = create()
-        state = 'made'
+        state = 'created'
       } finally {
-        if (state === 'making') state = 'empty'
+        if (state === 'creating') state = 'empty'
       }
     }
     return instance as T
@@ -155,12 +155,12 @@ export function holder<O extends object, K extends string, T>(
   key: K,
   create: () => T,
 ): O & { readonly [P in K]: T } {
-  const made = lazy(create)
+  const getInstance = lazy(create)
   Object.defineProperty(owner, key, {
     configurable: true,
     enumerable: true,
     get() {
-      const value = made()
+      const value = getInstance()
       const fixed = { value, writable: false, enumerable: true, configurable: false }
       Object.defineProperty(owner, key, fixed)
       return value
@@ -169,33 +169,33 @@ export function holder<O extends object, K extends string, T>(
   return owner as O & { readonly [P in K]: T }
 }
 
-/** Returns the instance of a name, and makes it by `create` if there is none. */
-type Claim = <T>(name: string, create: () => T) => T
+/** Returns the instance registered under a name, and creates it if there is none. */
+type GetOrCreate = <T>(name: string, create: () => T) => T
 
-const claimKey = Symbol.for('@lockstep/patterns/singletons')
+const registryKey = Symbol.for('@lockstep/patterns/singletons')
 
 /**
  * The registry of the whole realm. The first copy of this module makes it, and other code cannot
  * read it.
  */
-function realmClaim(): Claim {
-  const realm = globalThis as { [claimKey]?: Claim }
-  const present = realm[claimKey]
+function realmRegistry(): GetOrCreate {
+  const realm = globalThis as { [registryKey]?: GetOrCreate }
+  const present = realm[registryKey]
   if (present !== undefined) return present
-  const makers = new Map<string, () => unknown>()
-  const claim: Claim = <T>(name: string, create: () => T): T => {
-    const maker = makers.get(name) ?? lazy(create)
-    makers.set(name, maker)
+  const accessors = new Map<string, () => unknown>()
+  const getOrCreate: GetOrCreate = <T>(name: string, create: () => T): T => {
+    const accessor = accessors.get(name) ?? lazy(create)
+    accessors.set(name, accessor)
     try {
-      return maker() as T
+      return accessor() as T
     } catch (error) {
       // A failed creator is not kept, because the next caller may bring one that works.
-      if (!(error instanceof SingletonCycleError)) makers.delete(name)
+      if (!(error instanceof SingletonCycleError)) accessors.delete(name)
       throw error
     }
   }
-  Object.defineProperty(realm, claimKey, { value: Object.freeze(claim) })
-  return claim
+  Object.defineProperty(realm, registryKey, { value: Object.freeze(getOrCreate) })
+  return getOrCreate
 }
 
 /**
@@ -217,5 +217,5 @@ function realmClaim(): Claim {
  * ```
  */
 export function registered<T>(name: string, create: () => T): () => T {
-  return () => realmClaim()(name, create)
+  return () => realmRegistry()(name, create)
 }

@@ -1,4 +1,4 @@
-/** SQL text with the values of its placeholders. Parts of different dialects cannot be joined. */
+/** SQL text with the values of its placeholders. Fragments of different dialects cannot be joined. */
 
 /**
  * Fragments of two dialects were combined in one statement.

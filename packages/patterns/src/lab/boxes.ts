@@ -1,4 +1,4 @@
-/** A cache, a table or an object, with what it holds at one moment. `caption.ID` translates a title or a note. */
+/** A panel that shows the contents of a cache, table or object. `caption.ID` translates a title or a note. */
 export interface TracedBox {
   readonly title: string
   /** The id of the title's translation. */

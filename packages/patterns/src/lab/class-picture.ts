@@ -36,7 +36,7 @@ export interface Relation {
   readonly kind: 'extends' | 'implements' | 'has' | 'creates' | 'uses'
 }
 
-/** The types of a design and their relations. */
+/** A class diagram: the types of a design and their relations. */
 export interface ClassPicture {
   /** The scene that shows this design. Empty if all scenes show it. */
   readonly title: string
@@ -47,9 +47,9 @@ export interface ClassPicture {
 }
 
 /**
- * Draws the picture of a run. `participants` maps each participant to its type.
+ * Builds the class diagram of a run. `participants` maps each participant to its type.
  *
- * A type without a declaration is an actor. The picture has `uses` only if nothing else explains
+ * A type without a declaration is an actor. The diagram has `uses` only if nothing else explains
  * the call. A type may call another one that it creates, has or extends, or that it knows by an
  * interface. And a base class calls methods of its own, even if a subclass fills them in.
  *
@@ -83,18 +83,22 @@ export function classPictureOf(
     for (const other of spec.has ?? []) relate(name, other, 'has')
     for (const other of spec.uses ?? []) relate(name, other, 'uses')
   }
-  const known = (from: string): readonly string[] =>
+  const relatedTypes = (from: string): readonly string[] =>
     [...relations.values()].flatMap((one) => (one.from === from ? [one.to] : []))
-  const begun = moments
+  const calls = moments
     .filter((moment) => 'method' in moment)
     .map(({ type, caller, callee, method }) => {
       const [from, to] = [typeOf.get(caller) ?? caller, typeOf.get(callee) ?? callee]
       return { type, from, to, method }
     })
-  for (const { type, from, to } of begun) if (type === 'create') relate(from, to, 'creates')
-  for (const { type, from, to, method } of begun) {
-    const ways = [to, ...basesOf(design, to)]
-    if (type === 'call' && !ways.includes(from) && !known(from).some((one) => ways.includes(one)))
+  for (const { type, from, to } of calls) if (type === 'create') relate(from, to, 'creates')
+  for (const { type, from, to, method } of calls) {
+    const calleeTypes = [to, ...basesOf(design, to)]
+    if (
+      type === 'call' &&
+      !calleeTypes.includes(from) &&
+      !relatedTypes(from).some((one) => calleeTypes.includes(one))
+    )
       relate(from, to, 'uses')
     if (method !== '') methods.get(to)?.add(method)
   }

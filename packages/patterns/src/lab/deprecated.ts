@@ -61,8 +61,8 @@ export {
 } from './experiments/states.ts'
 export {
   /** @deprecated Filter `experiments` of `@lockstep/patterns/lab`. */
-  talking,
-} from './experiments/talking.ts'
+  messaging as talking,
+} from './experiments/messaging.ts'
 export {
   /** @deprecated Filter `experiments` of `@lockstep/patterns/lab`. */
   wrapping,

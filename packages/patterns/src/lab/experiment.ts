@@ -3,7 +3,7 @@ import { type ClassPicture, classPictureOf, type Design } from './class-picture.
 import { lineOf, type SequenceDiagram, sequenceOf } from './sequence.ts'
 import { type Moment, Tracer } from './tracer.ts'
 
-/** One step of a guide through the calls, without its texts. */
+/** One step of a guided lesson, without its texts. */
 export interface TracedStep {
   readonly id: string
   /**
@@ -14,11 +14,11 @@ export interface TracedStep {
   readonly ask?: TracedQuestion
 }
 
-/** A question whose answer the calls show. */
+/** A multiple-choice question whose answer the traced calls reveal. */
 export interface TracedQuestion {
-  /** Numbers, or keys of the `choices` in the words. */
+  /** Numbers, or keys of `choices` in the lesson's texts. */
   readonly choices: readonly string[]
-  /** One of the choices. */
+  /** The correct choice. */
   readonly right: string
 }
 
@@ -26,17 +26,17 @@ export interface TracedQuestion {
 export interface TracedExperiment {
   readonly id: string
   readonly group: 'creational' | 'structural' | 'behavioral' | 'principles' | 'framework'
-  /** The module that the experiment shows, from `src` of its package. Its doc comment tells the intent. */
+  /** The path of the demonstrated module, relative to its package's `src`. Its doc comment states the intent. */
   readonly module: string
-  /** How long a reader needs. */
+  /** The estimated reading time. */
   readonly minutes: number
-  /** The ids of the lessons that a reader should know before. */
+  /** The ids of the prerequisite lessons. */
   readonly after?: readonly string[]
   /** The guide through the calls. Its texts are in `words`. */
   readonly steps: readonly TracedStep[]
   /** The participants from left to right, each with the name of its type. */
   readonly participants: Readonly<Record<string, string>>
-  /** What the lanes are called on the page, such as the names of Spring's classes. By default, as the participants. */
+  /** Lifeline headings, such as Spring's class names. Default: the participants' names. */
   readonly labels?: Readonly<Record<string, string>>
   /** The declared types. All other types are actors. */
   readonly types: Design
@@ -56,7 +56,7 @@ export interface TracedExperiment {
 /** The result of a traced run. */
 export interface TracedRun {
   readonly diagram: SequenceDiagram
-  /** One picture for each design. */
+  /** One class diagram for each design. */
   readonly pictures: readonly ClassPicture[]
   /** @deprecated Use `pictures`. This is the last of them. */
   readonly picture?: ClassPicture | undefined
@@ -69,7 +69,7 @@ export interface TracedRun {
   readonly difference?: Difference
 }
 
-/** The first place where the calls differ from the expected ones. */
+/** The first line at which the calls differ from the expected ones. */
 export interface Difference {
   /** Counted from 0. */
   readonly line: number
@@ -101,11 +101,11 @@ export async function trace(experiment: TracedExperiment): Promise<TracedRun> {
   const difference = differenceOf(expectedLines(calls), lines)
   const picture = pictures.at(-1)
   const boxes = tracer.boxes.filter((_, at) => endsStep(tracer.moments, at))
-  const whole = { diagram, pictures, picture, lines, boxes, graphs: experiment.graphs?.() ?? [] }
-  return difference === undefined ? whole : { ...whole, difference }
+  const result = { diagram, pictures, picture, lines, boxes, graphs: experiment.graphs?.() ?? [] }
+  return difference === undefined ? result : { ...result, difference }
 }
 
-/** A call that returns at once is one step with its result, and so ends one moment later. */
+/** Whether a trace event ends a diagram step. A call that returns immediately shares a step with its result. */
 function endsStep(moments: readonly Moment[], at: number): boolean {
   const next = moments[at + 1]
   return next === undefined || next.type === 'scene' || next.call !== at
@@ -121,9 +121,16 @@ function picturesOf(
   )
   return scenes.map(({ id, title, at }, i) => {
     const shown = moments.slice(at, scenes[i + 1]?.at)
-    const busy = new Set(shown.flatMap((one) => ('method' in one ? [one.caller, one.callee] : [])))
-    const here = Object.entries(participants).filter(([name]) => busy.has(name))
-    const picture = classPictureOf(Object.fromEntries(here), i === 0 ? before : types, shown, title)
+    const active = new Set(
+      shown.flatMap((one) => ('method' in one ? [one.caller, one.callee] : [])),
+    )
+    const sceneParticipants = Object.entries(participants).filter(([name]) => active.has(name))
+    const picture = classPictureOf(
+      Object.fromEntries(sceneParticipants),
+      i === 0 ? before : types,
+      shown,
+      title,
+    )
     return id === undefined ? picture : { ...picture, id }
   })
 }

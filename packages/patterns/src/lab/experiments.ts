@@ -4,7 +4,7 @@ import { principles } from './experiments/principles.ts'
 import { procedures } from './experiments/procedures.ts'
 import { sharing } from './experiments/sharing.ts'
 import { states } from './experiments/states.ts'
-import { talking } from './experiments/talking.ts'
+import { messaging } from './experiments/messaging.ts'
 import { wrapping } from './experiments/wrapping.ts'
 
 /**
@@ -25,6 +25,6 @@ export const experiments: readonly TracedExperiment[] = [
   ...sharing,
   ...procedures,
   ...states,
-  ...talking,
+  ...messaging,
   ...principles,
 ]

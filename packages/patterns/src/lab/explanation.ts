@@ -1,4 +1,4 @@
-/** Characters of a line with one colour. `to` is not included. */
+/** A syntax-highlighted range of a line. `to` is exclusive. */
 export type CodeToken = readonly [
   from: number,
   to: number,
@@ -40,6 +40,7 @@ export interface CodePlace {
 export interface Explanation {
   /** One sentence. */
   readonly intent: string
+  /** When not to use the pattern. */
   readonly whenNot: string
   /** Where Lockstep has the pattern, or why it does without. */
   readonly inLockstep: string

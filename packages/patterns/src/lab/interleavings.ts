@@ -1,4 +1,4 @@
-/** The pictures of double-checked locking: one state as boxes, and all states as a graph. */
+/** Visualizes double-checked locking: one state as boxes, and all states as a graph. */
 import type { StateGraph, TracedBox } from './boxes.ts'
 import { DoubleChecked, type Instruction, type Thread } from './models/double-checked.ts'
 
@@ -48,18 +48,18 @@ export function threadBoxes(machine: DoubleChecked): readonly TracedBox[] {
 export function interleavings(isVolatile: boolean): StateGraph {
   const boxes: TracedBox[] = []
   const schedules: (readonly Move[])[] = []
-  const [boxAt, stateAt] = [positionsIn(boxes), positionsIn(schedules)]
-  const after = (schedule: readonly Move[]): DoubleChecked => {
+  const [boxAt, stateAt] = [internInto(boxes), internInto(schedules)]
+  const replay = (schedule: readonly Move[]): DoubleChecked => {
     const machine = new DoubleChecked({ isVolatile })
     for (const move of schedule) machine.step(...move)
     return machine
   }
-  const reach = (schedule: readonly Move[]): number => stateAt(schedule, after(schedule))
+  const reach = (schedule: readonly Move[]): number => stateAt(schedule, replay(schedule))
   const states: StateGraph['states'][number][] = []
   reach([])
-  // The list grows while it is read.
+  // Breadth-first search: `reach` appends to the list during the iteration.
   for (const schedule of schedules) {
-    const machine = after(schedule)
+    const machine = replay(schedule)
     const moves = threads.flatMap((thread) =>
       machine.threads[thread]
         .filter(({ instruction }) => machine.enabled(thread).includes(instruction))
@@ -95,8 +95,8 @@ function outcomeOf(machine: DoubleChecked): Pick<StateGraph['states'][number], '
   }
 }
 
-/** Gives the position of an item in a list, and appends the item if its key is new. */
-function positionsIn<T>(list: T[]): (item: T, key: object) => number {
+/** Returns a function that interns items by key: it returns the index, and appends an item whose key is new. */
+function internInto<T>(list: T[]): (item: T, key: object) => number {
   const known = new Map<string, number>()
   return (item, key) => {
     const text = JSON.stringify(key)

@@ -3,6 +3,7 @@
 /** The texts of one step and its question. */
 interface StepWords {
   readonly text: string
+  /** The question. */
   readonly ask?: string
   /** What the page says once the reader has chosen. */
   readonly answer?: string
@@ -17,7 +18,7 @@ interface Topic {
   readonly also?: readonly string[]
   /** The step that explains it. The first one by default. */
   readonly step?: string
-  /** Whether the first page lists it. */
+  /** Whether the topic map on the home page lists it. */
   readonly isOnMap?: boolean
 }
 

@@ -45,7 +45,7 @@ export interface Activation {
 /** A diagram. Time runs along the steps. */
 export interface SequenceDiagram {
   readonly participants: readonly string[]
-  /** The headings of the lanes that differ from their participants. */
+  /** Lifeline headings that differ from their participants' names. */
   readonly labels?: Readonly<Record<string, string>>
   readonly steps: readonly Step[]
   readonly activations: readonly Activation[]
@@ -71,28 +71,28 @@ export function sequenceOf(
 ): SequenceDiagram {
   const steps: Step[] = []
   const activations: Activation[] = []
-  /** Activations of running calls, by the index of the moment when the call began. */
+  /** Activations of running calls, by the index of their start event. */
   const open = new Map<
     number,
-    { readonly begun: CallStart; readonly from: number; readonly level: number }
+    { readonly start: CallStart; readonly from: number; readonly level: number }
   >()
   const close = (call: number, to: number): void => {
     const known = open.get(call)
     if (known === undefined) return
-    const { begun, from, level } = known
+    const { start, from, level } = known
     open.delete(call)
-    activations.push({ participant: begun.callee, from, to, level })
+    activations.push({ participant: start.callee, from, to, level })
   }
   for (const [index, moment] of moments.entries()) {
     if (moment.type === 'scene') steps.push(moment)
     else if ('method' in moment) {
-      const busy = [...open.values()].filter(({ begun }) => begun.callee === moment.callee)
-      open.set(moment.call, { begun: moment, from: steps.length, level: busy.length })
+      const busy = [...open.values()].filter(({ start }) => start.callee === moment.callee)
+      open.set(moment.call, { start: moment, from: steps.length, level: busy.length })
       const answer = resultAt(moments[index + 1], moment.call)
       steps.push(stepOf(moment, answer))
     } else {
-      const begun = open.get(moment.call)?.begun
-      if (begun !== undefined && moment.call !== index - 1) steps.push(returnStepOf(begun, moment))
+      const start = open.get(moment.call)?.start
+      if (start !== undefined && moment.call !== index - 1) steps.push(returnStepOf(start, moment))
       close(moment.call, steps.length - 1)
     }
   }

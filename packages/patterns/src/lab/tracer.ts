@@ -10,7 +10,7 @@ import { proxied, virtual } from '../structural/proxy.ts'
 import type { TracedBox } from './boxes.ts'
 import { textOf } from './text-of.ts'
 
-/** One event of a traced run. `call` is the index of the moment when the call began. */
+/** One event of a traced run. `call` is the index of the call's start event. */
 export type Moment =
   | { readonly type: 'scene'; readonly title: string; readonly id?: string }
   | {
@@ -73,14 +73,14 @@ export class Tracer {
     return this.#moments
   }
 
-  /** What the components held at each moment. */
+  /** A snapshot of the components' state for each event. */
   get boxes(): readonly (readonly TracedBox[])[] {
     return this.#boxes
   }
 
-  /** From now on, `look` says at each moment what the components hold. It must make no traced call. */
-  showing(look: () => readonly TracedBox[]): void {
-    this.#readBoxes = look
+  /** Sets the function that snapshots the components' state at each event. It must make no traced call. */
+  showing(readBoxes: () => readonly TracedBox[]): void {
+    this.#readBoxes = readBoxes
   }
 
   /** Begins a part of the run, such as 'before' and 'after'. The translation of the title is `caption.ID`. */
@@ -91,14 +91,13 @@ export class Tracer {
   /** Returns a proxy of `object` for `caller`. The tracer records every method call through it. */
   between<T extends object>(caller: string, callee: string, object: T): T {
     this.called(callee, object)
-    // A proxy must return the fixed methods of its target unchanged. A virtual proxy has no such
-    // methods.
-    const seen = proxied(
+    // A `Proxy` may not replace its target's non-configurable methods, so a virtual proxy goes in between.
+    const proxy = proxied(
       hasFixedMethod(object) ? virtual(() => object) : object,
       ({ method, parameters, proceed }) =>
         this.#record('call', caller, callee, nameOfKey(method), parameters, () => proceed()),
     )
-    return this.called(callee, seen)
+    return this.called(callee, proxy)
   }
 
   /**
@@ -113,7 +112,7 @@ export class Tracer {
     return this.#around('create', caller, callee, inner, '')
   }
 
-  /** Traces an object's calls on itself. `caller` is the calling part, and `callee` the implementing one. */
+  /** Traces an object's calls on itself, such as those of a base class (`caller`) to a subclass (`callee`). */
   hooks<T extends object>(
     caller: string,
     callee: string,
@@ -129,7 +128,7 @@ export class Tracer {
     return object
   }
 
-  /** Gives an object the name that it has as an argument or a result. */
+  /** Names an object, for where it appears as an argument or a result. */
   called<T extends object>(name: string, object: T): T {
     this.#names.set(object, name)
     return object
@@ -161,18 +160,18 @@ export class Tracer {
     parameters: readonly unknown[],
     proceed: () => unknown,
   ): unknown {
-    const begun = this.#begin(type, caller, callee, method, parameters)
+    const start = this.#begin(type, caller, callee, method, parameters)
     try {
       const result = proceed()
-      if (!(result instanceof Promise)) return this.#end(begun, 'return', result)
+      if (!(result instanceof Promise)) return this.#end(start, 'return', result)
       return result.then(
-        (value: unknown) => this.#end(begun, 'return', value),
+        (value: unknown) => this.#end(start, 'return', value),
         (error: unknown) => {
-          throw this.#end(begun, 'throw', error)
+          throw this.#end(start, 'throw', error)
         },
       )
     } catch (error) {
-      throw this.#end(begun, 'throw', error)
+      throw this.#end(start, 'throw', error)
     }
   }
 
@@ -185,28 +184,28 @@ export class Tracer {
   ): CallStart {
     for (const name of [caller, callee])
       if (!this.#participants.has(name)) throw new RangeError(`${name} is not a participant`)
-    const within = this.#open.get(caller)?.at(-1)
-    const depth = within === undefined ? 0 : within.depth + 1
+    const enclosing = this.#open.get(caller)?.at(-1)
+    const depth = enclosing === undefined ? 0 : enclosing.depth + 1
     const given = parameters.slice(0, parameters.findLastIndex((one) => one !== undefined) + 1)
     const args = given.map((parameter) => this.#textOf(parameter)).join(', ')
     this.#onCall()
     const call = this.#moments.length
-    const begun: CallStart = { type, call, caller, callee, method, args, depth }
-    this.#add(begun)
-    this.#open.set(callee, [...(this.#open.get(callee) ?? []), begun])
-    return begun
+    const start: CallStart = { type, call, caller, callee, method, args, depth }
+    this.#add(start)
+    this.#open.set(callee, [...(this.#open.get(callee) ?? []), start])
+    return start
   }
 
-  #end<R>(begun: CallStart, type: 'return' | 'throw', result: R): R {
-    const open = this.#open.get(begun.callee) ?? []
+  #end<R>(start: CallStart, type: 'return' | 'throw', result: R): R {
+    const open = this.#open.get(start.callee) ?? []
     this.#open.set(
-      begun.callee,
-      open.filter((other) => other !== begun),
+      start.callee,
+      open.filter((other) => other !== start),
     )
-    if (type === 'return' && begun.type === 'create' && isObject(result))
-      this.called(begun.callee, result)
+    if (type === 'return' && start.type === 'create' && isObject(result))
+      this.called(start.callee, result)
     const value = result === undefined ? '' : this.#textOf(result)
-    this.#add({ type, call: begun.call, value })
+    this.#add({ type, call: start.call, value })
     return result
   }
 

@@ -6,7 +6,7 @@ import { principles } from './words/en/principles.ts'
 import { procedures } from './words/en/procedures.ts'
 import { sharing } from './words/en/sharing.ts'
 import { states } from './words/en/states.ts'
-import { talking } from './words/en/talking.ts'
+import { messaging } from './words/en/messaging.ts'
 import { wrapping } from './words/en/wrapping.ts'
 import { creational as creationalZh } from './words/zh/creational.ts'
 import { instances as instancesZh } from './words/zh/instances.ts'
@@ -15,7 +15,7 @@ import { principles as principlesZh } from './words/zh/principles.ts'
 import { procedures as proceduresZh } from './words/zh/procedures.ts'
 import { sharing as sharingZh } from './words/zh/sharing.ts'
 import { states as statesZh } from './words/zh/states.ts'
-import { talking as talkingZh } from './words/zh/talking.ts'
+import { messaging as messagingZh } from './words/zh/messaging.ts'
 import { wrapping as wrappingZh } from './words/zh/wrapping.ts'
 
 /** The texts of all experiments in one language, and the translations of their captions. */
@@ -44,7 +44,7 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
       ...sharing,
       ...procedures,
       ...states,
-      ...talking,
+      ...messaging,
       ...principles,
     },
   },
@@ -56,7 +56,7 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
       ...sharingZh,
       ...proceduresZh,
       ...statesZh,
-      ...talkingZh,
+      ...messagingZh,
       ...principlesZh,
     },
     translations,

@@ -90,13 +90,13 @@ export class ClashError extends TypeError {
 export function compose<const Parts extends readonly object[]>(
   ...parts: Parts & Distinct<Parts>
 ): ComposedObject<Parts> {
-  const whole = {}
+  const composed = {}
   for (const part of parts) {
     const members = membersOf(part)
-    for (const member of members) if (Object.hasOwn(whole, member)) throw new ClashError(member)
-    Object.defineProperties(whole, Object.getOwnPropertyDescriptors(view(part, members)))
+    for (const member of members) if (Object.hasOwn(composed, member)) throw new ClashError(member)
+    Object.defineProperties(composed, Object.getOwnPropertyDescriptors(view(part, members)))
   }
-  return Object.freeze(whole) as ComposedObject<Parts>
+  return Object.freeze(composed) as ComposedObject<Parts>
 }
 
 function membersOf<Part extends object>(part: Part): (keyof Part)[] {
@@ -152,19 +152,19 @@ export function inheritanceReport(types: readonly TypeDeclaration[]): Inheritanc
       throw new RangeError(`types extend each other in a cycle: ${[...trail, name].join(' > ')}`)
     const known = lineages.get(name)
     if (known !== undefined) return known
-    const above = parents.get(name) ?? []
+    const bases = parents.get(name) ?? []
     const lineage = new Set([
       name,
-      ...above.flatMap((next) => [...lineageOf(next, [...trail, name])]),
+      ...bases.flatMap((next) => [...lineageOf(next, [...trail, name])]),
     ])
-    depths.set(name, Math.max(0, ...above.map((next) => 1 + (depths.get(next) ?? 0))))
+    depths.set(name, Math.max(0, ...bases.map((next) => 1 + (depths.get(next) ?? 0))))
     lineages.set(name, lineage)
     return lineage
   }
-  const diamonds = [...parents].flatMap(([name, above]) => {
-    const upwards = [...lineageOf(name, [])].filter((one) => one !== name)
-    const shared = upwards.filter(
-      (one) => above.filter((parent) => lineageOf(parent, []).has(one)).length > 1,
+  const diamonds = [...parents].flatMap(([name, bases]) => {
+    const inherited = [...lineageOf(name, [])].filter((one) => one !== name)
+    const shared = inherited.filter(
+      (one) => bases.filter((parent) => lineageOf(parent, []).has(one)).length > 1,
     )
     const ancestors = shared.filter(
       (one) => !shared.some((other) => other !== one && lineageOf(other, []).has(one)),

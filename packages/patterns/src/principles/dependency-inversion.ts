@@ -18,7 +18,7 @@
 
 /** One import of a module, or an export from another module. */
 export interface Import {
-  /** The text in the source. `./` and `../` start at the path of the module. */
+  /** As written in the source. `./` and `../` are relative to the module. */
   readonly specifier: string
   /** Whether the whole statement disappears when types are removed. */
   readonly isTypeOnly: boolean
@@ -38,6 +38,7 @@ export interface Layer {
    * Globs of paths and specifiers. `*` matches within a segment, and `**` matches across segments.
    */
   readonly holds: readonly string[]
+  /** The names of the layers that this one may import. */
   readonly may: readonly string[]
 }
 
@@ -51,7 +52,7 @@ export interface ForbiddenImport {
 
 /** Options of the check. */
 export interface ImportOptions {
-  /** `free` allows all imports that exist only for types. Default: `bound`. */
+  /** `free` exempts type-only imports from the rules. Default: `bound`. */
   readonly typeImports?: 'free' | 'bound'
 }
 

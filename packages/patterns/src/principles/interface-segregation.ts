@@ -39,9 +39,9 @@ export function view<Target extends object, const Key extends keyof Target>(
   target: Target,
   keys: readonly Key[],
 ): Readonly<Pick<Target, Key>> {
-  const seen = {}
-  for (const key of keys) Object.defineProperty(seen, key, forwarded(target, key))
-  return Object.freeze(seen) as Readonly<Pick<Target, Key>>
+  const narrowed = {}
+  for (const key of keys) Object.defineProperty(narrowed, key, forwarded(target, key))
+  return Object.freeze(narrowed) as Readonly<Pick<Target, Key>>
 }
 
 function forwarded<Target extends object>(target: Target, key: keyof Target): PropertyDescriptor {

@@ -37,7 +37,7 @@ export interface Operation<Model, Subject> {
   readonly requires?: (model: Model) => boolean
   readonly call: (subject: Subject) => unknown
   /** The base's postcondition: whether this result is valid, given the state before the call. */
-  readonly ensures: (model: Model, answer: unknown) => boolean
+  readonly ensures: (model: Model, result: unknown) => boolean
   /** Returns the model after the call. By default the call changes nothing. */
   readonly after?: (model: Model) => Model
   /**
@@ -139,8 +139,8 @@ export function breachOf<Model, Subject>(
         return broken(isRefusal ? 'stronger-precondition' : 'new-exception', error)
       }
     } else {
-      if (!isAllowing(ensures(model, outcome.answer)))
-        return broken('weaker-postcondition', outcome.answer)
+      if (!isAllowing(ensures(model, outcome.result)))
+        return broken('weaker-postcondition', outcome.result)
       if (after !== undefined) model = after(model)
     }
     if (!holds()) return broken('broken-invariant', subject)
@@ -149,12 +149,12 @@ export function breachOf<Model, Subject>(
 }
 
 type Outcome =
-  | { readonly threw: false; readonly answer: unknown }
+  | { readonly threw: false; readonly result: unknown }
   | { readonly threw: true; readonly error: unknown }
 
 function attempt(call: () => unknown): Outcome {
   try {
-    return { threw: false, answer: call() }
+    return { threw: false, result: call() }
   } catch (error) {
     return { threw: true, error }
   }

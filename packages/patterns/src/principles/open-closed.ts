@@ -74,9 +74,9 @@ export interface ExtensionTrial<Extension, Input, Output> {
  * ```
  */
 export function extensionReport<Extension, Input, Output>(
-  extending: ExtensionTrial<Extension, Input, Output>,
+  trial: ExtensionTrial<Extension, Input, Output>,
 ): ExtensionReport<Input, Output> {
-  const { build, present, added, inputs, isSame = Object.is } = extending
+  const { build, present, added, inputs, isSame = Object.is } = trial
   const outcomesOf = (extensions: readonly Extension[]): readonly Outcome<Output>[] =>
     inputs.map(catching(build(extensions)))
   const before = outcomesOf(present)

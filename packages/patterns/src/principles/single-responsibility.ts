@@ -52,14 +52,14 @@ export interface Cohesion {
  * ```
  */
 export function cohesionOf(methods: readonly Method[]): Cohesion {
-  const above = new Map<string, string>()
+  const parents = new Map<string, string>()
   const rootOf = (name: string): string => {
     let at = name
     for (;;) {
-      const next = above.get(at) ?? at
+      const next = parents.get(at) ?? at
       if (next === at) return at
-      const afterNext = above.get(next) ?? next
-      above.set(at, afterNext)
+      const afterNext = parents.get(next) ?? next
+      parents.set(at, afterNext)
       at = afterNext
     }
   }
@@ -69,7 +69,7 @@ export function cohesionOf(methods: readonly Method[]): Cohesion {
     for (const used of uses) {
       if (used === name) continue
       touched.add(name).add(used)
-      above.set(rootOf(used), rootOf(name))
+      parents.set(rootOf(used), rootOf(name))
     }
   }
   const clusters = new Map<string, string[]>()

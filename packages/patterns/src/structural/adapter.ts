@@ -46,7 +46,7 @@ export function adapt<T extends object, const M extends Mapping<T>>(
   const entries = Object.entries<keyof T>(mapping).map(([name, key]) => {
     if (typeof target[key] !== 'function') throw new TypeError(`'${String(key)}' is not a method`)
     // Each call looks the method up again, so that a later replacement takes effect.
-    return [name, (...given: never[]) => (target[key] as Method).apply(target, given)] as const
+    return [name, (...args: never[]) => (target[key] as Method).apply(target, args)] as const
   })
   return Object.freeze(Object.fromEntries(entries)) as AdaptedObject<T, M>
 }
@@ -91,11 +91,11 @@ export class EmptyRejectionError extends Error {
  * ```
  */
 export function promisify<P extends readonly unknown[], R>(
-  calling: (...parameters: [...P, Callback<R>]) => void,
+  withCallback: (...parameters: [...P, Callback<R>]) => void,
 ): (...parameters: P) => Promise<R> {
   return (...parameters) =>
     new Promise<R>((resolve, reject) => {
-      calling(...parameters, (error, result) => {
+      withCallback(...parameters, (error, result) => {
         if (error === null || error === undefined) resolve(result as R)
         else reject(error)
       })
@@ -120,9 +120,9 @@ export function promisify<P extends readonly unknown[], R>(
 export function callbackify<P extends readonly unknown[], R>(
   promise: (...parameters: P) => Promise<R>,
 ): (...parameters: [...P, Callback<R>]) => void {
-  return (...given) => {
-    const done = given.at(-1) as Callback<R>
-    const parameters = given.slice(0, -1) as unknown as P
+  return (...args) => {
+    const done = args.at(-1) as Callback<R>
+    const parameters = args.slice(0, -1) as unknown as P
     // oxlint-disable promise/no-callback-in-promise -- this is where the two shapes meet
     void (async () => promise(...parameters))().then(
       (result) => done(null, result),

@@ -155,13 +155,13 @@ export class LoadingCache<V extends object | string | number | bigint | boolean 
 
   /** Returns the value, and loads it if it is missing. If loading throws, nothing is stored. */
   get(key: string): V {
-    const kept = this.#storage.get(key)
-    if (kept !== undefined) return kept
+    const cached = this.#storage.get(key)
+    if (cached !== undefined) return cached
     const loaded = this.#load(key)
     this.#storage.set(key, loaded)
     if (loaded instanceof Promise) {
       loaded.catch(() => {
-        // The value may have been loaded anew in the meantime.
+        // The value may have been reloaded in the meantime.
         if (this.#storage.get(key) === loaded) this.#storage.delete(key)
       })
     }

@@ -122,12 +122,12 @@ export class Branch<B, L = B> {
   /** Inserts a component at an index, by default at the end. Throws 'cycle' or 'has-parent'. */
   add(child: Component<B, L>, at: number = this.#children.length): this {
     if (child === this) throw new CompositeError('cycle')
-    for (let above = this.parent; above !== undefined; above = above.parent)
-      if (above === child) throw new CompositeError('cycle')
+    for (let ancestor = this.parent; ancestor !== undefined; ancestor = ancestor.parent)
+      if (ancestor === child) throw new CompositeError('cycle')
     if (child.parent !== undefined) throw new CompositeError('has-parent')
     this.#children.splice(at, 0, child)
     child.parent = this
-    this.#forgetCounts()
+    this.#invalidateCounts()
     return this
   }
 
@@ -137,16 +137,15 @@ export class Branch<B, L = B> {
     if (at === -1) throw new CompositeError('not-a-child')
     this.#children.splice(at, 1)
     child.parent = undefined
-    this.#forgetCounts()
+    this.#invalidateCounts()
     return at
   }
 
-  #forgetCounts(): void {
-    // If this branch has no count, no branch above has one. Counting a branch counts all branches
-    // below.
+  #invalidateCounts(): void {
+    // Counting a branch caches the counts below it, so an uncached branch has no cached ancestor.
     if (this.#leafCount === undefined) return
     this.#leafCount = undefined
-    if (this.parent !== undefined) this.parent.#forgetCounts()
+    if (this.parent !== undefined) this.parent.#invalidateCounts()
   }
 }
 
@@ -184,9 +183,9 @@ export function fold<B, L, R>(
  * ```
  */
 export function* leavesOf<B, L>(component: Component<B, L>): Generator<L, void, undefined> {
-  const open: Component<B, L>[] = [component]
-  for (let at = open.pop(); at !== undefined; at = open.pop()) {
+  const stack: Component<B, L>[] = [component]
+  for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
     if (at.kind === 'leaf') yield at.value
-    else open.push(...at.children.toReversed())
+    else stack.push(...at.children.toReversed())
   }
 }

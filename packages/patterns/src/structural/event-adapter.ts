@@ -71,7 +71,7 @@ class SourceIterator<T> implements AsyncIterator<T, undefined> {
   readonly #readers: Reader<T>[] = []
   #outcome: Outcome | undefined
   #stop: (() => void) | undefined
-  #begun = false
+  #isStarted = false
 
   constructor(source: Source<T>, bufferMax: number) {
     this.#source = source
@@ -94,25 +94,25 @@ class SourceIterator<T> implements AsyncIterator<T, undefined> {
 
   /** Also ends the readers that wait in `next`. A generator would let them wait for ever. */
   return(): Promise<IteratorResult<T, undefined>> {
-    this.#begun = true
+    this.#isStarted = true
     this.#buffer.length = 0
     this.#close('ended')
     return Promise.resolve({ done: true, value: undefined })
   }
 
   #begin(): void {
-    if (this.#begun) return
-    this.#begun = true
+    if (this.#isStarted) return
+    this.#isStarted = true
     this.#stop = this.#source({
-      next: (element) => this.#take(element),
+      next: (element) => this.#push(element),
       failed: (error) => this.#close({ error }),
       ended: () => this.#close('ended'),
     })
     // The source ended before it returned its `stop` function.
-    if (this.#outcome !== undefined) this.#end()
+    if (this.#outcome !== undefined) this.#stopSource()
   }
 
-  #take(element: T): void {
+  #push(element: T): void {
     if (this.#outcome !== undefined) return
     const reader = this.#readers.shift()
     if (reader !== undefined) reader.resolve({ done: false, value: element })
@@ -130,10 +130,10 @@ class SourceIterator<T> implements AsyncIterator<T, undefined> {
       } else resolve({ done: true, value: undefined })
     }
     this.#readers.length = 0
-    this.#end()
+    this.#stopSource()
   }
 
-  #end(): void {
+  #stopSource(): void {
     const stop = this.#stop
     this.#stop = undefined
     stop?.()
@@ -195,14 +195,14 @@ export function toIterable<T>(
 export function toSource<T>(elements: AsyncIterable<T>): Source<T> {
   return (listener) => {
     const iterator = elements[Symbol.asyncIterator]()
-    const pass = { over: false }
+    const subscription = { isClosed: false }
     const end = (notify: () => void): void => {
-      if (pass.over) return
-      pass.over = true
+      if (subscription.isClosed) return
+      subscription.isClosed = true
       notify()
     }
     const read = async (): Promise<void> => {
-      for (let next = await iterator.next(); !pass.over; next = await iterator.next()) {
+      for (let next = await iterator.next(); !subscription.isClosed; next = await iterator.next()) {
         if (next.done === true) return
         try {
           listener.next(next.value)

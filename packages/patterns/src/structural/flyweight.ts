@@ -106,9 +106,9 @@ export function ranged<T>(
 ): (value: number) => T {
   if (!Number.isInteger(min) || !Number.isInteger(max) || max < min)
     throw new RangeError(`${min} to ${max} is not a range of whole numbers`)
-  const kept = Array.from({ length: max - min + 1 }, (_, at) => create(min + at))
+  const cached = Array.from({ length: max - min + 1 }, (_, at) => create(min + at))
   return (value) =>
     Number.isInteger(value) && value >= min && value <= max
-      ? (kept[value - min] as T)
+      ? (cached[value - min] as T)
       : create(value)
 }

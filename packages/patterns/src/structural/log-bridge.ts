@@ -36,12 +36,12 @@ export interface LogRecord {
   readonly fields: Fields
 }
 
-/** The storage side: takes records in their order. */
+/** The implementation side of the bridge: receives records in order. */
 export interface Sink {
   write(record: LogRecord): void
 }
 
-/** The caller's side. */
+/** The abstraction side of the bridge, which applications call. */
 export interface Log {
   log(level: Level, text: string, fields?: Fields): void
 }
@@ -68,16 +68,16 @@ export interface LogOptions {
  * ```
  */
 export class LevelLog implements Log {
-  readonly #least: number
+  readonly #threshold: number
   readonly #options: LogOptions
 
-  constructor(least: Level, options: LogOptions) {
-    this.#least = levels.indexOf(least)
+  constructor(threshold: Level, options: LogOptions) {
+    this.#threshold = levels.indexOf(threshold)
     this.#options = options
   }
 
   log(level: Level, text: string, fields: Fields = {}): void {
-    if (levels.indexOf(level) < this.#least) return
+    if (levels.indexOf(level) < this.#threshold) return
     this.#options.sink.write({ at: this.#options.clock(), level, text, fields })
   }
 }
@@ -103,7 +103,7 @@ export class LevelLog implements Log {
 export class BlackBoxLog implements Log {
   readonly #keptMax: number
   readonly #options: LogOptions
-  #kept: LogRecord[] = []
+  #buffer: LogRecord[] = []
 
   constructor(keptMax: number, options: LogOptions) {
     checkBound('keptMax', keptMax, 1)
@@ -114,13 +114,13 @@ export class BlackBoxLog implements Log {
   log(level: Level, text: string, fields: Fields = {}): void {
     const record = { at: this.#options.clock(), level, text, fields }
     if (level === 'error') {
-      const kept = this.#kept
-      this.#kept = []
-      for (const each of [...kept, record]) this.#options.sink.write(each)
+      const buffered = this.#buffer
+      this.#buffer = []
+      for (const each of [...buffered, record]) this.#options.sink.write(each)
       return
     }
-    this.#kept.push(record)
-    if (this.#kept.length > this.#keptMax) this.#kept.shift()
+    this.#buffer.push(record)
+    if (this.#buffer.length > this.#keptMax) this.#buffer.shift()
   }
 }
 

@@ -47,7 +47,7 @@ type Method = (...parameters: unknown[]) => unknown
 interface WrappedMethod {
   readonly key: PropertyKey
   readonly method: Method
-  readonly through: Method
+  readonly wrapper: Method
 }
 
 const targets = new WeakMap<object, object>()
@@ -227,10 +227,7 @@ export function remote<T extends object>(
   })
 }
 
-/**
- * `shape` is the object for which the engine checks its invariants: the target, if it exists
- * already.
- */
+/** `shape` is the `Proxy`'s nominal target, against which the engine checks its invariants. */
 function createProxy<T extends object>(
   target: () => T,
   handler: InvocationHandler,
@@ -251,7 +248,7 @@ function createProxy<T extends object>(
         proceed: (...others) =>
           Reflect.apply(method, target(), others.length > 0 ? others : parameters),
       })
-    const made = { key, method, through: filter?.(key) ?? handled }
+    const made = { key, method, wrapper: filter?.(key) ?? handled }
     methods.set(key, made)
     return made
   }
@@ -261,7 +258,7 @@ function createProxy<T extends object>(
       if (typeof value !== 'function' || key === 'constructor') return value
       if (last === undefined || last.method !== value || last.key !== key)
         last = wrapped(key, value as Method)
-      return last.through
+      return last.wrapper
     },
     set: (_, key, value) => Reflect.set(target(), key, value, target()),
     has: (_, key) => Reflect.has(target(), key),

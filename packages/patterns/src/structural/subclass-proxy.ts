@@ -62,14 +62,14 @@ export function subclassProxy<T extends object, P extends readonly unknown[]>(
   Object.defineProperty(Proxied, 'name', { value: Class.name, configurable: true })
   for (const [key, method] of methodsOf(Class.prototype as object))
     Object.defineProperty(Proxied.prototype, key, {
-      value: filter?.(key) ?? through(key, method, handler),
+      value: filter?.(key) ?? intercepted(key, method, handler),
       writable: true,
       configurable: true,
     })
   return Proxied as unknown as Constructor<T, P>
 }
 
-function through(key: PropertyKey, method: Method, handler: InvocationHandler): Method {
+function intercepted(key: PropertyKey, method: Method, handler: InvocationHandler): Method {
   return function (this: unknown, ...parameters: unknown[]): unknown {
     return handler({
       method: key,

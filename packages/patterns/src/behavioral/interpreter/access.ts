@@ -1,7 +1,4 @@
-/**
- * Decides which parts of a value an expression may read. This part of the interpreter protects
- * prototypes.
- */
+/** Decides which members of a value an expression may read, and keeps prototypes out of reach. */
 
 /**
  * A part of a value could not be read. The evaluator adds the column.
@@ -97,8 +94,8 @@ function member(target: unknown, name: string, access: Access): unknown {
  * ```
  */
 export function readProperty(target: unknown, name: string, access: Access): unknown {
-  const counted = typeof target === 'string' || Array.isArray(target)
-  if (counted && name === 'length') return target.length
+  const hasLength = typeof target === 'string' || Array.isArray(target)
+  if (hasLength && name === 'length') return target.length
   if ((target instanceof Map || target instanceof Set) && name === 'size') return target.size
   const value = member(target, name, access)
   if (typeof value === 'function') throw new AccessError('refused', `${name} is a function`)

@@ -28,7 +28,7 @@ function isNullish(value: unknown): value is null | undefined {
   return value === null || value === undefined
 }
 
-function nameOf(value: unknown): string {
+function typeNameOf(value: unknown): string {
   return isNullish(value) ? 'null' : Array.isArray(value) ? 'a list' : `a ${typeof value}`
 }
 
@@ -96,7 +96,7 @@ function isBare({ target, column }: Step & { readonly type: 'property' }): boole
 class Evaluator {
   readonly #text: string
   readonly #scope: Scope
-  /** The collections that this evaluation has made. One of them can hold another many times. */
+  /** The collections that this evaluation has created. Only they count towards the size of the result. */
   readonly #created = new Set<unknown>()
 
   constructor(text: string, scope: Scope) {
@@ -105,9 +105,9 @@ class Evaluator {
   }
 
   /** Returns the value of the whole expression. */
-  whole(tree: Tree): unknown {
+  evaluateRoot(tree: Tree): unknown {
     const value = this.value(tree, this.#scope.root) ?? null
-    this.#measure(value, tree)
+    this.#chargeSize(value, tree)
     return value
   }
 
@@ -119,7 +119,7 @@ class Evaluator {
       case 'variable':
         return this.#variable(tree.name, current, tree)
       case 'list':
-        return this.#track(this.#all(tree.elements, current))
+        return this.#track(this.#evaluateAll(tree.elements, current))
       case 'map': {
         const map = Object.create(null) as Record<string, unknown>
         for (const [key, value] of tree.entries) map[key] = this.value(value, current)
@@ -138,7 +138,7 @@ class Evaluator {
         return isNullish(value) || value === '' ? this.value(tree.otherwise, current) : value
       }
       case 'call':
-        return this.#call(tree.name, this.#all(tree.args, current), tree)
+        return this.#call(tree.name, this.#evaluateAll(tree.args, current), tree)
       case 'property':
       case 'method':
       case 'index':
@@ -146,7 +146,7 @@ class Evaluator {
       case 'projection':
         break
     }
-    return this.#step(tree, current)
+    return this.#navigate(tree, current)
   }
 
   /** Aborts the evaluation if the budget is exhausted. */
@@ -174,14 +174,14 @@ class Evaluator {
    * Charges for the size of the fully expanded value. In `{0}.![{#this, #this}].![{#this, #this}]` and so on,
    * the size doubles at each level, and the number of objects does not.
    */
-  #measure(value: unknown, at: Tree): void {
+  #chargeSize(value: unknown, at: Tree): void {
     if (!this.#created.has(value)) return
     const parts = Object.values(value as object) as unknown[]
     this.#checkBudget(this.#scope.budget.take(parts.length), at)
-    for (const part of parts) this.#measure(part, at)
+    for (const part of parts) this.#chargeSize(part, at)
   }
 
-  #all(trees: readonly Tree[], current: unknown): readonly unknown[] {
+  #evaluateAll(trees: readonly Tree[], current: unknown): readonly unknown[] {
     return trees.map((tree) => this.value(tree, current))
   }
 
@@ -189,7 +189,7 @@ class Evaluator {
     return new ExpressionError(code, problem, this.#text, at.column, { cause })
   }
 
-  #located<T>(at: Tree, access: () => T): T {
+  #withErrorPosition<T>(at: Tree, access: () => T): T {
     try {
       return access()
     } catch (error) {
@@ -204,7 +204,7 @@ class Evaluator {
     const value = this.value(tree, current)
     if (isNullish(value)) return false
     if (typeof value === 'boolean') return value
-    throw this.#error('type', `a condition is true or false, not ${nameOf(value)}`, tree)
+    throw this.#error('type', `a condition is true or false, not ${typeNameOf(value)}`, tree)
   }
 
   #variable(name: string, current: unknown, at: Tree): unknown {
@@ -220,14 +220,14 @@ class Evaluator {
 
   #call(name: string, args: readonly unknown[], at: Tree): unknown {
     const callee = this.#scope.variables.get(name)
-    return this.#located(at, () => call(callee, undefined, `#${name}`, args)) ?? null
+    return this.#withErrorPosition(at, () => call(callee, undefined, `#${name}`, args)) ?? null
   }
 
   #unary(tree: Tree & { readonly type: 'unary' }, current: unknown): unknown {
     if (tree.operator === '!') return !this.#holds(tree.operand, current)
     const value = operandOf(this.value(tree.operand, current))
     if (typeof value === 'number') return tree.operator === '-' ? -value : value
-    throw this.#error('type', `${tree.operator} needs a number, not ${nameOf(value)}`, tree)
+    throw this.#error('type', `${tree.operator} needs a number, not ${typeNameOf(value)}`, tree)
   }
 
   #binary(tree: Tree & { readonly type: 'binary' }, current: unknown): unknown {
@@ -252,20 +252,20 @@ class Evaluator {
       if (isPlain(left) && isPlain(right)) return `${left}${right}`
     }
     if (result !== undefined) return result
-    const problem = `${operator} does not take ${nameOf(left)} and ${nameOf(right)}`
+    const problem = `${operator} does not take ${typeNameOf(left)} and ${typeNameOf(right)}`
     throw this.#error('type', problem, tree)
   }
 
-  #step(tree: Exclude<Step, { readonly type: 'call' }>, current: unknown): unknown {
+  #navigate(tree: Exclude<Step, { readonly type: 'call' }>, current: unknown): unknown {
     const target = this.value(tree.target, current)
     if (isNullish(target)) {
       if (tree.safe) return null
       throw this.#error('null-access', 'this reads a part of null', tree)
     }
-    return this.#located(tree, () => this.#part(tree, target, current)) ?? null
+    return this.#withErrorPosition(tree, () => this.#readMember(tree, target, current)) ?? null
   }
 
-  #part(
+  #readMember(
     tree: Exclude<Step, { readonly type: 'call' }>,
     target: unknown,
     current: unknown,
@@ -279,7 +279,7 @@ class Evaluator {
       throw this.#error('unknown-name', `there is no property ${name}${hint}`, tree)
     }
     if (tree.type === 'method') {
-      const args = this.#all(tree.args, current)
+      const args = this.#evaluateAll(tree.args, current)
       const hasLength = isString(target) || Array.isArray(target)
       this.#checkBudget(this.#scope.budget.read(hasLength ? target.length : 0), tree)
       const result = callMethod(target, tree.name, args, access)
@@ -290,10 +290,10 @@ class Evaluator {
     this.#checkBudget(this.#scope.budget.take(elements.length), tree)
     if (tree.type === 'projection')
       return this.#track(elements.map((element) => this.value(tree.value, element)))
-    const chosen = (element: unknown): boolean => this.#holds(tree.condition, element)
-    if (tree.pick === 'first') return elements.find(chosen)
-    if (tree.pick === 'last') return elements.findLast(chosen)
-    return this.#track(elements.filter(chosen))
+    const isSelected = (element: unknown): boolean => this.#holds(tree.condition, element)
+    if (tree.pick === 'first') return elements.find(isSelected)
+    if (tree.pick === 'last') return elements.findLast(isSelected)
+    return this.#track(elements.filter(isSelected))
   }
 }
 
@@ -313,5 +313,5 @@ class Evaluator {
  * ```
  */
 export function evaluateTree(tree: Tree, text: string, scope: Scope): unknown {
-  return new Evaluator(text, scope).whole(tree)
+  return new Evaluator(text, scope).evaluateRoot(tree)
 }

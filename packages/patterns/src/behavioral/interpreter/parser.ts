@@ -32,21 +32,21 @@ const LITERALS: ReadonlyMap<string, boolean | null> = new Map([
 ])
 
 /** Bounds the recursion of the parser and the evaluator, so that the stack cannot overflow. */
-const STEPS_MAX = 1_000
+const TOKENS_MAX = 1_000
 
-/** A Pratt parser: one method reads the start of a value, another reads the rest. */
+/** A Pratt parser: `#unary` and `#primary` read an operand, and `#binary` applies operators by precedence. */
 class Parser {
   readonly #text: string
   readonly #tokens: readonly Token[]
   #position = 0
-  #steps = 0
+  #tokenCount = 0
 
   constructor(text: string, start: number) {
     this.#text = text
     this.#tokens = tokenize(text, start)
   }
 
-  whole(): readonly [tree: Tree, end: number] {
+  parse(): readonly [tree: Tree, end: number] {
     const tree = this.#expression()
     const last = this.#peek()
     if (last.type !== 'end') throw this.#unexpected('the end')
@@ -61,9 +61,9 @@ class Parser {
   #next(): Token {
     const token = this.#peek()
     this.#position += 1
-    this.#steps += 1
-    if (this.#steps > STEPS_MAX) {
-      const problem = `an expression has at most ${STEPS_MAX} tokens`
+    this.#tokenCount += 1
+    if (this.#tokenCount > TOKENS_MAX) {
+      const problem = `an expression has at most ${TOKENS_MAX} tokens`
       throw new ExpressionError('too-long', problem, this.#text, token.column)
     }
     return token
@@ -74,14 +74,14 @@ class Parser {
     return token.type === 'operator' && token.text === text
   }
 
-  #take(text: string): boolean {
+  #accept(text: string): boolean {
     const found = this.#is(text)
     if (found) this.#next()
     return found
   }
 
   #expect(text: string): void {
-    if (!this.#take(text)) throw this.#unexpected(text)
+    if (!this.#accept(text)) throw this.#unexpected(text)
   }
 
   #unexpected(expected: string): ExpressionError {
@@ -94,10 +94,10 @@ class Parser {
   #expression(): Tree {
     const value = this.#binary(1)
     const { column } = this.#peek()
-    if (this.#take('?:')) {
+    if (this.#accept('?:')) {
       return { type: 'elvis', value, otherwise: this.#expression(), column }
     }
-    if (!this.#take('?')) return value
+    if (!this.#accept('?')) return value
     const whenTrue = this.#expression()
     this.#expect(':')
     return { type: 'ternary', condition: value, whenTrue, whenFalse: this.#expression(), column }
@@ -144,20 +144,20 @@ class Parser {
     const value = Number(digits)
     if (!Number.isFinite(value))
       throw new ExpressionError('syntax', 'this number is too large', this.#text, column)
-    const isWhole = /^(?:\d+|0x.+)$/i.test(digits)
-    if (!isWhole || BigInt(digits) === BigInt(value)) return { type: 'literal', value, column }
+    const isInteger = /^(?:\d+|0x.+)$/i.test(digits)
+    if (!isInteger || BigInt(digits) === BigInt(value)) return { type: 'literal', value, column }
     const problem = 'this whole number would be rounded; pass it as a bigint in a variable'
     throw new ExpressionError('syntax', problem, this.#text, column)
   }
 
   #bracketed(): Tree {
     const { column } = this.#peek()
-    if (this.#take('(')) {
+    if (this.#accept('(')) {
       const inner = this.#expression()
       this.#expect(')')
       return inner
     }
-    if (!this.#take('{')) throw this.#unexpected('a value')
+    if (!this.#accept('{')) throw this.#unexpected('a value')
     if (this.#is(':') && this.#is('}', 1)) {
       this.#next()
       this.#next()
@@ -165,8 +165,8 @@ class Parser {
     }
     const keyed = /^(?:name|string)$/.test(this.#peek().type) && this.#is(':', 1)
     if (!keyed)
-      return { type: 'list', elements: this.#until('}', () => this.#expression()), column }
-    const entries = this.#until('}', () => {
+      return { type: 'list', elements: this.#listUntil('}', () => this.#expression()), column }
+    const entries = this.#listUntil('}', () => {
       const key = this.#peek()
       if (key.type !== 'name' && key.type !== 'string') throw this.#unexpected('a key')
       this.#next()
@@ -176,18 +176,18 @@ class Parser {
     return { type: 'map', entries, column }
   }
 
-  #until<T>(close: string, element: () => T): readonly T[] {
+  #listUntil<T>(close: string, element: () => T): readonly T[] {
     const elements: T[] = []
-    if (this.#take(close)) return elements
+    if (this.#accept(close)) return elements
     do elements.push(element())
-    while (this.#take(','))
+    while (this.#accept(','))
     this.#expect(close)
     return elements
   }
 
   #arguments(): readonly Tree[] {
     this.#expect('(')
-    return this.#until(')', () => this.#expression())
+    return this.#listUntil(')', () => this.#expression())
   }
 
   #member(target: Tree, name: string, column: number, safe: boolean): Tree {
@@ -240,5 +240,5 @@ class Parser {
  * ```
  */
 export function parse(text: string, start = 0): readonly [tree: Tree, end: number] {
-  return new Parser(text, start).whole()
+  return new Parser(text, start).parse()
 }

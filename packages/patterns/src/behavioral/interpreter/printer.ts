@@ -17,8 +17,8 @@ function literal(value: number | string | boolean | null): string {
 
 /** Prints a tree, with parentheses around an operation. */
 function parenthesized(tree: Tree): string {
-  const open = /^(?:unary|binary|ternary|elvis)$/.test(tree.type)
-  return open ? `(${print(tree)})` : print(tree)
+  const isOperation = /^(?:unary|binary|ternary|elvis)$/.test(tree.type)
+  return isOperation ? `(${print(tree)})` : print(tree)
 }
 
 function list(trees: readonly Tree[]): string {

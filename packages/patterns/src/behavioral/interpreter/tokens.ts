@@ -104,17 +104,17 @@ export function tokenize(text: string, start = 0): readonly Token[] {
     throw new ExpressionError('too-long', problem, '', 1)
   }
   const tokens: Token[] = []
-  let open = 0
+  let braceDepth = 0
   let at = start
   for (;;) {
     at += match(SPACE, text, at)?.length ?? 0
     if (at >= text.length) break
-    const before = tokens.at(-1)
-    const afterDot = before?.type === 'operator' && /^\??\.$/.test(before.text)
+    const previous = tokens.at(-1)
+    const afterDot = previous?.type === 'operator' && /^\??\.$/.test(previous.text)
     const [token, length] = tokenAt(text, at, afterDot)
     if (token.type === 'operator') {
-      if (token.text === '{') open += 1
-      if (token.text === '}' && (open -= 1) < 0) break
+      if (token.text === '{') braceDepth += 1
+      if (token.text === '}' && (braceDepth -= 1) < 0) break
     }
     tokens.push(token)
     at += length

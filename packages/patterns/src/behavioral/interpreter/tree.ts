@@ -43,7 +43,7 @@ export type Tree = { readonly column: number } & (
   | Step
 )
 
-/** Navigation from a value to a part of it. With `safe`, navigating from null yields null. */
+/** Navigation from a value to a member or element. With `safe`, navigating from null yields null. */
 export type Step = { readonly column: number } & (
   | {
       readonly type: 'property'

@@ -228,10 +228,10 @@ const onceSingleton: TracedExperiment = {
   },
   async run(trace) {
     const open = trace.creating('holder', 'connection', async () => ({ open: true }))
-    let kept: object | undefined
+    let instance: object | undefined
     const naive = async (): Promise<object> => {
-      if (kept === undefined) kept = await open()
-      return kept
+      if (instance === undefined) instance = await open()
+      return instance
     }
     for (const [title, id, get] of [
       ['before: a simple check', 'simple-check', naive],
@@ -360,7 +360,7 @@ const prototype: TracedExperiment = {
   run(trace) {
     const clockAt = (ticks: number): object => {
       const copy = (): object => clockAt(0)
-      return trace.between('prototypes', 'clock', new Copied(ticks, copy))
+      return trace.between('prototypes', 'clock', new CloneableClock(ticks, copy))
     }
     const setUp = (): { port: number; clock: object } => ({ port: 80, clock: clockAt(9) })
     const newServer = trace.creating('client', 'server', setUp)
@@ -388,7 +388,7 @@ const prototype: TracedExperiment = {
   `,
 }
 
-class Copied {
+class CloneableClock {
   readonly ticks: number
   readonly #copy: () => object
 

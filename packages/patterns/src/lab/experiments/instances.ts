@@ -200,7 +200,7 @@ class Order {
   }
 }
 
-/** Orders that share an address have the same number and colour for it. */
+/** Draws the orders. Those that share an address object show the same number and colour for it. */
 function orderBoxes(orders: Readonly<Record<string, Order | undefined>>): readonly TracedBox[] {
   const addresses = [...new Set(Object.values(orders).map((order) => order?.address))]
   const titles = { original: 'Original', shallow: 'Shallow clone', deep: 'Deep clone' }

@@ -86,8 +86,11 @@ const dependencyInversion: TracedExperiment = {
     trace.scene('before: policy knows detail', 'policy-knows-detail')
     sum(trace.between('report', 'database', database).query('SELECT cents FROM orders'))
     trace.scene('after: both know the port', 'both-know-port')
-    const seen = trace.between('port', 'database', database)
-    const orders = adapt({ all: () => seen.query('SELECT cents FROM orders') }, { amounts: 'all' })
+    const traced = trace.between('port', 'database', database)
+    const orders = adapt(
+      { all: () => traced.query('SELECT cents FROM orders') },
+      { amounts: 'all' },
+    )
     sum(trace.between('report', 'port', orders).amounts())
   },
   calls: `
@@ -337,7 +340,7 @@ const liskovSubstitution: TracedExperiment = {
   },
   run(trace) {
     const start: Size = { width: 1, height: 1 }
-    const judge = (name: string, subtype: Rectangle): void =>
+    const check = (name: string, subtype: Rectangle): void =>
       assertSubstitutable(
         { start },
         () => trace.between('contract', 'base', new Rectangle()),
@@ -345,9 +348,9 @@ const liskovSubstitution: TracedExperiment = {
         program,
       )
     trace.scene('before: a square', 'square')
-    refused(() => judge('square', new Square()))
+    refused(() => check('square', new Square()))
     trace.scene('after: a rectangle with a log', 'rectangle-with-log')
-    judge('logged', new Logged())
+    check('logged', new Logged())
   },
   calls: `
     == before: a square ==
@@ -412,21 +415,21 @@ const compositeReuse: TracedExperiment = {
         return this.count
       }
     }
-    const isOne = trace.hooks('list', 'counting', new CountingList(), ['add'])
-    const before = trace.between('client', 'counting', isOne)
+    const inheriting = trace.hooks('list', 'counting', new CountingList(), ['add'])
+    const before = trace.between('client', 'counting', inheriting)
     before.addAll(['a', 'b'])
     before.counted()
     trace.scene('after: the counter holds the list', 'counter-holds-list')
     const list = trace.between('counting', 'list', new List())
     let count = 0
-    const hasOne = {
+    const composing = {
       addAll(items: readonly string[]): void {
         count += items.length
         list.addAll(items)
       },
       counted: () => count,
     }
-    const after = trace.between('client', 'counting', hasOne)
+    const after = trace.between('client', 'counting', composing)
     after.addAll(['a', 'b'])
     after.counted()
   },

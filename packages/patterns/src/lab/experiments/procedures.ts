@@ -55,12 +55,12 @@ const templateMethod: TracedExperiment = {
       protected acquire(): Account {
         return account
       }
-      protected perform(taken: Account, cents: number): string {
-        taken.debit(cents)
+      protected perform(acquired: Account, cents: number): string {
+        acquired.debit(cents)
         return 'paid'
       }
-      protected release(taken: Account): void {
-        taken.close()
+      protected release(acquired: Account): void {
+        acquired.close()
       }
     }
     const steps = ['acquire', 'perform', 'succeeded', 'failed', 'release']
@@ -123,14 +123,18 @@ const strategy: TracedExperiment = {
   },
   run(trace) {
     type Pack = (bytes: number) => string
-    const candidate = (name: string, priority: number, least: number): Candidate<number, Pack> => ({
+    const candidate = (
+      name: string,
+      priority: number,
+      bytesMin: number,
+    ): Candidate<number, Pack> => ({
       name,
       priority,
-      supports: trace.calling('selector', name, (bytes: number) => bytes >= least, 'supports'),
+      supports: trace.calling('selector', name, (bytes: number) => bytes >= bytesMin, 'supports'),
       way: trace.calling('client', name, (bytes: number) => `${bytes} by ${name}`, 'pack'),
     })
-    const ways = [candidate('store', 0, 0), candidate('deflate', 1, 1_000)]
-    const selector = trace.between('client', 'selector', new StrategySelector(ways))
+    const candidates = [candidate('store', 0, 0), candidate('deflate', 1, 1_000)]
+    const selector = trace.between('client', 'selector', new StrategySelector(candidates))
     for (const bytes of [5_000, 10]) selector.select(bytes)(bytes)
   },
   calls: `
@@ -161,24 +165,24 @@ const chainOfResponsibility: TracedExperiment = {
   participants: { client: 'Client', log: 'Link', guard: 'Link', answer: 'Link' },
   types: { Link: { kind: 'function' } },
   async run(trace) {
-    type Text = Link<string, string>
+    type StringLink = Link<string, string>
     /** The chain gives each link its `next`. This wrapper records the call of each link. */
-    const seen =
-      (by: string, of: string, link: Text): Text =>
+    const traced =
+      (by: string, of: string, link: StringLink): StringLink =>
       (request, next) =>
         trace.calling(by, of, (text: string) => Promise.resolve(link(text, next)))(request)
-    const log = seen('client', 'log', (request, next) => next(request))
-    const guard = seen('log', 'guard', (request, next) =>
+    const log = traced('client', 'log', (request, next) => next(request))
+    const guard = traced('log', 'guard', (request, next) =>
       request.startsWith('token ') ? next(request.slice(6)) : 'who are you?',
     )
-    const twice = seen('log', 'guard', async (request, next) => {
+    const twice = traced('log', 'guard', async (request, next) => {
       await next(request)
       return next(request)
     })
-    const answer = seen('guard', 'answer', (request) => request.toUpperCase())
-    const ask = handler(chain(log, guard, answer)) satisfies Handler<string, string>
-    await ask('hello')
-    await ask('token hello')
+    const answer = traced('guard', 'answer', (request) => request.toUpperCase())
+    const handle = handler(chain(log, guard, answer)) satisfies Handler<string, string>
+    await handle('hello')
+    await handle('token hello')
     await rejected(handler(chain(log, twice, answer))('hello'))
   },
   calls: `
@@ -231,8 +235,8 @@ const iterator: TracedExperiment = {
     const firstTwo = Sequence.from(source)
       .filter((n) => isOdd(n))
       .take(2)
-    const pass = trace.between('client', 'sequence', firstTwo[Symbol.iterator]())
-    while (pass.next().done !== true);
+    const elements = trace.between('client', 'sequence', firstTwo[Symbol.iterator]())
+    while (elements.next().done !== true);
   },
   calls: `
     client -> sequence.next()
@@ -270,19 +274,19 @@ const asyncIterator: TracedExperiment = {
     fetch: { kind: 'function' },
   },
   async run(trace) {
-    const turns = new Map([
+    const delays = new Map([
       ['a', 40],
       ['b', 10],
       ['c', 10],
     ])
     const slow = async (page: string): Promise<string> => {
-      for (let turn = turns.get(page) ?? 0; turn > 0; turn--) await Promise.resolve()
+      for (let ticks = delays.get(page) ?? 0; ticks > 0; ticks--) await Promise.resolve()
       return page.toUpperCase()
     }
     const fetch = trace.calling('sequence', 'fetch', slow)
     const pages = AsyncSequence.from(['a', 'b', 'c']).mapConcurrent((page) => fetch(page), 2)
-    const pass = trace.between('client', 'sequence', pages[Symbol.asyncIterator]())
-    while ((await pass.next()).done !== true);
+    const elements = trace.between('client', 'sequence', pages[Symbol.asyncIterator]())
+    while ((await elements.next()).done !== true);
   },
   calls: `
     client -> sequence.next()

@@ -30,15 +30,15 @@ const bridge: TracedExperiment = {
     load: { kind: 'function' },
   },
   run(trace) {
-    const over = (title: string, id: string, storage: Storage<number>): void => {
+    const runScene = (title: string, id: string, storage: Storage<number>): void => {
       trace.scene(title, id)
       const load = trace.calling('cache', 'load', (key: string) => key.length)
       const cache = new LoadingCache(trace.between('cache', 'storage', storage), load)
       const client = trace.between('client', 'cache', cache)
       for (const key of ['a', 'b', 'a']) client.get(key)
     }
-    over('with a map', 'with-map', new Map<string, number>())
-    over('with room for one entry', 'one-entry', new RecentStorage<number>(1))
+    runScene('with a map', 'with-map', new Map<string, number>())
+    runScene('with room for one entry', 'one-entry', new RecentStorage<number>(1))
   },
   calls: `
     == with a map ==

@@ -38,10 +38,10 @@ const proxy: TracedExperiment = {
       pages: (chapter: number): number => chapter * 3,
       shred: (): void => undefined,
     })
-    const there = remote<typeof report>(async (method, parameters) =>
+    const stub = remote<typeof report>(async (method, parameters) =>
       method === 'pages' ? report.pages(Number(parameters[0])) : report.shred(),
     )
-    const guard = guarded(trace.between('guard', 'remote', there), (method) => method === 'pages')
+    const guard = guarded(trace.between('guard', 'remote', stub), (method) => method === 'pages')
     const client = trace.between('client', 'guard', guard)
     refused(() => client.shred())
     await client.pages(2)
@@ -105,15 +105,16 @@ const subclassStyle: TracedExperiment = {
     Enhancer: { kind: 'function' },
   },
   run(trace) {
-    let inside = 0
+    let depth = 0
     const handler: InvocationHandler = ({ method, proceed }) => {
-      const go = trace.calling('proxy', 'greeter', proceed, String(method))
-      const seen = inside === 0 ? go : trace.calling('greeter', 'proxy', go, String(method))
-      inside += 1
+      const callTarget = trace.calling('proxy', 'greeter', proceed, String(method))
+      const traced =
+        depth === 0 ? callTarget : trace.calling('greeter', 'proxy', callTarget, String(method))
+      depth += 1
       try {
-        return seen()
+        return traced()
       } finally {
-        inside -= 1
+        depth -= 1
       }
     }
     trace.scene('a proxy in front of the object', 'wrapping-proxy')
@@ -253,14 +254,14 @@ const decorator: TracedExperiment = {
       if (attempts === 1) throw new RangeError('no answer')
       return page.length
     }
-    const seen = (by: string, of: string) => (inner: AsyncFunction<[string], number>) =>
+    const traced = (by: string, of: string) => (inner: AsyncFunction<[string], number>) =>
       trace.calling(by, of, inner)
     const wrapper = compose(
-      seen('client', 'retrying'),
+      traced('client', 'retrying'),
       retrying<[string], number>({ attemptsMax: 3 }),
-      seen('retrying', 'cached'),
+      traced('retrying', 'cached'),
       cached<[string], number>((page) => page),
-      seen('cached', 'fetch'),
+      traced('cached', 'fetch'),
     )
     const get = decorate(fetch, wrapper)
     await get('index')

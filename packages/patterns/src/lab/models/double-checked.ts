@@ -71,10 +71,10 @@ export class DoubleChecked {
     if (!this.enabled(thread).includes(instruction))
       throw new RangeError(instruction === 'lock' ? 'blocked' : 'out of order')
     const read = this.#execute(thread, instruction)
-    this.#note(thread, read ?? 'done', instruction)
-    if (read === false) this.#note(thread, 'skipped', 'allocate', 'construct', 'publish')
+    this.#setResult(thread, read ?? 'done', instruction)
+    if (read === false) this.#setResult(thread, 'skipped', 'allocate', 'construct', 'publish')
     if (read === false && instruction === 'check')
-      this.#note(thread, 'skipped', 'lock', 'recheck', 'unlock')
+      this.#setResult(thread, 'skipped', 'lock', 'recheck', 'unlock')
     return read
   }
 
@@ -88,7 +88,7 @@ export class DoubleChecked {
     return instruction === 'readPort' ? this.instance?.port : undefined
   }
 
-  #note(thread: Thread, result: Result, ...instructions: readonly Instruction[]): void {
+  #setResult(thread: Thread, result: Result, ...instructions: readonly Instruction[]): void {
     for (const line of this.threads[thread])
       if (instructions.includes(line.instruction)) line.result = result
   }

@@ -1,7 +1,7 @@
 import type { LessonWords } from '../../lesson-words.ts'
 
-/** The words of the experiments in `experiments/talking.ts`. */
-export const talking: LessonWords = {
+/** The words of the experiments in `experiments/messaging.ts`. */
+export const messaging: LessonWords = {
   'pattern-mediator': {
     title: 'Mediator: a service registry',
     summary: 'A machine goes silent, and the clients stop calling it.',

@@ -1,7 +1,7 @@
 import type { LessonWords } from '../../lesson-words.ts'
 
-/** The Chinese words of the experiments in `experiments/talking.ts`. */
-export const talking: LessonWords = {
+/** The Chinese words of the experiments in `experiments/messaging.ts`. */
+export const messaging: LessonWords = {
   'pattern-mediator': {
     title: '中介者模式：服务注册中心',
     summary: '服务实例下线后，客户端不再调用它。',

@@ -35,15 +35,16 @@ const mediator: TracedExperiment = {
   run(trace) {
     let now = 0
     const registry = new ServiceRegistry<string>({ elapsed: () => now }, 1_000)
-    const as = (name: string): ServiceRegistry<string> => trace.between(name, 'registry', registry)
-    const [n1, n2, client] = [as('n1'), as('n2'), as('client')]
-    const see = trace.calling('registry', 'watcher', (_change: string) => undefined)
+    const registryFor = (name: string): ServiceRegistry<string> =>
+      trace.between(name, 'registry', registry)
+    const [n1, n2, client] = [registryFor('n1'), registryFor('n2'), registryFor('client')]
+    const watcher = trace.calling('registry', 'watcher', (_change: string) => undefined)
     const errors: unknown[] = []
-    const noted = ({ instance, type }: Change<string>): void => {
+    const onChange = ({ instance, type }: Change<string>): void => {
       trace.called(instance.id, instance)
-      see(`${instance.id} ${type}`)
+      watcher(`${instance.id} ${type}`)
     }
-    registry.watch('store', noted, (error) => errors.push(error))
+    registry.watch('store', onChange, (error) => errors.push(error))
     n1.register('store', 'n1', 'host-1')
     n2.register('store', 'n2', 'host-2')
     const pick = (): string => client.pick('store').id
@@ -102,12 +103,12 @@ const interpreter: TracedExperiment = {
     const isMember = trace.calling('expression', 'member', (name: string) => name === 'Ada')
     const holds = (text: string, order: object): boolean =>
       new Expression(text).holds(order, { variables: { isMember } })
-    const seen = trace.calling('shop', 'expression', holds, 'holds')
-    const ask = (text: string, cents: number): boolean => seen(text, orderOf(cents))
-    ask('total() > 50 || #isMember(customer)', 99)
-    ask('total() > 50 || #isMember(customer)', 20)
-    refused(() => ask('customer.constructor', 20))
-    refused(() => ask('total() > limit', 20))
+    const tracedHolds = trace.calling('shop', 'expression', holds, 'holds')
+    const evaluate = (text: string, cents: number): boolean => tracedHolds(text, orderOf(cents))
+    evaluate('total() > 50 || #isMember(customer)', 99)
+    evaluate('total() > 50 || #isMember(customer)', 20)
+    refused(() => evaluate('customer.constructor', 20))
+    refused(() => evaluate('total() > limit', 20))
   },
   calls: `
     shop -> expression.holds('total() > 50 || #isMember(customer)', order)
@@ -150,22 +151,22 @@ const observer: TracedExperiment = {
   types: { EventBus: { kind: 'class', has: ['Listener'] }, Listener: { kind: 'function' } },
   run(trace) {
     const bus = new EventBus<{ elected: string }>()
-    const hear = (who: string, listener: (leader: string) => void) =>
+    const traced = (who: string, listener: (leader: string) => void) =>
       trace.calling('bus', who, listener)
     bus.on(
       'elected',
-      hear('broken', () => {
+      traced('broken', () => {
         throw new RangeError('no ears')
       }),
     )
     bus.on(
       'elected',
-      hear('welcome', () => undefined),
+      traced('welcome', () => undefined),
       { once: true },
     )
     bus.on(
       'elected',
-      hear('log', () => undefined),
+      traced('log', () => undefined),
       { priority: 1 },
     )
     const node = trace.between('node', 'bus', bus)
@@ -195,4 +196,4 @@ const observer: TracedExperiment = {
  * if (!experiments.some(({ id }) => id === 'pattern-mediator')) throw new Error('it is missing')
  * ```
  */
-export const talking: readonly TracedExperiment[] = [mediator, interpreter, observer]
+export const messaging: readonly TracedExperiment[] = [mediator, interpreter, observer]
