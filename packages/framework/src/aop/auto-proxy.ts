@@ -41,11 +41,11 @@ export function autoProxyCreator(options: AutoProxyOptions = {}): BeanDefinition
 }
 
 /** The definitions whose beans an auto-proxy creator has seen, and the proxies that it has made. */
-const seen = new WeakSet<object>()
+const processed = new WeakSet<object>()
 
 /** False for a bean that was made before the auto-proxy creator, or without one. */
 export function mayHaveAdvice(definition: BeanDefinition, bean: object): boolean {
-  return seen.has(definition) || seen.has(bean)
+  return processed.has(definition) || processed.has(bean)
 }
 
 type ProxyKind = NonNullable<AutoProxyOptions['kind']>
@@ -83,20 +83,20 @@ class AutoProxyCreator implements BeanPostProcessor {
 
   /** An introduction may also depend on each bean's state. */
   ignores(bean: unknown, definition: BeanDefinition): boolean {
-    const isSettled =
+    const isStatic =
       this.#hasStaticPointcuts && this.#aspects.every((aspect) => aspect.introduce === undefined)
-    return isSettled && isObject(bean) && this.findEligibleAdvisors(bean, definition).size === 0
+    return isStatic && isObject(bean) && this.findEligibleAdvisors(bean, definition).size === 0
   }
 
   /** Returns the bean itself if no aspect applies. */
   protected wrapIfNecessary(target: object, definition: BeanDefinition): object {
-    seen.add(definition)
+    processed.add(definition)
     const chains = this.findEligibleAdvisors(target, definition)
     const mixins = this.#aspects.flatMap((aspect) => aspect.introduce?.(target, definition) ?? [])
     if (chains.size + mixins.length === 0) return target
     const proxy = this.createAopProxy(this.#kind, target, chains)
     const exposed = mixins.length === 0 ? proxy : withMixins(proxy, mixins)
-    seen.add(exposed)
+    processed.add(exposed)
     return exposed
   }
 

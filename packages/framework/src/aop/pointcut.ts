@@ -15,16 +15,16 @@ export interface JoinPoint {
 /** Selects methods to advise. It is evaluated at most once per method and bean, not on each call. */
 export type Pointcut = (point: JoinPoint) => boolean
 
-const byClass = new WeakSet<Pointcut>()
+const staticPointcuts = new WeakSet<Pointcut>()
 
 /** Whether a pointcut is known to match the same methods of all beans of one definition and class. */
 export function isStaticPointcut(pointcut: Pointcut): boolean {
-  return byClass.has(pointcut)
+  return staticPointcuts.has(pointcut)
 }
 
 /** Records that a pointcut ignores bean state, provided that all its `parts` do. */
 function stateless(pointcut: Pointcut, parts: readonly Pointcut[] = []): Pointcut {
-  if (parts.every(isStaticPointcut)) byClass.add(pointcut)
+  if (parts.every(isStaticPointcut)) staticPointcuts.add(pointcut)
   return pointcut
 }
 
@@ -60,11 +60,11 @@ export function execution(pattern: string): Pointcut {
     })
   }
   const [method = '', type = '*'] = pattern.split('.').toReversed()
-  const [isMethod, isType] = [method, type].map(expressionOf)
+  const [methodPattern, typePattern] = [method, type].map(globToRegExp)
   return stateless(
     (point) =>
-      isMethod?.test(point.method) === true &&
-      classNamesOf(point.target).some((name) => isType?.test(name) === true),
+      methodPattern?.test(point.method) === true &&
+      classNamesOf(point.target).some((name) => typePattern?.test(name) === true),
   )
 }
 
@@ -101,7 +101,7 @@ export function not(pointcut: Pointcut): Pointcut {
   return stateless((point) => !pointcut(point), [pointcut])
 }
 
-function expressionOf(pattern: string): RegExp {
+function globToRegExp(pattern: string): RegExp {
   const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&'))
   return new RegExp(`^${parts.join('.*')}$`)
 }

@@ -4,18 +4,22 @@ import { perClass } from '../aop/per-class.ts'
 import { BeanPostProcessor } from '../ioc/bean-post-processor.ts'
 import { type BeanDefinition, existing, noProperties } from '../ioc/definition.ts'
 import type { Wanted } from '../ioc/dependency.ts'
-import { type MethodMark, markBy } from './method-mark.ts'
+import { type MethodMark, methodDecorator } from './method-decorator.ts'
 
 /** The properties to inject, by bean or prototype. */
 const injectionPoints = new WeakMap<object, Map<string, Wanted<unknown>>>()
 
-function addInjectionPoint(owner: object, name: string | symbol, wanted: Wanted<unknown>): void {
+function addInjectionPoint(
+  owner: object,
+  name: string | symbol,
+  dependency: Wanted<unknown>,
+): void {
   const all = injectionPoints.get(owner) ?? new Map<string, Wanted<unknown>>()
-  injectionPoints.set(owner, all.set(String(name), wanted))
+  injectionPoints.set(owner, all.set(String(name), dependency))
 }
 
 /** A decorator of fields, accessors and setters that hold a `T`. */
-interface PropertyMark<T> {
+interface InjectionDecorator<T> {
   (
     value: unknown,
     context:
@@ -27,10 +31,10 @@ interface PropertyMark<T> {
 }
 
 /** Injects a bean into a field, accessor or setter. `annotationConfig` must be in the container. */
-export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
+export function Autowired<T>(dependency: Wanted<T>): InjectionDecorator<T> {
   return (first: unknown, second: unknown) => {
     if (typeof second !== 'object' || second === null) {
-      addInjectionPoint(first as object, second as string | symbol, wanted)
+      addInjectionPoint(first as object, second as string | symbol, dependency)
       return
     }
     const context = second as ClassFieldDecoratorContext<object>
@@ -38,7 +42,7 @@ export function Autowired<T>(wanted: Wanted<T>): PropertyMark<T> {
     if (context.private)
       throw new TypeError(`${String(name)} is private, so no container can fill it`)
     context.addInitializer(function () {
-      addInjectionPoint(this, name, wanted)
+      addInjectionPoint(this, name, dependency)
     })
   }
 }
@@ -47,10 +51,10 @@ const postConstruct = new Annotation<true>('PostConstruct')
 const preDestroy = new Annotation<true>('PreDestroy')
 
 /** Runs a method after injection and before `afterPropertiesSet`. Those of a base class run first. */
-export const PostConstruct: MethodMark = markBy(postConstruct, true)
+export const PostConstruct: MethodMark = methodDecorator(postConstruct, true)
 
 /** Runs a method before a bean is destroyed. */
-export const PreDestroy: MethodMark = markBy(preDestroy, true)
+export const PreDestroy: MethodMark = methodDecorator(preDestroy, true)
 
 /** Defines the post-processor that `Autowired`, `PostConstruct` and `PreDestroy` need. */
 export function annotationConfig(): BeanDefinition {
@@ -79,11 +83,11 @@ export function annotationConfig(): BeanDefinition {
 
 /** A bean's `Autowired` properties. A subclass overrides its base class. */
 function autowiredOf(bean: unknown): BeanDefinition['properties'] {
-  const found: (readonly [name: string, wanted: Wanted<unknown>])[] = []
+  const found: (readonly [name: string, dependency: Wanted<unknown>])[] = []
   let at = typeof bean === 'object' ? bean : null
   for (; at !== null; at = Object.getPrototypeOf(at) as object | null) {
-    const wanted = injectionPoints.get(at)
-    if (wanted !== undefined) found.unshift(...wanted)
+    const dependency = injectionPoints.get(at)
+    if (dependency !== undefined) found.unshift(...dependency)
   }
   return found.length === 0 ? noProperties : Object.fromEntries(found)
 }
@@ -103,9 +107,9 @@ function annotatedMethodsOf(
   )
   const byClass: (readonly string[])[] = []
   for (let at = bean; marked.length > 0; at = Object.getPrototypeOf(at) as object) {
-    const above = Object(Object.getPrototypeOf(at) ?? Object.create(null)) as object
-    byClass.push(marked.filter((name) => !(name in above)))
-    marked = marked.filter((name) => name in above)
+    const ancestor = Object(Object.getPrototypeOf(at) ?? Object.create(null)) as object
+    byClass.push(marked.filter((name) => !(name in ancestor)))
+    marked = marked.filter((name) => name in ancestor)
   }
   return byClass
 }

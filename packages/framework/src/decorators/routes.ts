@@ -86,8 +86,8 @@ export function RestController(
     const owner = context?.metadata ?? (type.prototype as object)
     ownersOfControllers.delete(owner)
     const mappings = routesAt(owner).map(({ method, path, parameters, name }) => {
-      const whole = prefix.replace(/\/$/, '') + path
-      return requestMapping(method, whole || '/', parameters, (bean: object, ...values) =>
+      const fullPath = prefix.replace(/\/$/, '') + path
+      return requestMapping(method, fullPath || '/', parameters, (bean: object, ...values) =>
         Reflect.apply(Reflect.get(bean, name) as () => unknown, bean, values),
       )
     })

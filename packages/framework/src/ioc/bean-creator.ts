@@ -26,11 +26,11 @@ import { attemptAll } from './attempts.ts'
 import { BeanError, destructionFailed } from './bean-error.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import type { BeanType } from './bean-type.ts'
-import { callback, methodOf } from './callbacks.ts'
+import { callIfPresent, methodOf } from './callbacks.ts'
 import type { Creation } from './creation.ts'
 import { type BeanDefinition, noProperties } from './definition.ts'
 import { Dependency, type Injector, type Wanted } from './dependency.ts'
-import { SyncDeferred, isThenable, ready, type Steps } from './steps.ts'
+import { SyncDeferred, isThenable, awaitIfThenable, type Steps } from './steps.ts'
 
 /** The container's services for bean creation. */
 interface CreatorServices {
@@ -45,7 +45,7 @@ interface CreatorServices {
   ) => unknown
   readonly injectorFor: (creation: Creation) => Injector
   /** Is called with each initialized prototype: the raw object, not its proxy. */
-  readonly notePrototype: (definition: BeanDefinition, bean: unknown) => void
+  readonly onPrototypeCreated: (definition: BeanDefinition, bean: unknown) => void
 }
 
 /** The methods of a post-processor that may replace a bean. */
@@ -84,7 +84,7 @@ export class BeanCreator {
     if (postProcessors.length > 0 || definition.properties !== noProperties)
       yield* this.populateBean(creation, bean)
     const finished = yield* this.initializeBean(definition, bean)
-    if (creation.home === undefined) services.notePrototype(definition, bean)
+    if (creation.store === undefined) services.onPrototypeCreated(definition, bean)
     else creation.dispose = disposalOf(bean, definition, services)
     return exposedObject(creation, bean, finished)
   }
@@ -92,15 +92,15 @@ export class BeanCreator {
   protected *createBeanInstance(creation: Creation): Steps<unknown> {
     const { definition } = creation
     const dependencies: unknown[] = []
-    for (const wanted of definition.dependencies) {
-      if (typeof wanted === 'function') {
+    for (const dependency of definition.dependencies) {
+      if (typeof dependency === 'function') {
         // Most dependencies are finished beans of a class, which need no steps of their own.
-        const bean = this.#services.find(wanted, creation)
+        const bean = this.#services.find(dependency, creation)
         dependencies.push(bean instanceof SyncDeferred ? yield bean : bean)
-      } else dependencies.push(yield* resolveDependency(wanted, creation, this.#services))
+      } else dependencies.push(yield* resolveDependency(dependency, creation, this.#services))
     }
-    const made = definition.create(...dependencies)
-    const bean = isThenable(made) ? yield made : made
+    const instance = definition.create(...dependencies)
+    const bean = isThenable(instance) ? yield instance : instance
     if (bean !== undefined && bean !== null) return bean
     throw new BeanError([], {
       code: 'creation-failed',
@@ -130,8 +130,8 @@ export class BeanCreator {
       const others = isThenable(result) ? yield result : result
       properties = (others as BeanDefinition['properties'] | undefined) ?? properties
     }
-    for (const [name, wanted] of Object.entries(properties)) {
-      const value = yield* resolveDependency(wanted, creation, this.#services, name)
+    for (const [name, dependency] of Object.entries(properties)) {
+      const value = yield* resolveDependency(dependency, creation, this.#services, name)
       Reflect.set(bean as object, name, value)
     }
   }
@@ -159,15 +159,15 @@ export class BeanCreator {
   }
 
   protected invokeAwareMethods({ name }: BeanDefinition, bean: unknown): void {
-    callback(bean, 'setBeanName', name)
-    for (const [method, value] of this.#services.awareMethods) callback(bean, method, value)
+    callIfPresent(bean, 'setBeanName', name)
+    for (const [method, value] of this.#services.awareMethods) callIfPresent(bean, method, value)
   }
 
   protected *invokeInitMethods({ initMethod }: BeanDefinition, bean: unknown): Steps<void> {
     const own = methodOf(bean, 'afterPropertiesSet')
-    if (own !== undefined) yield* ready(own.call(bean))
+    if (own !== undefined) yield* awaitIfThenable(own.call(bean))
     const named = methodOf(bean, initMethod)
-    if (named !== undefined && named !== own) yield* ready(named.call(bean))
+    if (named !== undefined && named !== own) yield* awaitIfThenable(named.call(bean))
   }
 }
 
@@ -177,7 +177,9 @@ function* beforeInstantiation(creation: Creation, services: CreatorServices): St
   for (const name of definition.dependsOn) yield* resolveDependency(name, creation, services)
   if (definition.origin !== 'made') return undefined
   for (const processor of services.postProcessors) {
-    const substitute = yield* ready(processor.postProcessBeforeInstantiation?.(definition))
+    const substitute = yield* awaitIfThenable(
+      processor.postProcessBeforeInstantiation?.(definition),
+    )
     if (substitute !== undefined) return substitute
   }
   return undefined
@@ -189,19 +191,19 @@ function* postProcessMerged(
   services: CreatorServices,
 ): Steps<void> {
   for (const processor of services.postProcessors)
-    yield* ready(processor.postProcessMergedBeanDefinition?.(definition, bean))
+    yield* awaitIfThenable(processor.postProcessMergedBeanDefinition?.(definition, bean))
 }
 
 /** Finds a dependency, and waits for it. */
 function* resolveDependency(
-  wanted: string | Wanted<unknown>,
+  dependency: string | Wanted<unknown>,
   creation: Creation,
   services: CreatorServices,
   property?: string,
 ): Steps<unknown> {
-  if (typeof wanted === 'object' && wanted instanceof Dependency)
-    return yield* wanted.resolve(services.injectorFor(creation))
-  const bean = services.find(wanted, creation, property)
+  if (typeof dependency === 'object' && dependency instanceof Dependency)
+    return yield* dependency.resolve(services.injectorFor(creation))
+  const bean = services.find(dependency, creation, property)
   return bean instanceof SyncDeferred ? yield bean : bean
 }
 

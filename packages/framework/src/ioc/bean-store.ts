@@ -10,7 +10,7 @@ class Slot {
   bean: unknown
   dispose: (() => unknown) | undefined
   /** The dependents of this bean. They must be destroyed first. */
-  users: Set<string> | undefined
+  dependents: Set<string> | undefined
 }
 
 /**
@@ -31,7 +31,7 @@ export class BeanStore implements ScopeStore {
     return this.#slots.get(name)?.bean
   }
 
-  /** Returns the creation of a bean that is not finished. */
+  /** Returns the creation in progress of an unfinished bean. */
   creationOf(name: string): Creation | undefined {
     return this.#slots.get(name)?.creation
   }
@@ -68,25 +68,27 @@ export class BeanStore implements ScopeStore {
     this.#disposals.add(disposal)
   }
 
-  /** Records that the bean `user` depends on the bean `name`. */
-  noteUse(name: string, user: string): void {
+  /** Records that the bean `dependent` depends on the bean `name`. */
+  noteUse(name: string, dependent: string): void {
     const slot = this.#slotOf(name)
-    slot.users ??= new Set()
-    slot.users.add(user)
+    slot.dependents ??= new Set()
+    slot.dependents.add(dependent)
   }
 
   /** Sorts names topologically, dependencies first, and otherwise keeps their order. */
   inOrderOfUse(names: readonly string[]): readonly string[] {
-    const used = new Map<string, string[]>()
-    for (const [name, { users = [] }] of this.#slots) {
-      for (const user of users) {
-        const known = used.get(user)
-        if (known === undefined) used.set(user, [name])
+    const dependencies = new Map<string, string[]>()
+    for (const [name, { dependents = [] }] of this.#slots) {
+      for (const dependent of dependents) {
+        const known = dependencies.get(dependent)
+        if (known === undefined) dependencies.set(dependent, [name])
         else known.push(name)
       }
     }
     const wanted = new Set(names)
-    return postOrder(names, (name) => used.get(name) ?? []).filter((name) => wanted.has(name))
+    return postOrder(names, (name) => dependencies.get(name) ?? []).filter((name) =>
+      wanted.has(name),
+    )
   }
 
   /**
@@ -110,7 +112,7 @@ export class BeanStore implements ScopeStore {
   async #close(): Promise<void> {
     const unfinished = [...this.#slots.values()].flatMap(({ creation }) => creation ?? [])
     await Promise.allSettled(
-      unfinished.map(async (creation) => awaitable(creation.giveTo(undefined))),
+      unfinished.map(async (creation) => awaitable(creation.resolveFor(undefined))),
     )
     await Promise.all(this.#disposals)
     const names = this.#inOrderOfDestruction()
@@ -126,28 +128,28 @@ export class BeanStore implements ScopeStore {
 
   /** Newest first, but each bean after its dependents. */
   #inOrderOfDestruction(): readonly string[] {
-    return postOrder(this.#finished.toReversed(), (name) => this.#slots.get(name)?.users ?? [])
+    return postOrder(this.#finished.toReversed(), (name) => this.#slots.get(name)?.dependents ?? [])
   }
 }
 
 /** Depth-first post-order. It is iterative, because a dependency chain could overflow the call stack. */
 function postOrder(
   names: readonly string[],
-  before: (name: string) => Iterable<string>,
+  childrenOf: (name: string) => Iterable<string>,
 ): readonly string[] {
   const order: string[] = []
   const seen = new Set<string>()
-  const open: { readonly name?: string; readonly rest: Iterator<string> }[] = [
+  const stack: { readonly name?: string; readonly rest: Iterator<string> }[] = [
     { rest: names.values() },
   ]
-  for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
+  for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
     const next = top.rest.next()
     if (next.done === true) {
-      open.pop()
+      stack.pop()
       if (top.name !== undefined) order.push(top.name)
     } else if (!seen.has(next.value)) {
       seen.add(next.value)
-      open.push({ name: next.value, rest: before(next.value)[Symbol.iterator]() })
+      stack.push({ name: next.value, rest: childrenOf(next.value)[Symbol.iterator]() })
     }
   }
   return order

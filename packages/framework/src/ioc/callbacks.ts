@@ -33,7 +33,7 @@ export interface SmartInitializingSingleton {
  *
  * A bean has a callback if it has a method of this name, because interfaces are erased at run time.
  */
-export function callback(bean: unknown, name: PropertyKey, ...parameters: unknown[]): unknown {
+export function callIfPresent(bean: unknown, name: PropertyKey, ...parameters: unknown[]): unknown {
   const method = methodOf(bean, name)
   return method === undefined ? undefined : Reflect.apply(method, bean, parameters)
 }

@@ -44,9 +44,9 @@ interface Waiter {
 }
 
 /** An unfinished bean's edges in the dependency graph, and its waiters. */
-class Edges {
-  readonly needs = new Map<Creation, 'waits' | 'holds'>()
-  readonly neededBy = new Set<Creation>()
+class DependencyEdges {
+  readonly dependencies = new Map<Creation, 'waits' | 'holds'>()
+  readonly dependents = new Set<Creation>()
   readonly waiters = new Set<Waiter>()
 }
 
@@ -56,41 +56,41 @@ const none: readonly Creation[] = []
 export class Creation {
   readonly definition: BeanDefinition
   /** The store of the bean's scope. Undefined for a prototype. */
-  readonly home: ScopeStore | undefined
+  readonly store: ScopeStore | undefined
   /** For a prototype, the creation that requested it. */
   readonly owner: Creation | undefined
   /** The bean's destruction callback, if it has one. */
   dispose: (() => Promise<void>) | undefined
-  #state: 'making' | 'made' | 'settled' | 'failed' = 'making'
+  #state: 'creating' | 'made' | 'settled' | 'failed' = 'creating'
   #bean: unknown
   #error: BeanError | undefined
   /** Creates the early reference on first use. */
   #singletonFactory: (() => unknown) | undefined
   #earlyReference: unknown
   /** Allocated lazily, because most beans depend only on finished beans. */
-  #lazyEdges: Edges | undefined
+  #lazyEdges: DependencyEdges | undefined
   /** A global counter that orders beans by completion. */
   static #madeCount = 0
   #madeAt = 0
 
   constructor(
     definition: BeanDefinition,
-    home: ScopeStore | undefined,
+    store: ScopeStore | undefined,
     requester: Creation | undefined,
   ) {
     this.definition = definition
-    this.home = home
-    this.owner = home === undefined ? requester : undefined
+    this.store = store
+    this.owner = store === undefined ? requester : undefined
   }
 
   /** Whether the bean is still under construction, and may request others. */
-  get isMaking(): boolean {
-    return this.#state === 'making'
+  get isInProgress(): boolean {
+    return this.#state === 'creating'
   }
 
   /** The scoped bean that keeps this one alive: itself, or the root of its chain of owners. */
-  get holder(): Creation | undefined {
-    return this.home === undefined ? this.owner?.holder : this
+  get scopedOwner(): Creation | undefined {
+    return this.store === undefined ? this.owner?.scopedOwner : this
   }
 
   /** The exposed bean. */
@@ -110,20 +110,20 @@ export class Creation {
 
   /** The names of the beans that hold this one before it is finished. */
   get holders(): readonly string[] {
-    const holders = Array.from(this.#edges.neededBy).filter(
-      (one) => one.#edges.needs.get(this) === 'holds',
+    const holders = Array.from(this.#edges.dependents).filter(
+      (one) => one.#edges.dependencies.get(this) === 'holds',
     )
     return holders.map(({ definition }) => definition.name)
   }
 
   /** Records that this creation is blocked on another. */
   waitFor(other: Creation): void {
-    if (this.isMaking) this.#link(other, 'waits')
+    if (this.isInProgress) this.#link(other, 'waits')
   }
 
-  /** From now on, beans in a cycle with this one may hold the reference that `make` returns. */
-  addSingletonFactory(make: () => unknown): void {
-    this.#singletonFactory = make
+  /** From now on, beans in a cycle with this one may hold the reference that `factory` returns. */
+  addSingletonFactory(factory: () => unknown): void {
+    this.#singletonFactory = factory
   }
 
   /**
@@ -131,16 +131,17 @@ export class Creation {
    *
    * @throws {BeanError} the creation's error, or `in-creation` for an unresolvable cycle.
    */
-  giveTo(requester: Creation | undefined): unknown {
+  resolveFor(requester: Creation | undefined): unknown {
     if (this.#state === 'settled') return this.#bean
     if (this.#error !== undefined) throw this.#error
     const deferred = new SyncDeferred()
-    if (requester?.isMaking !== true) {
+    if (requester?.isInProgress !== true) {
       this.#edges.waiters.add({ requester: undefined, deferred })
       return deferred
     }
     const cycle = this.#pathTo(requester, true)
-    const mayHold = cycle !== undefined || (!this.isMaking && this.#pathTo(requester) !== undefined)
+    const mayHold =
+      cycle !== undefined || (!this.isInProgress && this.#pathTo(requester) !== undefined)
     if (mayHold && this.#canExpose) {
       requester.#link(this, 'holds')
       return this.#reference()
@@ -148,7 +149,7 @@ export class Creation {
     const edge = cycle === undefined ? undefined : Creation.#breakableEdgeIn(cycle)
     requester.#link(this, 'waits')
     this.#edges.waiters.add({ requester, deferred })
-    if (edge !== undefined) edge.needed.#notifyWaiters(edge.user)
+    if (edge !== undefined) edge.dependency.#notifyWaiters(edge.dependent)
     return deferred
   }
 
@@ -163,17 +164,17 @@ export class Creation {
     this.#state = this.#lazyEdges === undefined ? 'settled' : 'made'
     if (this.#lazyEdges === undefined) return [this]
     this.#madeAt = Creation.#madeCount++
-    for (const [other, how] of this.#edges.needs) if (how === 'waits') this.#unlink(other)
+    for (const [other, kind] of this.#edges.dependencies) if (kind === 'waits') this.#unlink(other)
     const settled: Creation[] = []
-    const open: Creation[] = [this]
-    for (let one = open.pop(); one !== undefined; one = open.pop()) {
+    const pending: Creation[] = [this]
+    for (let one = pending.pop(); one !== undefined; one = pending.pop()) {
       const group = one.#state === 'made' ? one.#group() : none
       settled.push(...group)
       for (const member of group) {
         member.#state = 'settled'
-        for (const user of member.#edges.neededBy) {
-          if (user.#state === 'made') open.push(user)
-          user.#unlink(member)
+        for (const dependent of member.#edges.dependents) {
+          if (dependent.#state === 'made') pending.push(dependent)
+          dependent.#unlink(member)
         }
       }
     }
@@ -182,34 +183,35 @@ export class Creation {
 
   /** Fails the creation. Returns the completed beans that fail with it, because they hold it. */
   fail(cause: unknown): readonly Creation[] {
-    const lost: Creation[] = []
+    const failed: Creation[] = []
     this.#error ??= BeanError.in(this.definition.name, cause)
-    const open: Creation[] = [this]
-    for (let one = open.pop(); one !== undefined; one = open.pop()) {
+    const pending: Creation[] = [this]
+    for (let one = pending.pop(); one !== undefined; one = pending.pop()) {
       // A bean that is still under construction sees the error when it finishes.
-      if (one !== this && one.isMaking) continue
-      if (one !== this) lost.push(one)
+      if (one !== this && one.isInProgress) continue
+      if (one !== this) failed.push(one)
       one.#state = 'failed'
-      for (const other of one.#edges.needs.keys()) one.#unlink(other)
-      for (const user of one.#edges.neededBy) {
-        if (user.#edges.needs.get(one) === 'holds') {
-          user.#error ??= BeanError.in(user.definition.name, one.#error)
-          open.push(user)
+      for (const other of one.#edges.dependencies.keys()) one.#unlink(other)
+      for (const dependent of one.#edges.dependents) {
+        if (dependent.#edges.dependencies.get(one) === 'holds') {
+          dependent.#error ??= BeanError.in(dependent.definition.name, one.#error)
+          pending.push(dependent)
         }
-        user.#unlink(one)
+        dependent.#unlink(one)
       }
     }
-    return lost
+    return failed
   }
 
   /** Notifies all waiters that can proceed now. Their creations resume synchronously. */
-  tell(): void {
+  resumeWaiters(): void {
     if (this.#lazyEdges === undefined) return
-    const open = new Set<Creation>([this])
-    for (const one of open) {
+    const pending = new Set<Creation>([this])
+    for (const one of pending) {
       one.#notifyWaiters()
       // A made bean that holds this one may have waiters in a cycle that has closed only now.
-      for (const user of one.#edges.neededBy) if (user.#state === 'made') open.add(user)
+      for (const dependent of one.#edges.dependents)
+        if (dependent.#state === 'made') pending.add(dependent)
     }
   }
 
@@ -218,8 +220,8 @@ export class Creation {
     for (const waiter of this.#edges.waiters) {
       const { requester, deferred } = waiter
       if (only !== undefined && requester !== only) continue
-      if (this.#state === 'making' || this.#state === 'made') {
-        if (requester?.isMaking !== true || this.#pathTo(requester) === undefined) continue
+      if (this.#state === 'creating' || this.#state === 'made') {
+        if (requester?.isInProgress !== true || this.#pathTo(requester) === undefined) continue
         requester.#link(this, 'holds')
       }
       this.#edges.waiters.delete(waiter)
@@ -234,54 +236,58 @@ export class Creation {
    * @throws {BeanError} `in-creation` if there are none.
    */
   static #breakableEdgeIn(cycle: readonly Creation[]): {
-    readonly user: Creation
-    readonly needed: Creation
+    readonly dependent: Creation
+    readonly dependency: Creation
   } {
-    for (const [at, needed] of cycle.entries()) {
-      const user = cycle[at - 1]
-      if (user !== undefined && needed.#canExpose && user.#edges.needs.get(needed) === 'waits')
-        return { user, needed }
+    for (const [at, dependency] of cycle.entries()) {
+      const dependent = cycle[at - 1]
+      if (
+        dependent !== undefined &&
+        dependency.#canExpose &&
+        dependent.#edges.dependencies.get(dependency) === 'waits'
+      )
+        return { dependent, dependency }
     }
     throw cycleError(cycle)
   }
 
-  get #edges(): Edges {
-    return (this.#lazyEdges ??= new Edges())
+  get #edges(): DependencyEdges {
+    return (this.#lazyEdges ??= new DependencyEdges())
   }
 
   get #canExpose(): boolean {
-    return this.#state !== 'making' || this.hasSingletonFactory
+    return this.#state !== 'creating' || this.hasSingletonFactory
   }
 
   /** The bean, or the early reference, or undefined if neither exists. */
   #reference(): unknown {
-    if (!this.isMaking) return this.#bean
+    if (!this.isInProgress) return this.#bean
     this.#earlyReference ??= this.#singletonFactory?.()
     return this.#earlyReference
   }
 
-  #link(other: Creation, how: 'waits' | 'holds'): void {
-    this.#edges.needs.set(other, how)
-    other.#edges.neededBy.add(this)
+  #link(other: Creation, kind: 'waits' | 'holds'): void {
+    this.#edges.dependencies.set(other, kind)
+    other.#edges.dependents.add(this)
   }
 
   #unlink(other: Creation): void {
-    this.#edges.needs.delete(other)
-    other.#edges.neededBy.delete(this)
+    this.#edges.dependencies.delete(other)
+    other.#edges.dependents.delete(this)
   }
 
   /**
    * The dependency path from this creation to another.
    *
-   * With `isBlocked`, it follows only the edges that block a creation from settling.
+   * With `blockingOnly`, it follows only the edges that block a creation from settling.
    */
-  #pathTo(goal: Creation, isBlocked = false): readonly Creation[] | undefined {
+  #pathTo(goal: Creation, blockingOnly = false): readonly Creation[] | undefined {
     const cameFrom = new Map<Creation, Creation | undefined>([[this, undefined]])
     for (const one of cameFrom.keys()) {
       if (one === goal) break
-      for (const [next, how] of one.#edges.needs) {
-        const counts = !isBlocked || how === 'waits' || one.#state === 'made'
-        if (counts && !cameFrom.has(next)) cameFrom.set(next, one)
+      for (const [next, kind] of one.#edges.dependencies) {
+        const isFollowed = !blockingOnly || kind === 'waits' || one.#state === 'made'
+        if (isFollowed && !cameFrom.has(next)) cameFrom.set(next, one)
       }
     }
     if (!cameFrom.has(goal)) return undefined
@@ -292,11 +298,11 @@ export class Creation {
 
   /** This creation and everything that it holds. Empty if one of them is not made yet. */
   #group(): readonly Creation[] {
-    if (this.#edges.needs.size === 0) return [this]
+    if (this.#edges.dependencies.size === 0) return [this]
     const group = new Set<Creation>([this])
     for (const one of group) {
-      if (one.isMaking) return []
-      for (const held of one.#edges.needs.keys()) group.add(held)
+      if (one.isInProgress) return []
+      for (const held of one.#edges.dependencies.keys()) group.add(held)
     }
     return [...group]
   }

@@ -13,7 +13,7 @@ import { BeanCreator } from './bean-creator.ts'
 import type { BeanPostProcessor } from './bean-post-processor.ts'
 import { BeanStore } from './bean-store.ts'
 import { type BeanType, isA } from './bean-type.ts'
-import { callback, type MadeSingleton } from './callbacks.ts'
+import { callIfPresent, type MadeSingleton } from './callbacks.ts'
 import { cycleError, Creation, runningCreation } from './creation.ts'
 import type { BeanDefinition } from './definition.ts'
 import type { Injector } from './dependency.ts'
@@ -52,7 +52,7 @@ export class DefaultBeanFactory implements BeanFactory {
       postProcessors: this.#postProcessors,
       find: (lookup, creation, property) => this.#inject([lookup], creation, property),
       injectorFor: (creation) => this.#injectorFor(creation),
-      notePrototype: (definition, bean) => this.#shortcuts.note(definition, bean),
+      onPrototypeCreated: (definition, bean) => this.#shortcuts.inspectPrototype(definition, bean),
     })
     this.#shortcuts = new Shortcuts({
       find: (lookup) => this.#find([lookup]),
@@ -74,13 +74,13 @@ export class DefaultBeanFactory implements BeanFactory {
 
   /** Adds definitions. Nothing is created yet. @throws {BeanError} `taken-name` */
   register(...definitions: readonly BeanDefinition[]): void {
-    this.#shortcuts.forget()
+    this.#shortcuts.invalidate()
     for (const definition of definitions) this.#registry.register(definition)
   }
 
   /** Replaces the definition with the same name. A bean that is created already stays as it is. */
   replace(definition: BeanDefinition): void {
-    this.#shortcuts.forget()
+    this.#shortcuts.invalidate()
     this.#registry.replace(definition)
   }
 
@@ -91,13 +91,13 @@ export class DefaultBeanFactory implements BeanFactory {
 
   /** Appends a post-processor. It applies to every bean that is created from now on. */
   addBeanPostProcessor(processor: BeanPostProcessor): void {
-    this.#shortcuts.forget()
+    this.#shortcuts.invalidate()
     this.#postProcessors.push(processor)
   }
 
   /** Calls this method with `value` on each later bean that has it, before initialization. */
   addAwareMethod(method: string, value: unknown): void {
-    this.#shortcuts.forget()
+    this.#shortcuts.invalidate()
     this.#awareMethods.set(method, value)
   }
 
@@ -139,7 +139,7 @@ export class DefaultBeanFactory implements BeanFactory {
     const made: MadeSingleton[] = []
     for (const definition of eager)
       made.push({ definition, bean: await this.getBeanAsync(definition.name) })
-    for (const { bean } of made) await callback(bean, 'afterSingletonsInstantiated', made)
+    for (const { bean } of made) await callIfPresent(bean, 'afterSingletonsInstantiated', made)
   }
 
   /** Sorts the names of singletons so that each comes after those that it uses, directly or not. */
@@ -155,7 +155,7 @@ export class DefaultBeanFactory implements BeanFactory {
    */
   async close(): Promise<void> {
     const running = runningCreation.getStore()
-    if (running?.isMaking === true) {
+    if (running?.isInProgress === true) {
       throw new BeanError([running.definition.name], {
         code: 'in-creation',
         problem: 'it closes its container while it is being made',
@@ -180,7 +180,7 @@ export class DefaultBeanFactory implements BeanFactory {
   /** Takes the slow path, and caches a shortcut for the next lookup. */
   #getAndCache(lookup: Lookup[0]): unknown {
     const bean = this.#getSync([lookup], runningCreation.getStore())
-    this.#shortcuts.learn(lookup)
+    this.#shortcuts.cache(lookup)
     return bean
   }
 
@@ -199,7 +199,7 @@ export class DefaultBeanFactory implements BeanFactory {
   #inject(lookup: Lookup, creation: Creation, property?: string): unknown {
     const definition = this.#find(lookup, property)
     if (definition === undefined) return this.#parentFor(lookup).#inject(lookup, creation, property)
-    refuseNarrowerScope(definition, creation.holder)
+    refuseNarrowerScope(definition, creation.scopedOwner)
     return this.doGetBean(definition, creation)
   }
 
@@ -224,15 +224,16 @@ export class DefaultBeanFactory implements BeanFactory {
   protected doGetBean(definition: BeanDefinition, requester: Creation | undefined): unknown {
     const { name } = definition
     const store = this.#storeOf(definition)
-    const holder = requester?.holder
-    if (store !== undefined && store === holder?.home) store.noteUse(name, holder.definition.name)
+    const scopedOwner = requester?.scopedOwner
+    if (store !== undefined && store === scopedOwner?.store)
+      store.noteUse(name, scopedOwner.definition.name)
     const known = store === undefined ? undefined : this.getSingleton(name, store, requester)
-    return known ?? this.#begin(definition, store, requester).giveTo(requester)
+    return known ?? this.#begin(definition, store, requester).resolveFor(requester)
   }
 
   /** Looks for the finished bean of a scope, and then for its early reference or its `SyncDeferred`. */
   protected getSingleton(name: string, store: BeanStore, requester: Creation | undefined): unknown {
-    return store.get(name) ?? store.creationOf(name)?.giveTo(requester)
+    return store.get(name) ?? store.creationOf(name)?.resolveFor(requester)
   }
 
   /** Returns where the bean of a definition lives, or undefined for a prototype. */
@@ -280,20 +281,20 @@ export class DefaultBeanFactory implements BeanFactory {
     } catch (error) {
       return this.#fail(creation, error)
     }
-    for (const one of ended) one.home?.keep(one)
+    for (const one of ended) one.store?.keep(one)
     this.#notify(creation, ended)
   }
 
   #fail(creation: Creation, error: unknown): void {
     const ended = creation.fail(error)
-    for (const one of [creation, ...ended]) one.home?.forget(one)
+    for (const one of [creation, ...ended]) one.store?.forget(one)
     this.#notify(creation, ended)
   }
 
   #notify(creation: Creation, ended: readonly Creation[]): void {
     this.#inCreationCount -= 1
-    for (const one of ended) one.tell()
-    if (!ended.includes(creation)) creation.tell()
+    for (const one of ended) one.resumeWaiters()
+    if (!ended.includes(creation)) creation.resumeWaiters()
   }
 
   #injectorFor(creation: Creation): Injector {
@@ -333,7 +334,7 @@ function textOf([lookup, name]: Lookup): string {
 /** Rejects a cycle of prototypes, which would recurse forever. */
 function rejectPrototypeCycle(definition: BeanDefinition, requester: Creation | undefined): void {
   const isInChain = (one: Creation | undefined): one is Creation =>
-    one?.isMaking === true && one.home === undefined
+    one?.isInProgress === true && one.store === undefined
   let first = requester
   while (isInChain(first) && first.definition !== definition) first = first.owner
   if (!isInChain(first)) return
@@ -343,12 +344,15 @@ function rejectPrototypeCycle(definition: BeanDefinition, requester: Creation | 
 }
 
 /** A singleton would keep the bean of one request for all other requests. */
-function refuseNarrowerScope({ name, scope }: BeanDefinition, holder: Creation | undefined): void {
+function refuseNarrowerScope(
+  { name, scope }: BeanDefinition,
+  scopedOwner: Creation | undefined,
+): void {
   if (scope === 'singleton' || scope === 'prototype') return
-  if (holder?.definition.scope !== 'singleton') return
+  if (scopedOwner?.definition.scope !== 'singleton') return
   throw new BeanError([name], {
     code: 'narrower-scope',
-    problem: `the singleton ${holder.definition.name} would keep it after its ${scope} has ended`,
+    problem: `the singleton ${scopedOwner.definition.name} would keep it after its ${scope} has ended`,
     remedy: 'ask for it by lazy(…) or provider(…)',
   })
 }

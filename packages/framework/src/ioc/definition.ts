@@ -1,5 +1,11 @@
 import type { BeanType } from './bean-type.ts'
-import { type Found, type FoundAll, named, type Wanted, type WantedAll } from './dependency.ts'
+import {
+  type ResolvedValue,
+  type ResolvedValues,
+  named,
+  type Wanted,
+  type DependenciesFor,
+} from './dependency.ts'
 
 /** Describes how the container creates a bean, and its scope. Immutable plain data. */
 export interface BeanDefinition {
@@ -49,7 +55,7 @@ type MethodOf<T> = {
 
 /** Rejects every type in `Q` that `T` does not implement. */
 type ProvidedBy<T, Q extends readonly BeanType<unknown>[]> = {
-  readonly [K in keyof Q]: T extends Found<Q[K]> ? Q[K] : never
+  readonly [K in keyof Q]: T extends ResolvedValue<Q[K]> ? Q[K] : never
 }
 
 /** The bean options that do not depend on its type. */
@@ -89,9 +95,9 @@ interface CheckedOptions extends BeanSettings {
 }
 
 /** The dependencies of a class and its options. A constructor without parameters needs neither. */
-export type Rest<P extends readonly unknown[], O> = [] extends P
-  ? readonly [dependencies?: WantedAll<P>, options?: O]
-  : readonly [dependencies: WantedAll<P>, options?: O]
+export type DependenciesAndOptions<P extends readonly unknown[], O> = [] extends P
+  ? readonly [dependencies?: DependenciesFor<P>, options?: O]
+  : readonly [dependencies: DependenciesFor<P>, options?: O]
 
 /**
  * Defines a bean that is an instance of a class.
@@ -104,11 +110,11 @@ export function component<
   const Q extends readonly BeanType<unknown>[] = readonly [],
 >(
   type: new (...dependencies: P) => T,
-  ...[dependencies, options]: Rest<P, BeanOptions<T, Q>>
+  ...[dependencies, options]: DependenciesAndOptions<P, BeanOptions<T, Q>>
 ): BeanDefinition {
-  const create = (...found: readonly unknown[]): T => new type(...(found as unknown as P))
-  const wanted = (dependencies ?? []) as readonly Wanted<unknown>[]
-  return definitionOf(type, wanted, create, options as CheckedOptions, true)
+  const create = (...args: readonly unknown[]): T => new type(...(args as unknown as P))
+  const descriptors = (dependencies ?? []) as readonly Wanted<unknown>[]
+  return definitionOf(type, descriptors, create, options as CheckedOptions, true)
 }
 
 /**
@@ -123,7 +129,7 @@ export function beanMethod<
 >(
   type: BeanType<T>,
   dependencies: W,
-  create: (...dependencies: FoundAll<W>) => T | PromiseLike<T>,
+  create: (...dependencies: ResolvedValues<W>) => T | PromiseLike<T>,
   options?: BeanOptions<T, Q>,
 ): BeanDefinition {
   return definitionOf(
@@ -153,20 +159,20 @@ export interface FactoryBean<T> {
 export function factoryBean<T, P extends readonly unknown[]>(
   type: BeanType<T>,
   factory: new (...dependencies: P) => FactoryBean<T>,
-  ...[dependencies, options]: Rest<P, BeanSettings>
+  ...[dependencies, options]: DependenciesAndOptions<P, BeanSettings>
 ): readonly [factory: BeanDefinition, product: BeanDefinition] {
   const name = options?.name ?? nameOf(type)
-  const maker = factory as unknown as BeanType<FactoryBean<T>>
+  const factoryType = factory as unknown as BeanType<FactoryBean<T>>
   const product = definitionOf(
     type,
-    [named(maker, `&${name}`)],
+    [named(factoryType, `&${name}`)],
     (one) => (one as FactoryBean<T>).getObject(),
     { ...options, name },
   )
-  const wanted = (dependencies ?? []) as readonly Wanted<unknown>[]
-  const create = (...found: readonly unknown[]): unknown => new factory(...(found as unknown as P))
+  const descriptors = (dependencies ?? []) as readonly Wanted<unknown>[]
+  const create = (...args: readonly unknown[]): unknown => new factory(...(args as unknown as P))
   return [
-    definitionOf(maker, wanted, create, { name: `&${name}` }),
+    definitionOf(factoryType, descriptors, create, { name: `&${name}` }),
     { ...product, origin: 'product' },
   ]
 }

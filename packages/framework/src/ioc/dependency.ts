@@ -37,10 +37,12 @@ export class Dependency<T> {
 export type Wanted<T> = BeanType<T> | Dependency<T>
 
 /** The dependency descriptors for a constructor's parameters, in order. */
-export type WantedAll<P extends readonly unknown[]> = { readonly [K in keyof P]: Wanted<P[K]> }
+export type DependenciesFor<P extends readonly unknown[]> = {
+  readonly [K in keyof P]: Wanted<P[K]>
+}
 
 /** The type to which a dependency resolves. */
-export type Found<W> =
+export type ResolvedValue<W> =
   W extends Dependency<infer T>
     ? T
     : W extends Token<infer T>
@@ -52,7 +54,9 @@ export type Found<W> =
         : never
 
 /** The types to which several dependencies resolve. */
-export type FoundAll<W extends readonly unknown[]> = { readonly [K in keyof W]: Found<W[K]> }
+export type ResolvedValues<W extends readonly unknown[]> = {
+  readonly [K in keyof W]: ResolvedValue<W[K]>
+}
 
 /** Injects the bean with a name, which must have the type. */
 export function named<T>(type: BeanType<T>, name: string): Dependency<T> {

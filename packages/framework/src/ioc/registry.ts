@@ -70,9 +70,9 @@ class Candidates {
       this.#addAs(type, definition)
       if (typeof type !== 'function') continue
       // A bean is also indexed under its superclasses.
-      let above = Reflect.getPrototypeOf(Reflect.get(type, 'prototype') as object)
-      for (; above !== null; above = Reflect.getPrototypeOf(above))
-        this.#addAs(above.constructor, definition)
+      let ancestor = Reflect.getPrototypeOf(Reflect.get(type, 'prototype') as object)
+      for (; ancestor !== null; ancestor = Reflect.getPrototypeOf(ancestor))
+        this.#addAs(ancestor.constructor, definition)
     }
   }
 

@@ -14,7 +14,7 @@ interface Shortcut {
   readonly construct: (() => unknown) | undefined
 }
 
-/** The parts of a factory that shortcuts use. */
+/** The members of a factory that shortcuts use. */
 interface Factory {
   readonly find: (lookup: Lookup) => BeanDefinition | undefined
   readonly singletons: BeanStore
@@ -40,9 +40,9 @@ const hooks = [
  * detects cycles and errors.
  */
 export class Shortcuts {
-  readonly #known = new Map<Lookup, Shortcut>()
+  readonly #byLookup = new Map<Lookup, Shortcut>()
   /** Whether the prototypes of a definition need only their constructor. */
-  readonly #plain = new Map<BeanDefinition, boolean>()
+  readonly #isConstructorOnly = new Map<BeanDefinition, boolean>()
   readonly #factory: Factory
   #isClosed = false
 
@@ -52,35 +52,35 @@ export class Shortcuts {
 
   /** Returns the bean, or undefined if no shortcut is known. */
   get(lookup: Lookup): unknown {
-    const shortcut = this.#known.get(lookup)
-    return shortcut === undefined ? undefined : beanBy(shortcut)
+    const shortcut = this.#byLookup.get(lookup)
+    return shortcut === undefined ? undefined : beanOf(shortcut)
   }
 
   /** Decides from a definition's first prototype whether its constructor is enough. */
-  note(definition: BeanDefinition, bean: unknown): void {
-    if (definition.isConstructed && !this.#plain.has(definition))
-      this.#plain.set(definition, isPlain(definition, bean, this.#factory))
+  inspectPrototype(definition: BeanDefinition, bean: unknown): void {
+    if (definition.isConstructed && !this.#isConstructorOnly.has(definition))
+      this.#isConstructorOnly.set(definition, isConstructorOnly(definition, bean, this.#factory))
   }
 
-  /** Looks for a shortcut for a request that has just succeeded. */
-  learn(lookup: Lookup): Shortcut | undefined {
+  /** Caches a shortcut, if there is one, for a lookup that has just succeeded. */
+  cache(lookup: Lookup): Shortcut | undefined {
     const definition = this.#isClosed ? undefined : this.#factory.find(lookup)
     const shortcut = definition === undefined ? undefined : this.#shortcutTo(definition)
-    if (shortcut !== undefined) this.#known.set(lookup, shortcut)
+    if (shortcut !== undefined) this.#byLookup.set(lookup, shortcut)
     return shortcut
   }
 
   /** Invalidates the cache, because lookups may now resolve differently. */
-  forget(): void {
-    if (this.#known.size + this.#plain.size === 0) return
-    this.#known.clear()
-    this.#plain.clear()
+  invalidate(): void {
+    if (this.#byLookup.size + this.#isConstructorOnly.size === 0) return
+    this.#byLookup.clear()
+    this.#isConstructorOnly.clear()
   }
 
   /** Clears and disables the cache. */
   close(): void {
     this.#isClosed = true
-    this.forget()
+    this.invalidate()
   }
 
   #shortcutTo(definition: BeanDefinition): Shortcut | undefined {
@@ -88,9 +88,11 @@ export class Shortcuts {
       const bean = this.#factory.singletons.get(definition.name)
       return bean === undefined ? undefined : { singleton: bean, construct: undefined }
     }
-    if (this.#plain.get(definition) !== true) return undefined
-    const dependencies = definition.dependencies.map((wanted) =>
-      wanted instanceof Dependency ? undefined : (this.#known.get(wanted) ?? this.learn(wanted)),
+    if (this.#isConstructorOnly.get(definition) !== true) return undefined
+    const dependencies = definition.dependencies.map((dependency) =>
+      dependency instanceof Dependency
+        ? undefined
+        : (this.#byLookup.get(dependency) ?? this.cache(dependency)),
     )
     return dependencies.every((dependency) => dependency !== undefined)
       ? { singleton: undefined, construct: constructorOf(definition, dependencies) }
@@ -98,7 +100,7 @@ export class Shortcuts {
   }
 }
 
-function isPlain(definition: BeanDefinition, bean: unknown, factory: Factory): boolean {
+function isConstructorOnly(definition: BeanDefinition, bean: unknown, factory: Factory): boolean {
   const { dependsOn, properties, initMethod } = definition
   if (dependsOn.length > 0 || properties !== noProperties) return false
   const callbacks = [
@@ -115,7 +117,7 @@ function isPlain(definition: BeanDefinition, bean: unknown, factory: Factory): b
   )
 }
 
-function beanBy({ singleton, construct }: Shortcut): unknown {
+function beanOf({ singleton, construct }: Shortcut): unknown {
   return construct === undefined ? singleton : construct()
 }
 
@@ -128,9 +130,9 @@ function constructorOf(
     try {
       // An argument array would cost as much as most constructors.
       if (first === undefined) return create()
-      if (second === undefined) return create(beanBy(first))
-      if (third === undefined) return create(beanBy(first), beanBy(second))
-      return create(...dependencies.map(beanBy))
+      if (second === undefined) return create(beanOf(first))
+      if (third === undefined) return create(beanOf(first), beanOf(second))
+      return create(...dependencies.map(beanOf))
     } catch (error) {
       throw BeanError.in(name, error)
     }

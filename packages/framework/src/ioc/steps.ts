@@ -31,7 +31,7 @@ export class SyncDeferred {
   }
 
   /** Sets the only listener, and calls it immediately if the result is already known. */
-  tell(listener: Listener): void {
+  subscribe(listener: Listener): void {
     this.#listener = listener
     if (this.#outcome === undefined) return
     if ('value' in this.#outcome) listener.onValue(this.#outcome.value)
@@ -42,17 +42,17 @@ export class SyncDeferred {
 /** Turns a `SyncDeferred` into a promise, for callers who await it. Other values stay as they are. */
 export function awaitable(value: unknown): unknown {
   if (!(value instanceof SyncDeferred)) return value
-  return new Promise((onValue, onError) => value.tell({ onValue, onError }))
+  return new Promise((onValue, onError) => value.subscribe({ onValue, onError }))
 }
 
 /** Whether `await` would wait for this value. */
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
-  const mayHave = (typeof value === 'object' && value !== null) || typeof value === 'function'
-  return mayHave && Reflect.has(value, 'then') && typeof Reflect.get(value, 'then') === 'function'
+  const isObject = (typeof value === 'object' && value !== null) || typeof value === 'function'
+  return isObject && Reflect.has(value, 'then') && typeof Reflect.get(value, 'then') === 'function'
 }
 
 /** Waits for a value if it is a promise. */
-export function* ready(value: unknown): Steps<unknown> {
+export function* awaitIfThenable(value: unknown): Steps<unknown> {
   return isThenable(value) ? yield value : value
 }
 
@@ -91,8 +91,8 @@ function advance(steps: Steps<unknown>, driver: Driver, resume: () => Step): voi
     return driver.onError(error)
   }
   if (step.done === true) return driver.onValue(step.value)
-  const onValue = (found: unknown): void => drive(steps, driver, () => steps.next(found))
+  const onValue = (value: unknown): void => drive(steps, driver, () => steps.next(value))
   const onError = (error: unknown): void => drive(steps, driver, () => steps.throw(error))
-  if (step.value instanceof SyncDeferred) step.value.tell({ onValue, onError })
+  if (step.value instanceof SyncDeferred) step.value.subscribe({ onValue, onError })
   else void Promise.resolve(step.value).then(onValue, onError)
 }

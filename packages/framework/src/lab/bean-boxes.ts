@@ -8,7 +8,7 @@ import { onCall } from './probe.ts'
 export function threeCaches(factory: DefaultBeanFactory): () => readonly TracedBox[] {
   const creations: Creation[] = []
   onCall(factory['creator'], 'createBean', (creation) => {
-    if (creation instanceof Creation && creation.home !== undefined) creations.push(creation)
+    if (creation instanceof Creation && creation.store !== undefined) creations.push(creation)
   })
   const box = (level: 1 | 2 | 3, note: string, noteId: string): TracedBox => ({
     id: `level-${level}-cache`,
@@ -33,16 +33,16 @@ export function singletonsOf(factory: DefaultBeanFactory): () => BeanStore | und
   let singletons: BeanStore | undefined
   onCall(factory['creator'], 'createBean', (creation) => {
     if (!(creation instanceof Creation) || creation.definition.scope !== 'singleton') return
-    if (creation.home instanceof BeanStore) singletons = creation.home
+    if (creation.store instanceof BeanStore) singletons = creation.store
   })
   return () => singletons
 }
 
 /** A bean that holds an unfinished one counts as early, because only its cycle gets it. */
 function levelOf(creation: Creation): 1 | 2 | 3 | undefined {
-  const { home, definition, earlyReference, bean, isMaking, hasSingletonFactory } = creation
-  if (home instanceof BeanStore && home.creationOf(definition.name) !== creation)
-    return home.get(definition.name) === undefined ? undefined : 1
+  const { store, definition, earlyReference, bean, isInProgress, hasSingletonFactory } = creation
+  if (store instanceof BeanStore && store.creationOf(definition.name) !== creation)
+    return store.get(definition.name) === undefined ? undefined : 1
   if ((earlyReference ?? bean) !== undefined) return 2
-  return isMaking && hasSingletonFactory ? 3 : undefined
+  return isInProgress && hasSingletonFactory ? 3 : undefined
 }

@@ -5,7 +5,7 @@ import type { Probe } from './probe.ts'
 /** A database with one price. Other connections see a new price after its commit. */
 export function priceTable(probe: Probe): DataSource & { readonly box: () => TracedBox } {
   let committed: unknown = 5
-  const written = new Map<object, unknown>()
+  const uncommitted = new Map<object, unknown>()
   return {
     box: () => ({
       id: 'database',
@@ -14,7 +14,7 @@ export function priceTable(probe: Probe): DataSource & { readonly box: () => Tra
       noteId: 'table-tea',
       rows: [
         priceRow('price', committed),
-        ...Array.from(written.values(), (price) => ({
+        ...Array.from(uncommitted.values(), (price) => ({
           ...priceRow('price', price),
           note: 'not committed',
           noteId: 'not-committed',
@@ -23,11 +23,11 @@ export function priceTable(probe: Probe): DataSource & { readonly box: () => Tra
     }),
     placeholder: () => '?',
     async connect() {
-      const own = {}
-      const read = (): unknown => written.get(own) ?? committed
+      const connection = {}
+      const read = (): unknown => uncommitted.get(connection) ?? committed
       const select = probe.wrap('database', 'select', () => [{ price: read() }])
       const update = probe.wrap('database', 'update', (price: unknown) => {
-        written.set(own, price)
+        uncommitted.set(connection, price)
       })
       return {
         async execute(sql, [price]) {
@@ -35,7 +35,7 @@ export function priceTable(probe: Probe): DataSource & { readonly box: () => Tra
           if (sql === 'commit') committed = read()
           return { rows: sql.startsWith('select') ? select() : [], rowCount: 1 }
         },
-        release: () => void written.delete(own),
+        release: () => void uncommitted.delete(connection),
       }
     },
   }

@@ -19,7 +19,7 @@ export class Probe {
     this.#trace = trace
   }
 
-  /** Gives an object the name that it has as an argument or a result. */
+  /** Names an object, for where it appears as an argument or a result. */
   called<T extends object>(name: string, object: T): T {
     this.#named.add(object)
     return this.#trace.called(name, object)
@@ -30,7 +30,7 @@ export class Probe {
     for (const method of methods) {
       replaceMethod(object, method, (inner) =>
         Reflect.get(inner, Symbol.toStringTag) === 'GeneratorFunction'
-          ? asSteps(this.wrap(callee, method, withinOneCall(inner)))
+          ? asSteps(this.wrap(callee, method, runToCompletion(inner)))
           : this.wrap(callee, method, inner),
       )
     }
@@ -48,10 +48,12 @@ export class Probe {
       const run = (_argument: unknown): unknown => {
         result = this.#withFrame(callee, () => inner(...parameters))
         return result instanceof Promise
-          ? result.then((value) => this.#shown(value))
-          : this.#shown(result)
+          ? result.then((value) => this.#displayValue(value))
+          : this.#displayValue(result)
       }
-      const argument = parameters.map((one) => this.#shown(one)).find((one) => one !== undefined)
+      const argument = parameters
+        .map((one) => this.#displayValue(one))
+        .find((one) => one !== undefined)
       const recorded = this.#trace.calling(
         this.#callStack.at(-1) ?? 'program',
         callee,
@@ -63,19 +65,19 @@ export class Probe {
   }
 
   #withFrame<R>(callee: string, work: () => R): R {
-    let isOver = true
+    let isSynchronous = true
     this.#callStack.push(callee)
     try {
       const result = work()
       if (!(result instanceof Promise)) return result
-      isOver = false
+      isSynchronous = false
       return result.finally(() => this.#callStack.pop()) as R
     } finally {
-      if (isOver) this.#callStack.pop()
+      if (isSynchronous) this.#callStack.pop()
     }
   }
 
-  #shown(value: unknown): unknown {
+  #displayValue(value: unknown): unknown {
     // A long string, such as a cache key, would hide the arrows.
     if (typeof value === 'function' || (typeof value === 'string' && value.length > 30))
       return undefined
@@ -104,7 +106,7 @@ export function onCall(
   })
 }
 
-/** The old method keeps the `this` of each call. So a diagram shows whether a call passes a proxy. */
+/** Wraps a method and preserves each call's `this`, so that a diagram shows whether a call passes a proxy. */
 function replaceMethod(object: object, name: string, wrapper: (inner: Method) => Method): void {
   const method: unknown = Reflect.get(object, name)
   if (typeof method !== 'function') throw new RangeError(`there is no method ${name}`)
@@ -117,8 +119,8 @@ function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null
 }
 
-/** Runs the steps of a bean within one call, so that the call encloses them in the diagram. */
-function withinOneCall(method: Method): Method {
+/** Runs a bean's coroutine to completion, so that one call encloses its steps in the diagram. */
+function runToCompletion(method: Method): Method {
   return (...parameters) => {
     const last = (method(...parameters) as Generator<unknown, unknown>).next()
     if (last.done !== true) throw new RangeError('a traced bean must not be asynchronous')

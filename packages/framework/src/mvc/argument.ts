@@ -28,8 +28,8 @@ export type Read<T> = (text: string) => T
 export function pathVariable(name: string): Argument<string>
 export function pathVariable<T>(name: string, read: Read<T>): Argument<T>
 export function pathVariable(name: string, read: Read<unknown> = String): Argument<unknown> {
-  const what = `'${name}' in the path`
-  return new Argument(({ pathVariables }) => valueOf(what, pathVariables[name], read, []), name)
+  const label = `'${name}' in the path`
+  return new Argument(({ pathVariables }) => valueOf(label, pathVariables[name], read, []), name)
 }
 
 /** A query parameter. If it is repeated, the first value is used. */
@@ -45,8 +45,8 @@ export function requestParam(
   read: Read<unknown> = String,
   ...fallback: readonly unknown[]
 ): Argument<unknown> {
-  const what = `the parameter '${name}'`
-  return new Argument(({ request }) => valueOf(what, request.query.get(name)?.[0], read, fallback))
+  const label = `the parameter '${name}'`
+  return new Argument(({ request }) => valueOf(label, request.query.get(name)?.[0], read, fallback))
 }
 
 /** A request header. Its name is case-insensitive. */
@@ -62,18 +62,18 @@ export function requestHeader(
   read: Read<unknown> = String,
   ...fallback: readonly unknown[]
 ): Argument<unknown> {
-  const [what, key] = [`the header '${name}'`, name.toLowerCase()]
-  return new Argument(({ request }) => valueOf(what, request.headers[key], read, fallback))
+  const [label, key] = [`the header '${name}'`, name.toLowerCase()]
+  return new Argument(({ request }) => valueOf(label, request.headers[key], read, fallback))
 }
 
 /** A schema of any library that implements https://standardschema.dev. */
 export interface StandardSchema<T> {
   readonly '~standard': {
-    readonly validate: (value: unknown) => Validated<T> | Promise<Validated<T>>
+    readonly validate: (value: unknown) => ValidationResult<T> | Promise<ValidationResult<T>>
   }
 }
 
-type Validated<T> =
+type ValidationResult<T> =
   | { readonly value: T; readonly issues?: undefined }
   | { readonly issues: readonly Issue[] }
 
@@ -103,22 +103,23 @@ export const exchange: Argument<Exchange> = new Argument((one) => one)
 
 /** `fallback` is a list, because `undefined` is a fallback too. */
 function valueOf(
-  what: string,
+  label: string,
   text: string | undefined,
   read: Read<unknown>,
   fallback: readonly unknown[],
 ): unknown {
   if (text === undefined || isMissing(text, read)) {
     if (fallback.length > 0) return fallback[0]
-    throw new ResponseStatusError(400, `${what} is missing`)
+    throw new ResponseStatusError(400, `${label} is missing`)
   }
   let value: unknown
   try {
     value = readStrictly(text, read)
   } catch (cause) {
-    throw new ResponseStatusError(400, `${what} is malformed`, { cause })
+    throw new ResponseStatusError(400, `${label} is malformed`, { cause })
   }
-  if (Number.isNaN(value)) throw new ResponseStatusError(400, `${what} must be ${expectedBy(read)}`)
+  if (Number.isNaN(value))
+    throw new ResponseStatusError(400, `${label} must be ${expectedBy(read)}`)
   return value
 }
 

@@ -51,8 +51,8 @@ export interface DispatcherStrategies {
 type Outcome = { readonly result: ModelAndView | WebAnswer } | { readonly error: unknown }
 
 /**
- * A request can still fail while its response is sent. So a request with this key stores its exchange there,
- * which costs the garbage collector far less than a weak map.
+ * The key under which a request keeps its exchange, for failures while the response is sent. A property costs
+ * the garbage collector far less than a weak map.
  */
 export const exchangeKey: unique symbol = Symbol('exchange')
 

@@ -15,7 +15,7 @@ export const HandlerExceptionResolver: Token<HandlerExceptionResolver> = new Tok
   'HandlerExceptionResolver',
 )
 
-let handlers = 0
+let handlerCount = 0
 /** The inheritance depth of each `exceptionHandler`'s error class. */
 const depths = new WeakMap<HandlerExceptionResolver, number>()
 
@@ -29,7 +29,7 @@ export function exceptionHandler<E>(
       error instanceof type ? handle(error, exchange) : undefined,
   }
   depths.set(resolver, depthOf(type.prototype))
-  const name = `exception handler ${++handlers} for ${type.name}`
+  const name = `exception handler ${++handlerCount} for ${type.name}`
   return existing(HandlerExceptionResolver, resolver, { name })
 }
 

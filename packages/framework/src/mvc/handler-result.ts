@@ -6,7 +6,7 @@ import { type GivenHeaders, type Head, mergeHeads } from './headers.ts'
 export class ResponseEntity {
   readonly status: number
   readonly body: unknown
-  /** As they were given. A list is joined, or for `set-cookie` is in `cookies`. */
+  /** A repeated header is joined into one value. Extra values of `set-cookie` are in `cookies`. */
   readonly headers: Readonly<Record<string, string>>
   readonly cookies: readonly string[]
 

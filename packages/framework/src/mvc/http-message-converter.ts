@@ -37,17 +37,17 @@ function normalizeAccept(accept: string): string {
 }
 
 /** Clients send the same few `Accept` headers again and again, and parsing one costs more than routing. */
-const choices = new Map<string, number>()
-const choicesMax = 100
+const negotiationCache = new Map<string, number>()
+const cacheSizeMax = 100
 
 /** The index of the offer that a client prefers, or -1. */
 function indexOfBest(accept: string, offers: readonly string[]): number {
   const key = `${offers.join()}\n${accept}`
-  let index = choices.get(key)
+  let index = negotiationCache.get(key)
   if (index === undefined) {
     index = offers.indexOf(negotiate(normalizeAccept(accept), offers) ?? '')
-    if (choices.size === choicesMax) choices.clear()
-    choices.set(key, index)
+    if (negotiationCache.size === cacheSizeMax) negotiationCache.clear()
+    negotiationCache.set(key, index)
   }
   return index
 }

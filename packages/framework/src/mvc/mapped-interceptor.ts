@@ -11,7 +11,7 @@ export interface InterceptedPaths {
   readonly exclude?: readonly string[]
 }
 
-const somePatterns = (value: unknown): string | undefined =>
+const patternListRule = (value: unknown): string | undefined =>
   value === undefined || (Array.isArray(value) && value.every((one) => typeof one === 'string'))
     ? undefined
     : 'a list of path patterns'
@@ -31,22 +31,24 @@ export function mappedInterceptor(
   paths: InterceptedPaths,
   interceptor: HandlerInterceptor,
 ): HandlerInterceptor {
-  checkOptions(paths, { include: somePatterns, exclude: somePatterns })
+  checkOptions(paths, { include: patternListRule, exclude: patternListRule })
   const included = (paths.include ?? ['/**']).map(patternOf)
   const excluded = (paths.exclude ?? []).map(patternOf)
   if (included.length === 0) throw new SyntaxError('include is empty; leave it out for all paths')
-  const at = ({ request }: Exchange): HandlerInterceptor | undefined => {
+  const interceptorFor = ({ request }: Exchange): HandlerInterceptor | undefined => {
     const segments = segmentsOf(request.path)
-    const fits = (pattern: PathPattern): boolean => pattern.match(segments) !== undefined
-    return included.some((pattern) => pattern.mayMatch(segments)) && !excluded.some(fits)
+    const matches = (pattern: PathPattern): boolean => pattern.match(segments) !== undefined
+    return included.some((pattern) => pattern.mayMatch(segments)) && !excluded.some(matches)
       ? interceptor
       : undefined
   }
   return {
-    preHandle: (exchange, handler) => at(exchange)?.preHandle?.(exchange, handler) ?? true,
+    preHandle: (exchange, handler) =>
+      interceptorFor(exchange)?.preHandle?.(exchange, handler) ?? true,
     aroundHandle: (exchange, proceed) =>
-      at(exchange)?.aroundHandle?.(exchange, proceed) ?? proceed(),
-    postHandle: (exchange, result) => at(exchange)?.postHandle?.(exchange, result),
-    afterCompletion: (exchange, error) => at(exchange)?.afterCompletion?.(exchange, error),
+      interceptorFor(exchange)?.aroundHandle?.(exchange, proceed) ?? proceed(),
+    postHandle: (exchange, result) => interceptorFor(exchange)?.postHandle?.(exchange, result),
+    afterCompletion: (exchange, error) =>
+      interceptorFor(exchange)?.afterCompletion?.(exchange, error),
   }
 }

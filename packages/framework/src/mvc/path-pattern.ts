@@ -14,9 +14,9 @@
 import { ResponseStatusError } from './response-status-error.ts'
 
 /** Tokenizes a segment into variables, wildcards and literals. */
-const pieces = /\{(\w+)(?::((?:[^{}]|\{[^{}]*\})+))?\}|[?*]|[^{}?*]+/g
+const tokenPattern = /\{(\w+)(?::((?:[^{}]|\{[^{}]*\})+))?\}|[?*]|[^{}?*]+/g
 
-const everything = '/**'
+const catchAll = '/**'
 const lengthMax = 255
 /** A character outside of the Basic Multilingual Plane is two code units. */
 const oneCharacter = '(?:[\\ud800-\\udbff][\\udc00-\\udfff]|[^\\ud800-\\udbff])'
@@ -25,7 +25,7 @@ const oneCharacter = '(?:[\\ud800-\\udbff][\\udc00-\\udfff]|[^\\ud800-\\udbff])'
 interface WildcardSegment {
   readonly expression: RegExp
   /** The name of the variable, if the segment is nothing but `{name}`. */
-  readonly whole: string | undefined
+  readonly soleVariable: string | undefined
   /** Whether a segment of more than `lengthMax` characters is never tried. */
   readonly isBounded: boolean
 }
@@ -43,10 +43,10 @@ export class PathPattern {
   constructor(text: string) {
     if (!text.startsWith('/')) throw new SyntaxError(`the path pattern '${text}' must begin with /`)
     this.text = text
-    this.isPrefix = text.endsWith(everything)
-    const start = this.isPrefix ? text.slice(0, -everything.length) : text
+    this.isPrefix = text.endsWith(catchAll)
+    const start = this.isPrefix ? text.slice(0, -catchAll.length) : text
     this.#segments = segmentsIn(start).map((segment) => segmentOf(segment, text))
-    this.variables = Array.from(start.matchAll(pieces)).flatMap(([, name]) => name ?? [])
+    this.variables = Array.from(start.matchAll(tokenPattern)).flatMap(([, name]) => name ?? [])
     if (new Set(this.variables).size < this.variables.length) {
       throw new SyntaxError(`the path pattern '${text}' has a variable twice`)
     }
@@ -74,8 +74,8 @@ export class PathPattern {
         if (segment !== text) return undefined
         continue
       }
-      if (segment.whole !== undefined && text !== '') {
-        variables[segment.whole] = text
+      if (segment.soleVariable !== undefined && text !== '') {
+        variables[segment.soleVariable] = text
         continue
       }
       const found = segment.expression.exec(text)
@@ -143,10 +143,12 @@ function specificityOf(text: string): {
   readonly stars: number
 } {
   const short = segmentsIn(text)
-    .map((segment) => segment.replaceAll(pieces, (piece) => (piece.startsWith('{') ? '{' : piece)))
+    .map((segment) =>
+      segment.replaceAll(tokenPattern, (token) => (token.startsWith('{') ? '{' : token)),
+    )
     .join('/')
   return {
-    isPrefix: text.endsWith(everything),
+    isPrefix: text.endsWith(catchAll),
     length: short.length,
     wildcards: short.replaceAll(/[^{*]/g, '').length,
     stars: short.replaceAll(/[^*]/g, '').length,
@@ -167,20 +169,20 @@ function segmentsIn(text: string): readonly string[] {
 }
 
 function segmentOf(segment: string, pattern: string): string | WildcardSegment {
-  const found = [...segment.matchAll(pieces)]
-  if (found.map(([piece]) => piece).join('') !== segment || segment.includes('**')) {
+  const found = [...segment.matchAll(tokenPattern)]
+  if (found.map(([token]) => token).join('') !== segment || segment.includes('**')) {
     throw new SyntaxError(`the path pattern '${pattern}' has a malformed segment '${segment}'`)
   }
   if (!/[{?*]/.test(segment)) return segment
-  const form = found.map(([piece, name, own = '.+']) => {
-    if (name !== undefined) return `(?<${name}>${own})`
-    if (piece === '*') return '.*'
-    return piece === '?' ? oneCharacter : piece.replaceAll(/[\\^$.+|()[\]]/g, '\\$&')
+  const form = found.map(([token, name, constraint = '.+']) => {
+    if (name !== undefined) return `(?<${name}>${constraint})`
+    if (token === '*') return '.*'
+    return token === '?' ? oneCharacter : token.replaceAll(/[\\^$.+|()[\]]/g, '\\$&')
   })
   // With k wildcards, a segment of n characters takes up to n^k steps, and the client chooses n.
-  const wildcards = found.filter(([piece, name]) => piece === '*' || name !== undefined).length
+  const wildcards = found.filter(([token, name]) => token === '*' || name !== undefined).length
   const isBounded = wildcards > 1
   const bound = isBounded ? `(?!.{${lengthMax + 1}})` : ''
   const expression = new RegExp(`^${bound}(?:${form.join('')})$`, 's')
-  return { expression, isBounded, whole: /^\{(?!__proto__)(\w+)\}$/.exec(segment)?.[1] }
+  return { expression, isBounded, soleVariable: /^\{(?!__proto__)(\w+)\}$/.exec(segment)?.[1] }
 }

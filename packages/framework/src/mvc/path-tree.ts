@@ -2,12 +2,12 @@ import type { PathPattern } from './path-pattern.ts'
 
 /** A trie node. It holds patterns by their indexes in the list. */
 class TrieNode {
-  readonly byText = new Map<string, TrieNode>()
-  /** Where the next segment has a wildcard. */
+  readonly byLiteral = new Map<string, TrieNode>()
+  /** The child for a segment with a wildcard. */
   byWildcard: TrieNode | undefined
-  readonly ending: number[] = []
+  readonly exactPatterns: number[] = []
   /** The patterns that end with `/**` here. */
-  readonly open: number[] = []
+  readonly prefixPatterns: number[] = []
 }
 
 /** A trie that finds a path's candidate patterns, in time independent of the number of other patterns. */
@@ -17,7 +17,7 @@ export class PathTree {
   constructor(patterns: readonly PathPattern[]) {
     for (const [index, { literals, isPrefix }] of patterns.entries()) {
       const node = literals.reduce(childOf, this.#root)
-      const list = isPrefix ? node.open : node.ending
+      const list = isPrefix ? node.prefixPatterns : node.exactPatterns
       list.push(index)
     }
   }
@@ -32,8 +32,8 @@ export class PathTree {
 
 function childOf(node: TrieNode, segment: string | undefined): TrieNode {
   if (segment === undefined) return (node.byWildcard ??= new TrieNode())
-  const next = node.byText.get(segment) ?? new TrieNode()
-  node.byText.set(segment, next)
+  const next = node.byLiteral.get(segment) ?? new TrieNode()
+  node.byLiteral.set(segment, next)
   return next
 }
 
@@ -44,13 +44,13 @@ function collect(
   found: number[],
 ): void {
   if (node === undefined) return
-  for (const index of node.open) found.push(index)
+  for (const index of node.prefixPatterns) found.push(index)
   const text = path[at]
   if (text === undefined) {
-    for (const index of node.ending) found.push(index)
+    for (const index of node.exactPatterns) found.push(index)
     return
   }
   // A lookup hashes the string, even in an empty map.
-  if (node.byText.size > 0) collect(node.byText.get(text), path, at + 1, found)
+  if (node.byLiteral.size > 0) collect(node.byLiteral.get(text), path, at + 1, found)
   collect(node.byWildcard, path, at + 1, found)
 }

@@ -39,9 +39,9 @@ export function requestOf(
 ): ServedRequest {
   const url = incoming.url ?? ''
   const target = url.startsWith('/') ? url : url.replace(origin, '')
-  const mark = target.indexOf('?')
-  const rawPath = (mark === -1 ? target : target.slice(0, mark)) || '/'
-  const query = mark === -1 ? '' : target.slice(mark + 1)
+  const queryStart = target.indexOf('?')
+  const rawPath = (queryStart === -1 ? target : target.slice(0, queryStart)) || '/'
+  const query = queryStart === -1 ? '' : target.slice(queryStart + 1)
   let reading: Promise<Uint8Array> | undefined
   let signal: AbortSignal | undefined
   const bytes = (): Promise<Uint8Array> => (reading ??= bytesOf(incoming, bytesMax))
@@ -50,7 +50,7 @@ export function requestOf(
     method: incoming.method ?? 'GET',
     path: normalPath(rawPath),
     rawPath,
-    query: mark === -1 ? new Map() : queryOf(query),
+    query: queryStart === -1 ? new Map() : queryOf(query),
     headers: incoming.headers as WebRequest['headers'],
     remoteAddress: incoming.socket.remoteAddress,
     bytes,

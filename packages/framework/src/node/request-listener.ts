@@ -56,7 +56,7 @@ export function requestListener(
   const handle = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
     const bodies = new StreamedBodies(incoming, outgoing, onError)
     const request = requestOf(incoming, outgoing, bodyBytesMax)
-    const reply: Send = (served) => send(served, incoming, outgoing, bodies)
+    const reply: Send = (response) => send(response, incoming, outgoing, bodies)
     const work: Work = () => servlet.service(request)
     try {
       const sending =
@@ -65,8 +65,8 @@ export function requestListener(
           : inScopes((inner) => around(inner, request), work, reply, bodies)
       if (sending !== undefined) await sending
     } catch (error) {
-      bodies.failed(error)
-      if (outgoing.headersSent || bodies.hasClientLeft) outgoing.destroy()
+      bodies.reportError(error)
+      if (outgoing.headersSent || bodies.isClientDisconnected) outgoing.destroy()
       else await replyToFailure(error, request, reply)
     } finally {
       bodies.end()
@@ -82,22 +82,23 @@ async function inScopes(
   reply: Send,
   bodies: StreamedBodies,
 ): Promise<void> {
-  const ends: (() => Promise<void>)[] = []
+  const scopeEnds: (() => Promise<void>)[] = []
   let enter: ReturnType<typeof AsyncLocalStorage.snapshot> | undefined
-  const postpone = (end: () => Promise<void>): boolean => enter !== undefined && ends.push(end) > 0
+  const postpone = (end: () => Promise<void>): boolean =>
+    enter !== undefined && scopeEnds.push(end) > 0
   const inner: Work = () =>
     deferScopeEnd.run(undefined, async () => {
-      const served = await work()
-      bodies.hold(served.body)
-      if (isStreamed(served.body)) enter = AsyncLocalStorage.snapshot()
-      return served
+      const response = await work()
+      bodies.hold(response.body)
+      if (isStreamed(response.body)) enter = AsyncLocalStorage.snapshot()
+      return response
     })
   try {
-    const served = await deferScopeEnd.run(postpone, () => around(inner))
-    await (enter === undefined ? reply(served) : enter(reply, served))
+    const response = await deferScopeEnd.run(postpone, () => around(inner))
+    await (enter === undefined ? reply(response) : enter(reply, response))
   } finally {
     enter = undefined
-    for (const error of await attemptAll(ends)) bodies.failed(error)
+    for (const error of await attemptAll(scopeEnds)) bodies.reportError(error)
   }
 }
 

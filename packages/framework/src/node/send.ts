@@ -39,7 +39,7 @@ export function send(
     if ('transfer-encoding' in headers) delete headers['transfer-encoding']
     return void writeHead().end(body)
   }
-  if (isHead || bodies.hasClientLeft) return void writeHead().end()
+  if (isHead || bodies.isClientDisconnected) return void writeHead().end()
   const isEvents = /^text\/event-stream/i.test(headers['content-type'] ?? '')
   return stream(body, isEvents, writeHead, outgoing, bodies)
 }

@@ -48,11 +48,11 @@ async function fileIn(
   knownTags = '',
 ): Promise<ResponseEntity> {
   // An empty segment would give a file a second path, which an interceptor does not guard.
-  if (names.some((name) => /^\.|[/\\]/.test(name)) || names.slice(0, -1).includes('')) refuse()
+  if (names.some((name) => /^\.|[/\\]/.test(name)) || names.slice(0, -1).includes('')) notFound()
   const requested = join(root, ...names, names.at(-1) === '' ? 'index.html' : '')
-  const file = await realpath(requested).catch(refuse)
-  const found = await stat(file).catch(refuse)
-  if (!file.startsWith(join(root, sep)) || !found.isFile()) refuse()
+  const file = await realpath(requested).catch(notFound)
+  const found = await stat(file).catch(notFound)
+  if (!file.startsWith(join(root, sep)) || !found.isFile()) notFound()
   const headers = { etag: `W/"${found.size}-${found.mtimeMs}"`, 'cache-control': 'no-cache' }
   if (knownTags === '*' || knownTags.includes(headers.etag))
     return new ResponseEntity(304, undefined, headers)
@@ -70,6 +70,6 @@ async function* bytesOf(file: string, size: number): AsyncGenerator<Uint8Array> 
   if (size > 0) yield* createReadStream(file, { end: size - 1 })
 }
 
-function refuse(cause?: unknown): never {
+function notFound(cause?: unknown): never {
   throw new ResponseStatusError(404, 'there is nothing at this path', { cause })
 }

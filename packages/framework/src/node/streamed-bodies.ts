@@ -13,7 +13,7 @@ export class StreamedBodies {
   readonly #incoming: IncomingMessage
   readonly #outgoing: ServerResponse
   readonly #socket: Socket
-  #isOver = false
+  #hasEnded = false
 
   constructor(
     incoming: IncomingMessage,
@@ -26,29 +26,29 @@ export class StreamedBodies {
     this.#onError = onError
   }
 
-  get hasClientLeft(): boolean {
+  get isClientDisconnected(): boolean {
     return this.#outgoing.destroyed || this.#socket.destroyed
   }
 
   /** Takes ownership of a body, if it is streamed. */
   hold(body: unknown): void {
     if (!isStreamed(body) || this.#held?.has(body) === true) return
-    if (this.#held === undefined) this.#endWithClient()
+    if (this.#held === undefined) this.#endOnDisconnect()
     this.#held = (this.#held ?? new Set<StreamedBody>()).add(body)
-    body.on?.('error', (error) => this.failed(error))
+    body.on?.('error', (error) => this.reportError(error))
   }
 
   end(): void {
-    this.#isOver = true
+    this.#hasEnded = true
     if (this.#held === undefined) return
-    for (const body of this.#held) discard(body).catch((error: unknown) => this.failed(error))
+    for (const body of this.#held) discard(body).catch((error: unknown) => this.reportError(error))
     this.#held = undefined
   }
 
   /** A stream that waits for its next chunk would never notice that nobody reads it any more. */
-  #endWithClient(): void {
+  #endOnDisconnect(): void {
     const onClose = (): void => {
-      if (this.hasClientLeft) this.end()
+      if (this.isClientDisconnected) this.end()
     }
     this.#outgoing.once('close', onClose)
     // A queued pipelined response gets no 'close' event of its own.
@@ -59,12 +59,12 @@ export class StreamedBodies {
    * Reports an application error once, though both a stream and its reader may raise it. Ignores client
    * disconnects, streams that were closed early, and errors that become a status.
    */
-  failed(error: unknown): void {
+  reportError(error: unknown): void {
     this.#seenErrors ??= new Set()
     if (this.#seenErrors.has(error)) return
     this.#seenErrors.add(error)
     const isAbort = error instanceof Error && error.name === 'AbortError'
-    if (this.hasClientLeft ? isAbort || isHangUp(error) : this.#isOver && isAbort) return
+    if (this.isClientDisconnected ? isAbort || isHangUp(error) : this.#hasEnded && isAbort) return
     if (error instanceof ResponseStatusError && !this.#outgoing.headersSent) return
     this.#onError(error)
   }

@@ -22,6 +22,7 @@ export interface JoiningService {
     response: { setHeader(name: string, value: string): unknown },
     work: (transaction: unknown) => Promise<Result>,
   ): Promise<Result>
+  /** Handles a coordinator's phase-two request. */
   answer(body: string): Promise<unknown>
 }
 

@@ -29,7 +29,7 @@ export interface SqlConnection {
 
 /** Provides connections to one database. Implement it for a client library that has no driver. */
 export interface DataSource {
-  /** With it, statements are checked by the dialect's rules, and transactions can have an isolation level. */
+  /** If set, statements are validated by the dialect's rules, and transactions can have an isolation level. */
   readonly dialect?: SqlDialect
   /** The placeholder for a parameter, such as `?` or `$1`. Positions start at 1. */
   placeholder(position: number): string
@@ -38,12 +38,12 @@ export interface DataSource {
 
 /** Adapts a client to a data source. @throws {DriverError} `unsupported-client` */
 export function dataSourceOf(given: DataSource | SqlClient, wait: WaitOptions): DataSource {
-  const isOwn = 'placeholder' in Object(given) && !('connectionsMax' in given)
-  return isOwn ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
+  const isCustom = 'placeholder' in Object(given) && !('connectionsMax' in given)
+  return isCustom ? (given as DataSource) : sourceOf(sqlDriver(given as SqlClient), wait)
 }
 
 const plainSources = new WeakSet<DataSource>()
-const followingSources = new WeakSet<DataSource>()
+const joiningSources = new WeakSet<DataSource>()
 
 /** Whether a source is known to ignore global transactions. A custom source may join them. */
 export function ignoresGlobalTransactions(source: DataSource): boolean {
@@ -51,11 +51,11 @@ export function ignoresGlobalTransactions(source: DataSource): boolean {
 }
 
 /** Whether a source is a pool for ORMs, whose connections join global transactions. */
-export function followsGlobal(source: DataSource): boolean {
-  return followingSources.has(source)
+export function joinsGlobalTransactions(source: DataSource): boolean {
+  return joiningSources.has(source)
 }
 
-/** Sessions wait for a connection within `wait`. Without its `timeoutMs`, a pool has only its own limit. */
+/** Adapts a driver. `wait.timeoutMs` bounds the wait for a connection; without it, the pool's own timeout applies. */
 export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
   const source: DataSource = {
     dialect: driver.dialect,
@@ -79,7 +79,7 @@ export function sourceOf(driver: SqlDriver, wait: WaitOptions): DataSource {
       }
     },
   }
-  if (isClientProxy(driver)) followingSources.add(source)
+  if (isClientProxy(driver)) joiningSources.add(source)
   else plainSources.add(source)
   return source
 }

@@ -1,7 +1,11 @@
 /** The rules for sessions inside a global transaction of `@lockstep/tx`. */
 import type { AmbientTransaction } from '@lockstep/process/internal'
 import { ambientTransaction, hasCommitted } from '../transactions/global-transactions.ts'
-import { ignoresGlobalTransactions, followsGlobal, type DataSource } from './data-source.ts'
+import {
+  ignoresGlobalTransactions,
+  joinsGlobalTransactions,
+  type DataSource,
+} from './data-source.ts'
 import type { MappedStatement } from './mapped-statement.ts'
 import { SqlSessionError } from './sql-session-error.ts'
 
@@ -13,7 +17,7 @@ interface Effects {
 
 /** The global transaction that a connection would join if the caller acquired it now. */
 export function globalTransactionOf(source: DataSource): AmbientTransaction | undefined {
-  return followsGlobal(source) ? ambientTransaction() : undefined
+  return joinsGlobalTransactions(source) ? ambientTransaction() : undefined
 }
 
 /**

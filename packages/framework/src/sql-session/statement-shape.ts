@@ -19,7 +19,7 @@ const locking = /\bfor\s+(?:no\s+key\s+|key\s+)?(?:update|share)\b|\block\s+in\s
 /** Only the body of a trigger has a semicolon within one statement. */
 const trigger = /^\s*create\s+(?:temp\w*\s+)?trigger\b/i
 
-const known = new WeakMap<object, Map<SqlDialect | undefined, StatementShape>>()
+const shapeCache = new WeakMap<object, Map<SqlDialect | undefined, StatementShape>>()
 
 /**
  * Analyzes a statement, once for each dialect. A custom data source may not name its dialect.
@@ -30,9 +30,9 @@ export function shapeOf(
   statement: MappedStatement<never>,
   dialect: SqlDialect | undefined,
 ): StatementShape {
-  const shapes = known.get(statement) ?? new Map<SqlDialect | undefined, StatementShape>()
+  const shapes = shapeCache.get(statement) ?? new Map<SqlDialect | undefined, StatementShape>()
   const shape = shapes.get(dialect) ?? analyze(statement, dialect)
-  known.set(statement, shapes.set(dialect, shape))
+  shapeCache.set(statement, shapes.set(dialect, shape))
   return shape
 }
 

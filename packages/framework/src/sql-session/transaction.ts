@@ -25,7 +25,10 @@ export class Transaction {
   readonly #source: DataSource
   readonly #isAutoCommit: boolean
   readonly #beginStatements: readonly string[]
-  /** A branch cannot be read-only for one of its users. The session still refuses statements that write. */
+  /**
+   * For a branch of a global transaction, which is shared and so cannot be read-only. The session still
+   * rejects writes.
+   */
   readonly #branchBeginStatements: readonly string[]
   #connection: SqlConnection | undefined
   #rollbackOnly: SqlSessionError | undefined

@@ -5,7 +5,7 @@ import { Unit } from './unit.ts'
 /** The members that Lockstep's own managers add to `TransactionManager`. */
 export interface GlobalAware<T> {
   /** For global transactions: whether work joins one that other code has begun. */
-  joinsGlobal?(found: AmbientTransaction): boolean
+  joinsGlobal?(ambient: AmbientTransaction): boolean
   /** For local transactions: the enclosing global transaction. */
   globalOf?(transaction: T): AmbientTransaction | undefined
   /** For local transactions: whether the calling code has left a transaction by entering or leaving a global one. */
@@ -22,12 +22,12 @@ export function hasCommitted({ isOpen, isRolledBack, isJoined }: AmbientTransact
   return !isOpen && isRolledBack !== true && isJoined !== true
 }
 
-/** The units of global transactions, whichever `Transactions` has made them. */
+/** The unit of each global transaction, shared by all instances of `Transactions`. */
 export const globalUnits: WeakMap<object, Unit<unknown>> = new WeakMap()
 
 /** The unit that work in a global transaction joins. `undefined` after the commit. */
 export function unitOf(transaction: AmbientTransaction): Unit<unknown> | undefined {
   const unit = globalUnits.get(transaction)
-  if (unit === undefined) return hasCommitted(transaction) ? undefined : Unit.found(transaction)
-  return unit.state === 'kept' && !unit.isForeign ? undefined : unit
+  if (unit === undefined) return hasCommitted(transaction) ? undefined : Unit.external(transaction)
+  return unit.state === 'committed' && !unit.isForeign ? undefined : unit
 }

@@ -5,7 +5,7 @@ import { type ErrorKind, LockstepError } from '@lockstep/process/async'
  *
  * - `no-transaction`: the work needs a transaction, and runs in none.
  * - `unwanted-transaction`: the work must not run in a transaction.
- * - `rolled-back`: another part of the work has failed before. `cause` is its error.
+ * - `rolled-back`: a participant has failed before. `cause` is its error.
  * - `no-savepoints`: the manager has no savepoints, which nested work needs.
  * - `no-isolation`: the manager, or the transaction that the work joins, does not have this isolation level.
  * - `after-commit-failed`: the transaction has committed, but a hook has thrown. `cause` is its error.

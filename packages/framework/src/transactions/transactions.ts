@@ -118,7 +118,7 @@ export class Transactions<T> {
     const unit = this.#unit()
     if (unit === undefined) return undefined
     if (unit.state !== 'open') throw endedError(unit)
-    unit.uses++
+    unit.accessCount++
     return unit.transaction
   }
 
@@ -165,7 +165,7 @@ export class Transactions<T> {
   }
 
   #propagate<R>(work: () => R | Promise<R>, attributes: TransactionAttributes): R | Promise<R> {
-    const { propagation = 'required', undoes = () => true } = attributes
+    const { propagation = 'required', undoes: shouldRollBack = () => true } = attributes
     const outer = this.#unit()
     const [inside, outside] = actions[propagation]
     if (outer === undefined) {
@@ -176,19 +176,19 @@ export class Transactions<T> {
       if (outside === 'leave') return this.#runWithoutTransaction(work, propagation)
       if (propagation !== 'requires-new' && attributes.isReadOnly !== true)
         this.#refuseOutsideHandler()
-      return this.#begin(work, attributes, undoes)
+      return this.#begin(work, attributes, shouldRollBack)
     }
     if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw endedError(outer)
-    if (inside === 'join' || inside === 'nest') refuseWeaker(outer, attributes.isolation)
+    if (inside === 'join' || inside === 'nest') refuseWeakerIsolation(outer, attributes.isolation)
     switch (inside) {
       case 'join':
         // Work that only supports a transaction may continue without it.
-        if (propagation === 'supports') return participate(outer, work, undoes)
-        return outer.including(participate(outer, work, undoes))
+        if (propagation === 'supports') return participate(outer, work, shouldRollBack)
+        return outer.track(participate(outer, work, shouldRollBack))
       case 'begin':
-        return this.#begin(work, attributes, undoes)
+        return this.#begin(work, attributes, shouldRollBack)
       case 'nest':
-        return outer.including(outer.nesting.run(() => this.#nest(outer, work, undoes)))
+        return outer.track(outer.nestingMutex.run(() => this.#nest(outer, work, shouldRollBack)))
       case 'leave':
         return this.#runInUnit(undefined, work)
       case 'refuse':
@@ -200,7 +200,7 @@ export class Transactions<T> {
 
   /**
    * Runs work in a transaction that other code has begun and will end, such as the caller of a service.
-   * Rejects if any part of the work has failed, even if that error was caught.
+   * Rejects if any participant has failed, even if that error was caught.
    *
    * @throws {TransactionError} `rolled-back`, and the errors of the work.
    */
@@ -208,7 +208,7 @@ export class Transactions<T> {
     const unit = new Unit(transaction, undefined)
     unit.isForeign = true
     const nothing = (): Promise<void> => Promise.resolve()
-    return this.#unitOfWork(unit, work, () => true, { keep: nothing, undo: nothing })
+    return this.#unitOfWork(unit, work, () => true, { commit: nothing, rollback: nothing })
   }
 
   /** Runs a request that carries a transaction. Outside its handler, no work may begin one implicitly. @internal */
@@ -220,7 +220,7 @@ export class Transactions<T> {
 
   #refuseOutsideHandler(): void {
     const unit = this.#units.getStore()
-    if (unit === undefined || !outsideHandlerUnits.has(unit) || unit.isLeftBehind) return
+    if (unit === undefined || !outsideHandlerUnits.has(unit) || unit.isDetached) return
     const message =
       "only the handler runs in the caller's transaction, so this work would commit alone; move it there, or use requires-new"
     throw new TransactionError('no-transaction', message)
@@ -228,8 +228,9 @@ export class Transactions<T> {
 
   /** Runs work without a transaction, and hides one that has already committed. */
   #runWithoutTransaction<R>(work: () => R | Promise<R>, propagation: Propagation): R | Promise<R> {
-    const found = this.#manager.joinsGlobal && ambientTransaction()
-    const leaves = propagation === 'not-supported' || (found !== undefined && hasCommitted(found))
+    const ambient = this.#manager.joinsGlobal && ambientTransaction()
+    const leaves =
+      propagation === 'not-supported' || (ambient !== undefined && hasCommitted(ambient))
     return leaves ? this.#runInUnit(undefined, work) : work()
   }
 
@@ -246,10 +247,10 @@ export class Transactions<T> {
     const own = this.#ownUnit()
     if (own !== undefined && manager.isSuspended?.(own.transaction) === true) return undefined
     if (manager.joinsGlobal === undefined || transactionVariables() === undefined) return own
-    const found = ambientTransaction()
-    if (found === undefined) return undefined
-    if (found === own?.transaction || !manager.joinsGlobal(found)) return own
-    return unitOf(found) as Unit<T> | undefined
+    const ambient = ambientTransaction()
+    if (ambient === undefined) return undefined
+    if (ambient === own?.transaction || !manager.joinsGlobal(ambient)) return own
+    return unitOf(ambient) as Unit<T> | undefined
   }
 
   /**
@@ -259,8 +260,8 @@ export class Transactions<T> {
    */
   #ownUnit(): Unit<T> | undefined {
     let unit = this.#units.getStore()
-    if (unit === undefined || unit.isLeftBehind || outsideHandlerUnits.has(unit)) return undefined
-    while (unit?.state === 'kept' && !(unit.isForeign && unit.outer === undefined))
+    if (unit === undefined || unit.isDetached || outsideHandlerUnits.has(unit)) return undefined
+    while (unit?.state === 'committed' && !(unit.isForeign && unit.outer === undefined))
       unit = unit.outer
     return unit
   }
@@ -268,7 +269,7 @@ export class Transactions<T> {
   async #begin<R>(
     work: () => R | Promise<R>,
     { isReadOnly = false, isolation }: TransactionAttributes,
-    undoes: (error: unknown) => boolean,
+    shouldRollBack: (error: unknown) => boolean,
   ): Promise<R> {
     if (isolation !== undefined && this.#manager.hasIsolation !== true) {
       const message =
@@ -277,72 +278,75 @@ export class Transactions<T> {
     }
     const transaction = await this.#manager.begin({ isReadOnly, ...(isolation && { isolation }) })
     const unit = new Unit(transaction, isolation)
-    return this.#unitOfWork(unit, work, undoes, {
-      keep: async () => {
+    return this.#unitOfWork(unit, work, shouldRollBack, {
+      commit: async () => {
         await this.#manager.commit(transaction)
         if (unit.afterCommit.length === 0) return
         const global = this.#manager.globalOf?.(transaction)
         if (global === undefined) await this.#runInUnit(undefined, () => runHooks(unit))
         else globalUnits.get(global)?.afterCommit.push(...unit.afterCommit)
       },
-      undo: () => this.#manager.rollback(transaction),
+      rollback: () => this.#manager.rollback(transaction),
     })
   }
 
   async #nest<R>(
     outer: Unit<T>,
     work: () => R | Promise<R>,
-    undoes: (error: unknown) => boolean,
+    shouldRollBack: (error: unknown) => boolean,
   ): Promise<R> {
     // The transaction may have failed while this nested unit was queued.
-    if (outer.state === 'undone') throw endedError(outer)
-    const { uses } = outer
-    const undo = await this.#manager.savepoint?.(outer.transaction)
-    if (undo === undefined) {
+    if (outer.state === 'rolled-back') throw endedError(outer)
+    const { accessCount } = outer
+    const rollback = await this.#manager.savepoint?.(outer.transaction)
+    if (rollback === undefined) {
       const message = 'this manager has no savepoints; use requires-new, or add them to the manager'
       throw new TransactionError('no-savepoints', message)
     }
-    const undoAlone = async (): Promise<void> => {
-      if (outer.uses === uses) return void (await undo())
+    const rollbackIfExclusive = async (): Promise<void> => {
+      if (outer.accessCount === accessCount) return void (await rollback())
       const message =
         'a nested part failed while other work used the transaction, whose changes its savepoint would undo too; await the nested part first'
       throw new TransactionError('rolled-back', message)
     }
     const unit = new Unit(outer.transaction, outer.isolation, outer)
-    return this.#unitOfWork(unit, work, undoes, {
-      keep: async () => outer.afterCommit.push(...unit.afterCommit),
+    return this.#unitOfWork(unit, work, shouldRollBack, {
+      commit: async () => outer.afterCommit.push(...unit.afterCommit),
       // If the rollback to the savepoint fails, the whole transaction must roll back.
-      undo: () => participate(outer, undoAlone, () => true),
+      rollback: () => participate(outer, rollbackIfExclusive, () => true),
     })
   }
 
   async #unitOfWork<R>(
     unit: Unit<T>,
     work: () => R | Promise<R>,
-    undoes: (error: unknown) => boolean,
-    end: { readonly keep: () => Promise<unknown>; readonly undo: () => Promise<unknown> },
+    shouldRollBack: (error: unknown) => boolean,
+    end: { readonly commit: () => Promise<unknown>; readonly rollback: () => Promise<unknown> },
   ): Promise<R> {
     if (this.#manager.joinsGlobal !== undefined) globalUnits.set(Object(unit.transaction), unit)
     let result: R
     try {
-      result = await this.#runInUnit(unit, () => participate(unit, work, undoes))
+      result = await this.#runInUnit(unit, () => participate(unit, work, shouldRollBack))
     } catch (error) {
-      if ((await unit.end()) === 'kept') await end.keep()
+      if ((await unit.end()) === 'committed') await end.commit()
       // The work's error takes precedence over a rollback error.
-      else await end.undo().catch(() => undefined)
+      else await end.rollback().catch(() => undefined)
       throw error
     }
-    if ((await unit.end()) === 'kept') {
-      await end.keep()
+    if ((await unit.end()) === 'committed') {
+      await end.commit()
       return result
     }
-    await end.undo()
+    await end.rollback()
     const message = 'the changes were rolled back, because a part of the work has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
 }
 
-function refuseWeaker({ isolation }: Unit<unknown>, requested: Isolation | undefined): void {
+function refuseWeakerIsolation(
+  { isolation }: Unit<unknown>,
+  requested: Isolation | undefined,
+): void {
   if (requested === undefined) return
   if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(requested))
     return
@@ -366,7 +370,7 @@ async function runHooks({ afterCommit }: Unit<unknown>): Promise<void> {
  * 3. `credit` continues, and writes.
  */
 function endedError({ state, failures }: Unit<unknown>): TransactionError {
-  if (state === 'kept') {
+  if (state === 'committed') {
     const text =
       "this service has voted in its caller's transaction, so no more work can join it; do the work before the handler returns, or use requires-new"
     return new TransactionError('no-transaction', text)
@@ -380,12 +384,12 @@ function endedError({ state, failures }: Unit<unknown>): TransactionError {
 async function participate<R>(
   unit: Unit<unknown>,
   work: () => R | Promise<R>,
-  undoes: (error: unknown) => boolean,
+  shouldRollBack: (error: unknown) => boolean,
 ): Promise<R> {
   try {
     return await work()
   } catch (error) {
-    if (undoes(error)) unit.fail(error)
+    if (shouldRollBack(error)) unit.fail(error)
     throw error
   }
 }

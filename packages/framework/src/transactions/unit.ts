@@ -5,9 +5,10 @@ import type { Isolation } from './isolation.ts'
 import { TransactionError } from './transaction-error.ts'
 
 /** How long a transaction waits at its end for joined work that nobody has awaited. */
-const unfinishedMsMax = 30_000
+const participantWaitMsMax = 30_000
 
-type UnitState = 'open' | 'kept' | 'undone'
+/** A nested or foreign unit counts as `committed` once its own work has succeeded. */
+type UnitState = 'open' | 'committed' | 'rolled-back'
 
 /** A unit of work: a transaction, or a nested one with a savepoint. */
 export class Unit<T> {
@@ -19,9 +20,9 @@ export class Unit<T> {
   readonly failures: unknown[] = []
   readonly afterCommit: (() => unknown)[] = []
   /** A rollback to a savepoint undoes everything after it, so nested units run one at a time. */
-  readonly nesting: Semaphore = new Semaphore()
+  readonly nestingMutex: Semaphore = new Semaphore()
   /** How many times the unit's own work has accessed the transaction. */
-  uses = 0
+  accessCount = 0
   /** Whether other code commits or rolls back the transaction. */
   isForeign: boolean
   #state: UnitState = 'open'
@@ -39,7 +40,7 @@ export class Unit<T> {
   }
 
   /** The unit of a global transaction that other code has begun and will end. */
-  static found(transaction: AmbientTransaction): Unit<AmbientTransaction> {
+  static external(transaction: AmbientTransaction): Unit<AmbientTransaction> {
     const unit = new Unit(transaction, undefined)
     unit.isForeign = true
     unit.#external = transaction
@@ -48,19 +49,19 @@ export class Unit<T> {
 
   get state(): UnitState {
     if (this.#external === undefined || this.#external.isOpen) return this.#state
-    return this.#external.isRolledBack === true ? 'undone' : 'kept'
+    return this.#external.isRolledBack === true ? 'rolled-back' : 'committed'
   }
 
   /**
-   * Whether the calling code was only started in this unit, and does not belong to it: the step of a saga, or
-   * the timer of a singleton that happened to be created here.
+   * Whether the calling code merely inherited this unit's async context and does not belong to it, like a
+   * saga step or the timer of a singleton that happened to be created here.
    */
-  get isLeftBehind(): boolean {
+  get isDetached(): boolean {
     if (transactionVariables()?.scope.getStore() !== this.#scope) return true
     const creation = runningCreation.getStore()
     if (creation === undefined || creation === this.#begunIn) return false
-    const { holder } = creation
-    return holder?.definition.scope === 'singleton' && !holder.isMaking
+    const { scopedOwner } = creation
+    return scopedOwner?.definition.scope === 'singleton' && !scopedOwner.isInProgress
   }
 
   /** Makes the unit rollback-only. */
@@ -70,7 +71,7 @@ export class Unit<T> {
   }
 
   /** Makes the unit wait for participating work at its end, even if no caller awaits it. */
-  async including<R>(participant: Promise<R>): Promise<R> {
+  async track<R>(participant: Promise<R>): Promise<R> {
     this.#participants.add(participant)
     const withdrawVeto = this.#external?.veto('the work ended before a transactional method')
     try {
@@ -82,18 +83,18 @@ export class Unit<T> {
   }
 
   /** Decides the outcome. A unit that has not failed first waits for its participants, so that none commits halfway. */
-  async end(): Promise<'kept' | 'undone'> {
+  async end(): Promise<'committed' | 'rolled-back'> {
     const isWaiting = (): boolean => this.failures.length === 0 && this.#participants.size > 0
     const drain = async (): Promise<void> => {
       while (isWaiting()) await Promise.allSettled(this.#participants)
     }
-    if (isWaiting()) await endsWithin(drain(), { timeoutMs: unfinishedMsMax })
+    if (isWaiting()) await endsWithin(drain(), { timeoutMs: participantWaitMsMax })
     if (isWaiting()) {
       const message =
         'work that joined the transaction did not end with it; await that work, or let it be requires-new'
       this.fail(new TransactionError('rolled-back', message))
     }
-    this.#state = this.failures.length === 0 ? 'kept' : 'undone'
+    this.#state = this.failures.length === 0 ? 'committed' : 'rolled-back'
     return this.#state
   }
 }

@@ -142,7 +142,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
       await this.finishBeanFactoryInitialization()
       await this.finishRefresh()
     } catch (error) {
-      this.#closing ??= this.#end([])
+      this.#closing ??= this.#shutDown([])
       // The first error explains the others.
       await this.#closing.catch(() => undefined)
       throw error
@@ -156,7 +156,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
    */
   close(): Promise<void> {
     this.#closing ??= attemptAll([() => this.publishEvent(new ContextClosedEvent(this))]).then(
-      (errors) => this.#end(errors),
+      (errors) => this.#shutDown(errors),
     )
     return this.#closing
   }
@@ -213,7 +213,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
   }
 
   protected prepareRefresh(): void {
-    this.#refuseClosed()
+    this.#throwIfClosed()
   }
 
   protected obtainFreshBeanFactory(): void {
@@ -291,7 +291,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
       beans.set(name, await this.getBeanAsync(Lifecycle, name))
     const names = this.beanFactory.inOrderOfUse([...beans.keys()])
     await this.#lifecycles.startAll(names.flatMap((name) => beans.get(name) ?? []))
-    this.#refuseClosed()
+    this.#throwIfClosed()
     await this.publishEvent(new ContextRefreshedEvent(this))
   }
 
@@ -300,7 +300,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     return this.beanFactory.definitionsFor(type).map(({ name }) => name)
   }
 
-  #refuseClosed(): void {
+  #throwIfClosed(): void {
     if (this.#closing === undefined) return
     throw new BeanError(['the context'], {
       code: 'closed',
@@ -309,7 +309,7 @@ export class ApplicationContext implements BeanFactory, ApplicationEventPublishe
     })
   }
 
-  async #end(errors: readonly unknown[]): Promise<void> {
+  async #shutDown(errors: readonly unknown[]): Promise<void> {
     const all = [
       ...errors,
       ...(await this.#lifecycles.stopAll()),

@@ -3,7 +3,7 @@ import { Token } from '../bean-type.ts'
 
 /** Runs while its context runs, such as a server or a consumer of a queue. */
 export interface Lifecycle {
-  /** Beans with a smaller phase start earlier and stop later. 0 by default. Within a phase, dependencies start first. */
+  /** Beans with a lower phase start earlier and stop later. 0 by default. Within a phase, dependencies start first. */
   readonly phase?: number
   start(): void | Promise<void>
   stop(): void | Promise<void>

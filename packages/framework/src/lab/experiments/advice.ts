@@ -12,7 +12,7 @@ import { onResult, Probe } from '../probe.ts'
 import { springNames } from '../spring-names.ts'
 
 /** A factory that applies one aspect's advice to its beans. */
-function advising(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactory {
+function factoryWithAspect(aspect: Aspect, options?: AutoProxyOptions): DefaultBeanFactory {
   const factory = new DefaultBeanFactory()
   factory.register(autoProxyCreator(options), existing(Aspect, aspect))
   factory.addBeanPostProcessor(factory.getBean(BeanPostProcessor))
@@ -53,7 +53,7 @@ const autoProxy: TracedExperiment = {
   },
   run(trace) {
     const probe = new Probe(trace)
-    const factory = advising({
+    const factory = factoryWithAspect({
       pointcut: probe.wrap('aspect', 'pointcut', execution('sell')),
       before() {},
     })
@@ -161,7 +161,7 @@ const proxiedCall: TracedExperiment = {
     probe.watch('aspect', aspect, ['around', 'before'])
     for (const kind of ['interface', 'subclass'] as const) {
       trace.scene(`a proxy of the kind ${kind}`, `${kind}-proxy`)
-      const factory = advising(aspect, { kind })
+      const factory = factoryWithAspect(aspect, { kind })
       factory.register(beanMethod(Shop, [], () => new Shop(), { name: 'shop' }))
       onResult(factory.getBean(BeanPostProcessor), 'findEligibleAdvisors', (chains) => {
         for (const chain of (chains as Chains).values())

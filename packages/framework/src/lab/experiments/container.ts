@@ -116,7 +116,7 @@ const refresh: TracedExperiment = {
   `,
 }
 
-const makers: Pick<TracedExperiment, 'participants' | 'types'> = {
+const factoryAndCreator: Pick<TracedExperiment, 'participants' | 'types'> = {
   participants: { program: 'Program', factory: 'DefaultBeanFactory', creator: 'BeanCreator' },
   types: {
     DefaultBeanFactory: { kind: 'class', has: ['BeanCreator'] },
@@ -143,9 +143,9 @@ const getBean: TracedExperiment = {
     },
     { id: 'found', when: "factory -> factory.getSingleton('stock'): stock" },
   ],
-  participants: { ...makers.participants, bean: 'Bean' },
+  participants: { ...factoryAndCreator.participants, bean: 'Bean' },
   labels: springNames,
-  types: { ...makers.types, Bean: { kind: 'object' } },
+  types: { ...factoryAndCreator.types, Bean: { kind: 'object' } },
   run(trace) {
     const probe = new Probe(trace)
     const factory = new DefaultBeanFactory()
@@ -228,7 +228,7 @@ const circularDependency: TracedExperiment = {
     },
     { id: 'refused', when: 'program <- factory !' },
   ],
-  ...makers,
+  ...factoryAndCreator,
   async run(trace) {
     const probe = new Probe(trace)
     const [shop, stock] = [() => probe.called('shop', {}), () => probe.called('stock', {})]
@@ -298,9 +298,13 @@ const lifecycle: TracedExperiment = {
     { id: 'after', when: 'creator -> processor.postProcessAfterInitialization' },
     { id: 'end', when: 'factory -> pool.close' },
   ],
-  participants: { ...makers.participants, processor: 'BeanPostProcessor', pool: 'Pool' },
+  participants: { ...factoryAndCreator.participants, processor: 'BeanPostProcessor', pool: 'Pool' },
   labels: springNames,
-  types: { ...makers.types, BeanPostProcessor: { kind: 'interface' }, Pool: { kind: 'object' } },
+  types: {
+    ...factoryAndCreator.types,
+    BeanPostProcessor: { kind: 'interface' },
+    Pool: { kind: 'object' },
+  },
   async run(trace) {
     const probe = new Probe(trace)
     const callbacks = {

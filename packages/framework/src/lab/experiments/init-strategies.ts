@@ -25,7 +25,10 @@ const components = [
 
 type Row = TracedBox['rows'][number]
 
-/** The start of Spring's servlet. Lockstep's own dispatcher has no servlet container, and four of the nine. */
+/**
+ * A model of how Spring's servlet starts. Lockstep's dispatcher has no servlet container, and only four of
+ * the nine components.
+ */
 class Servlet {
   readonly found: Row[] = []
   readonly #beans: DefaultBeanFactory

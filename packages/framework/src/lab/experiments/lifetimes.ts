@@ -16,7 +16,7 @@ import { singletonsOf } from '../bean-boxes.ts'
 import { Probe } from '../probe.ts'
 import { springNames } from '../spring-names.ts'
 
-interface Numbered {
+interface NumberedBean {
   readonly name: string
   close(): void
 }
@@ -24,12 +24,12 @@ interface Numbered {
 /** Defines beans that are called `cart1`, `cart2` and so on, and have a destroy method. */
 function numbered(probe: Probe, name: string, settings: BeanSettings = {}): BeanDefinition {
   let count = 0
-  const create = (): Numbered => {
+  const create = (): NumberedBean => {
     const own = `${name}${++count}`
     const close = probe.wrap('bean', 'destroy', (_name: string) => undefined)
     return { name: own, close: () => close(own) }
   }
-  return beanMethod(new Token<Numbered>(name), [], probe.wrap('bean', 'create', create), {
+  return beanMethod(new Token<NumberedBean>(name), [], probe.wrap('bean', 'create', create), {
     ...settings,
     destroyMethod: 'close',
   })
@@ -42,7 +42,7 @@ function storeBox(
   ...names: readonly string[]
 ): TracedBox {
   const rows = names.flatMap((name) => {
-    const value = (store?.get(name) as Numbered | undefined)?.name
+    const value = (store?.get(name) as NumberedBean | undefined)?.name
     return value === undefined ? [] : { name, value, colour: Number(value.at(-1)) }
   })
   return { id, title, rows }

@@ -19,15 +19,15 @@ export function scheduledCache<V>(
     clearedAt = clock.elapsed()
     return delegate.clear()
   }
-  const fresh = async <R>(access: () => Promise<R>): Promise<R> => {
+  const flushIfDue = async <R>(access: () => Promise<R>): Promise<R> => {
     if (clock.elapsed() - clearedAt <= flushIntervalMs) return access()
     const [, result] = await Promise.all([clear(), access()])
     return result
   }
   return {
-    get: (key) => fresh(() => delegate.get(key)),
-    put: (key, value) => fresh(() => delegate.put(key, value)),
-    remove: (key) => fresh(() => delegate.remove(key)),
+    get: (key) => flushIfDue(() => delegate.get(key)),
+    put: (key, value) => flushIfDue(() => delegate.put(key, value)),
+    remove: (key) => flushIfDue(() => delegate.remove(key)),
     clear,
   }
 }
@@ -43,13 +43,13 @@ export function serializedCache<V>(delegate: Cache<string>): Cache<V> {
       const text = await delegate.get(key)
       return text === undefined ? undefined : (parse(text) as V)
     },
-    put: async (key, value) => delegate.put(key, textOf(value)),
+    put: async (key, value) => delegate.put(key, serialize(value)),
     remove: (key) => delegate.remove(key),
     clear: () => delegate.clear(),
   }
 }
 
-function textOf(value: unknown): string {
+function serialize(value: unknown): string {
   try {
     return stringify(value)
   } catch (cause) {

@@ -33,7 +33,7 @@ if type(reply) == 'string' then return {reply} end
 return {}`
 
 /** A driver may reorder concurrent scripts, and a cache must not, so they are serialized. */
-function sendBy(client: RedisClient): Send {
+function senderOf(client: RedisClient): Send {
   const redis = redisDriver(client)
   const mutex = new Semaphore()
   return ([name = '', first = '', ...rest]) =>
@@ -64,7 +64,7 @@ export function redisCache(
   })
   const { key, flushIntervalMs = 60_000, sizeMax = 1_024 } = options
   const limits = [flushIntervalMs, sizeMax]
-  const send = typeof redis === 'function' ? redis : sendBy(redis)
+  const send = typeof redis === 'function' ? redis : senderOf(redis)
   const write = async (...command: string[]): Promise<void> => {
     await send(command)
   }

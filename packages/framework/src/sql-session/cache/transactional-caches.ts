@@ -5,14 +5,14 @@ import { SqlSessionError } from '../sql-session-error.ts'
 import type { SharedCache } from './cache.ts'
 
 /** A transaction's buffered changes to one cache. */
-interface Pending {
+interface PendingChanges {
   readonly results: Map<string, readonly Row[]>
   readonly misses: Set<string>
   clearsOnCommit: boolean
 }
 
 /** A process-wide logical clock that counts cache clears. */
-let clearings = 0
+let clearCount = 0
 const clearedAt = new WeakMap<SharedCache, number>()
 
 /**
@@ -27,9 +27,9 @@ const clearedAt = new WeakMap<SharedCache, number>()
  * Here a transaction publishes nothing to a cache that another one has cleared since its beginning.
  */
 export class TransactionalCaches {
-  readonly #begunAt = clearings
-  readonly #pending = new Map<SharedCache, Pending>()
-  /** The rows as the database gave them. The first level hands out the same objects again. */
+  readonly #begunAt = clearCount
+  readonly #pending = new Map<SharedCache, PendingChanges>()
+  /** Pristine copies of results, because the first-level cache returns objects that the caller may have mutated. */
   readonly #copies = new WeakMap<readonly Row[], readonly Row[]>()
   #hasMissed = false
 
@@ -49,7 +49,7 @@ export class TransactionalCaches {
   }
 
   put(cache: SharedCache, key: string, rows: readonly Row[]): void {
-    const copy = this.#copies.get(rows) ?? unshared(rows)
+    const copy = this.#copies.get(rows) ?? defensiveCopy(rows)
     this.#copies.set(rows, copy)
     this.#pendingFor(cache).results.set(key, copy)
   }
@@ -86,9 +86,9 @@ export class TransactionalCaches {
   }
 
   /** Issues all calls synchronously, so no other session can clear the cache between the check and `put`. */
-  async #publish(cache: SharedCache, { results, clearsOnCommit }: Pending): Promise<void> {
+  async #publish(cache: SharedCache, { results, clearsOnCommit }: PendingChanges): Promise<void> {
     const isCurrent = (clearedAt.get(cache) ?? 0) <= this.#begunAt
-    if (clearsOnCommit) clearedAt.set(cache, ++clearings)
+    if (clearsOnCommit) clearedAt.set(cache, ++clearCount)
     await Promise.all([
       ...(clearsOnCommit ? [cache.clear()] : []),
       ...(isCurrent
@@ -97,7 +97,7 @@ export class TransactionalCaches {
     ])
   }
 
-  #pendingFor(cache: SharedCache): Pending {
+  #pendingFor(cache: SharedCache): PendingChanges {
     const pending = this.#pending.get(cache) ?? {
       results: new Map(),
       misses: new Set(),
@@ -119,9 +119,9 @@ function skipUncacheable(error: unknown): void {
 }
 
 /** Rows are frozen, but the caller can still change a date, bytes or a JSON column. */
-function unshared(rows: readonly Row[]): readonly Row[] {
-  const isChangeable = (value: unknown): boolean => typeof value === 'object' && value !== null
-  if (!rows.some((row) => Object.values(row).some(isChangeable))) return rows
+function defensiveCopy(rows: readonly Row[]): readonly Row[] {
+  const isMutable = (value: unknown): boolean => typeof value === 'object' && value !== null
+  if (!rows.some((row) => Object.values(row).some(isMutable))) return rows
   return Object.freeze(rows.map((row) => Object.freeze(copyOf(row) as Row)))
 }
 

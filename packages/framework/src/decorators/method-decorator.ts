@@ -11,17 +11,17 @@ export interface MethodMark {
 }
 
 /** Creates a decorator that annotates a method. */
-export function markBy<V>(annotation: Annotation<V>, value: V): MethodMark {
+export function methodDecorator<V>(annotation: Annotation<V>, value: V): MethodMark {
   return (
     first: object,
     second: string | symbol | ClassMethodDecoratorContext,
     _descriptor?: PropertyDescriptor,
   ) => {
-    const isOfBean =
+    const isInstanceMethod =
       typeof second === 'object'
         ? second.kind === 'method' && !second.static
         : typeof first !== 'function'
-    if (!isOfBean)
+    if (!isInstanceMethod)
       throw new TypeError(
         `${annotation.name} has no effect here; put it on a method that is not static`,
       )
@@ -50,8 +50,8 @@ function hasMethod(target: object | null, name: string | symbol, method: object)
 /** Runs a method in a transaction. The `transactionAspect` must be in the container. */
 export function Transactional(attributes: TransactionAttributes = {}): MethodMark {
   checkOptions(attributes, attributeRules)
-  return markBy(transactional, attributes)
+  return methodDecorator(transactional, attributes)
 }
 
 /** Marks a method that no subclass proxy may override. */
-export const Final: MethodMark = markBy(final, true)
+export const Final: MethodMark = methodDecorator(final, true)
