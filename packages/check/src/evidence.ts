@@ -28,7 +28,7 @@ const attemptStepsMax = 300_000
 /**
  * The size of the first core. If it is too small, the next one is larger by the factor `growth`.
  */
-const firstCore = 8
+const initialCoreSize = 8
 const growth = 2
 
 /**
@@ -86,7 +86,7 @@ class Reduction<Op, Value, State> {
    * added. For example, an old write may explain a stale read.
    */
   grow(): void {
-    for (let size = firstCore; size < this.#suspects.length; size *= growth) {
+    for (let size = initialCoreSize; size < this.#suspects.length; size *= growth) {
       if (this.#stepsLeft <= 0) return
       const core = new Set(this.#suspects.slice(0, size))
       let attempt = this.#attempt(core)
@@ -119,15 +119,15 @@ class Reduction<Op, Value, State> {
 
   /** Returns whether every attempt had a clear result. */
   #reduceBy(chunk: number): boolean {
-    let settled = true
+    let isConclusive = true
     const ids = [...this.#core].toReversed()
     for (let from = 0; from < ids.length; from += chunk) {
       if (this.#stepsLeft <= 0) return false
       const { progress, core } = this.#attemptWithout(ids.slice(from, from + chunk))
-      if (progress === 'running') settled = false
+      if (progress === 'running') isConclusive = false
       if (progress === 'illegal') this.#core = core
     }
-    return settled
+    return isConclusive
   }
 
   /** The other operations whose effects explain the core once any one of its members is removed. */
@@ -166,8 +166,8 @@ class Reduction<Op, Value, State> {
     let needed = linearization
     for (const operation of linearization.toReversed()) {
       if (operation.outcome.known) continue
-      const less = needed.filter((other) => other !== operation)
-      if (this.#isLegal(less)) needed = less
+      const reduced = needed.filter((other) => other !== operation)
+      if (this.#isLegal(reduced)) needed = reduced
     }
     return needed
   }

@@ -1,4 +1,4 @@
-/** The index of the first item whose rising measure is above a bound, or the length if there is none. */
+/** Binary search: the index of the first item whose measure exceeds `bound`, or the length. Measures must be sorted. */
 export function firstAbove<Item>(
   items: readonly Item[],
   bound: number,

@@ -6,7 +6,7 @@ import { mix } from './hash.ts'
  * new words.
  *
  * The linearized operations with a known outcome are almost a prefix of all of them. So only a few
- * words are neither full nor empty, and `window` finds these. Two sets differ only if their windows
+ * words are neither full nor empty, and `updateWindow` finds these. Two sets differ only if their windows
  * differ.
  */
 export class LinearizedSet {
@@ -16,9 +16,7 @@ export class LinearizedSet {
   hash = 0
   /** A hash of the operations in the set that have an unknown outcome. */
   unknownHash = 0
-  /**
-   * Set by `window`: all words before `from` are full, and all known words from `to` on are empty.
-   */
+  /** Set by `updateWindow`: all words before `from` are full, and all known words from `to` on are empty. */
   from = 0
   to = 0
   readonly #known: number
@@ -46,11 +44,11 @@ export class LinearizedSet {
   }
 
   /** Computes `from` and `to`. Every operation before `lowest` must be in the set. */
-  window(lowest: number): void {
+  updateWindow(lowest: number): void {
     let from = lowest >>> 5
     while (from < this.knownWords && this.words[from] === 0xffffffff) from++
     let to = from
-    for (let left = this.#knownCount - from * 32; left > 0; to++) left -= ones(this.words[to]!)
+    for (let left = this.#knownCount - from * 32; left > 0; to++) left -= popCount(this.words[to]!)
     this.from = from
     this.to = to
   }
@@ -67,7 +65,7 @@ export class LinearizedSet {
   }
 }
 
-function ones(word: number): number {
+function popCount(word: number): number {
   let bits = word - ((word >>> 1) & 0x55555555)
   bits = (bits & 0x33333333) + ((bits >>> 2) & 0x33333333)
   return Math.imul((bits + (bits >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24

@@ -35,11 +35,11 @@ export class Lookahead {
   readonly #needs: readonly (readonly CellValue[])[]
   readonly #writes: readonly (readonly CellValue[])[]
 
-  /** Operations are known by their index. `observes` has 1 for those that write nothing. */
+  /** Operations are known by their index. `isReadOnly` has 1 for those that write nothing. */
   constructor(
     model: Needs<unknown, unknown>,
     operations: readonly Operation<unknown, unknown>[],
-    observes: Uint8Array,
+    isReadOnly: Uint8Array,
   ) {
     const keys = new Map<string, Key>()
     const contentOf = ({ key: name, value }: Cell): CellValue => {
@@ -53,7 +53,7 @@ export class Lookahead {
       outcome.known ? model.reads(op, outcome.value).map(contentOf) : [],
     )
     this.#writes = operations.map(({ op }, i) =>
-      observes[i] === 1 ? [] : model.writes(op).map(contentOf),
+      isReadOnly[i] === 1 ? [] : model.writes(op).map(contentOf),
     )
     operations.forEach(({ returnedAt }, i) => {
       this.count(i, 1)
@@ -70,7 +70,7 @@ export class Lookahead {
     for (const content of this.#writes[operation]!) changeBy(content, 0, change)
   }
 
-  /** Returns an operation by whose return the search would be stuck if this one came next, or -1. */
+  /** Returns an operation that could never be linearized if this one came next, or -1. */
   victimOf(operation: number): number {
     const writes = this.#writes[operation]!
     let victim = -1

@@ -28,9 +28,9 @@ export class Memo<State> {
   size = 0
   readonly #model: Pick<Model<unknown, unknown, State>, 'equal' | 'hash'>
   /** By state and all linearized operations. */
-  readonly #equal = new Chains()
+  readonly #equal = new HashChains()
   /** By state and the operations with a known outcome. */
-  readonly #alike = new Chains()
+  readonly #byKnown = new HashChains()
   readonly #states: State[] = []
   /** All entries, each as its window's start, length and words, then the words of unknown operations. */
   #words = new Uint32Array(256)
@@ -42,14 +42,14 @@ export class Memo<State> {
     this.#model = model
   }
 
-  /** Adds a configuration, or returns false if an earlier one covers it. Call `window` on the set first. */
+  /** Adds a configuration, or returns false if an earlier one covers it. Call `updateWindow` on the set first. */
   isNew(set: LinearizedSet, state: State): boolean {
-    const alike = mix(set.hash ^ mix(this.#model.hash(state) + 1))
-    const equal = mix(alike ^ set.unknownHash)
+    const knownHash = mix(set.hash ^ mix(this.#model.hash(state) + 1))
+    const equal = mix(knownHash ^ set.unknownHash)
     if (this.#isCovered(this.#equal, equal, Number.POSITIVE_INFINITY, set, state)) return false
     if (set.words.length > set.knownWords) {
-      if (this.#isCovered(this.#alike, alike, comparedMax, set, state)) return false
-      this.#alike.add(alike)
+      if (this.#isCovered(this.#byKnown, knownHash, comparedMax, set, state)) return false
+      this.#byKnown.add(knownHash)
     }
     this.#equal.add(equal)
     this.size++
@@ -60,16 +60,16 @@ export class Memo<State> {
   }
 
   #isCovered(
-    chains: Chains,
+    chains: HashChains,
     hash: number,
-    most: number,
+    limit: number,
     set: LinearizedSet,
     state: State,
   ): boolean {
     let compared = 0
     for (let entry = chains.latest(hash); entry !== -1; entry = chains.before(entry)) {
       if (this.#covers(entry, set, state)) return true
-      if (++compared === most) return false
+      if (++compared === limit) return false
     }
     return false
   }
@@ -103,8 +103,8 @@ export class Memo<State> {
   }
 }
 
-/** Numbers entries from 0, and finds them by a hash, the latest one first. */
-class Chains {
+/** A chained hash table of entry numbers, which finds the latest entry first. */
+class HashChains {
   #size = 0
   #buckets = new Int32Array(64).fill(-1)
   /** For each entry: the one before it in its bucket, and its hash. */

@@ -1,4 +1,4 @@
-import { Calls } from './calls.ts'
+import { EventList } from './event-list.ts'
 import { LinearizedSet } from './linearized-set.ts'
 import { Lookahead } from './lookahead.ts'
 import { Memo } from './memo.ts'
@@ -47,13 +47,13 @@ export class PartitionSearch<Op, Value, State> {
   /** Operations below `#known` have a known outcome. Those from `#blindFrom` on are blind writes. */
   readonly #known: number
   readonly #blindFrom: number
-  readonly #calls: Calls
+  readonly #calls: EventList
   readonly #linearized: LinearizedSet
   readonly #memo: Memo<State>
   /** 1 if an operation never changes the state. */
-  readonly #observes: Uint8Array
+  readonly #isReadOnly: Uint8Array
   /** For each operation, another one that must be linearized before it, or -1. */
-  readonly #needs: Int32Array
+  readonly #predecessors: Int32Array
   /** The step at which to build the lookahead. Most searches end before it would pay off. */
   readonly #lookAheadAt: number
   #lookahead: Lookahead | undefined
@@ -61,12 +61,12 @@ export class PartitionSearch<Op, Value, State> {
   #state: State
   #cursor: number
   /** True while the walk linearizes reads greedily. False while it looks for an operation to choose. */
-  #absorbing = true
+  #isGreedy = true
   /** The first return in the list when the walk began to choose. */
   #barrier = -1
   /** The latest return at which the search got stuck. */
   #furthest = -1
-  #left: number
+  #remaining: number
   readonly #stack: Frame<State>[] = []
   readonly #longest: number[] = []
   /** The stack begins with this many operations of the longest order. */
@@ -82,8 +82,8 @@ export class PartitionSearch<Op, Value, State> {
     this.#lookAheadAt = lookAheadAt
     const byCall = operations.toSorted((a, b) => a.calledAt - b.calledAt)
     const known = byCall.filter(({ outcome }) => outcome.known)
-    const late = byCall.filter(({ outcome }) => !outcome.known)
-    const relevant = relevantOf(model, known, late)
+    const indeterminate = byCall.filter(({ outcome }) => !outcome.known)
+    const relevant = relevantOf(model, known, indeterminate)
     const isBlind = ({ op, outcome }: Operation<Op, Value>): boolean =>
       model.overwrites?.isBlind(op, outcome) ?? false
     const conditional = relevant.filter((operation) => !isBlind(operation))
@@ -92,14 +92,14 @@ export class PartitionSearch<Op, Value, State> {
     this.#operations = [...known, ...unknown]
     this.#known = known.length
     this.#blindFrom = known.length + conditional.length
-    this.#left = known.length
-    this.#calls = new Calls(this.#operations, known.length)
+    this.#remaining = known.length
+    this.#calls = new EventList(this.#operations, known.length)
     this.#linearized = new LinearizedSet(known.length, unknown.length)
     this.#memo = memo
-    this.#observes = Uint8Array.from(this.#operations, ({ op, outcome }) =>
+    this.#isReadOnly = Uint8Array.from(this.#operations, ({ op, outcome }) =>
       model.effect !== undefined && model.effect(op, outcome) === undefined ? 1 : 0,
     )
-    this.#needs = needs(model, operations, this.#operations)
+    this.#predecessors = predecessorsOf(model, operations, this.#operations)
     this.#state = model.init
     this.#cursor = this.#calls.firstKnown
   }
@@ -112,7 +112,7 @@ export class PartitionSearch<Op, Value, State> {
   run(steps: number): Progress {
     const end = this.steps + steps
     while (this.#progress === 'running' && this.steps < end) {
-      if (this.#left === 0) {
+      if (this.#remaining === 0) {
         this.#progress = 'legal'
       } else {
         if (this.steps++ === this.#lookAheadAt) this.#beginToLookAhead()
@@ -142,7 +142,7 @@ export class PartitionSearch<Op, Value, State> {
   #beginToLookAhead(): void {
     const model = this.#model
     if (model.needs === undefined || model.effect === undefined) return
-    this.#lookahead = new Lookahead(model.needs, this.#operations, this.#observes)
+    this.#lookahead = new Lookahead(model.needs, this.#operations, this.#isReadOnly)
     for (const { operation } of this.#stack) this.#lookahead.count(operation, -1)
   }
 
@@ -150,9 +150,9 @@ export class PartitionSearch<Op, Value, State> {
     const calls = this.#calls
     const node = this.#cursor
     const operation = calls.operation[node]!
-    if (this.#absorbing) {
+    if (this.#isGreedy) {
       if (calls.isReturn[node] === 1) this.#onReturn(node)
-      else this.#absorb(operation, node)
+      else this.#linearizeRead(operation, node)
     } else if (node === this.#barrier) {
       this.#cursor = calls.firstUnknown
     } else if (node === calls.unknownEnd || this.#areRestUseless(operation, node)) {
@@ -167,8 +167,8 @@ export class PartitionSearch<Op, Value, State> {
   }
 
   /** Linearizes a read greedily if it fits the current state. */
-  #absorb(operation: number, node: number): void {
-    if (this.#observes[operation] === 1) {
+  #linearizeRead(operation: number, node: number): void {
+    if (this.#isReadOnly[operation] === 1) {
       const after = this.#stateAfter(operation)
       if (after !== undefined) this.#linearize(operation, after, false)
     }
@@ -180,18 +180,18 @@ export class PartitionSearch<Op, Value, State> {
     const calls = this.#calls
     this.#furthest = Math.max(this.#furthest, node)
     this.#barrier = node
-    this.#linearized.window(calls.operation[calls.firstKnown]!)
+    this.#linearized.updateWindow(calls.operation[calls.firstKnown]!)
     if (!this.#memo.isNew(this.#linearized, this.#state)) {
       this.#backtrack()
       return
     }
-    this.#absorbing = false
+    this.#isGreedy = false
     if (!this.#choose(calls.operation[node]!)) this.#cursor = calls.firstKnown
   }
 
   /** Linearizes an operation if the model allows it now. One with an unknown outcome must also be useful. */
   #choose(operation: number): boolean {
-    if (this.#observes[operation] === 1) return false
+    if (this.#isReadOnly[operation] === 1) return false
     const after = this.#stateAfter(operation)
     if (after === undefined) return false
     if (operation >= this.#known && this.#isUseless(operation, after)) return false
@@ -201,13 +201,13 @@ export class PartitionSearch<Op, Value, State> {
       return false
     }
     this.#linearize(operation, after, true)
-    this.#absorbing = true
+    this.#isGreedy = true
     this.#cursor = this.#calls.firstKnown
     return true
   }
 
   #stateAfter(operation: number): State | undefined {
-    const needed = this.#needs[operation]!
+    const needed = this.#predecessors[operation]!
     if (needed !== -1 && !this.#linearized.has(needed)) return undefined
     const { op, outcome } = this.#operations[operation]!
     return this.#model.step(this.#state, op, outcome)
@@ -240,7 +240,7 @@ export class PartitionSearch<Op, Value, State> {
     this.#calls.lift(operation)
     this.#linearized.add(operation)
     this.#lookahead?.count(operation, -1)
-    if (operation < this.#known) this.#left--
+    if (operation < this.#known) this.#remaining--
     this.#state = after
   }
 
@@ -259,11 +259,11 @@ export class PartitionSearch<Op, Value, State> {
       calls.unlift(operation)
       this.#linearized.delete(operation)
       this.#lookahead?.count(operation, 1)
-      if (operation < this.#known) this.#left++
+      if (operation < this.#known) this.#remaining++
       if (!chosen) continue
       this.#state = before
       this.#barrier = barrier
-      this.#absorbing = false
+      this.#isGreedy = false
       const isFirst = operation === calls.operation[barrier]
       this.#cursor = isFirst ? calls.firstKnown : calls.afterCall(operation)
       return
@@ -271,7 +271,7 @@ export class PartitionSearch<Op, Value, State> {
   }
 
   #keepLongest(): void {
-    const linearized = this.#known - this.#left
+    const linearized = this.#known - this.#remaining
     if (linearized <= this.#longestKnown) return
     this.#longestKnown = linearized
     this.#longest.length = this.#shared
@@ -297,7 +297,7 @@ interface Frame<State> {
  * - Several unknown operations may have the same effect. Then the earlier one comes first. This
  *   rule leaves out operations that already wait for another one of their client.
  */
-function needs<Op, Value, State>(
+function predecessorsOf<Op, Value, State>(
   model: Model<Op, Value, State>,
   inOrderOfInvocation: readonly Operation<Op, Value>[],
   numbered: readonly Operation<Op, Value>[],

@@ -29,13 +29,13 @@ export function relevantOf<Op, Value, State>(
   unknown: readonly Operation<Op, Value>[],
 ): readonly Operation<Op, Value>[] {
   if (unknown.length === 0) return unknown
-  if (model.cells !== undefined) return connected(byCells(model.cells), known, unknown)
+  if (model.cells !== undefined) return relevantClosure(byCells(model.cells), known, unknown)
   return model.overwrites === undefined
     ? unknown
-    : connected(byState(model, model.overwrites), known, unknown, model.needs)
+    : relevantClosure(byState(model, model.overwrites), known, unknown, model.needs)
 }
 
-function connected<Op, Value, Written>(
+function relevantClosure<Op, Value, Written>(
   { writes, reads, dependsOn }: Dependencies<Op, Value, Written>,
   known: readonly Operation<Op, Value>[],
   unknown: readonly Operation<Op, Value>[],

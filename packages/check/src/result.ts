@@ -1,7 +1,7 @@
 import type { Verdict } from '@lockstep/process'
 import type { Evidence } from './evidence.ts'
 
-/** Says whether the history, or a partition of it, has an order that the model allows. */
+/** The search's result: whether the history, or a partition of it, has an order that the model allows. */
 export type Answer = 'legal' | 'illegal' | 'unknown'
 
 /** The result of the search in one partition. */

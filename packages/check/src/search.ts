@@ -206,6 +206,6 @@ function entriesOf({ search }: PartitionState<unknown, unknown, unknown>): numbe
   return search?.memoEntries ?? 0
 }
 
-function limitOf(most: number, noun: string): WordedFact {
-  return worded('check.limit', 'the limit of {limit} was reached', { limit: countOf(most, noun) })
+function limitOf(limit: number, noun: string): WordedFact {
+  return worded('check.limit', 'the limit of {limit} was reached', { limit: countOf(limit, noun) })
 }

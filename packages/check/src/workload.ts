@@ -47,7 +47,7 @@ interface PlannedOperation {
 }
 
 function plan(workload: Workload, random: () => number): PlannedOperation[] {
-  const below = (end: number): number => Math.floor(random() * end)
+  const randomInt = (end: number): number => Math.floor(random() * end)
   const clients = Array.from({ length: workload.clients }, (_, i) => ({
     name: `c${i}`,
     incarnation: 0,
@@ -57,21 +57,21 @@ function plan(workload: Workload, random: () => number): PlannedOperation[] {
     const client = clients.reduce((a, b) => (b.at < a.at ? b : a))
     const calledAt = client.at
     const known = random() >= workload.unknownShare
-    const delay = below(workload.delayMax + 1)
+    const delay = randomInt(workload.delayMax + 1)
     const isLost = !known && random() < 0.5
     const effectAt = isLost ? Number.POSITIVE_INFINITY : calledAt + (known ? delay : delay * 4)
-    const endedAt = calledAt + delay + below(workload.delayMax + 1)
+    const endedAt = calledAt + delay + randomInt(workload.delayMax + 1)
     const name = client.incarnation === 0 ? client.name : `${client.name}.${client.incarnation}`
     client.at = endedAt
     if (!known) client.incarnation++
-    return { id, client: name, op: drawOp(workload, below), calledAt, effectAt, endedAt, known }
+    return { id, client: name, op: drawOp(workload, randomInt), calledAt, effectAt, endedAt, known }
   })
 }
 
-function drawOp({ keys, values }: Workload, below: (end: number) => number): KvOp {
-  const key = `k${below(keys)}`
-  const value = (): string => `${below(values)}`
-  const kind = below(10)
+function drawOp({ keys, values }: Workload, randomInt: (end: number) => number): KvOp {
+  const key = `k${randomInt(keys)}`
+  const value = (): string => `${randomInt(values)}`
+  const kind = randomInt(10)
   if (kind < 5) return { type: 'get', key }
   if (kind < 8) return { type: 'put', key, value: value() }
   if (kind < 9) return { type: 'delete', key }

@@ -33,14 +33,16 @@ test('a configuration is new unless an equal one, or one of the latest 16 alike,
         for (const place of behind) members.add(prefix + place)
         const all = [...members, ...late.map((number) => known + number)]
         for (const member of all) set.add(member)
-        set.window(Array.from({ length: known }, (_, i) => i).findIndex((i) => !members.has(i)))
+        set.updateWindow(
+          Array.from({ length: known }, (_, i) => i).findIndex((i) => !members.has(i)),
+        )
         const now = { known: sorted(members), unknown: new Set(late), state }
-        const alike = noted.filter((other) => other.known === now.known)
-        const isCovered = alike.some(
+        const knownHash = noted.filter((other) => other.known === now.known)
+        const isCovered = knownHash.some(
           (other, place) =>
             other.state === state &&
             [...other.unknown].every((number) => now.unknown.has(number)) &&
-            (other.unknown.size === now.unknown.size || place >= alike.length - 16),
+            (other.unknown.size === now.unknown.size || place >= knownHash.length - 16),
         )
         expect(memo.isNew(set, state)).toBe(!isCovered)
         if (!isCovered) noted.push(now)

@@ -3,8 +3,8 @@ import { callsOf } from '../operation.ts'
 import { enlarged } from './int-list.ts'
 import { mapTag, nil, Tape } from './tape.ts'
 
-/** The values of the column `ending`. */
-export const endings = ['ok', 'fail', 'info'] as const
+/** The values of the column `status`: Jepsen's completion types. */
+export const statuses = ['ok', 'fail', 'info'] as const
 export const ok = 0
 export const fail = 1
 export const info = 2
@@ -22,7 +22,7 @@ export class CallTable {
   /** An index into `clients`. */
   client: Int32Array = new Int32Array(rowsMin)
   /** `info` for an operation that never ended. */
-  ending: Uint8Array = new Uint8Array(rowsMin)
+  status: Uint8Array = new Uint8Array(rowsMin)
   calledAt: Float64Array = new Float64Array(rowsMin)
   /** Infinity if it never ended. */
   endedAt: Float64Array = new Float64Array(rowsMin)
@@ -56,7 +56,7 @@ export class CallTable {
     const row = this.count++
     this.id[row] = id
     this.client[row] = client
-    this.ending[row] = info
+    this.status[row] = info
     this.calledAt[row] = at
     this.endedAt[row] = Number.POSITIVE_INFINITY
     this.index[row] = this.events++
@@ -66,8 +66,8 @@ export class CallTable {
   }
 
   /** Adds the next event as the end of a row. */
-  end(row: number, ending: number, at: number, response: number): void {
-    this.ending[row] = ending
+  end(row: number, status: number, at: number, response: number): void {
+    this.status[row] = status
     this.endedAt[row] = at
     this.endIndex[row] = this.events++
     this.response[row] = response
@@ -97,7 +97,7 @@ export class CallTable {
 
   #grow(): void {
     for (const name of ['id', 'calledAt', 'endedAt'] as const) this[name] = enlarged(this[name])
-    for (const name of ['ending', 'isFinal'] as const) this[name] = enlarged(this[name])
+    for (const name of ['status', 'isFinal'] as const) this[name] = enlarged(this[name])
     const integers = [
       'client',
       'index',
@@ -121,7 +121,7 @@ export function callTableOf(history: History): CallTable {
     table.setOp(row, tape.pushValue(invoke.op))
     if (end !== undefined) {
       const response = tape.pushValue(end.type === 'ok' ? end.value : end.why)
-      table.end(row, endings.indexOf(end.type), end.at, response)
+      table.end(row, statuses.indexOf(end.type), end.at, response)
     }
     table.index[row] = index
     table.endIndex[row] = endIndex

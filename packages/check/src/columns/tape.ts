@@ -161,7 +161,7 @@ function isSmall(value: Value): value is number {
   return typeof value === 'number' && (value << tagBits) >> tagBits === value
 }
 
-/** The keys of a map are strings. */
+/** Converts a map key to a string. */
 export function keyText(key: Value): string {
   return typeof key === 'string' ? key : ednOf(key)
 }

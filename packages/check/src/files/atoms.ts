@@ -55,7 +55,7 @@ function numberOf(token: string): Value | undefined {
 function fractionOf(token: string): Value | undefined {
   const isExact = token.endsWith('M')
   const digits = isExact ? token.slice(0, -1) : token
-  // A binary fraction is printed with up to 17 digits, and means the nearest number.
+  // A floating-point number is printed with up to 17 digits, and denotes the nearest double.
   const isSafe = Math.abs(Number(digits)) <= Number.MAX_SAFE_INTEGER
   if (!isExact && isSafe && digits.replaceAll(/^[-+0.]+|\.|[eE].*/g, '').length <= 17)
     return Number(digits)

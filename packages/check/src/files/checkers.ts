@@ -36,29 +36,32 @@ export type ModelName = (typeof modelNames)[number]
 export type OwnModel = Model<Value, Value, unknown> | ((history: History<Value, Value>) => Verdict)
 
 export interface Checker {
-  readonly takes: readonly (keyof ModelOptions)[]
+  readonly supportedOptions: readonly (keyof ModelOptions)[]
   /** `needed`: nothing can hold without real time. `optional`: the checker handles its absence itself. */
   readonly realTime: 'needed' | 'optional' | 'unused'
   check(recording: Recording, options: ModelOptions): Judgement
 }
 
-const ofRegisters = ['initial', 'nilMatchesAny', 'stepsMax'] as const
+const registerOptions = ['initial', 'nilMatchesAny', 'stepsMax'] as const
 
 const checkers: Readonly<Record<ModelName, Checker>> = {
-  'cas-register': ofObject({ check: checkCasRegister, seemsKeyed: isKeyedOnRegister }, ofRegisters),
-  'multi-register': ofSteps(
-    ofObject({ check: checkMultiRegister, seemsKeyed: hasKeyedSteps }, ofRegisters),
+  'cas-register': objectChecker(
+    { check: checkCasRegister, seemsKeyed: isKeyedOnRegister },
+    registerOptions,
   ),
-  mutex: ofObject({ check: checkMutex }, ['stepsMax']),
-  counter: ofObject({ check: checkCounter }, ['stepsMax']),
-  set: ofObject(
+  'multi-register': stepListChecker(
+    objectChecker({ check: checkMultiRegister, seemsKeyed: hasKeyedSteps }, registerOptions),
+  ),
+  mutex: objectChecker({ check: checkMutex }, ['stepsMax']),
+  counter: objectChecker({ check: checkCounter }, ['stepsMax']),
+  set: objectChecker(
     { check: checkSet, seemsKeyed: ({ response, f }) => f === 'read' && isKeyedSet(response) },
     [],
   ),
-  bank: ofObject({ check: checkBank }, ['total', 'negativeBalances'], 'unused'),
-  'list-append': ofTransactions('list-append'),
-  'rw-register': ofTransactions('rw-register'),
-  'unique-ids': ofObject({ check: checkUniqueIds, seemsKeyed: isKeyedOnIds }, [], 'unused'),
+  bank: objectChecker({ check: checkBank }, ['total', 'negativeBalances'], 'unused'),
+  'list-append': transactionChecker('list-append'),
+  'rw-register': transactionChecker('rw-register'),
+  'unique-ids': objectChecker({ check: checkUniqueIds, seemsKeyed: isKeyedOnIds }, [], 'unused'),
 }
 
 /** @throws `InvalidOptionError` if there is no such model. */
@@ -68,34 +71,34 @@ export function checkerOf(model: ModelName | OwnModel): Checker {
       const verdict = model(eventsOf(calls))
       return verdict.is === 'holds' && !hasSuccess(calls) ? nothingChecked : { verdict }
     }
-    return { takes: [], realTime: 'needed', check }
+    return { supportedOptions: [], realTime: 'needed', check }
   }
   if (typeof model === 'object') {
     const check: Checker['check'] = ({ calls }, options) =>
       checkCustom(model, eventsOf(calls), options)
-    return { takes: ['stepsMax'], realTime: 'needed', check }
+    return { supportedOptions: ['stepsMax'], realTime: 'needed', check }
   }
   if (modelNames.includes(model)) return checkers[model]
   throw new InvalidOptionError(`model must be one of ${modelNames.join(', ')}, but it is ${model}`)
 }
 
-function ofObject(
+function objectChecker(
   model: ObjectModel,
-  takes: Checker['takes'],
+  supportedOptions: Checker['supportedOptions'],
   realTime: Checker['realTime'] = 'needed',
 ): Checker {
   const check: Checker['check'] = ({ calls }, options) => checkByKey(calls, model, options)
-  return { takes: [...takes, 'independent'], realTime, check }
+  return { supportedOptions: [...supportedOptions, 'independent'], realTime, check }
 }
 
-function ofTransactions(workload: Workload): Checker {
+function transactionChecker(workload: Workload): Checker {
   const check: Checker['check'] = (recording, options) =>
     checkTransactions(recording, workload, options)
-  return ofSteps({ takes: ['level', 'stepsMax'], realTime: 'optional', check })
+  return stepListChecker({ supportedOptions: ['level', 'stepsMax'], realTime: 'optional', check })
 }
 
-/** For a model whose operations are lists of steps, and which does not look at their functions. */
-function ofSteps(checker: Checker): Checker {
+/** Wraps the checker of a model whose operations are lists of steps, and validates the `:f` that it ignores. */
+function stepListChecker(checker: Checker): Checker {
   const check: Checker['check'] = (recording, options) => {
     // Errors in steps take precedence, because they show that the history is for another model.
     const judgement = checker.check(recording, options)
@@ -105,7 +108,7 @@ function ofSteps(checker: Checker): Checker {
   return { ...checker, check }
 }
 
-/** A request for an id has no argument of its own. */
+/** `generate` takes no argument, so `[x nil]` must be a key with nil. */
 function isKeyedOnIds({ argument }: Request): boolean {
   return isPair(argument) && argument[1] === null
 }

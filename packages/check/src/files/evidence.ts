@@ -10,6 +10,7 @@ export interface Witness {
   readonly line: number
   /** The request and its response. */
   readonly text: string
+  /** Its completion type: succeeded, failed without effect, or indeterminate. */
   readonly ending: 'ok' | 'fail' | 'info'
   readonly calledAt: number
   /** Infinity if its outcome is unknown. */
@@ -27,7 +28,7 @@ export function witnessesOf(file: HistoryFile, ids: Iterable<number>): readonly 
   for (let row = 0; row < calls.count; row++) {
     if (!wanted.has(calls.id[row]!)) continue
     const request = requestAt(calls, row)
-    const { id, client, ending, calledAt, index } = request
+    const { id, client, status: ending, calledAt, index } = request
     const endedAt = ending === 'info' ? Number.POSITIVE_INFINITY : request.endedAt
     const text = shortened(requestText(request), textLengthMax)
     witnesses.push({ id, client, line: lines[index] ?? 1, text, ending, calledAt, endedAt })

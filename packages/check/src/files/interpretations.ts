@@ -13,7 +13,7 @@ export interface Interpretation {
   /** The first event that it changes. */
   readonly index: number
   /** Describes the ambiguity of that event. */
-  readonly doubt: string
+  readonly ambiguity: string
   readonly advice: string
   /** Changes the columns of a table that has the same rows. It replaces them, because tables share columns. */
   apply(calls: CallTable): void
@@ -35,7 +35,10 @@ function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly 
   return rows
 }
 
-/** Many writers of JSON leave out a null. But a client may also have failed to record what it read. */
+/**
+ * Treats reads without a value as indeterminate. Many JSON writers omit null, but a client may also have
+ * failed to record its result.
+ */
 function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const reads = [tape.wordOf('read'), tape.wordOf('r')]
@@ -49,20 +52,23 @@ function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
     }
     return false
   }
-  const rows = rowsOf(calls, (row) => calls.ending[row] === ok && lacksValue(row))
+  const rows = rowsOf(calls, (row) => calls.status[row] === ok && lacksValue(row))
   if (rows.length === 0) return undefined
   return {
     index: calls.endIndex[rows[0]!]!,
-    doubt: 'a read succeeds without a value',
+    ambiguity: 'a read succeeds without a value',
     advice: 'Record the value, even if it is nil, or end the operation with :fail',
     apply(table) {
-      table.ending = table.ending.slice()
-      for (const row of rows) table.ending[row] = info
+      table.status = table.status.slice()
+      for (const row of rows) table.status[row] = info
     },
   }
 }
 
-/** The value of an `info` is often a reason, such as `:timed-out`. But it may be what the client really sent. */
+/**
+ * Takes an `info`'s value for its argument. It is often a reason, such as `:timed-out`, but may be what the
+ * client really sent.
+ */
 function withInfoValues({
   calls,
   infoValues = new Map<number, number>(),
@@ -76,7 +82,7 @@ function withInfoValues({
   if (named.length === 0) return undefined
   return {
     index: calls.endIndex[named[0]![0]]!,
-    doubt: 'an :info has another value than its invocation',
+    ambiguity: 'an :info has another value than its invocation',
     advice: 'Record in the invocation all that the operation may write',
     apply(table) {
       table.argument = table.argument.slice()
@@ -85,14 +91,17 @@ function withInfoValues({
   }
 }
 
-/** An update may return a revision or a total. But a value that no invocation names may be the one that it wrote. */
+/**
+ * Takes an update's response for the written value if no invocation names it. It may instead be a revision or
+ * a total.
+ */
 function withResponseValues({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const updates = ['write', 'add', 'broadcast'].map((name) => tape.wordOf(name))
   const all = rowsOf(calls, (row) => updates.includes(calls.f[row]!))
   const differing = all.filter(
     (row) =>
-      calls.ending[row] === ok &&
+      calls.status[row] === ok &&
       !tape.isSame(calls.response[row]!, calls.argument[row]!) &&
       hasUncheckedResponse(requestAt(calls, row)),
   )
@@ -102,7 +111,7 @@ function withResponseValues({ calls }: Recording): Interpretation | undefined {
   if (rows.length === 0) return undefined
   return {
     index: calls.endIndex[rows[0]!]!,
-    doubt: 'an update answers with another value than its own',
+    ambiguity: 'an update answers with another value than its own',
     advice: 'Record in both events the value that was written',
     apply(table) {
       table.argument = table.argument.slice()
@@ -111,7 +120,10 @@ function withResponseValues({ calls }: Recording): Interpretation | undefined {
   }
 }
 
-/** Maelstrom ends a test with one final read for each client, and its `history.txt` does not mark them. */
+/**
+ * Treats each client's last read as final. Maelstrom ends a test with such reads, but `history.txt` does not
+ * mark them.
+ */
 function withFinalReads({ calls, isTable = false }: Recording): Interpretation | undefined {
   if (!isTable) return undefined
   const [add, read] = [calls.tape.wordOf('add'), calls.tape.wordOf('read')]
@@ -121,7 +133,7 @@ function withFinalReads({ calls, isTable = false }: Recording): Interpretation |
   if (lastAdd === -1 || rows.length === 0) return undefined
   return {
     index: calls.index[rows[0]!]!,
-    doubt: 'a read may be a final one, which history.txt cannot say',
+    ambiguity: 'a read may be a final one, which history.txt cannot say',
     advice: 'Judge history.edn, which has :final?',
     apply(table) {
       table.isFinal = table.isFinal.slice()

@@ -12,7 +12,7 @@ import { interpretationsOf } from './interpretations.ts'
 import type { Recording } from './recording.ts'
 
 /** Fields that tests add to describe how an operation went. None of them changes what it means. */
-const descriptive: readonly string[] = [
+const ignorableFields: readonly string[] = [
   'node',
   'op-index',
   'exception',
@@ -36,12 +36,12 @@ export function judgeHistory(
   const checker = checkerOf(model)
   checkModelOptions(options, checker)
   try {
-    const recording = without(recordingOf(file), options.ignoreFields ?? [])
+    const recording = withoutFields(recordingOf(file), options.ignoreFields ?? [])
     rejectUnknownFields(recording, options, typeof model !== 'string')
     const byDefault = checkWithTiming(recording, checker, options)
     const judgement =
       byDefault.verdict.is === 'violated' && typeof model === 'string'
-        ? confirmed(byDefault, recording, checker, options)
+        ? confirmViolation(byDefault, recording, checker, options)
         : byDefault
     return recording.calls.count > 0
       ? judgement
@@ -67,16 +67,16 @@ function checkModelOptions(options: ModelOptions, checker: Checker): void {
         ? undefined
         : 'a list of names',
   })
-  const takes: readonly string[] = [...checker.takes, 'ignoreFields']
+  const supportedOptions: readonly string[] = [...checker.supportedOptions, 'ignoreFields']
   const unsupported = Object.entries(options).find(
-    ([name, value]) => value !== undefined && value !== false && !takes.includes(name),
+    ([name, value]) => value !== undefined && value !== false && !supportedOptions.includes(name),
   )
   if (unsupported !== undefined)
     throw new InvalidOptionError(`${unsupported[0]} has no effect on this model`)
 }
 
 /** The recording as if its events lacked these fields. */
-function without(recording: Recording, ignored: readonly string[]): Recording {
+function withoutFields(recording: Recording, ignored: readonly string[]): Recording {
   for (const [name, error] of recording.badFields ?? []) if (!ignored.includes(name)) throw error
   const { calls, otherTimes, ...rest } = recording
   const cleared = (table: typeof calls): typeof calls => {
@@ -91,7 +91,10 @@ function without(recording: Recording, ignored: readonly string[]): Recording {
   return { ...rest, calls: cleared(calls), otherTimes: { ...otherTimes, calls: timed } }
 }
 
-/** A custom model gets the whole `op` of Lockstep's format, so none of its fields is dropped. */
+/**
+ * Rejects fields that could change an event's meaning. A custom model gets the whole `op`, so any field of
+ * that is allowed.
+ */
 function rejectUnknownFields(
   { unknownFields }: Recording,
   { ignoreFields = [] }: ModelOptions,
@@ -99,7 +102,7 @@ function rejectUnknownFields(
 ): void {
   for (const [name, line] of unknownFields) {
     if (
-      descriptive.includes(name) ||
+      ignorableFields.includes(name) ||
       ignoreFields.includes(name) ||
       (isCustomModel && name.startsWith('op.'))
     )
@@ -109,7 +112,7 @@ function rejectUnknownFields(
   }
 }
 
-/** A verdict stands only if it does not depend on times that the file lacks, or that it gives in two ways. */
+/** Runs a checker. Its verdict stands only if it does not depend on missing or contradictory timestamps. */
 function checkWithTiming(recording: Recording, checker: Checker, options: ModelOptions): Judgement {
   const { hasRealTime, otherTimes } = recording
   const judgement = checker.check(recording, options)
@@ -127,8 +130,9 @@ function checkWithTiming(recording: Recording, checker: Checker, options: ModelO
     )
   if (otherTimes === undefined) return judgement
   const order = constraintOf(options.level ?? 'strict-serializable')?.order ?? 'data'
-  const isTimeless = order === 'data' || (order === 'process' && otherTimes.calls !== undefined)
-  if (isTimeless)
+  const isTimeIndependent =
+    order === 'data' || (order === 'process' && otherTimes.calls !== undefined)
+  if (isTimeIndependent)
     return withNote(
       judgement,
       `In line ${otherTimes.line}, :time contradicts the order of the file. This level needs neither.`,
@@ -150,7 +154,7 @@ function checkWithTiming(recording: Recording, checker: Checker, options: ModelO
 }
 
 /** @throws `MalformedHistory` if a violation depends on how an ambiguous event is interpreted. */
-function confirmed(
+function confirmViolation(
   violation: Judgement,
   recording: Recording,
   checker: Checker,
@@ -162,14 +166,14 @@ function confirmed(
     interpretation.apply(other)
     const verdict = verdictIfUnderstood({ ...recording, calls: other }, checker, options)
     if (verdict === undefined) continue
-    const { index, doubt, advice } = interpretation
+    const { index, ambiguity, advice } = interpretation
     if (verdict.is !== 'violated')
       throw new MalformedHistory(
         'bad-operation',
         index,
-        `${doubt}, and the verdict depends on such events. ${advice}`,
+        `${ambiguity}, and the verdict depends on such events. ${advice}`,
       )
-    const note = `In line ${recording.lines[index]}, ${doubt}. The verdict does not depend on such events, but its details may.`
+    const note = `In line ${recording.lines[index]}, ${ambiguity}. The verdict does not depend on such events, but its details may.`
     judgement = withNote(judgement, note)
     calls = other
   }

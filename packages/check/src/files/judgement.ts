@@ -19,7 +19,7 @@ export interface ModelOptions {
   readonly negativeBalances?: boolean
   /** The most steps of a search. Default: 10 million, and 1,000 more for each operation. */
   readonly stepsMax?: SearchLimits['stepsMax']
-  /** Fields of the events that say nothing about the result. Other unknown fields are refused. */
+  /** Event fields that do not affect the result. Other unknown fields are rejected. */
   readonly ignoreFields?: readonly string[]
 }
 

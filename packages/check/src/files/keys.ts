@@ -39,7 +39,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
   const hasFinal = calls.isFinal.some((isFinal, row) => isFinal === 1 && calls.f[row] === read)
   let [violation, unknown]: (Judgement | undefined)[] = []
   let [keys, operations] = [0, 0]
-  // Only one key's requests are objects at a time.
+  // Requests are materialized one key at a time, to bound memory.
   for (const [number, name] of names.entries()) {
     const rows = members.subarray(starts[number], starts[number + 1])
     const requests = Array.from(rows, (row) =>
@@ -51,7 +51,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
       return notes.size === 0
         ? judgement
         : { ...judgement, notes: [...notes, ...(judgement.notes ?? [])] }
-    if (judgement === nothingChecked || !requests.some(({ ending }) => ending === 'ok')) continue
+    if (judgement === nothingChecked || !requests.some(({ status }) => status === 'ok')) continue
     const { verdict, notes: own = [] } = judgement
     const { fact: _ofOneKey, ...plain } = verdict
     const named = { verdict: { ...plain, text: `Key ${name}: ${verdict.text}` } }

@@ -35,12 +35,16 @@ export function mixedTypeGuard(): (value: Value, index: number) => void {
 export function unwrittenGuard(
   written: () => Iterable<Value>,
 ): (read: Request, value: Value) => void {
-  let twins: ReadonlyMap<string, Value> | undefined
+  let byUntypedValue: ReadonlyMap<string, Value> | undefined
   return (read, value) => {
-    twins ??= new Map(Array.from(written(), (one) => [ednOf(untyped(one)), one]))
-    const twin = twins.get(ednOf(untyped(value)))
-    if (twin !== undefined && (typeof twin !== 'string' || typeof value !== 'string'))
-      throw new MalformedHistory('bad-operation', read.endIndex, typeMismatchText(value, twin))
+    byUntypedValue ??= new Map(Array.from(written(), (one) => [ednOf(untyped(one)), one]))
+    const counterpart = byUntypedValue.get(ednOf(untyped(value)))
+    if (counterpart !== undefined && (typeof counterpart !== 'string' || typeof value !== 'string'))
+      throw new MalformedHistory(
+        'bad-operation',
+        read.endIndex,
+        typeMismatchText(value, counterpart),
+      )
   }
 }
 

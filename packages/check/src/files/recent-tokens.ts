@@ -32,7 +32,7 @@ export class RecentTokens {
   /** Remembers a bare token, or a string with its quotes. */
   add(bytes: Uint8Array, at: number, end: number, word: number): void {
     if (end - at > recentLengthMax || at + 4 > bytes.length) return
-    // The reader counts the lines of a string, and a byte tells only characters of ASCII apart.
+    // Skip newlines, which the reader must count, and non-ASCII characters, which all map to one byte.
     for (let i = at; i < end; i++) if (bytes[i]! < 0x20 || bytes[i]! > 0x7e) return
     const slot = slotOf(bytes, at)
     this.lengths[slot] = end - at
@@ -41,7 +41,10 @@ export class RecentTokens {
   }
 }
 
-/** Four characters tell the usual tokens apart. What follows a shorter token counts too, so it takes a few slots. */
+/**
+ * Hashes four bytes, which distinguish the common tokens. A shorter token can take several slots, depending
+ * on what follows.
+ */
 function slotOf(bytes: Uint8Array, at: number): number {
   return (
     (7 * bytes[at]! + 961 * bytes[at + 1]! + 31 * bytes[at + 2]! + bytes[at + 3]!) & (slots - 1)

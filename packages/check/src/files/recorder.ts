@@ -1,4 +1,4 @@
-import { CallTable, endings, info, ok } from '../columns/call-table.ts'
+import { CallTable, statuses, info, ok } from '../columns/call-table.ts'
 import { IntList } from '../columns/int-list.ts'
 import { keyText, mapTag, nil, type Tape } from '../columns/tape.ts'
 import { ednOf, shortened, type Value } from '../columns/value.ts'
@@ -7,7 +7,7 @@ import { HistoryFileError } from './history-file-error.ts'
 import type { Recording } from './recording.ts'
 import { StatedTimes } from './stated-times.ts'
 
-/** The type of an event is an index into `endings`, or this. */
+/** An event's type is an index into `statuses`, or this value. */
 const invoke = 3
 const noRow = -1
 
@@ -48,7 +48,7 @@ export class Recorder {
   readonly #early: (readonly [words: Int32Array, line: number, index: number])[] = []
   #eventIndex = -1
   #lastIndex = Number.NEGATIVE_INFINITY
-  #form: 'jepsen' | 'ends' | 'lockstep' | undefined
+  #format: 'jepsen' | 'completions' | 'lockstep' | undefined
 
   /** The tape must be new. */
   constructor(tape: Tape, eventsMax: number) {
@@ -56,7 +56,7 @@ export class Recorder {
     this.#fields = new EventFields(tape)
     this.#calls = new CallTable(tape)
     this.#eventsMax = eventsMax
-    this.#types = [...endings, 'invoke'].map((type) => tape.wordOf(type))
+    this.#types = [...statuses, 'invoke'].map((type) => tape.wordOf(type))
     this.#nemesis = tape.wordOf('nemesis')
   }
 
@@ -66,15 +66,15 @@ export class Recorder {
       const text = `the file has more than ${this.#eventsMax.toLocaleString('en-US')} events`
       throw new HistoryFileError('too-large', line, text)
     }
-    this.#take(event, line, this.#eventIndex)
+    this.#record(event, line, this.#eventIndex)
   }
 
   /** @throws `HistoryFileError` if two operations have one id. */
   end(): Recording {
     const [calls, lines] = [this.#calls, this.#lines.view()]
-    if (this.#form === 'lockstep') checkIds(calls, lines)
+    if (this.#format === 'lockstep') checkIds(calls, lines)
     const otherTimes = this.#times.of(calls)
-    const hasRealTime = this.#form !== 'ends'
+    const hasRealTime = this.#format !== 'completions'
     return {
       calls,
       lines,
@@ -87,7 +87,7 @@ export class Recorder {
     }
   }
 
-  #take(event: number, line: number, index: number): void {
+  #record(event: number, line: number, index: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
     fields.find(event, line)
     const type = this.#types.indexOf(fields.wordOf(field.type))
@@ -96,34 +96,34 @@ export class Recorder {
       throw badEvent(line, `the type of an event is invoke, ok, fail or info, not ${found}`)
     }
     if (fields.wordOf(field.process) === this.#nemesis) tape.length = event
-    else if (this.#form === undefined) this.#takeFirst(event, type, line, index)
+    else if (this.#format === undefined) this.#recordFirst(event, type, line, index)
     else {
       if (type === invoke || type === ok) this.#recordUnknownFields(line)
-      if (this.#form === 'lockstep') this.#takeLockstep(event, type, line)
-      else this.#takeJepsen(event, type, line, index)
+      if (this.#format === 'lockstep') this.#recordLockstep(event, type, line)
+      else this.#recordJepsen(event, type, line, index)
     }
   }
 
   /** The first client event determines the file's format. */
-  #takeFirst(event: number, type: number, line: number, index: number): void {
+  #recordFirst(event: number, type: number, line: number, index: number): void {
     const [tape, fields] = [this.#tape, this.#fields]
     const isLockstep =
       fields.has(field.at) && fields.has(field.client) && !fields.has(field.process)
     const first = [tape.items.slice(event, tape.length), line, index] as const
     tape.length = event
     if (!isLockstep && type === info) return void this.#early.push(first)
-    this.#form = isLockstep ? 'lockstep' : type === invoke ? 'jepsen' : 'ends'
+    this.#format = isLockstep ? 'lockstep' : type === invoke ? 'jepsen' : 'completions'
     for (const [words, ...where] of [...this.#early.splice(0), first]) {
       const at = tape.length
       for (const word of words) tape.push(word)
-      this.#take(at, ...where)
+      this.#record(at, ...where)
     }
   }
 
-  #takeJepsen(event: number, type: number, line: number, index: number): void {
+  #recordJepsen(event: number, type: number, line: number, index: number): void {
     const [calls, fields] = [this.#calls, this.#fields]
-    const hasOnlyEnds = this.#form === 'ends'
-    if (hasOnlyEnds && type === invoke) {
+    const hasOnlyCompletions = this.#format === 'completions'
+    if (hasOnlyCompletions && type === invoke) {
       const first = this.#lines.items[0]!
       throw badEvent(
         first,
@@ -131,14 +131,14 @@ export class Recorder {
       )
     }
     // Without invocations, nothing shows that events without a process came one after another.
-    const unnamed = hasOnlyEnds ? this.#tape.wordOf(index) : 0
+    const unnamed = hasOnlyCompletions ? this.#tape.wordOf(index) : 0
     const client = this.#clientOf(
       fields.has(field.process) ? fields.wordOf(field.process) : unnamed,
     )
-    this.#lacksClients ||= hasOnlyEnds && type !== info && !fields.has(field.process)
-    const at = hasOnlyEnds ? 0 : index
+    this.#lacksClients ||= hasOnlyCompletions && type !== info && !fields.has(field.process)
+    const at = hasOnlyCompletions ? 0 : index
     let row = this.#openRowOf(client)
-    if (type === invoke || (hasOnlyEnds && (type !== info || fields.has(field.value)))) {
+    if (type === invoke || (hasOnlyCompletions && (type !== info || fields.has(field.value)))) {
       row = this.#invoke(index, client, at, line)
       calls.f[row] = fields.wordOf(field.f)
       calls.key[row] = fields.wordOf(field.key)
@@ -146,17 +146,17 @@ export class Recorder {
       if (type === info) return void (this.#tape.length = event)
       throw badEvent(
         line,
-        `${calls.clients[client]} ends an operation with ${endings[type]}, but it has invoked none`,
+        `${calls.clients[client]} ends an operation with ${statuses[type]}, but it has invoked none`,
       )
     } else this.#checkEnd(row, line)
     this.#checkOrder(row, type, line)
     if (fields.has(field['final?'])) calls.isFinal[row]! |= this.#finalOf(line)
     const why = type === ok || type === invoke ? null : fields.valueOf(field.error)
     const value = this.#keep(
-      hasOnlyEnds || this.#hasValue(row, type) ? field.value : undefined,
+      hasOnlyCompletions || this.#hasValue(row, type) ? field.value : undefined,
       event,
     )
-    if (type === invoke || hasOnlyEnds) calls.argument[row] = value
+    if (type === invoke || hasOnlyCompletions) calls.argument[row] = value
     else if (type === info && value !== 0) this.#infoValues.set(row, value)
     if (type === invoke) return
     const response = typeof why === 'string' ? this.#tape.pushValue(shortened(why)) : 0
@@ -173,7 +173,7 @@ export class Recorder {
     return type === info && !isNil && !this.#tape.isSame(at, this.#calls.argument[row]!)
   }
 
-  #takeLockstep(event: number, type: number, line: number): void {
+  #recordLockstep(event: number, type: number, line: number): void {
     const [calls, fields] = [this.#calls, this.#fields]
     const [at, id, name] = [
       fields.valueOf(field.at),
@@ -197,7 +197,7 @@ export class Recorder {
     } else if (open === noRow || calls.id[open] !== id) {
       throw badEvent(
         line,
-        `${name} ends operation ${id} with ${endings[type]}, but it has no such operation open`,
+        `${name} ends operation ${id} with ${statuses[type]}, but it has no such operation open`,
       )
     } else this.#end(open, type, at, this.#keep(type === ok ? field.value : field.why, event), line)
   }
@@ -242,7 +242,7 @@ export class Recorder {
     } catch (error) {
       bad.set('index', error as Error)
     }
-    if (this.#form === 'ends' || bad.has('time')) return
+    if (this.#format === 'completions' || bad.has('time')) return
     try {
       this.#times.add(
         row,
@@ -283,7 +283,7 @@ export class Recorder {
 
   #recordUnknownFields(line: number): void {
     const { present, others } = this.#fields
-    const unknown = present & ~(this.#form === 'lockstep' ? lockstepMask : jepsenMask)
+    const unknown = present & ~(this.#format === 'lockstep' ? lockstepMask : jepsenMask)
     for (const word of others) this.#recordUnknown(this.#tape.valueOfWord(word), line)
     if (unknown === 0) return
     for (const [name, number] of Object.entries(field))
@@ -329,7 +329,10 @@ function isNumber(value: Value): value is number {
 
 function checkIds({ id, index, count }: CallTable, lines: Int32Array): void {
   const ids = id.subarray(0, count)
-  const twice = ids.toSorted().find((one, i, all) => one === all[i + 1])
-  if (twice === undefined) return
-  throw badEvent(lines[index[ids.lastIndexOf(twice)]!]!, `operation ${twice} was already invoked`)
+  const duplicate = ids.toSorted().find((one, i, all) => one === all[i + 1])
+  if (duplicate === undefined) return
+  throw badEvent(
+    lines[index[ids.lastIndexOf(duplicate)]!]!,
+    `operation ${duplicate} was already invoked`,
+  )
 }

@@ -1,5 +1,5 @@
 import type { History, HistoryEvent } from '@lockstep/process'
-import { type CallTable, endings, ok } from '../columns/call-table.ts'
+import { type CallTable, statuses, ok } from '../columns/call-table.ts'
 import { nil } from '../columns/tape.ts'
 import type { Value } from '../columns/value.ts'
 
@@ -43,7 +43,7 @@ export function eventsOf(calls: CallTable): History<Value, Value> {
     const op = opOf(calls, row)
     history[calls.index[row]!] = { type: 'invoke', at: calls.calledAt[row]!, client, id, op }
     if (calls.endIndex[row] === -1) continue
-    const [type, at] = [endings[calls.ending[row]!]!, calls.endedAt[row]!]
+    const [type, at] = [statuses[calls.status[row]!]!, calls.endedAt[row]!]
     const value = tape.valueAt(calls.response[row]!)
     history[calls.endIndex[row]!] =
       type === 'ok'
@@ -66,5 +66,5 @@ function opOf(calls: CallTable, row: number): Value {
 
 /** Whether some operation succeeded. */
 export function hasSuccess(calls: CallTable): boolean {
-  return calls.ending.subarray(0, calls.count).includes(ok)
+  return calls.status.subarray(0, calls.count).includes(ok)
 }

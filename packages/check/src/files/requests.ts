@@ -1,5 +1,5 @@
 import type { History, HistoryEvent, NodeId } from '@lockstep/process'
-import { type CallTable, endings } from '../columns/call-table.ts'
+import { type CallTable, statuses } from '../columns/call-table.ts'
 import { ednOf, isList, shortened, type Value } from '../columns/value.ts'
 import { MalformedHistory } from '../operation.ts'
 
@@ -14,7 +14,7 @@ export interface Request {
   readonly key: Value
   /** Maelstrom's `:final?`. */
   readonly isFinal: boolean
-  readonly ending: 'ok' | 'fail' | 'info'
+  readonly status: 'ok' | 'fail' | 'info'
   /** `null` unless it ended with `ok`. */
   readonly response: Value
   readonly calledAt: number
@@ -28,7 +28,7 @@ export interface Request {
 export function requestAt(calls: CallTable, row: number): Request {
   const { tape } = calls
   const f = tape.valueOfWord(calls.f[row]!)
-  const ending = endings[calls.ending[row]!]!
+  const status = statuses[calls.status[row]!]!
   return {
     id: calls.id[row]!,
     client: calls.clients[calls.client[row]!]!,
@@ -36,8 +36,8 @@ export function requestAt(calls: CallTable, row: number): Request {
     argument: tape.valueAt(calls.argument[row]!),
     key: tape.valueOfWord(calls.key[row]!),
     isFinal: calls.isFinal[row] === 1,
-    ending,
-    response: ending === 'ok' ? tape.valueAt(calls.response[row]!) : null,
+    status,
+    response: status === 'ok' ? tape.valueAt(calls.response[row]!) : null,
     calledAt: calls.calledAt[row]!,
     endedAt: calls.endedAt[row]!,
     index: calls.index[row]!,
@@ -47,19 +47,19 @@ export function requestAt(calls: CallTable, row: number): Request {
 
 /** Whether one request succeeded before another began. Equal times order only the requests of one client. */
 export function precedes(a: Request, b: Request): boolean {
-  if (a.ending !== 'ok' || a.endedAt > b.calledAt) return false
+  if (a.status !== 'ok' || a.endedAt > b.calledAt) return false
   return a.endedAt < b.calledAt || (a.client === b.client && a.index < b.index)
 }
 
 /** Converts requests to a model's history. `translate` also maps the responses, and may omit requests. */
-export function historyOf<Op, Answer>(
+export function historyOf<Op, Result>(
   requests: readonly Request[],
-  translate: (request: Request) => readonly [op: Op, response: Answer] | undefined,
-): History<Op, Answer> {
-  return requests.flatMap((request): HistoryEvent<Op, Answer>[] => {
+  translate: (request: Request) => readonly [op: Op, response: Result] | undefined,
+): History<Op, Result> {
+  return requests.flatMap((request): HistoryEvent<Op, Result>[] => {
     const translated = translate(request)
     if (translated === undefined) return []
-    const { id, client, ending: type, calledAt, endedAt } = request
+    const { id, client, status: type, calledAt, endedAt } = request
     const at = Number.isFinite(endedAt) ? endedAt : calledAt
     return [
       { type: 'invoke', at: calledAt, client, id, op: translated[0] },
@@ -82,23 +82,23 @@ export function badResponse({ response, endIndex }: Request, expected: string): 
   return new MalformedHistory('bad-operation', endIndex, text)
 }
 
-export function requestText({ f, argument, ending, response, key }: Request): string {
-  const isEcho = ending === 'ok' && (argument === null || f === 'txn' || f === '')
+export function requestText({ f, argument, status, response, key }: Request): string {
+  const isEcho = status === 'ok' && (argument === null || f === 'txn' || f === '')
   const shown = isEcho ? response : argument
   const requested =
     `${f === 'txn' ? '' : f} ${shown === null && f !== 'read' ? '' : ednOf(shown)}`.trim()
   const differs =
-    ending === 'ok' && !isEcho && response !== null && ednOf(response) !== ednOf(argument)
+    status === 'ok' && !isEcho && response !== null && ednOf(response) !== ednOf(argument)
   const text = differs ? `${requested} → ${ednOf(response)}` : requested
   return key === null ? text : `${text} on key ${ednOf(key)}`
 }
 
-function isYes(response: Value): boolean {
+function isSuccessMarker(response: Value): boolean {
   return response === true || response === 'ok' || response === 'OK'
 }
 
 export function isAcknowledged({ argument, response }: Request): boolean {
-  if (response === null || response === argument || isYes(response)) return true
+  if (response === null || response === argument || isSuccessMarker(response)) return true
   return ednOf(response) === ednOf(argument)
 }
 
@@ -116,7 +116,7 @@ export function isPositive(response: Value): boolean {
  */
 export function writtenBy(request: Request, isResult?: (response: Value) => boolean): Value {
   const { argument, response } = request
-  if (argument === null && !isYes(response)) return response
+  if (argument === null && !isSuccessMarker(response)) return response
   if (isAcknowledged(request) || isPositive(response) || isResult?.(response) === true)
     return argument
   throw badResponse(request, `${shortened(ednOf(argument))} or nil`)
@@ -138,15 +138,15 @@ export function refuseUnnamedWrites(
 ): void {
   const isUnnamed = (request: Request): boolean => request.argument === null && isWrite(request)
   if (!requests.some((one) => isUnnamed(one) && writtenBy(one) !== null)) return
-  const lost = requests.find((one) => isUnnamed(one) && one.ending === 'info')
+  const lost = requests.find((one) => isUnnamed(one) && one.status === 'info')
   if (lost !== undefined)
     throw badRequest(lost, 'the value of an operation whose outcome is unknown')
 }
 
 /** @throws `MalformedHistory` for a read's argument, which may name another object. Knossos puts the result there. */
 export function refuseArgument(read: Request): void {
-  const { argument, response, ending } = read
-  if (argument === null || ending !== 'ok' || ednOf(argument) === ednOf(response)) return
+  const { argument, response, status } = read
+  if (argument === null || status !== 'ok' || ednOf(argument) === ednOf(response)) return
   // Typed languages have these in place of nil.
   if (argument === 0 || argument === '') return
   if (typeof argument === 'object' && Object.keys(argument).length === 0) return

@@ -18,21 +18,21 @@ export class StatedTimes {
   /** Times beyond 2^53, such as nanoseconds since 1970, count from the first of them. */
   #origin: bigint | undefined
 
-  /** `ending` is `undefined` for an invocation. */
-  add(row: number, ending: number | undefined, given: Value, line: number): void {
+  /** `status` is `undefined` for an invocation. */
+  add(row: number, status: number | undefined, given: Value, line: number): void {
     const time = typeof given === 'number' ? given : this.#numberOf(given, line)
     if (row === this.#calledAt.length) {
       this.#calledAt = enlarged(this.#calledAt)
       this.#endedAt = enlarged(this.#endedAt)
     }
-    if (ending === undefined) {
+    if (status === undefined) {
       this.#calledAt[row] = time
       if (time < this.#lastResponse) this.#line ??= line
       if (time > this.#lastCall) this.#lastCall = time
     }
     // Only a successful completion's time constrains the order.
-    this.#endedAt[row] = ending === ok ? time : this.#calledAt[row]!
-    if (ending !== ok) return
+    this.#endedAt[row] = status === ok ? time : this.#calledAt[row]!
+    if (status !== ok) return
     if (time < this.#lastCall) this.#line ??= line
     if (time > this.#lastResponse) this.#lastResponse = time
   }

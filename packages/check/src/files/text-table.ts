@@ -26,16 +26,16 @@ export class TableReader {
     const lines = chunk.split('\n')
     lines[0] = this.#rest + lines[0]
     this.#rest = lines.pop()!
-    for (const line of lines) this.#take(line)
+    for (const line of lines) this.#parseLine(line)
     checkLength(this.#rest.length, this.#lineLengthMax, 'an event', this.#reader.line)
   }
 
   end(): void {
-    this.#take(this.#rest)
+    this.#parseLine(this.#rest)
     this.#reader.end()
   }
 
-  #take(text: string): void {
+  #parseLine(text: string): void {
     const reader = this.#reader
     const { line } = reader
     if (text.trim() === '') return reader.push('\n')

@@ -96,22 +96,22 @@ export class ValueBuilder {
   }
 
   close(closing: ']' | ')' | '}', line: number): void {
-    const { opening, line: begun, at, holdsEvents } = this.#frame
+    const { opening, line: startLine, at, holdsEvents } = this.#frame
     if (opening === undefined)
       throw new HistoryFileError('syntax', line, `${closing} closes nothing`)
     if (closing !== (opening === '[' ? ']' : opening === '(' ? ')' : '}')) {
-      const text = `${closing} cannot close the ${opening} of line ${begun}`
+      const text = `${closing} cannot close the ${opening} of line ${startLine}`
       throw new HistoryFileError('syntax', line, text)
     }
     this.#frame = this.#frames[--this.#depth]!
     if (holdsEvents) return
-    if (opening === '{' && !this.#hasPlainKeys(at)) this.#checkKeys(at, begun)
+    if (opening === '{' && !this.#hasPlainKeys(at)) this.#checkKeys(at, startLine)
     this.#tape.close(at, opening === '{' ? mapTag : listTag)
     if (opening === '#{' && this.#tape.endOf(at + 1) < this.#tape.length) {
       this.#sort(at)
       this.#tape.close(at, setTag)
     }
-    this.added(at, begun)
+    this.added(at, startLine)
   }
 
   /** A short cut for `close(']')` where values are kept before and after. Elsewhere it returns false. */
@@ -127,9 +127,9 @@ export class ValueBuilder {
 
   /** Throws if a collection is still open. */
   end(line: number): void {
-    const { opening, line: begun } = this.#frame
+    const { opening, line: startLine } = this.#frame
     if (opening === undefined) return
-    const text = `the file ends, but the ${opening} of line ${begun} is not closed. Was it cut off?`
+    const text = `the file ends, but the ${opening} of line ${startLine} is not closed. Was it cut off?`
     throw new HistoryFileError('syntax', line, text)
   }
 
@@ -163,7 +163,7 @@ export class ValueBuilder {
     }
   }
 
-  /** Short strings come first, which for natural numbers is their own order. */
+  /** Sorts a set by length and then by EDN text, which is numeric order for natural numbers. */
   #sort(set: number): void {
     const tape = this.#tape
     const words = tape.items.subarray(set + 1, tape.length)

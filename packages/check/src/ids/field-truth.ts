@@ -41,7 +41,7 @@ export class FieldTruth<Id extends bigint | number | string> {
     this.#bounds = bounds
   }
 
-  /** The number of ids whose fields are not true. */
+  /** The number of ids with wrong fields. */
   get untrue(): number {
     return this.#untrue
   }
@@ -51,12 +51,12 @@ export class FieldTruth<Id extends bigint | number | string> {
    *
    * @throws `RangeError` if a time or a bound is not a number, because no comparison with it could fail.
    */
-  add(id: Id, made: IdOrigin): void {
+  add(id: Id, origin: IdOrigin): void {
     this.#count++
-    const lie = this.#mismatchOf(this.#fieldsOf(id), made)
-    if (lie === undefined) return
+    const mismatch = this.#mismatchOf(this.#fieldsOf(id), origin)
+    if (mismatch === undefined) return
     this.#untrue++
-    this.#first ??= { id: String(id), lie }
+    this.#first ??= { id: String(id), lie: mismatch }
   }
 
   verdict(): Verdict {
@@ -74,20 +74,20 @@ export class FieldTruth<Id extends bigint | number | string> {
     return { is: 'violated', by, ...wording }
   }
 
-  #mismatchOf({ timeMs, workerId }: IdFields, made: IdOrigin): Fact | undefined {
-    if (made.workerId !== undefined && workerId !== made.workerId) {
+  #mismatchOf({ timeMs, workerId }: IdFields, origin: IdOrigin): Fact | undefined {
+    if (origin.workerId !== undefined && workerId !== origin.workerId) {
       return worded('ids.worker', 'worker {n}, but worker {maker} made it', {
         n: String(workerId),
-        maker: made.workerId,
+        maker: origin.workerId,
       })
     }
     const { behindMs, aheadMs } = this.#bounds
-    if (Number.isNaN(timeMs - (made.toMs + aheadMs)) || Number.isNaN(made.fromMs - behindMs))
+    if (Number.isNaN(timeMs - (origin.toMs + aheadMs)) || Number.isNaN(origin.fromMs - behindMs))
       throw new RangeError('the time of an id, of its origin or of the bounds is not a number')
-    if (timeMs > made.toMs + aheadMs)
-      return worded('ids.ahead', 'a time {n} ms ahead of the clock', { n: timeMs - made.toMs })
-    if (timeMs < made.fromMs - behindMs)
-      return worded('ids.behind', 'a time {n} ms behind the clock', { n: made.fromMs - timeMs })
+    if (timeMs > origin.toMs + aheadMs)
+      return worded('ids.ahead', 'a time {n} ms ahead of the clock', { n: timeMs - origin.toMs })
+    if (timeMs < origin.fromMs - behindMs)
+      return worded('ids.behind', 'a time {n} ms behind the clock', { n: origin.fromMs - timeMs })
     return undefined
   }
 }

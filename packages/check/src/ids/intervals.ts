@@ -1,12 +1,12 @@
-/** Where the two halves of a 64-bit number are in the memory of this machine. */
-const lowFirst = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1
-const lowAt = lowFirst ? 0 : 1
-const highAt = lowFirst ? 1 : 0
+/** Whether this machine is little-endian, which determines the offsets of a 64-bit number's halves. */
+const isLittleEndian = new Uint8Array(new Uint16Array([1]).buffer)[0] === 1
+const lowAt = isLittleEndian ? 0 : 1
+const highAt = isLittleEndian ? 1 : 0
 
 /** A number that was added more than once. */
 export interface Overlap {
   readonly id: bigint
-  /** The sources that gave the number. A source appears once for each time. */
+  /** The sources that issued the number, once for each time. */
   readonly by: readonly number[]
 }
 
@@ -23,9 +23,9 @@ export class Intervals {
   #starts = new BigUint64Array(64)
   /** The last number of each interval. */
   #lasts = new BigUint64Array(64)
-  #by = new Int32Array(64)
+  #sources = new Int32Array(64)
 
-  /** Adds the numbers of a source, in the order in which it gave them. */
+  /** Adds a source's numbers, in the order in which it issued them. */
   add(by: number, ids: BigUint64Array): void {
     if (ids.length === 0) return
     const halves = new Uint32Array(ids.buffer, ids.byteOffset, ids.length * 2)
@@ -44,19 +44,19 @@ export class Intervals {
     this.#push(by, ids[from]!, ids[ids.length - 1]!)
   }
 
-  /** Returns how many added numbers were there before. */
+  /** Returns the number of duplicates. */
   duplicates(): number {
     const { starts, lasts } = this.#sorted()
-    let different = 0n
-    let began = 0
-    for (let ended = 0; ended < starts.length; ended++) {
+    let distinct = 0n
+    let blockStart = 0
+    for (let index = 0; index < starts.length; index++) {
       // Overlapping intervals form one block. Each number of the block counts once.
-      const isApart = ended + 1 >= starts.length || starts[ended + 1]! > lasts[ended]!
-      if (!isApart) continue
-      different += lasts[ended]! - starts[began]! + 1n
-      began = ended + 1
+      const endsBlock = index + 1 >= starts.length || starts[index + 1]! > lasts[index]!
+      if (!endsBlock) continue
+      distinct += lasts[index]! - starts[blockStart]! + 1n
+      blockStart = index + 1
     }
-    return this.count - Number(different)
+    return this.count - Number(distinct)
   }
 
   /** Returns the lowest number that was added more than once. */
@@ -64,7 +64,7 @@ export class Intervals {
     const { starts, lasts } = this.#sorted()
     for (let at = 1; at < starts.length; at++) {
       if (starts[at]! <= lasts[at - 1]!)
-        return { id: starts[at]!, by: this.#holdersOf(starts[at]!) }
+        return { id: starts[at]!, by: this.#sourcesOf(starts[at]!) }
     }
     return undefined
   }
@@ -80,24 +80,24 @@ export class Intervals {
     }
   }
 
-  #holdersOf(id: bigint): number[] {
-    const holders: number[] = []
+  #sourcesOf(id: bigint): number[] {
+    const sources: number[] = []
     for (let at = 0; at < this.#used; at++) {
-      if (this.#starts[at]! <= id && id <= this.#lasts[at]!) holders.push(this.#by[at]!)
+      if (this.#starts[at]! <= id && id <= this.#lasts[at]!) sources.push(this.#sources[at]!)
     }
-    return holders
+    return sources
   }
 
   #push(by: number, start: bigint, last: bigint): void {
     const before = this.#used - 1
-    if (before >= 0 && this.#by[before] === by && this.#lasts[before]! + 1n === start) {
+    if (before >= 0 && this.#sources[before] === by && this.#lasts[before]! + 1n === start) {
       this.#lasts[before] = last
       return
     }
     if (this.#used === this.#starts.length) this.#grow()
     this.#starts[this.#used] = start
     this.#lasts[this.#used] = last
-    this.#by[this.#used++] = by
+    this.#sources[this.#used++] = by
   }
 
   #grow(): void {
@@ -107,9 +107,9 @@ export class Intervals {
     const by = new Int32Array(length)
     starts.set(this.#starts)
     lasts.set(this.#lasts)
-    by.set(this.#by)
+    by.set(this.#sources)
     this.#starts = starts
     this.#lasts = lasts
-    this.#by = by
+    this.#sources = by
   }
 }

@@ -20,20 +20,20 @@ interface SourceState<Id> {
 export class Order<Id extends bigint | string> {
   readonly #sources = new Map<string, SourceState<Id>>()
 
-  /** Adds ids of a source, in the order in which it gave them. */
+  /** Adds a source's ids, in the order in which it issued them. */
   add(source: string, ids: Iterable<Id>): void {
     for (const id of ids) {
-      const seen = this.#sources.get(source)
-      if (seen === undefined) {
+      const state = this.#sources.get(source)
+      if (state === undefined) {
         this.#sources.set(source, { last: id, count: 1, inversions: 0, first: undefined })
         continue
       }
-      if (!(id > seen.last)) {
-        seen.inversions++
-        seen.first ??= [seen.last, id]
+      if (!(id > state.last)) {
+        state.inversions++
+        state.first ??= [state.last, id]
       }
-      seen.last = id
-      seen.count++
+      state.last = id
+      state.count++
     }
   }
 
@@ -43,7 +43,7 @@ export class Order<Id extends bigint | string> {
   }
 
   verdict(): Verdict {
-    const count = this.#sum((seen) => seen.count)
+    const count = this.#sum((state) => state.count)
     if (count === 0) return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
     const all = { ids: countOf(count, 'id'), sources: countOf(this.#sources.size, 'source') }
     for (const [source, { first }] of this.#sources) {
@@ -59,7 +59,7 @@ export class Order<Id extends bigint | string> {
     return { is: 'holds', ...stated('ids.ordered', 'In order: {ids} of {sources}', all) }
   }
 
-  #sum(of: (seen: SourceState<Id>) => number): number {
-    return [...this.#sources.values()].reduce((sum, seen) => sum + of(seen), 0)
+  #sum(of: (state: SourceState<Id>) => number): number {
+    return [...this.#sources.values()].reduce((sum, state) => sum + of(state), 0)
   }
 }

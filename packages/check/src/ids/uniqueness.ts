@@ -16,13 +16,13 @@ export class Uniqueness {
   readonly #sources = new Map<string, number>()
   readonly #numbers = new Intervals()
   /** The first source of each string. */
-  readonly #texts = new Map<string, number>()
-  #textCount = 0
-  #firstText: { readonly id: string; readonly by: readonly number[] } | undefined
+  readonly #strings = new Map<string, number>()
+  #stringCount = 0
+  #firstDuplicateString: { readonly id: string; readonly by: readonly number[] } | undefined
 
   /** The number of added ids. */
   get count(): number {
-    return this.#numbers.count + this.#textCount
+    return this.#numbers.count + this.#stringCount
   }
 
   /**
@@ -36,12 +36,12 @@ export class Uniqueness {
     if (ids instanceof BigUint64Array) this.#numbers.add(index, ids)
     else if (typeof ids[0] === 'bigint') {
       this.#numbers.add(index, BigUint64Array.from(ids as readonly bigint[], unsigned))
-    } else this.#addTexts(index, ids as readonly string[])
+    } else this.#addStrings(index, ids as readonly string[])
   }
 
   /** Returns the number of duplicates. */
   duplicates(): number {
-    return this.#numbers.duplicates() + this.#textCount - this.#texts.size
+    return this.#numbers.duplicates() + this.#stringCount - this.#strings.size
   }
 
   verdict(): Verdict {
@@ -51,22 +51,27 @@ export class Uniqueness {
     const all = { ids: countOf(this.count, 'id'), sources: countOf(this.#sources.size, 'source') }
     if (duplicates === 0)
       return { is: 'holds', ...stated('ids.unique', 'Unique: {ids} of {sources}', all) }
-    const first = this.#numbers.firstOverlap() ?? this.#firstText
-    const givers = this.#describeSources(first?.by ?? [])
+    const first = this.#numbers.firstOverlap() ?? this.#firstDuplicateString
+    const issuers = this.#describeSources(first?.by ?? [])
     const wording = stated(
       'ids.repeated',
       'Not unique: {duplicates} among {ids} of {sources}, the first is {id}, given by {givers}',
-      { ...all, duplicates: countOf(duplicates, 'duplicate'), id: String(first?.id), givers },
+      {
+        ...all,
+        duplicates: countOf(duplicates, 'duplicate'),
+        id: String(first?.id),
+        givers: issuers,
+      },
     )
     return { is: 'violated', by, ...wording }
   }
 
-  #addTexts(source: number, ids: readonly string[]): void {
-    this.#textCount += ids.length
+  #addStrings(source: number, ids: readonly string[]): void {
+    this.#stringCount += ids.length
     for (const id of ids) {
-      const before = this.#texts.get(id)
-      if (before === undefined) this.#texts.set(id, source)
-      else this.#firstText ??= { id, by: [before, source] }
+      const before = this.#strings.get(id)
+      if (before === undefined) this.#strings.set(id, source)
+      else this.#firstDuplicateString ??= { id, by: [before, source] }
     }
   }
 

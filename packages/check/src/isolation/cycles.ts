@@ -9,24 +9,24 @@
  */
 import type { Anomaly, CycleKind } from './anomaly.ts'
 import { anomalyOf } from './explanation.ts'
-import { after, byProcess, byRealtime, type Graph, kindMask, rw, wr, ww } from './graph.ts'
+import { orderEdge, byProcess, byRealtime, type Graph, kindMask, rw, wr, ww } from './graph.ts'
 import { orders } from './levels.ts'
 import { Subgraph } from './subgraph.ts'
 
-const writes = (1 << ww) | (1 << after)
-const flows = writes | (1 << wr)
-const all = flows | (1 << rw)
+const writeKinds = (1 << ww) | (1 << orderEdge)
+const flowKinds = writeKinds | (1 << wr)
+const allKinds = flowKinds | (1 << rw)
 
 /** Returns one example for each kind of cycle that it finds. */
 export function cyclesOf(entire: Graph): readonly Anomaly[] {
-  const widest = new Subgraph(entire, { kinds: all, order: byRealtime, alternates: false })
+  const widest = new Subgraph(entire, { kinds: allKinds, order: byRealtime, alternates: false })
   if (!widest.isCyclic) return []
   const graph = widest.cyclicPart()
   const subgraph = (kinds: number, order: number, alternates = false): Subgraph =>
     new Subgraph(graph, { kinds, order, alternates })
   const found = new Map<string, Anomaly>()
   for (const [i, order] of [0, byProcess, byRealtime].entries()) {
-    const whole = subgraph(all, order)
+    const whole = subgraph(allKinds, order)
     if (!whole.isCyclic) continue
     const search = (
       kind: CycleKind,
@@ -41,11 +41,11 @@ export function cyclesOf(entire: Graph): readonly Anomaly[] {
         if (anomaly.kind === kind && anomaly.order === orders[i]) return
       }
     }
-    const [flow, alternating] = [subgraph(flows, order), subgraph(all, order, true)]
+    const [flow, alternating] = [subgraph(flowKinds, order), subgraph(allKinds, order, true)]
     if (flow.isCyclic)
       search(
         'G0',
-        new Subgraph(graph, { kinds: writes, order, alternates: false, onlyOk: true }),
+        new Subgraph(graph, { kinds: writeKinds, order, alternates: false, onlyOk: true }),
         ww,
       )
     search('G1c', flow, wr)

@@ -48,6 +48,7 @@ export interface IsolationResult {
   readonly committed: number
 }
 
+/** The checker's name. */
 const by = 'isolation'
 
 /** Checks a table of transactions. Levels that need more than the known order can be violated but never hold. */
@@ -59,7 +60,7 @@ export function decideIsolation(
   const { workload = 'list-append', level = 'strict-serializable' } = options
   const { stepsMax = stepsMaxFor(calls.count) } = options
   const transactions = new Transactions(calls, workload)
-  const { graph, versions, direct } = inferred(transactions, workload)
+  const { graph, versions, direct } = inferDependencies(transactions, workload)
   const certain = [...direct, ...cyclesOf(graph)]
   const candidates = isolationLevels.filter(
     (one) =>
@@ -68,38 +69,38 @@ export function decideIsolation(
   )
   const { holding, refuted, isComplete } = searchLevels(graph, versions, candidates, stepsMax)
   const anomalies = [...certain, ...refuted].sort(bySeverity)
-  const committed = calls.ending.subarray(0, calls.count).filter((one) => one === ok).length
-  const isJudged = transactions.owner.some((one) => calls.ending[one] === ok)
-  const strongest = isComplete && isJudged ? strongestOf(holding) : []
+  const committed = calls.status.subarray(0, calls.count).filter((one) => one === ok).length
+  const hasCommittedStep = transactions.owner.some((one) => calls.status[one] === ok)
+  const strongest = isComplete && hasCommittedStep ? strongestOf(holding) : []
   const found = { strongest, anomalies, committed }
-  const best = isComplete && isJudged ? `; ${strongestText(strongest)}` : ''
+  const best = isComplete && hasCommittedStep ? `; ${strongestText(strongest)}` : ''
   const anomaly = anomalies.find((one) => forbids(level, one))
   if (anomaly !== undefined) {
     const text = `Violates ${level}: ${anomaly.name}: ${anomaly.text}${best}`
     return { verdict: { is: 'violated', by, text, operations: anomaly.transactions }, ...found }
   }
   const count = countText(committed, 'committed transaction')
-  if (isJudged && holding.includes(level))
+  if (hasCommittedStep && holding.includes(level))
     return { verdict: { is: 'holds', text: `Satisfies ${level}: ${count}${best}` }, ...found }
-  const obstacle = candidates.includes(level)
+  const reason = candidates.includes(level)
     ? `the search for an order of the writes reached its limit of ${countText(stepsMax, 'step')}`
     : constraintOf(level)?.order === 'process'
       ? `${level} needs the order of each client, and the history names no :process`
       : `${level} needs real time, and the history has no invocations`
-  const text = isJudged
-    ? `Unknown: no anomaly found in the dependencies of ${count}, but ${obstacle}${best}`
+  const text = hasCommittedStep
+    ? `Unknown: no anomaly found in the dependencies of ${count}, but ${reason}${best}`
     : `Unknown: no transaction ${committed === 0 ? '' : 'with a step '}committed`
   return { verdict: { is: 'unknown', by, text }, ...found }
 }
 
-interface Inferred {
+interface InferredDependencies {
   readonly graph: Graph
   readonly versions: Versions
   readonly direct: readonly Anomaly[]
 }
 
 /** Infers the dependencies and anomalies that hold in every order of the writes. */
-function inferred(transactions: Transactions, workload: Workload): Inferred {
+function inferDependencies(transactions: Transactions, workload: Workload): InferredDependencies {
   const builder = new GraphBuilder(transactions)
   const [anomalies, versions] = [new DirectAnomalies(transactions), new Versions()]
   if (transactions.firstChanged !== undefined) {

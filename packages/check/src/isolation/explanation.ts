@@ -1,13 +1,13 @@
 /** Turns the edges of a cycle into a short anomaly with a name and sentences. */
 import type { Anomaly, CycleKind, Dependency } from './anomaly.ts'
 import {
-  after,
+  orderEdge,
   byProcess,
   byRealtime,
   type Graph,
   kindMask,
   noStep,
-  pass,
+  relayEdge,
   rw,
   wr,
   ww,
@@ -16,7 +16,7 @@ import { orders } from './levels.ts'
 import { followsInProcess, followsInRealtime } from './timing.ts'
 import type { Transactions } from './transactions.ts'
 
-/** A dependency between the vertices of two transactions, without the relays on its way. */
+/** A dependency between two transactions, without the auxiliary vertices (relays) in between. */
 export interface Hop {
   readonly from: number
   readonly to: number
@@ -61,7 +61,7 @@ export function cycleText({ transactions, members }: Graph, hops: readonly Hop[]
   return [...names, ...(hops.length > namedMax ? ['…'] : []), names[0]].join(' → ')
 }
 
-/** Follows a path that begins at the vertex of a transaction. Its parts are edges, or hops already. */
+/** Converts a path that begins at a transaction's vertex to hops. Its elements are edges or hops. */
 export function hopsOf(graph: Graph, start: number, path: readonly (number | Hop)[]): Hop[] {
   const { members, targets, labels, causes } = graph
   const hops: Hop[] = []
@@ -71,7 +71,7 @@ export function hopsOf(graph: Graph, start: number, path: readonly (number | Hop
       hops.push(edge)
       continue
     }
-    if (labels[edge] !== pass) first = edge
+    if (labels[edge] !== relayEdge) first = edge
     const [from, to] = [hops.at(-1)?.to ?? start, targets[edge]!]
     if (to < members.length) hops.push({ from, to, label: labels[first]!, cause: causes[first]! })
   }
@@ -83,10 +83,10 @@ export function hopsOf(graph: Graph, start: number, path: readonly (number | Hop
  * them. That loop is a smaller cycle, and has no adjacent `rw` edges either.
  */
 function withoutDetour(hops: readonly Hop[]): readonly Hop[] {
-  const left = new Map<number, number>()
+  const departures = new Map<number, number>()
   for (const [i, { from, to }] of hops.entries()) {
-    left.set(from, i)
-    const begin = left.get(to)
+    departures.set(from, i)
+    const begin = departures.get(to)
     if (begin !== undefined) return hops.slice(begin, i + 1)
   }
   return hops
@@ -122,7 +122,7 @@ function withShortcuts(graph: Graph, hops: readonly Hop[], order: number): reado
       const pair = [transactions, members[from]!, members[to]!] as const
       const inTime = order === byRealtime && followsInRealtime(...pair)
       if (j === begin || !(inTime || followsInProcess(...pair))) continue
-      best = { from, to, label: after | (inTime ? byRealtime : byProcess), cause: noStep }
+      best = { from, to, label: orderEdge | (inTime ? byRealtime : byProcess), cause: noStep }
       i = j
     }
     short.push(best)
@@ -133,11 +133,11 @@ function withShortcuts(graph: Graph, hops: readonly Hop[], order: number): reado
 /** Only a read shows that a transaction with an unknown outcome has committed, so its cycles are no G0. */
 export function kindOf({ transactions, members }: Graph, hops: readonly Hop[]): CycleKind {
   const kinds = hops.map(({ label }) => label & kindMask)
-  const misses = kinds.filter((kind) => kind === rw).length
+  const antiDependencies = kinds.filter((kind) => kind === rw).length
   const needsRead =
     kinds.includes(wr) || hops.some(({ from }) => !transactions.isOk(members[from]!))
-  if (misses === 0) return needsRead ? 'G1c' : 'G0'
-  if (misses === 1) return 'G-single'
+  if (antiDependencies === 0) return needsRead ? 'G1c' : 'G0'
+  if (antiDependencies === 1) return 'G-single'
   return kinds.some((kind, i) => kind === rw && kinds.at(i - 1) === rw)
     ? 'G2-item'
     : 'G-nonadjacent'
@@ -157,7 +157,7 @@ export function dependencyOf(graph: Graph, hop: Hop): Dependency {
     return { kind, ...ends, key: transactions.keyOf(cause), text }
   }
   const [first, second] = [transactions.nameOf(from), transactions.nameOf(to)]
-  if (label !== (after | byProcess))
+  if (label !== (orderEdge | byProcess))
     return { kind: 'realtime', ...ends, text: `${first} had committed before ${second} began.` }
   const text = `Client ${transactions.clientOf(to)} ran ${first} before ${second}.`
   return { kind: 'process', ...ends, text }

@@ -12,10 +12,10 @@ import type { Transactions } from './transactions.ts'
 export const ww = 0
 export const wr = 1
 export const rw = 2
-/** The kind that only says that one transaction followed another. */
-export const after = 3
-/** The kind that leaves a relay, and continues the edge before it. */
-export const pass = 4
+/** The kind of a process-order or real-time edge. */
+export const orderEdge = 3
+/** The kind of an edge out of a relay, which continues the edge before it. */
+export const relayEdge = 4
 /** The edge holds only if the order of each client counts. */
 export const byProcess = 8
 /** The edge holds only if the order in real time counts. */

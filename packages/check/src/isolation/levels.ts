@@ -39,7 +39,7 @@ const ranks: Readonly<Record<Anomaly['kind'], number>> = {
   'G2-item': serial,
 }
 
-/** From the narrowest to the widest. */
+/** From the weakest constraint to the strongest. */
 export const orders: readonly Order[] = ['data', 'process', 'realtime']
 
 type Strength = readonly [rank: number, order: Order]

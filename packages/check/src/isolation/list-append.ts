@@ -32,7 +32,7 @@ export function inferFromLists(
   const inference = new Inference(lists, graph, anomalies)
   for (let key = 0; key < transactions.keyCount; key++) inference.run(transactions.stepsOn(key))
   const { owner } = transactions
-  const isCommitted = (by: number): boolean => transactions.isOk(by) || lists.isSeen[by] === 1
+  const isCommitted = (txn: number): boolean => transactions.isOk(txn) || lists.isSeen[txn] === 1
   for (let key = 0; key < transactions.keyCount; key++) {
     const unseen: number[] = []
     for (const step of transactions.stepsOn(key))
@@ -44,7 +44,7 @@ export function inferFromLists(
 
 /** Per-step indexes for list operations. */
 class Lists {
-  readonly all: Transactions
+  readonly txns: Transactions
   /** The appends of the same transaction to the same key, before and after a step; or `noStep`. */
   readonly earlier: Int32Array
   readonly later: Int32Array
@@ -55,63 +55,65 @@ class Lists {
   /** 1 for a transaction with an append that some read shows. */
   readonly isSeen: Uint8Array
 
-  constructor(all: Transactions) {
-    const column = (): Int32Array => new Int32Array(all.owner.length).fill(noStep)
-    this.all = all
+  constructor(txns: Transactions) {
+    const column = (): Int32Array => new Int32Array(txns.owner.length).fill(noStep)
+    this.txns = txns
     this.earlier = column()
     this.later = column()
     this.position = column()
     this.follows = column()
-    this.isSeen = new Uint8Array(all.count)
+    this.isSeen = new Uint8Array(txns.count)
   }
 
   isUnseenFinal(step: number): boolean {
-    return this.all.isWrite[step] === 1 && this.position[step] === -1 && this.later[step] === noStep
+    return (
+      this.txns.isWrite[step] === 1 && this.position[step] === -1 && this.later[step] === noStep
+    )
   }
 
   /** Nil, which is atom 0, has the length of the empty list. */
   lengthOf(read: number): number {
-    return this.all.tape.items[this.all.value[read]!]! >> tagBits
+    return this.txns.tape.items[this.txns.value[read]!]! >> tagBits
   }
 
   elementOf(read: number, position: number): number {
-    return this.all.tape.items[this.all.value[read]! + 1 + position]!
+    return this.txns.tape.items[this.txns.value[read]! + 1 + position]!
   }
 
   elementsOf(read: number): Int32Array {
-    const first = this.all.value[read]! + 1
-    return this.all.tape.items.subarray(first, first + this.lengthOf(read))
+    const first = this.txns.value[read]! + 1
+    return this.txns.tape.items.subarray(first, first + this.lengthOf(read))
   }
 
   isPrefix(read: number, longest: number): boolean {
-    const { items } = this.all.tape
-    const [one, other] = [this.all.value[read]!, this.all.value[longest]!]
+    const { items } = this.txns.tape
+    const [one, other] = [this.txns.value[read]!, this.txns.value[longest]!]
     for (let i = this.lengthOf(read); i > 0; i--)
       if (items[one + i] !== items[other + i]) return false
     return true
   }
 
   appended(append: number): string {
-    return String(this.all.scalarOf(this.all.value[append]!))
+    return String(this.txns.scalarOf(this.txns.value[append]!))
   }
 
   readText(read: number): string {
     const elements = this.elementsOf(read)
-    const shown = Array.from(elements.subarray(-shownMax), (word) => this.all.scalarOf(word))
-    return `read [${elements.length > shownMax ? '… ' : ''}${shown.join(' ')}] from key ${this.all.keyOf(read)}`
+    const shown = Array.from(elements.subarray(-shownMax), (word) => this.txns.scalarOf(word))
+    return `read [${elements.length > shownMax ? '… ' : ''}${shown.join(' ')}] from key ${this.txns.keyOf(read)}`
   }
 
   explain(step: number, label: number, from: number, to: number): string {
-    const { all } = this
-    const [first, second] = [all.nameOf(from), all.nameOf(to)]
-    if (all.isWrite[step] === 1)
-      return `${second} appended ${this.appended(step)} to key ${all.keyOf(step)} after ${first} had appended ${this.appended(this.follows[step]!)}.`
+    const { txns } = this
+    const [first, second] = [txns.nameOf(from), txns.nameOf(to)]
+    if (txns.isWrite[step] === 1)
+      return `${second} appended ${this.appended(step)} to key ${txns.keyOf(step)} after ${first} had appended ${this.appended(this.follows[step]!)}.`
     const [text, elements] = [this.readText(step), this.elementsOf(step)]
     if (label === ww)
-      return `${all.nameOf(all.owner[step]!)} ${text}, so an append by ${first} came before one by ${second}.`
+      return `${txns.nameOf(txns.owner[step]!)} ${text}, so an append by ${first} came before one by ${second}.`
     if (label === wr)
-      return `${second} ${text}, which ends with the append of ${all.scalarOf(elements.at(-1)!)} by ${first}.`
-    const missed = all.writesToKeyOf(step, to).find((one) => !elements.includes(all.value[one]!))!
+      return `${second} ${text}, which ends with the append of ${txns.scalarOf(elements.at(-1)!)} by ${first}.`
+    const missed = txns.writesToKeyOf(step, to).find((one) => !elements.includes(txns.value[one]!))!
     return `${first} ${text}, and so missed the append of ${this.appended(missed)} by ${second}.`
   }
 }
@@ -119,7 +121,7 @@ class Lists {
 /** Infers dependencies from reads, one key at a time. */
 class Inference {
   readonly #lists: Lists
-  readonly #all: Transactions
+  readonly #txns: Transactions
   readonly #graph: GraphBuilder
   readonly #anomalies: DirectAnomalies
   /** The appends by their values. */
@@ -136,7 +138,7 @@ class Inference {
 
   constructor(lists: Lists, graph: GraphBuilder, anomalies: DirectAnomalies) {
     this.#lists = lists
-    this.#all = lists.all
+    this.#txns = lists.txns
     this.#graph = graph
     this.#anomalies = anomalies
   }
@@ -144,27 +146,27 @@ class Inference {
   run(steps: Int32Array): void {
     const reads = this.#collect(steps)
     if (reads.length === 0) return
-    const isWhole = reads.every((read) => this.#lists.isPrefix(read, this.#longest))
+    const arePrefixes = reads.every((read) => this.#lists.isPrefix(read, this.#longest))
     this.#missed.length = 0
     this.#updaters.clear()
     this.#lastOk = undefined
     const last = this.#orderSeen()
     // If the reads disagree, an append that the longest lacks may well have come earlier.
-    this.#unseen = isWhole ? this.#orderUnseen(last) : undefined
+    this.#unseen = arePrefixes ? this.#orderUnseen(last) : undefined
     for (const read of reads)
-      this.#infer(read, isWhole || this.#lists.isPrefix(read, this.#longest))
+      this.#infer(read, arePrefixes || this.#lists.isPrefix(read, this.#longest))
   }
 
   /** Links the steps of each transaction, and returns the reads. */
   #collect(steps: Int32Array): readonly number[] {
-    const [lists, { owner, isWrite }] = [this.#lists, this.#all]
+    const [lists, { owner, isWrite }] = [this.#lists, this.#txns]
     const reads: number[] = []
     this.#appends.clear()
     this.#longest = noStep
     for (let i = 0, last = noStep, length = -1; i < steps.length; i++) {
       const step = steps[i]!
       if (last !== noStep && owner[last] === owner[step]) lists.earlier[step] = last
-      if (isWrite[step] === 1) this.#all.enter(this.#appends, (last = step))
+      if (isWrite[step] === 1) this.#txns.indexWrite(this.#appends, (last = step))
       else {
         reads.push(step)
         if (lists.lengthOf(step) > length) length = lists.lengthOf((this.#longest = step))
@@ -180,32 +182,32 @@ class Inference {
 
   /** Follows the longest read. Returns its last append that did not fail. */
   #orderSeen(): number {
-    const [lists, all, longest] = [this.#lists, this.#all, this.#longest]
+    const [lists, txns, longest] = [this.#lists, this.#txns, this.#longest]
     let last = noStep
     for (let position = 0; position < lists.lengthOf(longest); position++) {
       const append = this.#appendOf(lists.elementOf(longest, position), longest)
       if (append === undefined) continue
-      const [by, earlier] = [all.owner[append]!, lists.earlier[append]!]
+      const [txn, earlier] = [txns.owner[append]!, lists.earlier[append]!]
       if (lists.position[append] !== -1) {
         this.#report(
           'duplicate-elements',
           longest,
-          by,
+          txn,
           `, which has ${lists.appended(append)} twice`,
         )
         continue
       }
       lists.position[append] = position
       if (earlier !== noStep && lists.position[earlier] === -1) {
-        const rest = `, but ${all.nameOf(by)} appended ${lists.appended(earlier)} before ${lists.appended(append)}`
-        this.#report('incompatible-order', longest, by, rest)
+        const rest = `, but ${txns.nameOf(txn)} appended ${lists.appended(earlier)} before ${lists.appended(append)}`
+        this.#report('incompatible-order', longest, txn, rest)
       }
-      if (all.hasFailed(by)) continue
-      lists.isSeen[by] = 1
+      if (txns.hasFailed(txn)) continue
+      lists.isSeen[txn] = 1
       while (this.#missed.length <= position) this.#missed.push(append)
       this.#addAfter(last, append)
       last = append
-      if (all.isOk(by)) this.#lastOk = by
+      if (txns.isOk(txn)) this.#lastOk = txn
     }
     return last
   }
@@ -213,16 +215,16 @@ class Inference {
   #orderUnseen(last: number): RangeEdges {
     const writers = new Set<number>()
     for (const append of this.#appends.values()) {
-      const by = this.#all.owner[append]!
-      if (this.#lists.position[append] !== -1 || this.#all.hasFailed(by)) continue
-      writers.add(by)
+      const txn = this.#txns.owner[append]!
+      if (this.#lists.position[append] !== -1 || this.#txns.hasFailed(txn)) continue
+      writers.add(txn)
       this.#addAfter(last, append)
     }
     return new RangeEdges(this.#graph, [...writers])
   }
 
   #addAfter(before: number, append: number): void {
-    const { owner } = this.#all
+    const { owner } = this.#txns
     this.#lists.follows[append] = before
     if (before === noStep) return
     this.#graph.add(owner[before]!, owner[append]!, ww, append)
@@ -232,49 +234,50 @@ class Inference {
   }
 
   #infer(read: number, isPrefix: boolean): void {
-    const [lists, all] = [this.#lists, this.#all]
-    const [by, length] = [all.owner[read]!, lists.lengthOf(read)]
+    const [lists, txns] = [this.#lists, this.#txns]
+    const [txn, length] = [txns.owner[read]!, lists.lengthOf(read)]
     if (!isPrefix) this.#followFork(read)
     this.#checkOwn(read, isPrefix)
     // Its own append has the dependencies of such a read already.
     if (lists.earlier[read] !== noStep) return
     const seen = length === 0 ? undefined : this.#appends.get(lists.elementOf(read, length - 1))
-    const writer = seen === undefined ? by : all.owner[seen]!
-    if (writer !== by && !all.hasFailed(writer)) {
-      this.#graph.add(writer, by, wr, read)
+    const writer = seen === undefined ? txn : txns.owner[seen]!
+    if (writer !== txn && !txns.hasFailed(writer)) {
+      this.#graph.add(writer, txn, wr, read)
       if (lists.later[seen!] !== noStep)
-        this.#report('G1b', read, writer, `, but ${all.nameOf(writer)} went on to append more`)
+        this.#report('G1b', read, writer, `, but ${txns.nameOf(writer)} went on to append more`)
     }
     if (!isPrefix) return
     if (length < this.#missed.length)
-      this.#graph.add(by, all.owner[this.#missed[length]!]!, rw, read)
-    else this.#unseen?.connect(by, rw, read)
+      this.#graph.add(txn, txns.owner[this.#missed[length]!]!, rw, read)
+    else this.#unseen?.connect(txn, rw, read)
     if (lists.later[read] !== noStep) this.#addUpdater(read)
   }
 
   /** A read that is no prefix of the longest still shows an order of writes. */
   #followFork(read: number): void {
-    const [lists, all, longest] = [this.#lists, this.#all, this.#longest]
+    const [lists, txns, longest] = [this.#lists, this.#txns, this.#longest]
     const elements = lists.elementsOf(read)
     const at = elements.findIndex((word, i) => word !== lists.elementOf(longest, i))
-    const [own, other] = [read, longest].map((one) => all.scalarOf(lists.elementOf(one, at)))
+    const [own, other] = [read, longest].map((one) => txns.scalarOf(lists.elementOf(one, at)))
     const text = (): string =>
-      `read ${own} at place ${at + 1} of key ${all.keyOf(read)}, where ${all.nameOf(all.owner[longest]!)} read ${other}`
-    this.#anomalies.add('incompatible-order', [all.owner[read]!, all.owner[longest]!], text)
-    const hasTwice = new Set(elements).size < elements.length
-    if (hasTwice) this.#report('duplicate-elements', read, all.owner[read]!, ', with a value twice')
+      `read ${own} at place ${at + 1} of key ${txns.keyOf(read)}, where ${txns.nameOf(txns.owner[longest]!)} read ${other}`
+    this.#anomalies.add('incompatible-order', [txns.owner[read]!, txns.owner[longest]!], text)
+    const hasDuplicate = new Set(elements).size < elements.length
+    if (hasDuplicate)
+      this.#report('duplicate-elements', read, txns.owner[read]!, ', with a value twice')
     let last: number | undefined
     for (const word of elements) {
       const append = this.#appendOf(word, read)
-      if (append === undefined || hasTwice || !all.isOk(all.owner[append]!)) continue
-      if (last !== undefined) this.#graph.add(last, all.owner[append]!, ww, read)
-      last = all.owner[append]!
+      if (append === undefined || hasDuplicate || !txns.isOk(txns.owner[append]!)) continue
+      if (last !== undefined) this.#graph.add(last, txns.owner[append]!, ww, read)
+      last = txns.owner[append]!
     }
   }
 
   /** A transaction sees its earlier appends at the end of the list, and none of its later ones. */
   #checkOwn(read: number, isPrefix: boolean): void {
-    const [lists, { owner, value }] = [this.#lists, this.#all]
+    const [lists, { owner, value }] = [this.#lists, this.#txns]
     const [own, next, length] = [lists.earlier[read]!, lists.later[read]!, lists.lengthOf(read)]
     if (own !== noStep && (length === 0 || lists.elementOf(read, length - 1) !== value[own]))
       this.#report(
@@ -297,35 +300,35 @@ class Inference {
   }
 
   #addUpdater(read: number): void {
-    const [by, length] = [this.#all.owner[read]!, this.#lists.lengthOf(read)]
+    const [txn, length] = [this.#txns.owner[read]!, this.#lists.lengthOf(read)]
     const other = this.#updaters.get(length)
-    if (other === undefined) this.#updaters.set(length, by)
-    else if (other !== by) {
+    if (other === undefined) this.#updaters.set(length, txn)
+    else if (other !== txn) {
       const text = (): string =>
-        `and ${this.#all.nameOf(by)} both ${this.#lists.readText(read)}, and both appended to it`
-      this.#anomalies.add('lost-update', [other, by], text)
+        `and ${this.#txns.nameOf(txn)} both ${this.#lists.readText(read)}, and both appended to it`
+      this.#anomalies.add('lost-update', [other, txn], text)
     }
   }
 
   /** Finds the append of a value that a read saw, and reports if it must not have been seen. */
   #appendOf(word: number, read: number): number | undefined {
-    const all = this.#all
+    const txns = this.#txns
     const append = this.#appends.get(word)
     if (append === undefined) {
-      all.rejectMixedTypes(this.#appends, word, read)
+      txns.rejectMixedTypes(this.#appends, word, read)
       this.#report(
         'garbage-read',
         read,
-        all.owner[read]!,
-        `, but nobody appended ${all.scalarOf(word)}`,
+        txns.owner[read]!,
+        `, but nobody appended ${txns.scalarOf(word)}`,
       )
-    } else if (all.hasFailed(all.owner[append]!)) {
-      const by = all.owner[append]!
+    } else if (txns.hasFailed(txns.owner[append]!)) {
+      const txn = txns.owner[append]!
       this.#report(
         'G1a',
         read,
-        by,
-        `, but ${all.nameOf(by)}, which appended ${all.scalarOf(word)}, failed`,
+        txn,
+        `, but ${txns.nameOf(txn)}, which appended ${txns.scalarOf(word)}, failed`,
       )
     }
     return append
@@ -333,6 +336,6 @@ class Inference {
 
   #report(kind: DirectKind, read: number, other: number, rest: string): void {
     const text = (): string => `${this.#lists.readText(read)}${rest}`
-    this.#anomalies.add(kind, [this.#all.owner[read]!, other], text)
+    this.#anomalies.add(kind, [this.#txns.owner[read]!, other], text)
   }
 }

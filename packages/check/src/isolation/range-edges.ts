@@ -1,42 +1,42 @@
-import { type GraphBuilder, pass } from './graph.ts'
+import { type GraphBuilder, relayEdge } from './graph.ts'
 
-/** A range of this length needs no relays. */
+/** A range up to this length gets direct edges. */
 const directMax = 2
-/** The position of a transaction that is not in the row. */
+/** The position of a transaction that is not in the list. */
 const absent = -1
 
 /**
- * Reaches any range of a row of transactions with a few edges. The relays form a segment tree: node `i` passes
- * on to the nodes `2i` and `2i + 1`, and the leaves are the transactions.
+ * Connects a transaction to any range of a list of others with O(log n) edges. Auxiliary vertices (relays)
+ * form a segment tree: node `i` points to `2i` and `2i + 1`, and the leaves are the transactions.
  */
 export class RangeEdges {
   readonly #graph: GraphBuilder
-  readonly #row: readonly number[]
+  readonly #targets: readonly number[]
   #positions: Map<number, number> | undefined
   /** The vertex of node 0, which is not used. */
   #base = 0
 
-  /** No transaction may be in the row twice. */
-  constructor(graph: GraphBuilder, row: readonly number[]) {
+  /** The list must have no duplicates. */
+  constructor(graph: GraphBuilder, targets: readonly number[]) {
     this.#graph = graph
-    this.#row = row
+    this.#targets = targets
   }
 
   /** Adds edges from `from` to each transaction from position `first` on, except itself and `excluded`. */
   connect(from: number, label: number, cause: number, first = 0, excluded: number = from): void {
-    const row = this.#row
-    if (row.length - first <= directMax) {
-      for (let position = first; position < row.length; position++)
-        if (row[position] !== excluded) this.#graph.add(from, row[position]!, label, cause)
+    const targets = this.#targets
+    if (targets.length - first <= directMax) {
+      for (let position = first; position < targets.length; position++)
+        if (targets[position] !== excluded) this.#graph.add(from, targets[position]!, label, cause)
       return
     }
     const positions = (this.#positions ??= this.#build())
     const [one, other] = [positions.get(from) ?? absent, positions.get(excluded) ?? absent]
     let begin = first
-    for (const end of [Math.min(one, other), Math.max(one, other), row.length]) {
+    for (const end of [Math.min(one, other), Math.max(one, other), targets.length]) {
       if (end < begin) continue
       for (
-        let low = begin + row.length, high = end + row.length;
+        let low = begin + targets.length, high = end + targets.length;
         low < high;
         low >>= 1, high >>= 1
       ) {
@@ -49,19 +49,19 @@ export class RangeEdges {
 
   /** Adds the relays, and returns the position of each transaction. */
   #build(): Map<number, number> {
-    const [graph, row] = [this.#graph, this.#row]
-    this.#base = graph.addRelays(row.length - 1) - 1
-    for (let node = 1; node < row.length; node++) {
-      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node), pass)
-      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node + 1), pass)
+    const [graph, targets] = [this.#graph, this.#targets]
+    this.#base = graph.addRelays(targets.length - 1) - 1
+    for (let node = 1; node < targets.length; node++) {
+      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node), relayEdge)
+      graph.add(this.#vertexOf(node), this.#vertexOf(2 * node + 1), relayEdge)
     }
     const positions = new Map<number, number>()
-    row.forEach((transaction, position) => positions.set(transaction, position))
+    targets.forEach((transaction, position) => positions.set(transaction, position))
     return positions
   }
 
   #vertexOf(node: number): number {
-    const leaf = node - this.#row.length
-    return leaf < 0 ? this.#base + node : this.#row[leaf]!
+    const leaf = node - this.#targets.length
+    return leaf < 0 ? this.#base + node : this.#targets[leaf]!
   }
 }

@@ -24,26 +24,33 @@ export function inferFromRegisters(
   anomalies: DirectAnomalies,
   versions: Versions,
 ): Explain {
-  const { transactions: all } = graph
+  const { transactions: txns } = graph
   const inference = new Inference(graph, anomalies)
-  for (let key = 0; key < all.keyCount; key++) inference.readKey(all.stepsOn(key))
+  for (let key = 0; key < txns.keyCount; key++) inference.readKey(txns.stepsOn(key))
   // Only now is it known which transactions with an unknown outcome have committed.
-  for (let key = 0; key < all.keyCount; key++) inference.orderKey(key, versions)
-  return (step, label, from, to) => explain(all, step, label, from, to)
+  for (let key = 0; key < txns.keyCount; key++) inference.orderKey(key, versions)
+  return (step, label, from, to) => explain(txns, step, label, from, to)
 }
 
-function readText(all: Transactions, read: number): string {
-  const word = all.value[read]!
-  return `read ${word === nil ? 'nothing' : all.scalarOf(word)} from key ${all.keyOf(read)}`
+function readText(txns: Transactions, read: number): string {
+  const word = txns.value[read]!
+  return `read ${word === nil ? 'nothing' : txns.scalarOf(word)} from key ${txns.keyOf(read)}`
 }
 
-function explain(all: Transactions, read: number, label: number, from: number, to: number): string {
-  const [first, second, text] = [all.nameOf(from), all.nameOf(to), readText(all, read)]
+function explain(
+  txns: Transactions,
+  read: number,
+  label: number,
+  from: number,
+  to: number,
+): string {
+  const [first, second, text] = [txns.nameOf(from), txns.nameOf(to), readText(txns, read)]
   if (label === wr) return `${second} ${text}, which ${first} wrote.`
-  const written = all.scalarOf(all.value[all.writesToKeyOf(read, to).at(-1)!]!)
+  const written = txns.scalarOf(txns.value[txns.writesToKeyOf(read, to).at(-1)!]!)
   const missed = `${first} ${text}, and so missed the write of ${written} by ${second}`
-  if (label === rw) return `${missed}${all.value[read] === nil ? '' : ', which had read the same'}.`
-  const seen = all.scalarOf(all.value[read]!)
+  if (label === rw)
+    return `${missed}${txns.value[read] === nil ? '' : ', which had read the same'}.`
+  const seen = txns.scalarOf(txns.value[read]!)
   return label === (rw | byProcess)
     ? `${missed}, whose client had written ${seen} before.`
     : `${missed}, which was written or read after ${seen} existed.`
@@ -51,7 +58,7 @@ function explain(all: Transactions, read: number, label: number, from: number, t
 
 /** A version is the last write of a transaction to a key, if the transaction did not fail. */
 class Inference {
-  readonly #all: Transactions
+  readonly #txns: Transactions
   readonly #graph: GraphBuilder
   readonly #anomalies: DirectAnomalies
   /** The writes of the present key by their values. */
@@ -69,64 +76,64 @@ class Inference {
   readonly #latest: Int32Array
 
   constructor(graph: GraphBuilder, anomalies: DirectAnomalies) {
-    const all = (this.#all = graph.transactions)
+    const txns = (this.#txns = graph.transactions)
     this.#graph = graph
     this.#anomalies = anomalies
-    this.#isVersion = new Uint8Array(all.owner.length)
-    this.#nextRead = new Int32Array(all.owner.length).fill(noStep)
-    this.#usedAt = new Float64Array(all.owner.length)
-    this.#isSeen = new Uint8Array(all.count)
-    this.#written = new Int32Array(all.count).fill(-1)
-    this.#latest = new Int32Array(all.calls.clients.length).fill(noStep)
+    this.#isVersion = new Uint8Array(txns.owner.length)
+    this.#nextRead = new Int32Array(txns.owner.length).fill(noStep)
+    this.#usedAt = new Float64Array(txns.owner.length)
+    this.#isSeen = new Uint8Array(txns.count)
+    this.#written = new Int32Array(txns.count).fill(-1)
+    this.#latest = new Int32Array(txns.calls.clients.length).fill(noStep)
   }
 
   /** Finds the version that each read saw. */
   readKey(steps: Int32Array): void {
-    const all = this.#all
-    const { owner, isWrite, value } = all
+    const txns = this.#txns
+    const { owner, isWrite, value } = txns
     const reads: number[] = []
     let last = noStep
     this.#writes.clear()
     for (const step of steps) {
-      const by = owner[step]!
-      const own = last !== noStep && owner[last] === by ? last : noStep
+      const txn = owner[step]!
+      const own = last !== noStep && owner[last] === txn ? last : noStep
       if (isWrite[step] === 1) {
         if (own !== noStep) this.#isVersion[own] = 0
-        if (!all.hasFailed(by)) this.#isVersion[step] = 1
-        if (!all.hasFailed(by)) this.#written[by] = all.key[step]!
-        this.#usedAt[step] = all.calls.calledAt[by]!
-        all.enter(this.#writes, (last = step))
+        if (!txns.hasFailed(txn)) this.#isVersion[step] = 1
+        if (!txns.hasFailed(txn)) this.#written[txn] = txns.key[step]!
+        this.#usedAt[step] = txns.calls.calledAt[txn]!
+        txns.indexWrite(this.#writes, (last = step))
       } else if (own === noStep) reads.push(step)
       else if (value[own] !== value[step]) {
-        all.rejectMixedTypes(this.#writes, value[step]!, step)
+        txns.rejectMixedTypes(this.#writes, value[step]!, step)
         this.#report(
           'internal',
           step,
-          by,
-          ` just after it had written ${all.scalarOf(value[own]!)}`,
+          txn,
+          ` just after it had written ${txns.scalarOf(value[own]!)}`,
         )
       }
     }
-    const ofNothing = reads.filter((read) => value[read] === nil)
-    if (ofNothing.length > 0) {
+    const initialReads = reads.filter((read) => value[read] === nil)
+    if (initialReads.length > 0) {
       const writers = Array.from(this.#versionsOf(steps), (version) => owner[version]!)
-      this.#updatersOf(ofNothing)
-      this.#addMisses(ofNothing, writers)
+      this.#updatersOf(initialReads)
+      this.#addAntiDependencies(initialReads, writers)
     }
     for (const read of reads.toReversed()) if (value[read] !== nil) this.#link(read)
     for (const step of steps) {
       if (this.#isVersion[step] === 0 || this.#nextRead[step] === noStep) continue
       const ofVersion = this.#readsOf(step)
-      this.#addMisses(ofVersion, this.#updatersOf(ofVersion))
+      this.#addAntiDependencies(ofVersion, this.#updatersOf(ofVersion))
     }
   }
 
   /** Puts readers before the writers that came later by the order of a client, or by real time. */
   orderKey(key: number, open: Versions): void {
-    const all = this.#all
-    const { owner } = all
-    const versions = this.#versionsOf(all.stepsOn(key)).filter(
-      (version) => all.isOk(owner[version]!) || this.#isSeen[owner[version]!] === 1,
+    const txns = this.#txns
+    const { owner } = txns
+    const versions = this.#versionsOf(txns.stepsOn(key)).filter(
+      (version) => txns.isOk(owner[version]!) || this.#isSeen[owner[version]!] === 1,
     )
     open.addKey(versions, (version) => this.#readsOf(version).map((read) => owner[read]!))
     const byUse = sortedBy(Int32Array.from(versions), this.#usedAt)
@@ -135,22 +142,22 @@ class Inference {
       Array.from(byUse, (version) => owner[version]!),
     )
     for (const version of versions.toReversed()) {
-      const [by, reads] = [owner[version]!, this.#readsOf(version)]
+      const [txn, reads] = [owner[version]!, this.#readsOf(version)]
       const successor = this.#successorOf(version)
-      let existedAt = all.returnedAt(by)
-      for (const read of reads) existedAt = Math.min(existedAt, all.returnedAt(owner[read]!))
+      let existedAt = txns.returnedAt(txn)
+      for (const read of reads) existedAt = Math.min(existedAt, txns.returnedAt(owner[read]!))
       const first = reads.length === 0 ? 0 : firstLater(byUse, this.#usedAt, 0, existedAt)
       for (const read of reads) {
         if (successor !== undefined) this.#graph.add(owner[read]!, successor, rw | byProcess, read)
-        ranges.connect(owner[read]!, rw | byRealtime, read, first, by)
+        ranges.connect(owner[read]!, rw | byRealtime, read, first, txn)
       }
     }
   }
 
   /** The next transaction of the same client that wrote the key. Versions must come last first. */
   #successorOf(version: number): number | undefined {
-    const { owner, key, calls } = this.#all
-    if (!this.#all.isOk(owner[version]!)) return undefined
+    const { owner, key, calls } = this.#txns
+    if (!this.#txns.isOk(owner[version]!)) return undefined
     const client = calls.client[owner[version]!]!
     const next = this.#latest[client]!
     this.#latest[client] = version
@@ -171,50 +178,55 @@ class Inference {
   }
 
   #link(read: number): void {
-    const all = this.#all
-    const [by, write] = [all.owner[read]!, this.#writes.get(all.value[read]!)]
+    const txns = this.#txns
+    const [txn, write] = [txns.owner[read]!, this.#writes.get(txns.value[read]!)]
     if (write === undefined) {
-      all.rejectMixedTypes(this.#writes, all.value[read]!, read)
-      return this.#report('garbage-read', read, by, ', which nobody wrote')
+      txns.rejectMixedTypes(this.#writes, txns.value[read]!, read)
+      return this.#report('garbage-read', read, txn, ', which nobody wrote')
     }
-    const writer = all.owner[write]!
-    if (writer === by) return this.#report('future-read', read, by, ' before it wrote that')
-    if (all.hasFailed(writer))
-      return this.#report('G1a', read, writer, `, but its writer ${all.nameOf(writer)} failed`)
+    const writer = txns.owner[write]!
+    if (writer === txn) return this.#report('future-read', read, txn, ' before it wrote that')
+    if (txns.hasFailed(writer))
+      return this.#report('G1a', read, writer, `, but its writer ${txns.nameOf(writer)} failed`)
     if (this.#isVersion[write] === 0)
-      return this.#report('G1b', read, writer, `, which ${all.nameOf(writer)} went on to overwrite`)
-    this.#graph.add(writer, by, wr, read)
+      return this.#report(
+        'G1b',
+        read,
+        writer,
+        `, which ${txns.nameOf(writer)} went on to overwrite`,
+      )
+    this.#graph.add(writer, txn, wr, read)
     this.#isSeen[writer] = 1
-    this.#usedAt[write] = Math.max(this.#usedAt[write]!, all.calls.calledAt[by]!)
+    this.#usedAt[write] = Math.max(this.#usedAt[write]!, txns.calls.calledAt[txn]!)
     this.#nextRead[read] = this.#nextRead[write]!
     this.#nextRead[write] = read
   }
 
   /** The transactions that read one version and then wrote the key. Two of them are a lost update. */
   #updatersOf(reads: readonly number[]): readonly number[] {
-    const all = this.#all
+    const txns = this.#txns
     const updaters: number[] = []
     for (const read of reads) {
-      const by = all.owner[read]!
-      if (this.#written[by] === all.key[read] && updaters.at(-1) !== by) updaters.push(by)
+      const txn = txns.owner[read]!
+      if (this.#written[txn] === txns.key[read] && updaters.at(-1) !== txn) updaters.push(txn)
     }
     const [first, second] = updaters
     if (first !== undefined && second !== undefined) {
       const text = (): string =>
-        `and ${all.nameOf(second)} both ${readText(all, reads[0]!)}, and both wrote it`
+        `and ${txns.nameOf(second)} both ${readText(txns, reads[0]!)}, and both wrote it`
       this.#anomalies.add('lost-update', [first, second], text)
     }
     return updaters
   }
 
-  #addMisses(reads: readonly number[], later: readonly number[]): void {
+  #addAntiDependencies(reads: readonly number[], later: readonly number[]): void {
     if (later.length === 0) return
     const ranges = new RangeEdges(this.#graph, later)
-    for (const read of reads) ranges.connect(this.#all.owner[read]!, rw, read)
+    for (const read of reads) ranges.connect(this.#txns.owner[read]!, rw, read)
   }
 
   #report(kind: DirectKind, read: number, other: number, rest: string): void {
-    const text = (): string => `${readText(this.#all, read)}${rest}`
-    this.#anomalies.add(kind, [this.#all.owner[read]!, other], text)
+    const text = (): string => `${readText(this.#txns, read)}${rest}`
+    this.#anomalies.add(kind, [this.#txns.owner[read]!, other], text)
   }
 }

@@ -5,7 +5,7 @@
  * In a serial schedule each vertex is one node. With snapshots it is two: its start, where it reads, and its
  * commit. An `rw` edge then leads from a start to a commit, and every other edge from a commit to a start.
  */
-import { byProcess, type Graph, kindMask, pass, rw } from './graph.ts'
+import { byProcess, type Graph, kindMask, relayEdge, rw } from './graph.ts'
 import { type OrderConstraint, orders } from './levels.ts'
 import { sortedBy } from './timing.ts'
 
@@ -94,7 +94,7 @@ export class Schedule<Extra extends Link> {
     const kind = labels[edge]! & kindMask
     if (labels[edge]! - kind > this.#widest) return -1
     if (shift === 0) return targets[edge]!
-    if (kind === pass) return 2 * targets[edge]! + (node & 1)
+    if (kind === relayEdge) return 2 * targets[edge]! + (node & 1)
     return (kind === rw) === ((node & 1) === 0) ? 2 * targets[edge]! + 1 - (node & 1) : -1
   }
 

@@ -1,5 +1,5 @@
 import { IntList } from '../columns/int-list.ts'
-import { type Graph, GraphBuilder, kindMask, pass, rw } from './graph.ts'
+import { type Graph, GraphBuilder, kindMask, relayEdge, rw } from './graph.ts'
 
 /** Which edges a cycle may use. */
 export interface EdgeRule {
@@ -31,7 +31,7 @@ export class Subgraph {
 
   constructor(graph: Graph, rule: EdgeRule) {
     this.graph = graph
-    this.#rule = { ...rule, kinds: rule.kinds | (1 << pass) }
+    this.#rule = { ...rule, kinds: rule.kinds | (1 << relayEdge) }
     this.shift = rule.alternates ? 1 : 0
     this.component = new Int32Array(graph.vertices << this.shift).fill(-1)
     this.#findComponents()
@@ -47,7 +47,7 @@ export class Subgraph {
     if (onlyOk === true && !this.#isOk(target)) return -1
     if (!alternates) return target
     if (kind === rw) return state & 1 ? -1 : 2 * target + 1
-    return 2 * target + (kind === pass ? state & 1 : 0)
+    return 2 * target + (kind === relayEdge ? state & 1 : 0)
   }
 
   #isOk(vertex: number): boolean {
@@ -90,12 +90,12 @@ export class Subgraph {
     const { component, shift } = this
     const { starts, members } = this.graph
     const array = (): Int32Array => new Int32Array(component.length)
-    const [visit, low, cursor, path, open] = [array(), array(), array(), array(), array()]
-    let [visits, components, depth, opened] = [0, 0, 0, 0]
+    const [visit, low, cursor, path, stack] = [array(), array(), array(), array(), array()]
+    let [visits, components, depth, stackSize] = [0, 0, 0, 0]
     const enter = (state: number): void => {
       visit[state] = low[state] = ++visits
       cursor[state] = starts[state >> shift]!
-      path[depth++] = open[opened++] = state
+      path[depth++] = stack[stackSize++] = state
     }
     for (let root = members.length - 1; root >= 0; root--) {
       if (visit[root << shift] === 0) enter(root << shift)
@@ -110,8 +110,8 @@ export class Subgraph {
         }
         depth--
         if (low[state] === visit[state]) {
-          do component[open[--opened]!] = components
-          while (open[opened] !== state)
+          do component[stack[--stackSize]!] = components
+          while (stack[stackSize] !== state)
           components++
         } else {
           this.isCyclic = true

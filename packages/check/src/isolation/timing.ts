@@ -1,5 +1,5 @@
 import { IntList } from '../columns/int-list.ts'
-import { after, byProcess, byRealtime, type GraphBuilder, pass } from './graph.ts'
+import { orderEdge, byProcess, byRealtime, type GraphBuilder, relayEdge } from './graph.ts'
 import type { Transactions } from './transactions.ts'
 
 /**
@@ -15,7 +15,7 @@ export function addTiming(graph: GraphBuilder): void {
     if (transactions.hasFailed(one)) continue
     possible.push(one)
     const last = lastOf[client[one]!]!
-    if (last !== -1) graph.add(last, one, after | byProcess)
+    if (last !== -1) graph.add(last, one, orderEdge | byProcess)
     if (transactions.isOk(one)) lastOf[client[one]!] = one
   }
   const byCall = sortedBy(possible.view(), calledAt)
@@ -23,14 +23,14 @@ export function addTiming(graph: GraphBuilder): void {
   const first = graph.addRelays(byCall.length)
   for (let i = 0; i < byCall.length; i++) {
     const one = byCall[i]!
-    graph.add(first + i, one, pass)
-    if (i > 0) graph.add(first + i - 1, first + i, pass)
+    graph.add(first + i, one, relayEdge)
+    if (i > 0) graph.add(first + i - 1, first + i, relayEdge)
     const next = firstLater(byCall, calledAt, i, transactions.returnedAt(one))
-    if (next < byCall.length) graph.add(one, first + next, after | byRealtime)
+    if (next < byCall.length) graph.add(one, first + next, orderEdge | byRealtime)
   }
 }
 
-/** Sorts numbers in place by their times. They are nearly in order already, which a plain array's sort exploits. */
+/** Sorts indexes in place by their times. They are nearly sorted already, which a plain array's sort exploits. */
 export function sortedBy(numbers: Int32Array, times: Float64Array | Int32Array): Int32Array {
   if (numbers.every((one, i) => i === 0 || times[numbers[i - 1]!]! <= times[one]!)) return numbers
   numbers.set(Array.from(numbers).sort((a, b) => times[a]! - times[b]!))
@@ -56,11 +56,13 @@ export function firstLater(
 }
 
 /** Whether a client began one transaction after it had the response to another. */
-export function followsInProcess(all: Transactions, first: number, second: number): boolean {
-  return all.isOk(first) && all.calls.client[first] === all.calls.client[second] && first < second
+export function followsInProcess(txns: Transactions, first: number, second: number): boolean {
+  return (
+    txns.isOk(first) && txns.calls.client[first] === txns.calls.client[second] && first < second
+  )
 }
 
 /** Whether one transaction began after another had committed. */
-export function followsInRealtime(all: Transactions, first: number, second: number): boolean {
-  return all.returnedAt(first) < all.calls.calledAt[second]!
+export function followsInRealtime(txns: Transactions, first: number, second: number): boolean {
+  return txns.returnedAt(first) < txns.calls.calledAt[second]!
 }

@@ -14,7 +14,7 @@ import { ednOf, mixedText, retyped, typeMismatchText, type Value } from '../colu
 import { MalformedHistory } from '../operation.ts'
 import type { Scalar, Workload } from './transaction.ts'
 
-/** The graph keeps the number of a step in 26 bits. */
+/** The graph stores a step's index in 26 bits. */
 const stepsMax = 2 ** 26
 
 /**
@@ -27,6 +27,7 @@ export class Transactions {
   readonly count: number
   /** The steps of transaction `t` are those from `starts[t]` up to `starts[t + 1]`. */
   readonly starts: Int32Array
+  /** The transaction of each step. */
   readonly owner: Int32Array
   /** Keys are numbered from 0. */
   readonly key: Int32Array
@@ -63,10 +64,15 @@ export class Transactions {
   #rejectMixedKeyTypes(keys: ReadonlyMap<number, number>): void {
     for (const [word, number] of keys) {
       const key = this.tape.valueOfWord(word)
-      const twin = typeof key === 'string' ? retyped(key) : undefined
-      if (twin === undefined || ednOf(twin) !== key || !keys.has(this.tape.wordOf(twin))) continue
+      const counterpart = typeof key === 'string' ? retyped(key) : undefined
+      if (
+        counterpart === undefined ||
+        ednOf(counterpart) !== key ||
+        !keys.has(this.tape.wordOf(counterpart))
+      )
+        continue
       const index = this.calls.index[this.owner[this.key.indexOf(number)]!]!
-      throw new MalformedHistory('bad-operation', index, mixedText(key, twin))
+      throw new MalformedHistory('bad-operation', index, mixedText(key, counterpart))
     }
   }
 
@@ -76,19 +82,19 @@ export class Transactions {
   }
 
   /** The writes of a transaction to the key of a step. */
-  writesToKeyOf(step: number, by: number): readonly number[] {
+  writesToKeyOf(step: number, txn: number): readonly number[] {
     const writes: number[] = []
-    for (let own = this.starts[by]!; own < this.starts[by + 1]!; own++)
+    for (let own = this.starts[txn]!; own < this.starts[txn + 1]!; own++)
       if (this.isWrite[own] === 1 && this.key[own] === this.key[step]) writes.push(own)
     return writes
   }
 
   hasFailed(transaction: number): boolean {
-    return this.calls.ending[transaction] === fail
+    return this.calls.status[transaction] === fail
   }
 
   isOk(transaction: number): boolean {
-    return this.calls.ending[transaction] === ok
+    return this.calls.status[transaction] === ok
   }
 
   /** Infinity unless it ended with `ok`, because it may commit at any later time. */
@@ -129,23 +135,23 @@ export class Transactions {
    *
    * @throws `MalformedHistory` if the value does not tell who wrote it.
    */
-  enter(writes: Map<number, number>, write: number): void {
-    const [value, by] = [this.value[write]!, this.owner[write]!]
+  indexWrite(writes: Map<number, number>, write: number): void {
+    const [value, txn] = [this.value[write]!, this.owner[write]!]
     const other = writes.get(value)
     if (other === undefined || this.hasFailed(this.owner[other]!)) writes.set(value, write)
-    else if (!this.hasFailed(by)) {
+    else if (!this.hasFailed(txn)) {
       const text = `${this.scalarOf(value)} is written to key ${this.keyOf(write)} a second time. Give each write a value of its own, or nobody can tell which one a read saw`
-      throw new MalformedHistory('written-twice', this.calls.index[by]!, text)
+      throw new MalformedHistory('written-twice', this.calls.index[txn]!, text)
     }
   }
 
   /** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
   rejectMixedTypes(writes: ReadonlyMap<number, number>, word: number, read: number): void {
     const value = this.tape.valueOfWord(word)
-    const twin = retyped(value)
-    if (twin === undefined || !writes.has(this.tape.wordOf(twin))) return
+    const counterpart = retyped(value)
+    if (counterpart === undefined || !writes.has(this.tape.wordOf(counterpart))) return
     const index = this.calls.endIndex[this.owner[read]!]!
-    throw new MalformedHistory('bad-operation', index, typeMismatchText(value, twin))
+    throw new MalformedHistory('bad-operation', index, typeMismatchText(value, counterpart))
   }
 }
 
@@ -179,7 +185,7 @@ class StepReader {
   /** Returns whether the response has the steps of the request. */
   read(row: number): boolean {
     const calls = this.#calls
-    const isOk = calls.ending[row] === ok
+    const isOk = calls.status[row] === ok
     this.#parse(calls.argument[row]!, calls.index[row]!, this.#request)
     if (isOk) this.#parse(calls.response[row]!, calls.endIndex[row]!, this.#response)
     const { items, length } = isOk ? this.#response : this.#request
@@ -214,9 +220,13 @@ class StepReader {
     response.forEach((word, i) => {
       const isScalar = i % 3 === 1 || (i % 3 === 2 && response[i - 2] === 1)
       const value = isScalar ? this.#tape.valueOfWord(word) : null
-      const twin = retyped(value)
-      if (twin !== undefined && this.#tape.wordOf(twin) === request[i])
-        throw new MalformedHistory('bad-operation', this.#index, typeMismatchText(value, twin))
+      const counterpart = retyped(value)
+      if (counterpart !== undefined && this.#tape.wordOf(counterpart) === request[i])
+        throw new MalformedHistory(
+          'bad-operation',
+          this.#index,
+          typeMismatchText(value, counterpart),
+        )
     })
   }
 

@@ -75,7 +75,7 @@ class VersionSearch {
   /** Three numbers for each version in that part: its position, its key, and the version that it replaced. */
   readonly #trail = new IntList()
   /** The choices in force, by their pairs. */
-  readonly #made = new Map<number, Choice>()
+  readonly #active = new Map<number, Choice>()
   /** Proofs that some guesses contradict each other, under the pair of each of them. */
   readonly #learned = new Map<number, Proof[]>()
   #choices = 0
@@ -118,10 +118,10 @@ class VersionSearch {
   /** Installs the versions at a position. Returns a pair that the schedule has in neither order. */
   #commit(position: number): readonly [number, number] | undefined {
     const { starts, key } = this.#transactions
-    const by = this.#schedule.committerAt(position)
+    const committer = this.#schedule.committerAt(position)
     this.#schedule.steps++
-    if (by === -1) return undefined
-    for (let step = starts[by]!; step < starts[by + 1]!; step++) {
+    if (committer === -1) return undefined
+    for (let step = starts[committer]!; step < starts[committer + 1]!; step++) {
       const [version, replaced] = [this.#versionOf[step]!, this.#current[key[step]!]!]
       if (version === none) continue
       if (replaced !== none && !this.#precedes(replaced, version)) return [replaced, version]
@@ -209,14 +209,14 @@ class VersionSearch {
       }
       choice.edges.push(edge)
     }
-    this.#made.set(this.#pairOf(choice), choice)
+    this.#active.set(this.#pairOf(choice), choice)
     for (const guess of proof?.guesses ?? []) guess.consequences.push(choice)
     return undefined
   }
 
   #undo(choice: Choice): void {
     for (const edge of choice.edges.splice(0)) this.#schedule.remove(edge)
-    if (this.#made.get(this.#pairOf(choice)) === choice) this.#made.delete(this.#pairOf(choice))
+    if (this.#active.get(this.#pairOf(choice)) === choice) this.#active.delete(this.#pairOf(choice))
   }
 
   #pairOf({ earlier, later }: Pick<Choice, 'earlier' | 'later'>): number {
@@ -236,7 +236,7 @@ class VersionSearch {
     for (const conflict of this.#learned.get(pair) ?? []) {
       const others: Choice[] = []
       for (const guess of conflict.guesses) {
-        const other = this.#made.get(this.#pairOf(guess))
+        const other = this.#active.get(this.#pairOf(guess))
         this.#schedule.steps++
         if (other !== undefined) others.push(other)
         else if (this.#pairOf(guess) !== pair) break

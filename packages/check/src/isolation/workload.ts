@@ -23,11 +23,11 @@ export function generateTransactions(
   { transactions, readsSnapshots }: TransactionWorkload,
   random: () => number,
 ): TransactionHistory {
-  const below = (bound: number): number => Math.floor(random() * bound)
+  const randomInt = (bound: number): number => Math.floor(random() * bound)
   const lists = Array.from({ length: activeKeys }, (): number[] => [])
   const active = lists.map((_, key) => ({ key, appends: 0 }))
   const draw = (): Step => {
-    const slot = active[below(activeKeys)]!
+    const slot = active[randomInt(activeKeys)]!
     if (slot.appends === appendsMax) Object.assign(slot, { key: lists.push([]) - 1, appends: 0 })
     return random() < 0.5 ? ['r', slot.key, null] : ['append', slot.key, ++slot.appends]
   }
@@ -35,11 +35,11 @@ export function generateTransactions(
   const open = new Map<string, OpenTransaction>()
   const history: HistoryEvent<readonly Step[], readonly Step[]>[] = []
   for (let begun = 0; begun < transactions || open.size > 0; ) {
-    const [client, at] = [names[below(clients)]!, history.length]
-    const ending = open.get(client)
-    if (ending !== undefined) {
-      const { id } = ending
-      const value = commit(ending, lists, readsSnapshots)
+    const [client, at] = [names[randomInt(clients)]!, history.length]
+    const pending = open.get(client)
+    if (pending !== undefined) {
+      const { id } = pending
+      const value = commit(pending, lists, readsSnapshots)
       history.push(
         value
           ? { type: 'ok', at, client, id, value }
@@ -47,7 +47,7 @@ export function generateTransactions(
       )
       open.delete(client)
     } else if (begun < transactions) {
-      const request = Array.from({ length: 1 + below(stepsMax) }, draw)
+      const request = Array.from({ length: 1 + randomInt(stepsMax) }, draw)
       const lengths = request.map(([, key]) => lists[Number(key)]!.length)
       open.set(client, { id: begun, request, lengths })
       history.push({ type: 'invoke', at, client, id: begun++, op: request })
@@ -63,11 +63,11 @@ function commit(
   readsSnapshots: boolean,
 ): readonly Step[] | undefined {
   const listOf = (step: Step): number[] => lists[Number(step[1])]!
-  const isOld = request.map((step, i) => readsSnapshots && listOf(step).length > lengths[i]!)
-  if (request.some((step, i) => step[0] === 'append' && isOld[i] === true)) return undefined
+  const isStale = request.map((step, i) => readsSnapshots && listOf(step).length > lengths[i]!)
+  if (request.some((step, i) => step[0] === 'append' && isStale[i] === true)) return undefined
   return request.map((step, i): Step => {
     if (step[0] === 'r')
-      return ['r', step[1], listOf(step).slice(0, isOld[i] === true ? lengths[i] : undefined)]
+      return ['r', step[1], listOf(step).slice(0, isStale[i] === true ? lengths[i] : undefined)]
     listOf(step).push(Number(step[2]))
     return step
   })

@@ -21,7 +21,7 @@ export function labelOf(value: { toString(): string } | null | undefined): strin
   return value === null || value === undefined ? worded('check.nothing', 'nothing') : String(value)
 }
 
-/** Builds a model's `describe` and `report` from the words for a request and for its response. */
+/** Builds a model's `describe` and `report` from formatters for a request and its response. */
 export function describing<Op, Value>(
   requestOf: (op: Op) => string | WordedFact,
   endingOf: (value: Value, op: Op) => Ending,

@@ -72,13 +72,13 @@ function apply(
   }
   if (op.type === 'write-if') {
     const wrote = op.holds.every(({ key, value }) => (state.get(key) ?? null) === value)
-    return [wrote ? written(state, op.writes) : state, { type: 'wrote', wrote }]
+    return [wrote ? withWrites(state, op.writes) : state, { type: 'wrote', wrote }]
   }
   const [value, response] = applyKv(state.get(op.key) ?? null, op)
-  return [written(state, [{ key: op.key, value }]), response]
+  return [withWrites(state, [{ key: op.key, value }]), response]
 }
 
-function written(state: Content, writes: readonly KeyContent[]): Content {
+function withWrites(state: Content, writes: readonly KeyContent[]): Content {
   const isNew = ({ key, value }: KeyContent): boolean => (state.get(key) ?? null) !== value
   if (!writes.some(isNew)) return state
   const after = new Map(state)

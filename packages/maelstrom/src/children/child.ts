@@ -18,7 +18,9 @@ const isWindows = process.platform === 'win32'
 
 /** Callbacks for a child process's output and failure. */
 export interface ChildListener {
+  /** Called with each line of stdout. */
   printed(line: string): void
+  /** Called with each line of stderr. */
   logged(line: string): void
   /** Called at most once, and never after `kill`. */
   failed(error: ProgramError): void

@@ -9,7 +9,7 @@ const headline =
 /** A file and a line, as stack traces have them. */
 const frame = /([\w-]+\.(?:java|kt|scala|go|py|[cm]?[jt]s|rs|rb))(?::|", line )(\d+)/
 /** Frames of the runtimes and of libraries. */
-const foreign = /java\.base\/|jdk\.|node:|node_modules|\/runtime\/|\/pkg\/mod\/|\/lib\/python/
+const libraryFrame = /java\.base\/|jdk\.|node:|node_modules|\/runtime\/|\/pkg\/mod\/|\/lib\/python/
 
 /** The last lines of a program's stderr. They often say why it ended. */
 export class StderrTail {
@@ -37,5 +37,5 @@ export class StderrTail {
 }
 
 function isOwnFrame(line: string): boolean {
-  return frame.test(line) && !foreign.test(line)
+  return frame.test(line) && !libraryFrame.test(line)
 }

@@ -2,7 +2,7 @@ import { cpus } from 'node:os'
 import type { Milliseconds } from '@lockstep/process'
 import type { Overload } from '../run/verdict.ts'
 
-/** Programs time out after a few hundred milliseconds, so such a lag changes what they do. */
+/** Programs time out after a few hundred milliseconds, so a longer lag changes their behaviour. */
 const lagMaxMs = 250
 const stallMs = 1_000
 const sampleMs = 500

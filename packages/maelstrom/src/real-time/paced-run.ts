@@ -9,7 +9,7 @@ import type { Operation } from '../workloads/calls.ts'
 import { LoadMonitor } from './load-monitor.ts'
 import { Programs, type ProgramsOptions } from './programs.ts'
 
-/** The runner wakes at least this often, to measure its lag and to see timeouts and aborts. */
+/** The runner wakes at least this often, to measure its lag and to notice timeouts and aborts. */
 const sleepMaxMs = 50
 const printedLengthMax = 400_000_000
 

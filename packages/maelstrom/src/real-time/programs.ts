@@ -36,7 +36,7 @@ export class Programs {
 
   /** Whether every program has completed its setup. */
   get areReady(): boolean {
-    return [...this.#running.values()].every(({ node }) => node.awaited === undefined)
+    return [...this.#running.values()].every(({ node }) => node.pendingSetup === undefined)
   }
 
   /** The nodes whose output is waiting. */
@@ -79,10 +79,10 @@ export class Programs {
   overdue(): Promise<ProgramError> | undefined {
     const { initTimeoutMs } = this.#options
     for (const { node, child, startedAtMs } of this.#running.values()) {
-      if (node.awaited === undefined || node.hasOutput) continue
+      if (node.pendingSetup === undefined || node.hasOutput) continue
       if (performance.now() - startedAtMs < initTimeoutMs) continue
       return child.explainSilence(
-        `did not answer ${node.awaited} within ${initTimeoutMs / 1_000} s`,
+        `did not answer ${node.pendingSetup} within ${initTimeoutMs / 1_000} s`,
       )
     }
     return undefined

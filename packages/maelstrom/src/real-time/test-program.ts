@@ -5,7 +5,7 @@ import type { Command } from '../children/command.ts'
 import { settingsOf, type TestOptions } from '../options.ts'
 import { type Figures, figuresOf } from '../run/figures.ts'
 import { TestState } from '../run/test-state.ts'
-import { idleNodesNote, judgeRun } from '../run/verdict.ts'
+import { idleNodesNote, checkRun } from '../run/verdict.ts'
 import { callsOf } from '../workloads/calls.ts'
 import { PacedRun } from './paced-run.ts'
 
@@ -70,7 +70,7 @@ export async function testProgram(
   const calls = callsOf(execution.history)
   // The simulator's own verdicts say whether the run reached its end.
   const incomplete = abandoned ?? run?.verdicts.find(({ is }) => is !== 'holds')
-  const verdict = incomplete ?? judgeRun(state, calls, overload)
+  const verdict = incomplete ?? checkRun(state, calls, overload)
   const notes = [
     state.strayReply,
     verdict.is === 'holds' && idleNodesNote(calls),
@@ -97,7 +97,7 @@ function unusedOptionNotes(
   options: TestOptions,
 ): readonly string[] {
   const unread = workloadSpecific.filter(
-    (name) => options[name] !== undefined && workload.takes?.includes(name) !== true,
+    (name) => options[name] !== undefined && workload.supportedSettings?.includes(name) !== true,
   )
   const isAlone = settings.nodeCount === 1 && settings.nemesis.includes('partition')
   return [

@@ -8,7 +8,7 @@ import { errorText, type Operation } from '../workloads/calls.ts'
 import type { Send, CompletedRequest } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
-type Seat = ClientSeat<object, Operation, Json>
+type ClientContext = ClientSeat<object, Operation, Json>
 
 /** A client skips requests that are overdue by more than this, so that no burst follows a timeout. */
 const latenessMaxMs = 1_000
@@ -26,15 +26,15 @@ export class Clients {
   }
 
   /** Runs the operations of one client. */
-  async run(seat: Seat): Promise<void> {
-    const { port, operations, scenario } = seat
+  async run(client: ClientContext): Promise<void> {
+    const { port, operations, scenario } = client
     const { workload } = this.#state
     const perform = workload.session?.() ?? ((request, send) => send(request))
     for (const [atMs, operation] of operations) {
-      const send: Send = (request) => this.#send(seat, { ...operation, request })
+      const send: Send = (request) => this.#send(client, { ...operation, request })
       if (atMs > port.elapsed()) await port.sleep(atMs - port.elapsed())
       if (operation.isFinal) {
-        await this.#recovery(seat)
+        await this.#recovery(client)
         await workload.finalRead?.(send, this.#sent)
       } else if (port.elapsed() <= Math.min(atMs + latenessMaxMs, scenario.healMs)) {
         this.#busyUntilMs.set(port.id, port.elapsed() + this.#timeoutMs)
@@ -45,12 +45,12 @@ export class Clients {
   }
 
   /** The recovery begins after the last reply, so a slow request does not shorten it. */
-  async #recovery({ port }: Seat): Promise<void> {
+  async #recovery({ port }: ClientContext): Promise<void> {
     const endMs = Math.max(...this.#busyUntilMs.values()) + this.#state.settings.recoveryMs + 1
     if (endMs > port.elapsed()) await port.sleep(endMs - port.elapsed())
   }
 
-  async #send({ port, record }: Seat, operation: Operation): Promise<Json | undefined> {
+  async #send({ port, record }: ClientContext, operation: Operation): Promise<Json | undefined> {
     const { node, request } = operation
     const id = record.invoke(operation)
     const packet = { type: request.type, body: request }

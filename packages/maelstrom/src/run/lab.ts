@@ -11,7 +11,7 @@ import { serviceProcess } from './service-process.ts'
 import type { TestState } from './test-state.ts'
 import { operationText, views, words } from './views.ts'
 
-/** The lab of one run, whose nodes `build` makes. Its scenario is the test. `judgeRun` has the checkers. */
+/** Defines the simulation of one test, with nodes from `build`. It has no checkers, because `checkRun` runs them. */
 export function labOf(state: TestState, build: Build): Lab<object, Operation, Json> {
   const { nodes, servers, settings } = state
   const clients = new Clients(state)

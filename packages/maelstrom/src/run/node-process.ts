@@ -31,7 +31,7 @@ export class NodeProcess implements Process<Packet> {
   /** The number of setup requests that the program has acknowledged. */
   #acknowledged = 0
   /** Input buffered after a restart, until the setup completes. */
-  #held: string[] = []
+  #bufferedInput: string[] = []
   #printed: string[] = []
   #logged: string[] = []
   #lineCount = 0
@@ -46,7 +46,7 @@ export class NodeProcess implements Process<Packet> {
   }
 
   /** The type of the pending setup request. */
-  get awaited(): string | undefined {
+  get pendingSetup(): string | undefined {
     return this.#setup[this.#acknowledged]?.type
   }
 
@@ -80,7 +80,8 @@ export class NodeProcess implements Process<Packet> {
         : lineOf(this.#state.nextId(), from, id, { ...packet.body, msg_id: packet.id })
     if (!('line' in packet)) this.#state.lastRequestIds.set(from, packet.id)
     // A program may need a service before it can reply to `init`.
-    if (incarnation > 1 && this.awaited !== undefined && !services.has(from)) this.#held.push(line)
+    if (incarnation > 1 && this.pendingSetup !== undefined && !services.has(from))
+      this.#bufferedInput.push(line)
     else this.#write(line)
   }
 
@@ -108,17 +109,17 @@ export class NodeProcess implements Process<Packet> {
     }
     if (dest === setupClient) return this.#onSetupReply(line, envelope)
     const packet = { type: typeOf(body), line: withId(state.nextId(), line, envelope) }
-    const re = body['in_reply_to']
+    const inReplyTo = body['in_reply_to']
     if (state.servers.has(dest)) {
       state.serverMessages++
       this.#context.send(dest, packet)
     } else if (!isClient(dest)) {
       this.#refuse(line, 'has a "dest" that is no node, client or service')
-    } else if (typeof re === 'number') {
-      if (re < 1 || re > (state.lastRequestIds.get(dest) ?? 0)) {
-        state.strayReply ??= `${this.#location()} has "in_reply_to": ${re}, but ${dest} has sent no request with that msg_id: ${printable(line)}`
+    } else if (typeof inReplyTo === 'number') {
+      if (inReplyTo < 1 || inReplyTo > (state.lastRequestIds.get(dest) ?? 0)) {
+        state.strayReply ??= `${this.#location()} has "in_reply_to": ${inReplyTo}, but ${dest} has sent no request with that msg_id: ${printable(line)}`
       }
-      const reply: Packet = { ...packet, re }
+      const reply: Packet = { ...packet, re: inReplyTo }
       this.#context.send(dest, reply)
     } else {
       state.strayReply ??= `${this.#location()} goes to a client, but has no number "in_reply_to": ${printable(line)}`
@@ -126,24 +127,28 @@ export class NodeProcess implements Process<Packet> {
   }
 
   #onSetupReply(line: string, { body }: Envelope): void {
-    const { awaited } = this
-    const [re, expected] = [body['in_reply_to'], this.#acknowledged + 1]
+    const { pendingSetup } = this
+    const [inReplyTo, expected] = [body['in_reply_to'], this.#acknowledged + 1]
     // Libraries that acknowledge `init` by themselves make some programs answer it twice.
-    if (awaited === undefined || (typeof re === 'number' && re >= 1 && re < expected)) return
-    if (re === expected && body['type'] === `${awaited}_ok`) {
+    if (
+      pendingSetup === undefined ||
+      (typeof inReplyTo === 'number' && inReplyTo >= 1 && inReplyTo < expected)
+    )
+      return
+    if (inReplyTo === expected && body['type'] === `${pendingSetup}_ok`) {
       this.#acknowledged++
       this.#continueSetup()
       return
     }
-    const text = `${this.#location()} must answer ${awaited} with "type": "${awaited}_ok" and "in_reply_to": ${expected}, but it is ${printable(line)}`
+    const text = `${this.#location()} must answer ${pendingSetup} with "type": "${pendingSetup}_ok" and "in_reply_to": ${expected}, but it is ${printable(line)}`
     this.#state.programError ??= new ProgramError('wrong-reply', text)
   }
 
   #continueSetup(): void {
     const request = this.#setup[this.#acknowledged]
     if (request === undefined) {
-      for (const line of this.#held) this.#write(line)
-      this.#held = []
+      for (const line of this.#bufferedInput) this.#write(line)
+      this.#bufferedInput = []
       return
     }
     const body = { ...request, msg_id: this.#acknowledged + 1 }

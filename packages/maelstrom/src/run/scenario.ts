@@ -7,7 +7,7 @@ import type { TestState } from './test-state.ts'
 /** The virtual time in which the programs start. However long that really takes, the requests begin here. */
 export const setupMs: Milliseconds = 100
 
-/** The simulator ends a run at twice this time after the planned start of the final reads. */
+/** The timeout of the final reads. The simulator ends a run at twice this time after their planned start. */
 const finalReadsMs = 900_000
 
 export function scenarioOf(state: TestState): Scenario<object, Operation> {
@@ -30,7 +30,7 @@ export function scenarioOf(state: TestState): Scenario<object, Operation> {
   }
 }
 
-/** Each client is pinned to one node. */
+/** Generates the clients' requests. Each client is pinned to one node. */
 function requestsOf(
   { settings, workload, nodes }: TestState,
   stream: Stream,
@@ -68,25 +68,26 @@ function faultsOf(
 ): readonly TimedFault[] {
   const { timeLimitMs, nemesisIntervalMs } = settings
   if (kind === 'partition' && nodes.length === 1) return []
-  const about = (meanMs: Milliseconds): Milliseconds => Math.floor(meanMs * (0.5 + stream.next()))
+  const jittered = (meanMs: Milliseconds): Milliseconds =>
+    Math.floor(meanMs * (0.5 + stream.next()))
   const faults: TimedFault[] = []
-  for (let atMs = about(Math.min(nemesisIntervalMs, timeLimitMs / 3)); atMs < timeLimitMs; ) {
+  for (let atMs = jittered(Math.min(nemesisIntervalMs, timeLimitMs / 3)); atMs < timeLimitMs; ) {
     const shuffled = nodes
       .map((id) => ({ id, rank: stream.next() }))
       .sort((a, b) => a.rank - b.rank)
       .map(({ id }) => id)
     const fault: Fault =
       kind === 'kill' ? { do: 'crash', node: shuffled[0]! } : partitionOf(shuffled, stream.next())
-    const forMs = about(nemesisIntervalMs)
+    const forMs = jittered(nemesisIntervalMs)
     faults.push({ ...fault, at: setupMs + atMs, for: forMs })
-    atMs += forMs + about(nemesisIntervalMs)
+    atMs += forMs + jittered(nemesisIntervalMs)
   }
   return faults
 }
 
 /** Cuts off one node or a minority, or leaves one node as a bridge between two halves. */
-function partitionOf(nodes: readonly NodeId[], drawn: number): Fault {
-  const size = drawn < 1 / 3 ? 1 : Math.floor(nodes.length / 2)
-  const bridges = drawn >= 2 / 3 && nodes.length > 2 ? 1 : 0
+function partitionOf(nodes: readonly NodeId[], random: number): Fault {
+  const size = random < 1 / 3 ? 1 : Math.floor(nodes.length / 2)
+  const bridges = random >= 2 / 3 && nodes.length > 2 ? 1 : 0
   return { do: 'partition', groups: [nodes.slice(0, size), nodes.slice(size + bridges)] }
 }

@@ -15,12 +15,12 @@ export function serviceProcess(
     receive(_, { line }) {
       const { src, body } = exactEnvelope(line)
       state.usedServices.add(context.id)
-      const re = body['msg_id']
-      const reply = { ...service(body, src), in_reply_to: re }
+      const inReplyTo = body['msg_id']
+      const reply = { ...service(body, src), in_reply_to: inReplyTo }
       const packet: LinePacket = {
         type: reply.type,
         line: lineOf(state.nextId(), context.id, src, reply),
-        ...(typeof re === 'number' && { re }),
+        ...(typeof inReplyTo === 'number' && { re: inReplyTo }),
       }
       if (state.servers.has(src)) state.serverMessages++
       context.send(src, packet)

@@ -4,8 +4,8 @@ import type { Call } from '../workloads/calls.ts'
 import type { Workload } from '../workloads/workload.ts'
 import type { TestState } from './test-state.ts'
 
-const promptMs = 250
-const recoveryMinMs = 20 * promptMs
+const promptReplyMs = 250
+const recoveryMinMs = 20 * promptReplyMs
 
 /** Evidence that the machine could not keep up with a run. */
 export interface Overload {
@@ -22,9 +22,9 @@ export interface Overload {
  * by the final reads, can also be the fault of an overloaded one, and is then `unknown`. But nodes that reply
  * promptly after a long recovery have no backlog, so what they lack then is lost.
  */
-export function judgeRun(state: TestState, calls: readonly Call[], overload?: Overload): Verdict {
+export function checkRun(state: TestState, calls: readonly Call[], overload?: Overload): Verdict {
   const { workload, settings } = state
-  const checked = workload.judge(calls, settings)
+  const checked = workload.check(calls, settings)
   const finals = calls.filter(({ isFinal }) => isFinal)
   if (checked.is === 'violated') {
     const culprits = new Set(checked.operations)
@@ -52,14 +52,14 @@ export function idleNodesNote(calls: readonly Call[]): string | undefined {
 }
 
 function isPrompt({ outcome, invokedAt, endedAt }: Call): boolean {
-  return outcome === 'ok' && endedAt - invokedAt <= promptMs * 1_000
+  return outcome === 'ok' && endedAt - invokedAt <= promptReplyMs * 1_000
 }
 
 /** The liveness check: a node that rejects or ignores everything violates no safety property. */
 function checkProgress(workload: Workload, calls: readonly Call[]): Verdict | undefined {
   const kindOf = ({ request }: Call): string => workload.kindOf?.(request) ?? request.type
-  const answered = calls.filter((call) => call.outcome === 'ok' || workload.revealsState?.(call))
-  const served = new Set(answered.flatMap((call) => [call.request.type, kindOf(call)]))
+  const definite = calls.filter((call) => call.outcome === 'ok' || workload.revealsState?.(call))
+  const served = new Set(definite.flatMap((call) => [call.request.type, kindOf(call)]))
   const first = calls.find((call) => !served.has(kindOf(call)))
   if (first === undefined) return undefined
   const advice = first.why?.startsWith('no reply')

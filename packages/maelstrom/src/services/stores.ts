@@ -79,7 +79,10 @@ export function lastWriteWinsStore(random: () => number): Service {
   }
 }
 
-/** Programs leave out a value that is null, and the `from` of a compare-and-set that only creates. */
+/**
+ * Applies a request to a key's value. Programs may omit a null value, and the `from` of a compare-and-set
+ * that only creates.
+ */
 function effectOf(request: JsonObject, current: Json | undefined): Effect {
   const { type, from, to = null, value = null } = request
   const refused = (code: number, text: string): Effect => ({ reply: errorReply(code, text) })

@@ -8,7 +8,7 @@ import type { Body } from '../protocol/message.ts'
 export interface Operation {
   readonly node: NodeId
   readonly request: Body
-  /** Whether it is a part of the reads after the recovery. */
+  /** Whether it is one of the final reads, after the recovery. */
   readonly isFinal: boolean
 }
 

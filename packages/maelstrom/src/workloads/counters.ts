@@ -14,6 +14,6 @@ function counter(deltaMin: number, deltaMax: number): Workload {
         : { type: 'read' },
     results: { read: { name: 'value', expected: 'an integer', is: isInteger } },
     finalRead: (send) => send({ type: 'read' }),
-    judge: (calls) => checkByModel('counter', calls, 'delta'),
+    check: (calls) => checkByModel('counter', calls, 'delta'),
   }
 }

@@ -8,11 +8,11 @@ export const echo: Workload = {
   results: {
     echo: { name: 'echo', expected: 'the string of the request', is: (text) => text !== undefined },
   },
-  judge(calls) {
-    const answered = calls.filter(({ outcome }) => outcome === 'ok')
-    const wrong = answered.find(({ request, result }) => result !== request['echo'])
+  check(calls) {
+    const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
+    const wrong = succeeded.find(({ request, result }) => result !== request['echo'])
     if (wrong === undefined) {
-      return { is: 'holds', text: `Echoed: ${answered.length} of ${calls.length} requests` }
+      return { is: 'holds', text: `Echoed: ${succeeded.length} of ${calls.length} requests` }
     }
     const [requested, got] = [jsonText(wrong.request['echo']), printable(jsonText(wrong.result))]
     const text = `Wrong echo: ${wrong.node} answered ${requested} with ${got}`

@@ -11,7 +11,7 @@ type Positions = Map<string, number>
 const emptyPollsMax = 30
 
 export const kafka: Workload = {
-  takes: ['keyCount', 'maxWritesPerKey'],
+  supportedSettings: ['keyCount', 'maxWritesPerKey'],
   requests(randomInt, { keyCount = 4, maxWritesPerKey = 1_024 }) {
     const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
     return () => {
@@ -61,7 +61,7 @@ export const kafka: Workload = {
       empties = outcome === 'moved' ? 0 : empties + 1
     }
   },
-  judge: checkLogs,
+  check: checkLogs,
 }
 
 /** Polls the keys, and advances the positions past the returned messages. */

@@ -11,7 +11,7 @@ const valueCount = 5
 
 /** Reads, writes and compare-and-sets are linearizable. */
 export const linKv: Workload = {
-  takes: ['keyCount', 'maxWritesPerKey'],
+  supportedSettings: ['keyCount', 'maxWritesPerKey'],
   requests(randomInt, { keyCount = 1, maxWritesPerKey = 16 }) {
     const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
     return () => {
@@ -27,15 +27,15 @@ export const linKv: Workload = {
   },
   timeoutMs: ({ latencyMs }) => Math.max(1_000, 10 * latencyMs),
   revealsState,
-  judge(calls) {
-    const answered = calls.map(
+  check(calls) {
+    const observed = calls.map(
       (call): Call => (revealsState(call) ? { ...call, outcome: 'ok' } : call),
     )
-    return judgeLinearizable(keyValue, historyOf(answered, opOf, resultOf))
+    return judgeLinearizable(keyValue, historyOf(observed, opOf, resultOf))
   },
 }
 
-/** 'No such key' and 'another value' are reads of the key. If they were dropped, a store could lose keys and pass. */
+/** Errors 20 (no such key) and 22 (precondition failed) count as reads. Otherwise a store could lose keys and pass. */
 function revealsState(call: Call): boolean {
   const { type } = call.request
   if (hasError(call, errorCodes.keyDoesNotExist)) return type !== 'write'

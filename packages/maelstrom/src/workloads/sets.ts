@@ -9,7 +9,7 @@ export const gSet: Workload = growingSet('add', 'element', 'value')
 
 export const broadcast: Workload = {
   ...growingSet('broadcast', 'message', 'messages'),
-  takes: ['topology'],
+  supportedSettings: ['topology'],
   setup: (nodes, { topology }) => ({ type: 'topology', topology: topologyOf(nodes, topology) }),
 }
 
@@ -28,7 +28,7 @@ function growingSet(type: string, argument: string, result: string): Workload {
       },
     },
     finalRead: (send) => send({ type: 'read' }),
-    judge(calls) {
+    check(calls) {
       // A read stands for a set, so a value may be listed twice.
       const sets = calls.map((call) =>
         isList(call.result) ? { ...call, result: [...new Set(call.result)] } : call,
@@ -41,22 +41,25 @@ function growingSet(type: string, argument: string, result: string): Workload {
 
 /** From a value's acknowledgement or first sighting to the start of the last read that lacks it. */
 function stableLatenciesMs(calls: readonly Call[], argument: string): readonly Milliseconds[] {
-  const answered = calls.filter(({ outcome }) => outcome === 'ok')
-  const values = new Map<Json | undefined, { readonly knownAt: number; lackedAt: number }>()
-  for (const { request, result, endedAt } of answered.toSorted((a, b) => a.endedAt - b.endedAt)) {
+  const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
+  const values = new Map<Json | undefined, { readonly knownAt: number; lastMissedAt: number }>()
+  for (const { request, result, endedAt } of succeeded.toSorted((a, b) => a.endedAt - b.endedAt)) {
     for (const value of request.type === 'read' ? elementsOf(result) : [request[argument]]) {
-      if (!values.has(value)) values.set(value, { knownAt: endedAt, lackedAt: endedAt })
+      if (!values.has(value)) values.set(value, { knownAt: endedAt, lastMissedAt: endedAt })
     }
   }
-  for (const { request, result, invokedAt } of answered) {
+  for (const { request, result, invokedAt } of succeeded) {
     if (request.type !== 'read') continue
     const seen = new Set<Json | undefined>(elementsOf(result))
     for (const [value, times] of values) {
       if (times.knownAt >= invokedAt) break
-      if (!seen.has(value)) times.lackedAt = invokedAt
+      if (!seen.has(value)) times.lastMissedAt = invokedAt
     }
   }
-  return Array.from(values.values(), ({ knownAt, lackedAt }) => (lackedAt - knownAt) / 1_000)
+  return Array.from(
+    values.values(),
+    ({ knownAt, lastMissedAt }) => (lastMissedAt - knownAt) / 1_000,
+  )
 }
 
 function elementsOf(result: Json): readonly Json[] {

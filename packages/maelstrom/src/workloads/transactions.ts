@@ -13,7 +13,7 @@ export const txnListAppend: Workload = transactions(
 
 export const txnRwRegister: Workload = transactions('w', 'an integer', isInteger)
 
-/** Transactions of reads and of `write` steps keep the isolation levels of `consistencyModels`. */
+/** A workload of transactions with reads and `write` steps, checked against `consistencyModels`. */
 function transactions(
   write: 'append' | 'w',
   content: string,
@@ -25,7 +25,7 @@ function transactions(
     return step[0] === 'r' && step[1] === requested[1] && (step[2] === null || isContent(step[2]))
   }
   return {
-    takes: ['consistencyModels', 'keyCount', 'maxTxnLength', 'maxWritesPerKey'],
+    supportedSettings: ['consistencyModels', 'keyCount', 'maxTxnLength', 'maxWritesPerKey'],
     requests(randomInt, { keyCount = 10, maxWritesPerKey = 16, maxTxnLength }) {
       const keys = new ActiveKeys(randomInt, keyCount, maxWritesPerKey)
       const step = (): Json =>
@@ -45,7 +45,7 @@ function transactions(
     },
     kindOf: ({ txn }) =>
       (txn as readonly Step[]).some(([step]) => step === write) ? 'writing txn' : 'txn',
-    judge(calls, { consistencyModels }) {
+    check(calls, { consistencyModels }) {
       const history = historyOf(
         calls,
         ({ request }) => request['txn'] as readonly Step[],

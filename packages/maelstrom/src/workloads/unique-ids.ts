@@ -8,7 +8,7 @@ export const uniqueIds: Workload = {
   results: {
     generate: { name: 'id', expected: 'an id', is: (id) => id !== undefined && id !== null },
   },
-  judge(calls) {
+  check(calls) {
     const types = calls.flatMap(({ result }) => (result === null ? [] : [typeof result]))
     // The model refuses a history with both 1 and "1". Here they are two ids, which their JSON texts show.
     const isPlain = new Set(types).size === 1 && types[0] !== 'object'

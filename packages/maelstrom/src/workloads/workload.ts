@@ -27,7 +27,7 @@ export interface CompletedRequest {
 /** The requests that a test's clients send, and how the replies are checked. */
 export interface Workload {
   /** The settings that only some workloads read. */
-  readonly takes?: readonly (keyof TestSettings)[]
+  readonly supportedSettings?: readonly (keyof TestSettings)[]
   /** Makes the generator of all clients' requests. */
   requests(randomInt: RandomInt, settings: TestSettings): () => Body
   /** By the type of the request. The replies to other types are only acknowledgements. */
@@ -44,7 +44,7 @@ export interface Workload {
   revealsState?(call: Call): boolean
   /** A kind of request that is narrower than its type. Some request of each kind must be answered. */
   kindOf?(request: Body): string
-  judge(calls: readonly Call[], settings: TestSettings): Verdict
+  check(calls: readonly Call[], settings: TestSettings): Verdict
   /** For each value, how long reads could still miss it after it was known. */
   stableLatenciesMs?(calls: readonly Call[]): readonly Milliseconds[]
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { idleNodesNote, judgeRun } from '../../src/run/verdict.ts'
+import { idleNodesNote, checkRun } from '../../src/run/verdict.ts'
 import { nodes } from '../nodes/nodes.ts'
 import { virtualRun } from '../virtual-run.ts'
 
@@ -8,9 +8,9 @@ const stalled = { isStalled: true, text: 'stalled' }
 
 test('a contradiction counts on any machine, and a pass unless the runner stalled', async () => {
   const wrong = await virtualRun({ workload: 'echo' }, (peer) => nodes.echo(peer, true))
-  expect(judgeRun(wrong.state, wrong.calls, stalled).is).toBe('violated')
+  expect(checkRun(wrong.state, wrong.calls, stalled).is).toBe('violated')
   const { state, calls } = await virtualRun({ workload: 'echo' }, (peer) => nodes.echo(peer, false))
-  expect([busy, stalled].map((load) => judgeRun(state, calls, load).is)).toEqual([
+  expect([busy, stalled].map((load) => checkRun(state, calls, load).is)).toEqual([
     'holds',
     'unknown',
   ])
@@ -25,20 +25,20 @@ test('on a busy machine a value is lost only if prompt nodes lack it after a lon
   const slow = calls.map((call) => ({ ...call, endedAt: call.endedAt + (call.isFinal ? 1e6 : 0) }))
   expect(
     [
-      judgeRun(state, calls, busy),
-      judgeRun(state, slow),
-      judgeRun(state, slow, busy),
-      judgeRun(state, calls, stalled),
-      judgeRun(short.state, short.calls, busy),
+      checkRun(state, calls, busy),
+      checkRun(state, slow),
+      checkRun(state, slow, busy),
+      checkRun(state, calls, stalled),
+      checkRun(short.state, short.calls, busy),
     ].map(({ is }) => is),
   ).toEqual(['violated', 'violated', 'unknown', 'unknown', 'unknown'])
 })
 
 test('a node that answers nothing does not pass', async () => {
   const { state, calls } = await virtualRun({ workload: 'lin-kv' }, () => {})
-  expect(judgeRun(state, calls)).toMatchObject({ is: 'violated', by: 'progress' })
-  expect(judgeRun(state, calls).text).toMatch(/flushes stdout$/)
-  expect(judgeRun(state, calls, busy).is).toBe('unknown')
+  expect(checkRun(state, calls)).toMatchObject({ is: 'violated', by: 'progress' })
+  expect(checkRun(state, calls).text).toMatch(/flushes stdout$/)
+  expect(checkRun(state, calls, busy).is).toBe('unknown')
 })
 
 test.for([
@@ -50,7 +50,7 @@ test.for([
     const { state, calls } = await virtualRun({ workload: 'echo', availability }, (peer) =>
       peer.on('echo', ({ echo }) => (peer.id === 'n1' ? { type: 'error', code: 11 } : { echo })),
     )
-    expect(judgeRun(state, calls).is).toBe(is)
+    expect(checkRun(state, calls).is).toBe(is)
   },
 )
 
@@ -61,7 +61,7 @@ test('ids from a counter in memory repeat only if nodes are killed', async () =>
     const { state, calls } = await virtualRun({ ...options, nemesis: [nemesis] }, (peer) =>
       nodes['unique-ids'](peer, false),
     )
-    verdicts.push(judgeRun(state, calls).is)
+    verdicts.push(checkRun(state, calls).is)
   }
   expect(verdicts).toEqual(['holds', 'violated'])
 })
@@ -72,7 +72,7 @@ test('a store that reads a missing key as 0 is told so', async () => {
       txn: txn.map(([step, key, value]) => [step, key, value ?? 0]),
     })),
   )
-  expect(judgeRun(state, calls).text).toMatch(/must read as null, not as 0$/)
+  expect(checkRun(state, calls).text).toMatch(/must read as null, not as 0$/)
 })
 
 test('the final polls name no log whose sends all failed', async () => {
@@ -93,7 +93,7 @@ test.for([
     nodes['lin-kv'](peer, false)
     peer.on(type, () => ({ type: 'error', code }))
   })
-  expect(judgeRun(state, calls).text).toMatch(said)
+  expect(checkRun(state, calls).text).toMatch(said)
 })
 
 test.for(['txn-list-append', 'txn-rw-register'] as const)(
@@ -104,7 +104,7 @@ test.for(['txn-list-append', 'txn-rw-register'] as const)(
         txn.every(([step]) => step === 'r') ? { txn } : { type: 'error', code: 14 },
       ),
     )
-    expect(judgeRun(state, calls).text).toMatch(/^No writing txn request succeeded/)
+    expect(checkRun(state, calls).text).toMatch(/^No writing txn request succeeded/)
   },
 )
 
@@ -126,7 +126,7 @@ test.for([
       return { msgs: Object.fromEntries(polled) }
     })
   })
-  expect(judgeRun(state, calls).is).toBe(is)
+  expect(checkRun(state, calls).is).toBe(is)
 })
 
 test('a pass names the nodes that answered nothing', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { type TestOptions, workloadNames } from '../../src/options.ts'
 import type { Json } from '../../src/protocol/json.ts'
 import { figuresOf } from '../../src/run/figures.ts'
-import { judgeRun } from '../../src/run/verdict.ts'
+import { checkRun } from '../../src/run/verdict.ts'
 import type { Call } from '../../src/workloads/calls.ts'
 import { topologyOf } from '../../src/workloads/topology.ts'
 import { nodes } from '../nodes/nodes.ts'
@@ -53,16 +53,16 @@ describe.each(workloadNames)('%s', (workload) => {
 
   test('a right node holds under partitions, and a planted result is found', async () => {
     const { state, calls } = await runOf(workload, false, 1)
-    expect([state.programError, judgeRun(state, calls).is]).toEqual([undefined, 'holds'])
+    expect([state.programError, checkRun(state, calls).is]).toEqual([undefined, 'holds'])
     expect(calls.length).toBeGreaterThan(50)
     const last = calls.at(-1)!
     const changed = [...calls.slice(0, -1), { ...last, ...planted(last, calls[0]) }]
-    expect(judgeRun(state, changed).is).toBe('violated')
+    expect(checkRun(state, changed).is).toBe('violated')
   })
 
   test('a wrong node is caught', async () => {
     const { state, calls } = await runOf(workload, true, 1)
-    expect(judgeRun(state, calls)).toMatchObject({
+    expect(checkRun(state, calls)).toMatchObject({
       is: 'violated',
       text: expect.stringMatching(said),
     })

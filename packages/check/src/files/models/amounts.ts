@@ -1,7 +1,7 @@
 import type { Value } from '../../columns/value.ts'
 import { type Decimal, decimalOf } from '../decimal.ts'
 
-/** A binary fraction with more digits has been rounded, so sums of it cannot be compared. */
+/** A floating-point number with more digits has been rounded, so its sums cannot be compared. */
 const exactDigitsMax = 15
 
 /** A value as an exact number; `undefined` if it is none. Drivers give the numbers of a DECIMAL column as strings. */

@@ -5,6 +5,7 @@ import type { Judgement, ModelOptions } from '../judgement.ts'
 import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
 import { amountOf } from './amounts.ts'
 
+/** The checker's name. */
 const by = 'bank'
 
 /**
@@ -14,7 +15,7 @@ const by = 'bank'
 export function checkBank(requests: readonly Request[], options: ModelOptions): Judgement {
   const unsupported = requests.find(({ f }) => f !== 'transfer' && f !== 'read')
   if (unsupported !== undefined) throw badRequest(unsupported, 'transfer or read')
-  const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
+  const reads = requests.filter(({ f, status }) => f === 'read' && status === 'ok')
   const [first] = reads
   if (first === undefined) {
     return { verdict: { is: 'unknown', by, text: 'Unknown: no read of the balances succeeded' } }
@@ -33,7 +34,7 @@ export function checkBank(requests: readonly Request[], options: ModelOptions): 
   })
   const [example] = wrong
   if (example === undefined) {
-    const mayHaveMoved = requests.some(({ f, ending }) => f === 'transfer' && ending !== 'fail')
+    const mayHaveMoved = requests.some(({ f, status }) => f === 'transfer' && status !== 'fail')
     if (options.total === undefined && reads.length === 1 && mayHaveMoved) {
       const text = `Unknown: no anomaly found in the only read, but its total of ${total} has nothing to be compared with. Name the total with --total (total)`
       return { verdict: { is: 'unknown', by, text } }
@@ -46,7 +47,7 @@ export function checkBank(requests: readonly Request[], options: ModelOptions): 
   const concurrent = requests.filter(
     (one) =>
       one.f === 'transfer' &&
-      one.ending === 'ok' &&
+      one.status === 'ok' &&
       one.calledAt <= read.endedAt &&
       one.endedAt >= read.calledAt,
   )

@@ -16,6 +16,7 @@ import {
 import { amountOf } from './amounts.ts'
 import { hasSubsetSum } from './subset-sum.ts'
 
+/** The checker's name. */
 const by = 'counter'
 
 /** An addition or a read, with its number in the smallest unit of the history. */
@@ -43,8 +44,8 @@ export function checkCounter(requests: readonly Request[], options: ObjectOption
     const isSum = isWithin && hasSubsetSum(optional, amount - certain, budget)
     if (isSum === undefined) undecided++
     if (isSum !== false) continue
-    const [value, least, most] = [amount, ...bounds].map((units) => decimalText({ units, scale }))
-    const range = least === most ? least : `between ${least} and ${most}`
+    const [value, min, max] = [amount, ...bounds].map((units) => decimalText({ units, scale }))
+    const range = min === max ? min : `between ${min} and ${max}`
     const reason = isWithin
       ? 'no choice of the additions has that sum'
       : `the additions make it ${range}`
@@ -70,15 +71,15 @@ function amountsOf(requests: readonly Request[]): {
   reads: Amount[]
   scale: number
 } {
-  let canFall: boolean | undefined
+  let canDecrease: boolean | undefined
   const isTotal = (response: Value): boolean => {
     const total = amountOf(response)
-    return total !== undefined && (total.units > 0n || (canFall ??= requests.some(isNegative)))
+    return total !== undefined && (total.units > 0n || (canDecrease ??= requests.some(isNegative)))
   }
   const all = requests.flatMap((request): (readonly [Request, Decimal])[] => {
-    const { f, ending, response } = request
+    const { f, status, response } = request
     if (f !== 'read' && f !== 'add') throw badRequest(request, 'add NUMBER or read')
-    if (f === 'read' ? ending !== 'ok' : ending === 'fail') return []
+    if (f === 'read' ? status !== 'ok' : status === 'fail') return []
     if (f === 'read') refuseArgument(request)
     const amount = amountOf(f === 'read' ? (response ?? 0) : writtenBy(request, isTotal))
     if (amount !== undefined) return [[request, amount]]
@@ -107,7 +108,7 @@ interface VisibleAdditions {
   readonly latest: () => readonly number[]
 }
 
-/** Follows the additions through time. Reads must come in the order of their ends. */
+/** A sweep line over the additions. Reads must come in order of completion. */
 class Sweep {
   readonly #byCall: readonly Amount[]
   readonly #byEnd: readonly Amount[]
@@ -122,19 +123,20 @@ class Sweep {
   constructor(additions: readonly Amount[]) {
     this.#byCall = additions.toSorted((a, b) => a.request.calledAt - b.request.calledAt)
     this.#byEnd = additions
-      .filter(({ request }) => request.ending === 'ok')
+      .filter(({ request }) => request.status === 'ok')
       .sort((a, b) => a.request.endedAt - b.request.endedAt)
     for (const { amount } of this.#byEnd) this.#sums.push(this.#sums.at(-1)! + amount)
   }
 
   seenBy(read: Request, mayBeStale: boolean): VisibleAdditions {
     const [byCall, byEnd] = [this.#byCall, this.#byEnd]
-    const isOver = (time: number | undefined): boolean => time !== undefined && time <= read.endedAt
-    for (; isOver(byCall[this.#begun]?.request.calledAt); this.#begun++) {
+    const isByReadEnd = (time: number | undefined): boolean =>
+      time !== undefined && time <= read.endedAt
+    for (; isByReadEnd(byCall[this.#begun]?.request.calledAt); this.#begun++) {
       change(this.#all, byCall[this.#begun]!.amount, 1)
       change(this.#open, byCall[this.#begun]!.amount, 1)
     }
-    for (; isOver(byEnd[this.#ended]?.request.endedAt); this.#ended++)
+    for (; isByReadEnd(byEnd[this.#ended]?.request.endedAt); this.#ended++)
       change(this.#open, byEnd[this.#ended]!.amount, -1)
     const before = firstAbove(byEnd, 0, ({ request }) => (request.endedAt < read.calledAt ? 0 : 1))
     const [begun, optional] = [this.#begun, new Map(mayBeStale ? this.#all : this.#open)]

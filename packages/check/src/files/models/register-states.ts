@@ -46,7 +46,7 @@ export function registerStates(
       for (const { key, value } of writes) {
         const number = numbers.get(key)!
         hash ^= hashOf(number, contentOf(tree, key)) ^ hashOf(number, value)
-        tree = written(tree, number, top, value ?? undefined)
+        tree = withValue(tree, number, top, value ?? undefined)
       }
       return { tree, hash }
     },
@@ -59,11 +59,11 @@ function hashOf(number: number, value: string | null): number {
   return value === null ? 0 : mix(hashText(value) + mix(number + 1))
 }
 
-function written(node: Tree, number: number, shift: number, value: string | undefined): Tree {
+function withValue(node: Tree, number: number, shift: number, value: string | undefined): Tree {
   if (shift < 0) return value
   const children = typeof node === 'object' ? [...node] : []
   const index = (number >> shift) % width
-  children[index] = written(children[index], number, shift - bits, value)
+  children[index] = withValue(children[index], number, shift - bits, value)
   return children
 }
 

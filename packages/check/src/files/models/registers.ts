@@ -23,9 +23,9 @@ import { mixedTypeGuard, unwrittenGuard } from '../mixed-types.ts'
 import { type Contents, registerStates } from './register-states.ts'
 
 /** Checks linearizability. A larger step budget also allows a larger memo. */
-export function checkWithModel<Op, Answer, State>(
-  model: Model<Op, Answer, State>,
-  history: History<Op, Answer>,
+export function checkWithModel<Op, Result, State>(
+  model: Model<Op, Result, State>,
+  history: History<Op, Result>,
   { stepsMax }: ModelOptions,
 ): Judgement {
   if (!history.some(({ type }) => type === 'ok')) return nothingChecked
@@ -68,9 +68,9 @@ export function checkCasRegister(requests: readonly Request[], options: ModelOpt
   )
   const checkUnwritten = unwrittenGuard(() => written.values())
   for (const one of requests) {
-    const { f, argument, response, ending } = one
+    const { f, argument, response, status } = one
     const seen = f === 'cas' && isPair(argument) ? argument[0] : response
-    if (ending === 'ok' && f !== 'write' && !written.has(ednOf(seen))) checkUnwritten(one, seen)
+    if (status === 'ok' && f !== 'write' && !written.has(ednOf(seen))) checkUnwritten(one, seen)
   }
   return checkWithModel(register(ednOf(initial)), history, options)
 }
@@ -122,8 +122,8 @@ export function checkMultiRegister(requests: readonly Request[], options: ModelO
   for (const { argument, index } of requests)
     for (const step of isList(argument) ? argument : [])
       if (isList(step)) checkType(step[1] ?? null, index)
-  const seen = [...steps].flatMap(([{ ending }, all]) =>
-    ending === 'ok' ? all.flatMap(([isRead, , value]) => (isRead ? [value] : [])) : [],
+  const seen = [...steps].flatMap(([{ status }, all]) =>
+    status === 'ok' ? all.flatMap(([isRead, , value]) => (isRead ? [value] : [])) : [],
   )
   const startsAtZero = options.initial === undefined && seen.includes(0) && !seen.includes(null)
   const first = startsAtZero ? 0 : (options.initial ?? null)
@@ -161,7 +161,7 @@ function rejectMixedTypes(
     for (const [isRead, , value] of all) if (!isRead) written.set(ednOf(value), value)
   const checkUnwritten = unwrittenGuard(() => written.values())
   for (const [request, all] of steps) {
-    for (const [isRead, , value] of request.ending === 'ok' ? all : [])
+    for (const [isRead, , value] of request.status === 'ok' ? all : [])
       if (isRead && !written.has(ednOf(value))) checkUnwritten(request, value)
   }
 }
@@ -178,7 +178,7 @@ function stepsOf(request: Request): readonly RegisterStep[] {
   }
   const requested = read(request.argument)
   if (requested === undefined) throw badRequest(request, stepForms)
-  if (request.ending !== 'ok') return requested
+  if (request.status !== 'ok') return requested
   const responded = read(request.response)
   const shape = (steps: readonly RegisterStep[]): string =>
     ednOf(steps.map(([isRead, key, value]) => (isRead ? [key] : [key, value])))
@@ -198,7 +198,7 @@ function txnOf(
   for (const [isRead, key, given] of steps) {
     const value = ednOf(given) === initial ? null : ednOf(given)
     if (!isRead) written.set(key, value)
-    else if (request.ending !== 'ok' || (given === null && nilMatchesAny)) continue
+    else if (request.status !== 'ok' || (given === null && nilMatchesAny)) continue
     else if (!written.has(key)) holds.push({ key, value })
     // It missed its own write. No value prints as the empty string, so no state explains that.
     else if (written.get(key) !== value) holds.push({ key, value: '' })

@@ -14,6 +14,7 @@ import {
 } from '../requests.ts'
 import { unwrittenGuard } from '../mixed-types.ts'
 
+/** The checker's name. */
 const by = 'set'
 
 /** The evidence about one element. */
@@ -34,7 +35,7 @@ interface Element {
  */
 export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptions): Judgement {
   const elements = new Elements(requests)
-  const reads = requests.filter(({ f, ending }) => f === 'read' && ending === 'ok')
+  const reads = requests.filter(({ f, status }) => f === 'read' && status === 'ok')
   const malformed = reads.find(({ response }) => response !== null && !isList(response))
   if (malformed !== undefined) throw badResponse(malformed, 'a set or a list')
   const keyed = reads.find(({ response }) => isKeyedSet(response))
@@ -45,16 +46,16 @@ export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptio
     )
   for (const read of reads) refuseArgument(read)
   let violation: Judgement | undefined
-  for (const read of reads) violation = elements.follow(read, violation)
+  for (const read of reads) violation = elements.recordRead(read, violation)
   const finals = hasFinal ? reads.filter(({ isFinal }) => isFinal) : lastOf(reads)
-  const losing = finals.filter((read) => elements.lostBy(read).length > 0)
-  const [loser] = losing
-  if (loser === undefined) return violation ?? verdictOn(elements, finals, hasFinal)
-  if (hasFinal) return lossOf(elements.lostBy(loser), loser, 'a final read')
+  const incompleteReads = finals.filter((read) => elements.lostBy(read).length > 0)
+  const [incomplete] = incompleteReads
+  if (incomplete === undefined) return violation ?? verdictOn(elements, finals, hasFinal)
+  if (hasFinal) return lossOf(elements.lostBy(incomplete), incomplete, 'a final read')
   const last = finals.at(-1)!
-  if (finals.every((read) => read.calledAt < last.calledAt || losing.includes(read)))
+  if (finals.every((read) => read.calledAt < last.calledAt || incompleteReads.includes(read)))
     return lossOf(elements.lostBy(last), last, 'the last read')
-  const text = `Unknown: any of ${countText(finals.length, 'read')} may be the last, and that by ${loser.client} lacks ${shortened(ednOf(elements.lostBy(loser)[0]!.value))}. Mark the reads that must be complete with :final? true`
+  const text = `Unknown: any of ${countText(finals.length, 'read')} may be the last, and that by ${incomplete.client} lacks ${shortened(ednOf(elements.lostBy(incomplete)[0]!.value))}. Mark the reads that must be complete with :final? true`
   return violation ?? { verdict: { is: 'unknown', by, text } }
 }
 
@@ -81,7 +82,7 @@ class Elements {
       if (request.f === 'read') continue
       if (request.f !== 'add' && request.f !== 'broadcast')
         throw badRequest(request, 'add ELEMENT, broadcast ELEMENT or read')
-      if (request.ending === 'fail') continue
+      if (request.status === 'fail') continue
       const value = writtenBy(request, (response) => hasElement(response, request.argument))
       if (value === null) throw badRequest(request, `${request.f} ELEMENT`)
       const element = this.all.get(keyOf(value)) ?? {
@@ -92,25 +93,25 @@ class Elements {
       }
       this.all.set(keyOf(value), element)
       element.adds.push(request)
-      if (request.ending === 'ok') prove(element, request)
+      if (request.status === 'ok') prove(element, request)
     }
   }
 
   /** Records what a read proves. Returns the first violation: an earlier one, or one of this read. */
-  follow(read: Request, earlier: Judgement | undefined): Judgement | undefined {
+  recordRead(read: Request, earlier: Judgement | undefined): Judgement | undefined {
     let violation = earlier
     for (const value of valuesOf(read)) {
       const element = this.all.get(keyOf(value))
-      const isTwice = element?.read === read
+      const isDuplicate = element?.read === read
       if (element === undefined) this.#checkUnadded(read, value)
       else {
         element.read = read
         prove(element, read)
       }
       const isAdded = element?.adds.some((add) => !precedes(read, add)) === true
-      if (violation !== undefined || (isAdded && !isTwice)) continue
+      if (violation !== undefined || (isAdded && !isDuplicate)) continue
       const shown = shortened(ednOf(value))
-      const text = isTwice
+      const text = isDuplicate
         ? `Duplicate element: read by ${read.client} returned ${shown} twice`
         : `Unexpected element: read by ${read.client} returned ${shown}, which nobody had added`
       const operations = [...(element?.adds.slice(0, 3) ?? []), read].map(({ id }) => id)
@@ -121,14 +122,14 @@ class Elements {
 
   /** The elements that a read lacks although they were in the set before it began. */
   lostBy(read: Request): readonly Element[] {
-    return this.lackedBy(read).filter(({ proofs }) => proofs.some((one) => precedes(one, read)))
+    return this.missingFrom(read).filter(({ proofs }) => proofs.some((one) => precedes(one, read)))
   }
 
-  lackedBy(read: Request): readonly Element[] {
+  missingFrom(read: Request): readonly Element[] {
     const kept = new Set(valuesOf(read).map(keyOf))
-    const lacked: Element[] = []
-    for (const [key, element] of this.all) if (!kept.has(key)) lacked.push(element)
-    return lacked
+    const missing: Element[] = []
+    for (const [key, element] of this.all) if (!kept.has(key)) missing.push(element)
+    return missing
   }
 }
 
@@ -168,7 +169,7 @@ function verdictOn(elements: Elements, finals: readonly Request[], hasFinal: boo
   })
   const [last, kind] = [finals.at(-1), hasFinal ? 'final read' : 'read']
   if (last === undefined) return unknown(`no ${kind} of the set succeeded`)
-  const unread = elements.lackedBy(last).filter(({ proofs }) => proofs.length > 0)
+  const unread = elements.missingFrom(last).filter(({ proofs }) => proofs.length > 0)
   const size = valuesOf(last).length
   if (
     size === 0 &&

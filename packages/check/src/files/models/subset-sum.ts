@@ -1,4 +1,4 @@
-/** A longer list of different amounts is not searched, because each one is a level of recursion. */
+/** The limit on distinct amounts, because each one adds a level of recursion. */
 const amountsMax = 2_000
 
 /** Counts the steps of all searches in a history. */
@@ -10,12 +10,12 @@ export interface Budget {
 interface Level {
   readonly amount: bigint
   readonly count: bigint
-  readonly least: bigint
-  readonly most: bigint
+  readonly sumMin: bigint
+  readonly sumMax: bigint
   readonly divisor: bigint
 }
 
-const nothing: Level = { amount: 0n, count: 0n, least: 0n, most: 0n, divisor: 0n }
+const baseLevel: Level = { amount: 0n, count: 0n, sumMin: 0n, sumMax: 0n, divisor: 0n }
 
 /**
  * Whether some of the amounts add up to a sum; `undefined` if the budget ends first. `counts` says how often each
@@ -29,26 +29,32 @@ export function hasSubsetSum(
   if (sum === 0n || counts.has(sum)) return true
   if (counts.size > amountsMax || (budget.stepsLeft -= stepsPerTry * counts.size) <= 0)
     return undefined
-  const levels = [nothing]
-  for (const amount of [...counts.keys()].sort((a, b) => (sizeOf(a) < sizeOf(b) ? -1 : 1))) {
+  const levels = [baseLevel]
+  for (const amount of [...counts.keys()].sort((a, b) => (abs(a) < abs(b) ? -1 : 1))) {
     const [below, count] = [levels.at(-1)!, BigInt(counts.get(amount)!)]
-    const [least, most] = amount < 0n ? [amount * count, 0n] : [0n, amount * count]
-    const divisor = gcdOf(sizeOf(amount), below.divisor)
-    levels.push({ amount, count, least: below.least + least, most: below.most + most, divisor })
+    const [sumMin, sumMax] = amount < 0n ? [amount * count, 0n] : [0n, amount * count]
+    const divisor = gcdOf(abs(amount), below.divisor)
+    levels.push({
+      amount,
+      count,
+      sumMin: below.sumMin + sumMin,
+      sumMax: below.sumMax + sumMax,
+      divisor,
+    })
   }
   const failed = new Set<bigint>()
   const reaches = (depth: number, rest: bigint): boolean => {
-    const [{ amount, count, least, most, divisor }, below] = [levels[depth]!, levels[depth - 1]]
+    const [{ amount, count, sumMin, sumMax, divisor }, below] = [levels[depth]!, levels[depth - 1]]
     budget.stepsLeft -= stepsPerTry
     if (rest === 0n) return true
-    if (below === undefined || rest < least || rest > most || rest % divisor !== 0n) return false
+    if (below === undefined || rest < sumMin || rest > sumMax || rest % divisor !== 0n) return false
     const state = rest * BigInt(levels.length) + BigInt(depth)
     if (failed.has(state)) return false
-    const [low, high] = amount > 0n ? [below.most, below.least] : [below.least, below.most]
-    const [fewest, mostTimes] = [(rest - low) / amount, (rest - high) / amount]
+    const [low, high] = amount > 0n ? [below.sumMax, below.sumMin] : [below.sumMin, below.sumMax]
+    const [timesMin, timesMax] = [(rest - low) / amount, (rest - high) / amount]
     for (
-      let times = mostTimes < count ? mostTimes : count;
-      times >= 0n && times >= fewest;
+      let times = timesMax < count ? timesMax : count;
+      times >= 0n && times >= timesMin;
       times--
     ) {
       if (reaches(depth - 1, rest - times * amount)) return true
@@ -64,7 +70,7 @@ export function hasSubsetSum(
 const stepsPerTry = 4
 const failedMax = 1_000_000
 
-function sizeOf(amount: bigint): bigint {
+function abs(amount: bigint): bigint {
   return amount < 0n ? -amount : amount
 }
 

@@ -20,7 +20,7 @@ export function refuseOtherFunctions(calls: CallTable, { ignoreFields = [] }: Mo
   const names = calls.f.subarray(0, calls.count)
   if (ignoreFields.includes('f') || names.every((name) => name === names[0])) return
   const known = functions.map((name) => calls.tape.wordOf(name))
-  const row = names.findIndex((name, at) => !known.includes(name) && calls.ending[at] !== fail)
+  const row = names.findIndex((name, at) => !known.includes(name) && calls.status[at] !== fail)
   if (row === -1) return
   const text = `expected txn, but found ${shortened(ednOf(calls.tape.valueOfWord(names[row]!)))}. If all operations are transactions, name f in --ignore-fields (ignoreFields)`
   throw new MalformedHistory('bad-operation', calls.index[row]!, text)

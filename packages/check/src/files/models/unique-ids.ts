@@ -4,6 +4,7 @@ import { type Judgement, nothingChecked } from '../judgement.ts'
 import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
 import { mixedTypeGuard } from '../mixed-types.ts'
 
+/** The checker's name. */
 const by = 'unique-ids'
 
 /** A generator of ids with `generate`. No two responses may be equal. */
@@ -14,7 +15,7 @@ export function checkUniqueIds(requests: readonly Request[]): Judgement {
   const checkType = mixedTypeGuard()
   for (const request of requests) {
     if (request.f !== 'generate') throw badRequest(request, 'generate')
-    if (request.ending !== 'ok') continue
+    if (request.status !== 'ok') continue
     if (request.response === null) throw badResponse(request, 'an id')
     refuseArgument(request)
     checkType(request.response, request.endIndex)

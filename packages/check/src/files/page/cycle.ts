@@ -4,7 +4,7 @@ import { html, type Markup } from './markup.ts'
 
 const nodeRadius = 32
 
-/** A longer cycle has only its sentences. */
+/** A longer cycle is only described, not drawn. */
 export const drawnEdgesMax = 16
 
 type Point = readonly [x: number, y: number]
@@ -17,12 +17,12 @@ export function cycle(edges: readonly Dependency[]): Markup {
     Math.round(width / 2 - distance * Math.cos(angle)),
     Math.round(height / 2 - distance * Math.sin(angle)),
   ]
-  const turn = (2 * Math.PI) / edges.length
+  const angleStep = (2 * Math.PI) / edges.length
   const gap = (nodeRadius + 5) / radius
   const parts = edges.map(({ kind, from, key }, i) => {
-    const [x, y] = pointAt(i * turn)
-    const [begin, end] = [pointAt(i * turn + gap), pointAt((i + 1) * turn - gap)]
-    const [labelX, labelY] = pointAt((i + 0.5) * turn, radius + 26)
+    const [x, y] = pointAt(i * angleStep)
+    const [begin, end] = [pointAt(i * angleStep + gap), pointAt((i + 1) * angleStep - gap)]
+    const [labelX, labelY] = pointAt((i + 0.5) * angleStep, radius + 26)
     const side = Math.abs(labelX - width / 2) < 30 ? 'middle' : labelX < width / 2 ? 'end' : 'start'
     const label = `${i + 1}. ${kind}${key === undefined ? '' : ` on ${shortened(String(key), 16)}`}`
     return html`<circle cx="${x}" cy="${y}" r="${nodeRadius}"/>

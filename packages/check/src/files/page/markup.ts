@@ -7,14 +7,14 @@ export class Markup {
   }
 }
 
-type Part = string | number | Markup | readonly Part[]
+type Content = string | number | Markup | readonly Content[]
 
 /** Fills a template. Whatever is not `Markup` already is escaped, so values from a history stay text. */
-export function html(fixed: TemplateStringsArray, ...parts: readonly Part[]): Markup {
+export function html(fixed: TemplateStringsArray, ...parts: readonly Content[]): Markup {
   return new Markup(fixed.reduce((all, next, i) => all + htmlOf(parts[i - 1] ?? '') + next))
 }
 
-function htmlOf(part: Part): string {
+function htmlOf(part: Content): string {
   if (part instanceof Markup) return part.html
   if (typeof part === 'object') return part.map(htmlOf).join('')
   return String(part).replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`)

@@ -5,7 +5,7 @@ import type { HistoryFile } from '../history-file.ts'
 import type { Judgement } from '../judgement.ts'
 import { cycle, drawnEdgesMax } from './cycle.ts'
 import { html, Markup } from './markup.ts'
-import { endings, timeline } from './timeline.ts'
+import { statusLabels, timeline } from './timeline.ts'
 
 /** The most operations or edges in one section. */
 const shownMax = 40
@@ -107,7 +107,7 @@ function anomalySection(
 
 function table(witnesses: readonly Witness[], prefix: string): Markup {
   const rows = witnesses.map(({ id, line, client, text, ending }) => {
-    const end = ending === 'ok' ? '' : ` (${endings[ending]})`
+    const end = ending === 'ok' ? '' : ` (${statusLabels[ending]})`
     return html`<tr><td>${prefix}${id}</td><td>${line}</td><td>${client}</td><td>${text}${end}</td></tr>`
   })
   return html`<table><tr><th>id</th><th>line</th><th>client</th><th>operation</th></tr>${rows}</table>`

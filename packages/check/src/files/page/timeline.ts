@@ -50,7 +50,10 @@ function label(
   y: number,
   kind: string,
 ): Markup {
-  const shown = shortened(ending === 'ok' ? text : `${text} (${endings[ending]})`, labelLengthMax)
+  const shown = shortened(
+    ending === 'ok' ? text : `${text} (${statusLabels[ending]})`,
+    labelLengthMax,
+  )
   const width = characterWidth * shown.length
   const [x, anchor] =
     from + width <= 100 ? [from, 'start'] : [Math.max(to, Math.ceil(left + width)), 'end']
@@ -58,4 +61,4 @@ function label(
 }
 
 /** The labels of outcomes other than `ok`. */
-export const endings = { fail: 'failed', info: 'outcome unknown' } as const
+export const statusLabels = { fail: 'failed', info: 'outcome unknown' } as const

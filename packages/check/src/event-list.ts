@@ -10,7 +10,7 @@ import type { Operation } from './operation.ts'
  * `lift` removes an operation from its list, and `unlift` puts it back. The last removed operation
  * must be put back first. A removed call still knows the node after it.
  */
-export class Calls {
+export class EventList {
   /** Each list is a ring that ends with its own node. */
   readonly knownEnd: number
   readonly unknownEnd: number
