@@ -18,7 +18,7 @@ import {
 } from '@lockstep/servers'
 import type { Caller } from './load.ts'
 import { bytesField, fieldsOf } from './grpc.ts'
-import { call, once, opened } from './grpc-calls.ts'
+import { call, callOnce, openConnection } from './grpc-calls.ts'
 
 const startWithinMs = 120_000
 const probeMs = 5
@@ -88,7 +88,7 @@ export class EtcdStore {
   /** Opens connections to the leader, and callers that share them. */
   async open(connections: number, callers: number): Promise<readonly Caller[]> {
     const { clientUrl } = await this.#leader()
-    const sessions = Array.from({ length: connections }, () => opened(clientUrl))
+    const sessions = Array.from({ length: connections }, () => openConnection(clientUrl))
     this.#sessions.push(...sessions)
     return Array.from({ length: callers }, (_, number) => {
       const session = sessions[number % connections] as ClientHttp2Session
@@ -112,7 +112,7 @@ export class EtcdStore {
   async failOver(): Promise<number> {
     const leader = await this.#leader()
     const others = this.#members.filter((one) => one !== leader)
-    const probes = others.map(({ clientUrl }) => opened(clientUrl))
+    const probes = others.map(({ clientUrl }) => openConnection(clientUrl))
     const killed = leader.process.kill()
     const began = performance.now()
     await killed
@@ -139,7 +139,7 @@ export class EtcdStore {
     for (const { clientUrl } of this.#members) {
       for (let isUp = false; !isUp; ) {
         if (performance.now() - began > startWithinMs) throw new Error('etcd did not start')
-        const session = opened(clientUrl)
+        const session = openConnection(clientUrl)
         isUp = await acceptsPut(session)
         session.destroy()
         if (!isUp) await sleep(50)
@@ -149,7 +149,7 @@ export class EtcdStore {
 
   async #leader(): Promise<EtcdMember> {
     for (const member of this.#members) {
-      const status = await once(member.clientUrl, '/etcdserverpb.Maintenance/Status', empty)
+      const status = await callOnce(member.clientUrl, '/etcdserverpb.Maintenance/Status', empty)
       const header = fieldsOf(status.get(1) as Uint8Array)
       if (header.get(2) === status.get(4)) return member
     }

@@ -34,17 +34,17 @@ export async function benchExplore(
 ): Promise<readonly ExploreRow[]> {
   const rows: ExploreRow[] = []
   for (const flaw of flaws) {
-    const searching = stopwatch()
+    const searchClock = stopwatch()
     const { counterexample, states, verdict } = await explore(lab, { flaws: [flaw] })
-    const exploreSeconds = searching()
+    const exploreSeconds = searchClock()
     if (counterexample === undefined) throw new Error(`the search missed ${flaw}: ${verdict.text}`)
-    const swarming = stopwatch()
+    const swarmClock = stopwatch()
     const { runs, violation } = await swarm(
       lab,
       { ...lab.scenario, flaws: [flaw] },
-      { firstSeed: 0, runs: 2 ** 32, onRun: () => swarming() < swarmSecondsMax },
+      { firstSeed: 0, runs: 2 ** 32, onRun: () => swarmClock() < swarmSecondsMax },
     )
-    const swarmSeconds = swarming()
+    const swarmSeconds = swarmClock()
     rows.push({
       flaw,
       rounds: counterexample.rounds.length,

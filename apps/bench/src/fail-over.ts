@@ -24,18 +24,18 @@ export async function benchFailOvers(trials: number): Promise<FailOvers> {
   }
   try {
     const defaults = track(await LiveStore.start(raftProgram()))
-    const equal = track(await LiveStore.start(raftProgram(), etcdsTimeouts))
+    const etcdTimed = track(await LiveStore.start(raftProgram(), etcdsTimeouts))
     const etcd = isInstalled('etcd') ? track(await EtcdStore.start()) : undefined
     const [caller] = await defaults.open(1, 1)
-    const [equalCaller] = await equal.open(1, 1)
-    if (caller === undefined || equalCaller === undefined) throw new Error('no lane was opened')
+    const [etcdTimedCaller] = await etcdTimed.open(1, 1)
+    if (caller === undefined || etcdTimedCaller === undefined) throw new Error('no lane was opened')
     const times = { withDefaults: [], withEtcdsTimeouts: [], etcd: [] } as Record<
       keyof FailOvers,
       number[]
     >
     for (let trial = 0; trial < trials; trial++) {
       times.withDefaults.push(await defaults.failOver(caller))
-      times.withEtcdsTimeouts.push(await equal.failOver(equalCaller))
+      times.withEtcdsTimeouts.push(await etcdTimed.failOver(etcdTimedCaller))
       if (etcd !== undefined) times.etcd.push(await etcd.failOver())
     }
     return times

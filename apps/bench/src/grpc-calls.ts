@@ -2,13 +2,13 @@ import { type ClientHttp2Session, connect, constants } from 'node:http2'
 import { type Fields, fieldsOf, grpcFrame } from './grpc.ts'
 
 /** One call on a connection of its own. */
-export async function once(
+export async function callOnce(
   url: string,
   path: string,
   request: Uint8Array,
   timeoutMs?: number,
 ): Promise<Fields> {
-  const session = opened(url)
+  const session = openConnection(url)
   try {
     return fieldsOf(await call(session, path, request, timeoutMs))
   } finally {
@@ -16,7 +16,7 @@ export async function once(
   }
 }
 
-export function opened(url: string): ClientHttp2Session {
+export function openConnection(url: string): ClientHttp2Session {
   const session = connect(url)
   // The calls on a connection report its errors.
   session.on('error', () => {})

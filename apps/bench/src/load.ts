@@ -11,7 +11,7 @@ export interface Caller {
 export type Operation = keyof Caller
 
 /** How long a load runs. */
-export interface Span {
+export interface LoadDuration {
   readonly warmUpMs: number
   readonly measureMs: number
 }
@@ -35,8 +35,8 @@ export async function fill(callers: readonly Caller[], keys: number): Promise<vo
 
 /** Callbacks for the start and end of the measurement window. */
 export interface WindowHooks {
-  begins(): void
-  ends(): void
+  onStart(): void
+  onEnd(): void
 }
 
 /**
@@ -47,19 +47,19 @@ export async function measure(
   callers: readonly Caller[],
   operation: Operation,
   keys: number,
-  { warmUpMs, measureMs }: Span,
+  { warmUpMs, measureMs }: LoadDuration,
   hooks: WindowHooks,
 ): Promise<Measurement> {
   const latencies: number[] = []
   const from = performance.now() + warmUpMs
   const until = from + measureMs
   const timers: NodeJS.Timeout[] = []
-  const edge = (atMs: number, reached: () => void): Promise<void> =>
+  const schedule = (atMs: number, callback: () => void): Promise<void> =>
     new Promise((resolve) => {
-      timers.push(setTimeout(() => resolve(reached()), atMs))
+      timers.push(setTimeout(() => resolve(callback()), atMs))
     })
-  const begun = edge(warmUpMs, () => hooks.begins())
-  const over = edge(warmUpMs + measureMs, () => hooks.ends())
+  const windowStart = schedule(warmUpMs, () => hooks.onStart())
+  const windowEnd = schedule(warmUpMs + measureMs, () => hooks.onEnd())
   let next = 0
   const loop = async (caller: Caller): Promise<void> => {
     const operate = caller[operation]?.bind(caller)
@@ -74,7 +74,7 @@ export async function measure(
     }
   }
   try {
-    await Promise.all([begun, over, ...callers.map(loop)])
+    await Promise.all([windowStart, windowEnd, ...callers.map(loop)])
   } finally {
     for (const timer of timers) clearTimeout(timer)
   }

@@ -38,7 +38,7 @@ function cpuTimeOfTree(pid: number): number {
     const own = ticks.reduce((sum, one) => sum + Number(one) * tickUs, 0)
     return children.reduce((sum, child) => sum + cpuTimeOfTree(Number(child)), own)
   } catch {
-    // A child has ended just now.
+    // The process exited while it was being read.
     return 0
   }
 }

@@ -21,7 +21,7 @@ export type CoreLoad = { readonly entries: number } & (
   | { readonly of: 'run' }
 )
 
-const batchOfKeys = 64
+const defaultBatch = 64
 const fewKeys = 1000
 
 /**
@@ -45,8 +45,8 @@ export async function benchRaftCore(options: RaftCoreOptions): Promise<readonly 
 /** Measures one load, after JIT warm-up, with the nodes' memory in steady state. */
 export function measureLoad(load: CoreLoad): readonly RaftCoreRow[] {
   const { entries } = load
-  const nodes = new CoreNodes(load.of === 'batch' ? load.batch : batchOfKeys)
-  const name = `batches of ${load.of === 'batch' ? load.batch : batchOfKeys}`
+  const nodes = new CoreNodes(load.of === 'batch' ? load.batch : defaultBatch)
+  const name = `batches of ${load.of === 'batch' ? load.batch : defaultBatch}`
   if (load.of === 'keys') {
     nodes.putAll(load.keys)
     nodes.put(entries, load.keys)
@@ -54,9 +54,9 @@ export function measureLoad(load: CoreLoad): readonly RaftCoreRow[] {
   }
   nodes.put(entries, fewKeys)
   if (load.of === 'batch') return [nodes.measure(name, entries, fewKeys)]
-  const fresh = new CoreNodes(batchOfKeys)
-  return ['1st', '2nd', '3rd', '4th', '5th'].map((part) =>
-    fresh.measure(`${name}, ${part} fifth of a run`, entries, fewKeys),
+  const fresh = new CoreNodes(defaultBatch)
+  return ['1st', '2nd', '3rd', '4th', '5th'].map((ordinal) =>
+    fresh.measure(`${name}, ${ordinal} fifth of a run`, entries, fewKeys),
   )
 }
 

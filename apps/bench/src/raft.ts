@@ -25,7 +25,7 @@ export async function benchRaft(options: RaftBenchOptions): Promise<readonly Sto
   const { withDefaults, withEtcdsTimeouts, etcd } = await benchFailOvers(options.failOvers)
   const loads = await benchLoads('raft', 'etcd', options)
   const gateway = await benchGateway(options)
-  const failing = (name: string, times: readonly number[]) =>
+  const failoverRow = (name: string, times: readonly number[]) =>
     compared(
       `kill -9 to next put, ${name}, ms`,
       median(times),
@@ -34,8 +34,8 @@ export async function benchRaft(options: RaftBenchOptions): Promise<readonly Sto
   const rows = [
     ...loads,
     ...gateway,
-    failing('each with its defaults', withDefaults),
-    failing('both with the timeouts of etcd', withEtcdsTimeouts),
+    failoverRow('each with its defaults', withDefaults),
+    failoverRow('both with the timeouts of etcd', withEtcdsTimeouts),
   ]
   return rowsOf(rows, 'etcd')
 }

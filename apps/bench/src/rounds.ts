@@ -14,7 +14,7 @@ export interface RoundOptions {
 /** The timing of one contender in one round. */
 export interface Timing {
   readonly times: number
-  readonly processorMs: number
+  readonly cpuMs: number
   readonly wallMs: number
 }
 
@@ -24,15 +24,15 @@ export async function inRounds(
   options: RoundOptions,
 ): Promise<readonly (readonly Timing[])[]> {
   const times: number[] = []
-  for (const contender of contenders) times.push(await timesFor(contender, options.roundMs))
-  const spent: Timing[][] = contenders.map(() => [])
+  for (const contender of contenders) times.push(await calibrate(contender, options.roundMs))
+  const timings: Timing[][] = contenders.map(() => [])
   for (let round = 0; round < options.rounds; round += 1) {
     for (let turn = 0; turn < contenders.length; turn += 1) {
       const at = (round + turn) % contenders.length
-      spent[at]?.push(await timed(contenders[at] as Contender, times[at] ?? 1))
+      timings[at]?.push(await timed(contenders[at] as Contender, times[at] ?? 1))
     }
   }
-  return spent
+  return timings
 }
 
 /**
@@ -59,11 +59,11 @@ export function medianRatio(ours: readonly number[], theirs: readonly number[]):
 const warmUpRounds = 8
 
 /** Warms a contender up, and returns how many iterations it runs in `ms`. */
-async function timesFor(contender: Contender, ms: number): Promise<number> {
+async function calibrate(contender: Contender, ms: number): Promise<number> {
   let times = 1
   for (;;) {
-    const { processorMs } = await timed(contender, times)
-    if (processorMs >= ms * warmUpRounds) return Math.max(1, Math.round((times * ms) / processorMs))
+    const { cpuMs } = await timed(contender, times)
+    if (cpuMs >= ms * warmUpRounds) return Math.max(1, Math.round((times * ms) / cpuMs))
     times *= 2
   }
 }
@@ -73,5 +73,5 @@ async function timed(contender: Contender, times: number): Promise<Timing> {
   const before = process.cpuUsage()
   await contender.run(times)
   const { user, system } = process.cpuUsage(before)
-  return { times, processorMs: (user + system) / 1000, wallMs: performance.now() - start }
+  return { times, cpuMs: (user + system) / 1000, wallMs: performance.now() - start }
 }

@@ -8,7 +8,7 @@ import type { SideResponse, SideRequest, Load, Round, SideOptions } from './side
 const reply = (message: SideResponse): void => void process.send?.(message)
 
 async function serve(options: SideOptions): Promise<void> {
-  const { of, callers: most, ownCallers, connections, keys, span } = options
+  const { of, callers: callersMax, ownCallers, connections, keys, span } = options
   const store = await stores[of]()
   const end = (): void => void store.stop().finally(() => process.exit())
   process.once('disconnect', end)
@@ -16,20 +16,20 @@ async function serve(options: SideOptions): Promise<void> {
   if (!process.connected) return end()
   const callers = {
     own: await store.open(ownCallers, ownCallers),
-    pipelined: await store.open(connections, most),
+    pipelined: await store.open(connections, callersMax),
   }
   await fill(callers.pipelined, keys)
 
   const measureLoad = async ({ shape, operation, outstanding, others }: Load): Promise<Round> => {
     const ours = store.pids
     const all = [...ours, ...others]
-    const spent = () => ({ own: cpuTimesOf(ours), all: cpuTimesOf(all) })
-    let before = spent()
+    const readCpuTimes = () => ({ own: cpuTimesOf(ours), all: cpuTimesOf(all) })
+    let before = readCpuTimes()
     let after = before
     const chosen = callers[shape].slice(0, outstanding)
     const figures = await measure(chosen, operation, keys, span, {
-      begins: () => void (before = spent()),
-      ends: () => void (after = spent()),
+      onStart: () => void (before = readCpuTimes()),
+      onEnd: () => void (after = readCpuTimes()),
     })
     const operations = (figures.perSecond * span.measureMs) / 1000
     return {

@@ -1,10 +1,10 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import type { Measurement, Operation, Span } from './load.ts'
+import type { Measurement, Operation, LoadDuration } from './load.ts'
 import type { StoreName } from './stores.ts'
 
-/** The options of a side. */
+/** The options of one side of a comparison: a store and its load generator. */
 export interface SideOptions {
   readonly of: StoreName
   /** The maximum number of operations in flight. */
@@ -14,7 +14,7 @@ export interface SideOptions {
   /** How many connections share the operations when they are pipelined. */
   readonly connections: number
   readonly keys: number
-  readonly span: Span
+  readonly span: LoadDuration
 }
 
 /** One load to measure. */

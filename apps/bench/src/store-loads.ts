@@ -1,5 +1,5 @@
 import { isInstalled, type ServerKind } from '@lockstep/servers'
-import type { Operation, Span } from './load.ts'
+import type { Operation, LoadDuration } from './load.ts'
 import { median, medianRatio } from './rounds.ts'
 import { type Load, type Round, Side } from './side.ts'
 import type { StoreName } from './stores.ts'
@@ -26,7 +26,7 @@ export function compared(figure: string, ours: number, theirs: number | undefine
 }
 
 /** Which loads to measure, and how often. */
-export interface LoadsOptions extends Span {
+export interface LoadsOptions extends LoadDuration {
   readonly outstanding: readonly number[]
   /** How many connections share the operations when they are pipelined. */
   readonly connections: number
@@ -112,8 +112,8 @@ async function measureOnce(
   { load, ours, theirs }: Outcome,
   round: number,
 ): Promise<void> {
-  const inTurn = [...sides.entries()]
-  for (const [index, side] of round % 2 === 0 ? inTurn : inTurn.toReversed()) {
+  const ordered = [...sides.entries()]
+  for (const [index, side] of round % 2 === 0 ? ordered : ordered.toReversed()) {
     const others = sides.filter((other) => other !== side).flatMap(({ pids }) => pids)
     const measured = await side.measure({ ...load, others })
     // The first round only warms up.

@@ -1,6 +1,6 @@
 import { freePorts, inDirectory, isInstalled, startServer } from '@lockstep/servers'
 import { startZooKeeper } from '@lockstep/zab/zookeeper'
-import { launchZooKeeper } from './client-port.ts'
+import { launchZooKeeper } from './lockstep-zookeeper.ts'
 import { median } from './rounds.ts'
 import { type Comparison, compared } from './store-loads.ts'
 import { ZooKeeperClients } from './zookeeper-store.ts'

@@ -19,7 +19,7 @@ test('an operation counts where it ends, so a slow store loses nothing at the ed
     'put',
     5,
     { warmUpMs: 100, measureMs: 200 },
-    { begins: note, ends: note },
+    { onStart: note, onEnd: note },
   )
   await vi.advanceTimersByTimeAsync(1_000)
   const { perSecond, p50Ms } = await measuring

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { findProgram } from './find-program.ts'
-import { isAvailable } from './need.ts'
+import { isAvailable } from './requirement.ts'
 import { temporaryDirectory } from './temporary.ts'
 
 /** A certificate with its key, as strings and as files. */

@@ -20,10 +20,10 @@ export async function startZooKeepers(
     `server.${id}`,
     `127.0.0.1:${ports[id - 1]}:${ports[count + id - 1]}`,
   ])
-  const together = { ...(Object.fromEntries(addresses) as StartOptions['settings']), ...settings }
+  const shared = { ...(Object.fromEntries(addresses) as StartOptions['settings']), ...settings }
   return startAll(
     'zookeeper',
-    members.map((id) => ({ ...together, myid: String(id) })),
+    members.map((id) => ({ ...shared, myid: String(id) })),
   )
 }
 

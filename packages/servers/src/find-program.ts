@@ -2,9 +2,12 @@ import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /** Finds a program by name, first on the PATH and then in the other given directories. */
-export function findProgram(name: string, further: readonly string[] = []): string | undefined {
+export function findProgram(
+  name: string,
+  extraDirectories: readonly string[] = [],
+): string | undefined {
   const onPath = (process.env['PATH'] ?? '').split(delimiter)
-  return findProgramIn(name, [...onPath, ...further])
+  return findProgramIn(name, [...onPath, ...extraDirectories])
 }
 
 /** Finds a program in these directories only. */

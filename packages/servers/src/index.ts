@@ -1,6 +1,6 @@
 export { findProgram } from './find-program.ts'
 export { freePorts } from './free-ports.ts'
-export { isAvailable } from './need.ts'
+export { isAvailable } from './requirement.ts'
 export { usesMysql } from './programs/mysql.ts'
 export type { RunningServer } from './running-server.ts'
 export { ServerError, type ServerErrorCode } from './server-error.ts'

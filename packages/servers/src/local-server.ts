@@ -8,8 +8,8 @@ import { type ProcessEnd, ServerProcess } from './server-process.ts'
 import type { ServerConfig, ServerProgram } from './server-program.ts'
 import { type TemporaryDirectory, temporaryDirectory } from './temporary.ts'
 
-const startWithinMs = 60_000
-const stopWithinMs = 15_000
+const startTimeoutMs = 60_000
+const stopTimeoutMs = 15_000
 const pollMs = 20
 const tailLines = 40
 const portsTriedMax = 5
@@ -102,7 +102,7 @@ export class LocalServer implements RunningServer {
   }
 
   async #end(): Promise<void> {
-    await this.#process?.end(this.#program.stopSignal, stopWithinMs)
+    await this.#process?.end(this.#program.stopSignal, stopTimeoutMs)
   }
 
   /**
@@ -129,12 +129,12 @@ export class LocalServer implements RunningServer {
     void launched.ended.then((how) => {
       ended = how
     })
-    const deadline = performance.now() + startWithinMs
+    const deadline = performance.now() + startTimeoutMs
     while (!(await this.#program.isUp(this.port))) {
       if (ended !== undefined) throw this.#didNotStart(`it ended with ${describeExit(ended)}`)
       if (performance.now() > deadline) {
         await launched.kill()
-        throw this.#didNotStart(`it did not answer within ${startWithinMs / 1000} s`)
+        throw this.#didNotStart(`it did not answer within ${startTimeoutMs / 1000} s`)
       }
       await sleep(pollMs)
     }

@@ -74,31 +74,31 @@ export class ServerProcess {
   /** Signals the process, and kills it after `timeoutMs`. Also kills all children that it leaves behind. */
   async end(signal: NodeJS.Signals, timeoutMs: number): Promise<void> {
     if (this.#hasEnded) return
-    const family = descendants(this.pid)
+    const descendantPids = descendants(this.pid)
     this.#child.kill(signal)
     const killTimer = setTimeout(() => this.#child.kill('SIGKILL'), timeoutMs)
     await this.ended
     clearTimeout(killTimer)
-    killAll(family)
-    await allGone(family)
+    killAll(descendantPids)
+    await waitForExit(descendantPids)
   }
 
   /** Kills the process and its children at once. Resolves when all of them have ended. */
   async kill(): Promise<void> {
     if (this.#hasEnded) return
-    const family = descendants(this.pid)
-    killAll([this.pid, ...family])
+    const descendantPids = descendants(this.pid)
+    killAll([this.pid, ...descendantPids])
     await this.ended
-    await allGone(family)
+    await waitForExit(descendantPids)
   }
 }
 
 const pollMs = 5
-const goneWithinMs = 10_000
+const exitTimeoutMs = 10_000
 
 /** Waits for killed processes that are not children of this one. */
-async function allGone(pids: readonly number[]): Promise<void> {
-  const deadline = performance.now() + goneWithinMs
+async function waitForExit(pids: readonly number[]): Promise<void> {
+  const deadline = performance.now() + exitTimeoutMs
   while (pids.some(isAlive)) {
     if (performance.now() > deadline) throw new Error(`Processes ${pids.join()} do not end.`)
     await new Promise((resolve) => setTimeout(resolve, pollMs))

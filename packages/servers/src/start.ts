@@ -1,5 +1,5 @@
 import { LocalServer } from './local-server.ts'
-import { isAvailable } from './need.ts'
+import { isAvailable } from './requirement.ts'
 import { etcd } from './programs/etcd.ts'
 import { mariadb } from './programs/mariadb.ts'
 import { mysql, usesMysql } from './programs/mysql.ts'

@@ -15,11 +15,11 @@ interface Line {
 
 let next = ''
 createInterface({ input: process.stdin }).on('line', (line) => {
-  const { src, dest: own, body } = JSON.parse(line) as Line
-  const { type, msg_id: re, node_ids: nodes, echo, hops = Number(process.argv[2]) } = body
-  const send = (dest: string, sent: object): boolean =>
-    process.stdout.write(`${JSON.stringify({ src: own, dest, body: sent })}\n`)
-  if (re !== undefined) send(src, { type: `${type}_ok`, in_reply_to: re, echo })
-  if (nodes !== undefined) next = nodes[(nodes.indexOf(own) + 1) % nodes.length] ?? own
+  const { src, dest: self, body } = JSON.parse(line) as Line
+  const { type, msg_id: messageId, node_ids: nodes, echo, hops = Number(process.argv[2]) } = body
+  const send = (dest: string, payload: object): boolean =>
+    process.stdout.write(`${JSON.stringify({ src: self, dest, body: payload })}\n`)
+  if (messageId !== undefined) send(src, { type: `${type}_ok`, in_reply_to: messageId, echo })
+  if (nodes !== undefined) next = nodes[(nodes.indexOf(self) + 1) % nodes.length] ?? self
   else if (hops > 0) send(next, { type: 'relay', echo, hops: hops - 1 })
 })

@@ -2,7 +2,10 @@
 import { labNamed } from '@lockstep/playground/areas'
 import { type Lab, swarm } from '@lockstep/sim'
 
-/** In a trial with other seeds, guidance did best on the first four. It did harm to the last one. */
+/**
+ * The flaws to search for. In a trial with other seeds, guidance helped most on the first four and hurt on
+ * the last.
+ */
 const flaws = [
   ['tx', 'log-without-fence'],
   ['raft', 'one-majority-of-two'],

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { benchLinearizability } from '@lockstep/check/bench'
-import type { CheckMeasurement } from './judge-process.ts'
+import type { CheckMeasurement } from './check-process.ts'
 import { linesOf, type Subject, subjects } from './systems.ts'
 
 /** One measured check. In-memory searches also report their steps, and files their parse time and memory. */
@@ -38,8 +38,8 @@ export async function benchCheckers(sizes: readonly number[]): Promise<readonly 
 }
 
 async function fromFile(subject: Subject, operations: number, path: string): Promise<CheckerRow> {
-  await writeFile(path, inPieces(linesOf(subject, operations)))
-  const script = fileURLToPath(new URL('./judge-process.ts', import.meta.url))
+  await writeFile(path, inChunks(linesOf(subject, operations)))
+  const script = fileURLToPath(new URL('./check-process.ts', import.meta.url))
   const args = ['--conditions=@lockstep/source', script, path, subject.model]
   const { stdout } = await promisify(execFile)(process.execPath, args)
   const measured = JSON.parse(stdout) as CheckMeasurement
@@ -47,13 +47,13 @@ async function fromFile(subject: Subject, operations: number, path: string): Pro
   return { name: `file: ${subject.name}`, operations, ...measured, operationsPerSecond }
 }
 
-function* inPieces(lines: Iterable<string>): Generator<string> {
-  let piece = ''
+function* inChunks(lines: Iterable<string>): Generator<string> {
+  let chunk = ''
   for (const line of lines) {
-    piece += line
-    if (piece.length < 1 << 20) continue
-    yield piece
-    piece = ''
+    chunk += line
+    if (chunk.length < 1 << 20) continue
+    yield chunk
+    chunk = ''
   }
-  yield piece
+  yield chunk
 }

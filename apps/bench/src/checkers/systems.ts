@@ -28,27 +28,28 @@ const [stepsMax, activeKeys, writesMax] = [4, 16, 32]
 function database(write: 'append' | 'w', readsSnapshots: boolean): System {
   return (randomInt) => {
     let keys = 0
-    const fresh = (): { key: number; drawn: number; list: number[] } => ({
+    const fresh = (): { key: number; writeCount: number; list: number[] } => ({
       key: keys++,
-      drawn: 0,
+      writeCount: 0,
       list: [],
     })
     const active = Array.from({ length: activeKeys }, fresh)
     return () => {
       const steps = Array.from({ length: 1 + randomInt(stepsMax) }, () => {
         const slot = randomInt(activeKeys)
-        if (active[slot]!.drawn === writesMax) active[slot] = fresh()
+        if (active[slot]!.writeCount === writesMax) active[slot] = fresh()
         const { key, list } = active[slot]!
-        const value = randomInt(2) === 0 ? undefined : ++active[slot]!.drawn
+        const value = randomInt(2) === 0 ? undefined : ++active[slot]!.writeCount
         const text = value === undefined ? `[:r ${key} nil]` : `[:${write} ${key} ${value}]`
         return { key, list, value, text, length: list.length }
       })
       const finish = (): string | undefined => {
-        const isOld = steps.map(({ list, length }) => readsSnapshots && list.length > length)
-        if (steps.some(({ value }, i) => value !== undefined && isOld[i] === true)) return undefined
+        const isStale = steps.map(({ list, length }) => readsSnapshots && list.length > length)
+        if (steps.some(({ value }, i) => value !== undefined && isStale[i] === true))
+          return undefined
         const results = steps.map(({ key, list, value, text, length }, i) => {
           if (value !== undefined) list.push(value)
-          const seen = isOld[i] === true ? list.slice(0, length) : list
+          const seen = isStale[i] === true ? list.slice(0, length) : list
           const shown = write === 'w' ? (seen.at(-1) ?? 'nil') : `[${seen.join(' ')}]`
           return value === undefined ? `[:r ${key} ${shown}]` : text
         })
@@ -63,15 +64,15 @@ function database(write: 'append' | 'w', readsSnapshots: boolean): System {
 function independent(system: System): System {
   return (randomInt) => {
     let keys = 0
-    const fresh = (): { key: number; left: number; begin: () => Invocation } => ({
+    const fresh = (): { key: number; remaining: number; begin: () => Invocation } => ({
       key: keys++,
-      left: 200,
+      remaining: 200,
       begin: system(randomInt),
     })
     const active = Array.from({ length: 4 }, fresh)
     return () => {
       const slot = randomInt(active.length)
-      if (active[slot]!.left-- === 0) active[slot] = fresh()
+      if (active[slot]!.remaining-- === 0) active[slot] = fresh()
       const { key, begin } = active[slot]!
       const begun = begin()
       const keyed = (value: string | undefined): string | undefined => value && `[${key} ${value}]`
@@ -121,15 +122,15 @@ const multiRegister: System = (randomInt) => {
 
 const mutex: System = (randomInt) => {
   let isHeld = false
-  const turn = (wanted: boolean): boolean => {
+  const setHeld = (wanted: boolean): boolean => {
     const changes = isHeld !== wanted
     isHeld = wanted
     return changes
   }
   return () =>
     randomInt(2) === 0
-      ? update('acquire', 'nil', () => turn(true))
-      : update('release', 'nil', () => turn(false))
+      ? update('acquire', 'nil', () => setHeld(true))
+      : update('release', 'nil', () => setHeld(false))
 }
 
 const counter: System = (randomInt) => {
@@ -144,9 +145,9 @@ const counter: System = (randomInt) => {
 
 const set: System = (randomInt) => {
   const elements: number[] = []
-  let drawn = 0
+  let nextElement = 0
   return () => {
-    const element = drawn++
+    const element = nextElement++
     if (randomInt(20) === 0 || element === 1) return read(() => `#{${elements.join(' ')}}`)
     return update('add', String(element), () => elements.push(element) > 0)
   }
@@ -207,13 +208,13 @@ export function* linesOf({ system }: Subject, operations: number): Generator<str
   const open = new Map<number, Invocation>()
   for (let [begun, index] = [0, 0]; begun < operations || open.size > 0; ) {
     const client = randomInt(clients)
-    const ending = open.get(client)
-    if (ending === undefined && begun === operations) continue
-    const operation = ending ?? begin()
-    const result = ending?.finish()
-    const type = ending === undefined ? 'invoke' : result === undefined ? 'fail' : 'ok'
+    const pending = open.get(client)
+    if (pending === undefined && begun === operations) continue
+    const operation = pending ?? begin()
+    const result = pending?.finish()
+    const type = pending === undefined ? 'invoke' : result === undefined ? 'fail' : 'ok'
     if (!open.delete(client)) open.set(client, operation)
-    if (ending === undefined) begun++
+    if (pending === undefined) begun++
     yield `{:type :${type}, :f :${operation.f}, :value ${result ?? operation.value}, :process ${client}, :time ${1_000 * index}, :index ${index++}}\n`
   }
 }

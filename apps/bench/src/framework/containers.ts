@@ -7,17 +7,23 @@ import { asFunction, createContainer, InjectionMode } from 'awilix'
 import { Container } from 'inversify'
 import { container as tsyringe, injectable, Lifecycle } from 'tsyringe'
 import type { Contest } from '../patterns/contest.ts'
-import { chainOf, graph, type PartClass, top } from './graph.ts'
+import { chainOf, graph, type ServiceClass, top } from './graph.ts'
 
-type Dependencies = ReadonlyMap<PartClass, readonly PartClass[]>
-/** Post-processors see a `watched` prototype, and give an `advised` one a proxy. The peers make a plain one. */
-type Scope = 'singleton' | 'prototype' | 'watched' | 'advised'
+type Dependencies = ReadonlyMap<ServiceClass, readonly ServiceClass[]>
+/**
+ * `post-processed` is a prototype that post-processors see, and `advised` one that also gets a proxy. The
+ * peers create a plain prototype for both.
+ */
+type Scope = 'singleton' | 'prototype' | 'post-processed' | 'advised'
 
 /** Builds a container with some classes, and returns its resolve function. */
-type Build = (dependencies: Dependencies, scope: Scope) => (type: PartClass) => { count(): number }
+type Build = (
+  dependencies: Dependencies,
+  scope: Scope,
+) => (type: ServiceClass) => { count(): number }
 
 /** Adds the post-processors of an application with decorators and an aspect. */
-function watch(factory: DefaultBeanFactory, methods: string): void {
+function addPostProcessors(factory: DefaultBeanFactory, methods: string): void {
   const aspect = existing(Aspect, { pointcut: execution(methods), before: () => undefined })
   const processors = [annotationConfig(), autoProxyCreator()]
   factory.register(aspect, ...processors)
@@ -28,10 +34,10 @@ function watch(factory: DefaultBeanFactory, methods: string): void {
 const builds: Readonly<Record<string, Build>> = {
   Lockstep: (dependencies, scope) => {
     const factory = new DefaultBeanFactory()
-    if (scope === 'watched') watch(factory, '*Service.*')
-    if (scope === 'advised') watch(factory, 'count')
-    for (const [type, parts] of dependencies) {
-      const definition = component(type as new (...parts: unknown[]) => object, [...parts], {
+    if (scope === 'post-processed') addPostProcessors(factory, '*Service.*')
+    if (scope === 'advised') addPostProcessors(factory, 'count')
+    for (const [type, children] of dependencies) {
+      const definition = component(type as new (...children: unknown[]) => object, [...children], {
         scope: scope === 'singleton' ? scope : 'prototype',
       })
       factory.register(definition)
@@ -40,8 +46,8 @@ const builds: Readonly<Record<string, Build>> = {
   },
   awilix: (dependencies, scope) => {
     const container = createContainer({ injectionMode: InjectionMode.PROXY })
-    for (const [type, parts] of dependencies) {
-      const names = parts.map(({ name }) => name)
+    for (const [type, children] of dependencies) {
+      const names = children.map(({ name }) => name)
       // Awilix passes each factory one object with all registrations.
       const registration = asFunction((all: Readonly<Record<string, unknown>>) => {
         return new type(...names.map((name) => all[name]))
@@ -52,21 +58,21 @@ const builds: Readonly<Record<string, Build>> = {
   },
   inversify: (dependencies, scope) => {
     const container = new Container()
-    for (const [type, parts] of dependencies) {
-      const made = container
+    for (const [type, children] of dependencies) {
+      const binding = container
         .bind(type)
-        .toResolvedValue((...found: unknown[]) => new type(...found), [...parts])
-      if (scope === 'singleton') made.inSingletonScope()
-      else made.inTransientScope()
+        .toResolvedValue((...found: unknown[]) => new type(...found), [...children])
+      if (scope === 'singleton') binding.inSingletonScope()
+      else binding.inTransientScope()
     }
     return (type) => container.get(type)
   },
   tsyringe: (dependencies, scope) => {
     const container = tsyringe.createChildContainer()
     const lifecycle = scope === 'singleton' ? Lifecycle.Singleton : Lifecycle.Transient
-    for (const [type, parts] of dependencies) {
+    for (const [type, children] of dependencies) {
       // The metadata that the compiler emits for a decorated class.
-      Reflect.defineMetadata('design:paramtypes', parts, type)
+      Reflect.defineMetadata('design:paramtypes', children, type)
       injectable()(type)
       container.register(type, { useClass: type }, { lifecycle })
     }
@@ -87,20 +93,20 @@ function contestOf(work: string, runOf: (build: Build) => (times: number) => unk
 const resolving = (scope: Scope) => (build: Build) => {
   const get = build(graph, scope)
   return (times: number): unknown => {
-    let part = get(top)
-    for (let time = 1; time < times; time++) part = get(top)
-    return part.count()
+    let service = get(top)
+    for (let time = 1; time < times; time++) service = get(top)
+    return service.count()
   }
 }
 
 const links = chainOf(1_000)
-const lastLink = [...links.keys()].at(-1) as PartClass
+const lastLink = [...links.keys()].at(-1) as ServiceClass
 
 /** Compares our container with popular ones. */
 export const containerContests: readonly Contest[] = [
   contestOf('give a singleton', resolving('singleton')),
   contestOf('make a tree of seven prototypes', resolving('prototype')),
-  contestOf('make the tree, ours with post-processors', resolving('watched')),
+  contestOf('make the tree, ours with post-processors', resolving('post-processed')),
   contestOf('make the tree, ours with advice', resolving('advised')),
 ]
 

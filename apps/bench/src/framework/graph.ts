@@ -1,24 +1,24 @@
 /** A tree of seven objects, for containers to wire. */
 
-interface Part {
+interface Service {
   count(): number
 }
 
-class Leaf implements Part {
+class Leaf implements Service {
   count(): number {
     return 1
   }
 }
 
-class Pair implements Part {
-  readonly #parts: readonly [Part, Part]
+class Pair implements Service {
+  readonly #children: readonly [Service, Service]
 
-  constructor(one: Part, other: Part) {
-    this.#parts = [one, other]
+  constructor(one: Service, other: Service) {
+    this.#children = [one, other]
   }
 
   count(): number {
-    return 1 + this.#parts[0].count() + this.#parts[1].count()
+    return 1 + this.#children[0].count() + this.#children[1].count()
   }
 }
 
@@ -31,18 +31,18 @@ class PairB extends Pair {}
 
 class Top extends Pair {}
 
-/** A class whose constructor takes parts. */
-export type PartClass = new (...parts: unknown[]) => Part
+/** A class whose constructor takes its dependencies. */
+export type ServiceClass = new (...children: unknown[]) => Service
 
-const [pairA, pairB] = [PairA as PartClass, PairB as PartClass]
+const [pairA, pairB] = [PairA as ServiceClass, PairB as ServiceClass]
 
 /** The class of the root object. */
-export const top: PartClass = Top as PartClass
+export const top: ServiceClass = Top as ServiceClass
 
 /** Every class with its constructor dependencies, in topological order. */
-export const graph: ReadonlyMap<PartClass, readonly PartClass[]> = new Map<
-  PartClass,
-  readonly PartClass[]
+export const graph: ReadonlyMap<ServiceClass, readonly ServiceClass[]> = new Map<
+  ServiceClass,
+  readonly ServiceClass[]
 >([
   [LeafA, []],
   [LeafB, []],
@@ -54,17 +54,17 @@ export const graph: ReadonlyMap<PartClass, readonly PartClass[]> = new Map<
 ])
 
 /** Creates `length` classes. Each depends on an earlier one, and adds one to its count. */
-export function chainOf(length: number): ReadonlyMap<PartClass, readonly PartClass[]> {
-  const classes: PartClass[] = [LeafA]
-  const dependencies = new Map<PartClass, readonly PartClass[]>([[LeafA, []]])
+export function chainOf(length: number): ReadonlyMap<ServiceClass, readonly ServiceClass[]> {
+  const classes: ServiceClass[] = [LeafA]
+  const dependencies = new Map<ServiceClass, readonly ServiceClass[]>([[LeafA, []]])
   while (classes.length < length) {
     const number = classes.length
     const next = {
       // The name matters: some containers identify a class by it.
-      [`Link${number}`]: class implements Part {
-        readonly #before: Part
+      [`Link${number}`]: class implements Service {
+        readonly #before: Service
 
-        constructor(before: Part) {
+        constructor(before: Service) {
           this.#before = before
         }
 
@@ -72,8 +72,8 @@ export function chainOf(length: number): ReadonlyMap<PartClass, readonly PartCla
           return this.#before.count() + 1
         }
       },
-    }[`Link${number}`] as PartClass
-    dependencies.set(next, [classes[(number - 1) >> 1] as PartClass])
+    }[`Link${number}`] as ServiceClass
+    dependencies.set(next, [classes[(number - 1) >> 1] as ServiceClass])
     classes.push(next)
   }
   return dependencies

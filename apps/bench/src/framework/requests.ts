@@ -26,7 +26,7 @@ class Items {
   }
 }
 
-async function listening(server: Server): Promise<ListeningServer> {
+async function listen(server: Server): Promise<ListeningServer> {
   // A connection is idle for as long as the other contenders work.
   server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -48,7 +48,7 @@ const servers: Readonly<Record<string, () => Promise<ListeningServer>>> = {
       ],
     })
     await context.refresh()
-    return listening(createServer(requestListener(context.getBean(DispatcherServlet))))
+    return listen(createServer(requestListener(context.getBean(DispatcherServlet))))
   },
   fastify: async () => {
     const items = new Items()
@@ -68,7 +68,7 @@ const servers: Readonly<Record<string, () => Promise<ListeningServer>>> = {
     app.get('/items/:id', ({ params }, response) => {
       response.json(items.find(Number(params['id'])))
     })
-    return listening(createServer(app))
+    return listen(createServer(app))
   },
 }
 
@@ -81,7 +81,7 @@ async function sendRequests(socket: Socket, times: number): Promise<unknown> {
   let open = 0
   let sent = 0
   let tail = ''
-  const more = (): void => {
+  const fillPipeline = (): void => {
     const count = Math.min(pipelineDepth - open, times - sent)
     sent += count
     open += count
@@ -91,16 +91,16 @@ async function sendRequests(socket: Socket, times: number): Promise<unknown> {
     const fail = (): void => reject(new Error('a server has closed its connection'))
     if (socket.destroyed) return fail()
     const onData = (data: Buffer): void => {
-      const parts = (tail + data.toString('latin1')).split(responseBody)
-      tail = parts.at(-1) ?? ''
-      open -= parts.length - 1
-      if (open < pipelineDepth / 2) more()
+      const pieces = (tail + data.toString('latin1')).split(responseBody)
+      tail = pieces.at(-1) ?? ''
+      open -= pieces.length - 1
+      if (open < pipelineDepth / 2) fillPipeline()
       if (open > 0) return
       socket.off('data', onData).off('close', fail)
       resolve()
     }
     socket.on('data', onData).on('close', fail)
-    more()
+    fillPipeline()
   })
   return responseBody
 }

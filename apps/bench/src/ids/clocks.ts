@@ -89,18 +89,18 @@ class ScenarioClock implements InterruptibleClock {
 type Id = bigint | string
 
 /** Creates a synchronous or asynchronous generator on a clock. */
-type Make = (clock: InterruptibleClock) => () => Id | Promise<Id>
+type GeneratorFactory = (clock: InterruptibleClock) => () => Id | Promise<Id>
 
-function ours(options: Partial<SnowflakeOptions>, how: 'next' | 'nextSync'): Make {
+function ours(options: Partial<SnowflakeOptions>, method: 'next' | 'nextSync'): GeneratorFactory {
   return (clock) => {
     const ids = new Snowflake({ worker: 1, clock, ...options })
-    return () => ids[how]()
+    return () => ids[method]()
   }
 }
 
-const turns = { timeBits: 39, turnBits: 2, epochMs: Date.UTC(2025, 0) }
+const reserveLayout = { timeBits: 39, turnBits: 2, epochMs: Date.UTC(2025, 0) }
 
-const generators: readonly (readonly [name: string, make: Make])[] = [
+const generators: readonly (readonly [name: string, make: GeneratorFactory])[] = [
   ['Snowflake of ours, wait, next()', ours({}, 'next')],
   ['Snowflake of ours, wait, nextSync()', ours({}, 'nextSync')],
   ['Snowflake of ours, throw, nextSync()', ours({ clockBack: { policy: 'throw' } }, 'nextSync')],
@@ -111,11 +111,11 @@ const generators: readonly (readonly [name: string, make: Make])[] = [
   ['Snowflake of ours, borrow 1 s, next()', ours({ clockBack: { policy: 'borrow' } }, 'next')],
   [
     'Snowflake of ours, reserve 4 turns, nextSync()',
-    ours({ clockBack: { policy: 'reserve' }, layout: turns }, 'nextSync'),
+    ours({ clockBack: { policy: 'reserve' }, layout: reserveLayout }, 'nextSync'),
   ],
   [
     'Snowflake of ours, reserve 4 turns, next()',
-    ours({ clockBack: { policy: 'reserve' }, layout: turns }, 'next'),
+    ours({ clockBack: { policy: 'reserve' }, layout: reserveLayout }, 'next'),
   ],
   [
     'UuidV7 of ours',
@@ -172,7 +172,11 @@ export async function benchClocks(): Promise<readonly ClockRow[]> {
  * Takes ids from a generator on a misbehaving clock. The published generators read `Date`, so
  * `Date` shows that clock meanwhile.
  */
-async function runScenario(scenario: ClockScenario, make: Make, fromMs: number): Promise<string> {
+async function runScenario(
+  scenario: ClockScenario,
+  make: GeneratorFactory,
+  fromMs: number,
+): Promise<string> {
   const clock = new ScenarioClock(fromMs, scenario.readsPerMs)
   const RealDate = globalThis.Date
   globalThis.Date = dateOf(clock)

@@ -29,14 +29,14 @@ export interface IdRateOptions extends RoundOptions {
  */
 export async function benchIds(options: IdRateOptions): Promise<readonly IdRateRow[]> {
   const contenders = idContenders()
-  const spent = await inRounds(contenders, options)
+  const timings = await inRounds(contenders, options)
   return contenders.map((contender, at) => {
-    const rounds = spent[at] ?? []
+    const rounds = timings[at] ?? []
     const ids = contender.idsPerIteration ?? 1
     return {
       makes: contender.makes,
       generator: contender.name,
-      perCpuSecond: rate(rounds.map(({ times, processorMs }) => (times * ids) / processorMs)),
+      perCpuSecond: rate(rounds.map(({ times, cpuMs }) => (times * ids) / cpuMs)),
       perSecond: rate(rounds.map(({ times, wallMs }) => (times * ids) / wallMs)),
       duplicates: duplicatesOf(contender, options.burst),
       burst: options.burst,

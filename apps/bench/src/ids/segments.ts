@@ -70,7 +70,7 @@ function counted(name: string, database: SqlStatements): CountingDatabase {
 }
 
 /** Creates a tag and its generator, and resets the statement count. */
-async function prepared(
+async function createGenerator(
   { database, statements }: CountingDatabase,
   tag: string,
   step: number,
@@ -110,7 +110,7 @@ async function rates(
 ): Promise<readonly SegmentRow[]> {
   const rows: SegmentRow[] = []
   for (const [method, take] of Object.entries(methods)) {
-    const { ids, segments } = await prepared(source, `rate of ${method}`, 100_000)
+    const { ids, segments } = await createGenerator(source, `rate of ${method}`, 100_000)
     await ids.prepare()
     const before = process.cpuUsage()
     const start = performance.now()
@@ -134,12 +134,12 @@ async function burst(
   source: CountingDatabase,
   { callers }: SegmentBenchOptions,
 ): Promise<readonly SegmentRow[]> {
-  const { ids } = await prepared(source, 'crowd', 100)
+  const { ids } = await createGenerator(source, 'crowd', 100)
   const start = performance.now()
   const all = Array.from({ length: callers }, () => ids.next())
-  const given = await Promise.allSettled(all)
+  const results = await Promise.allSettled(all)
   const tookMs = performance.now() - start
-  const errors = given.filter(({ status }) => status === 'rejected').length
+  const errors = results.filter(({ status }) => status === 'rejected').length
   const what = `${callers.toLocaleString('en')} callers, step 100`
   return [
     row(source, `${what}: errors`, errors),
@@ -152,20 +152,21 @@ async function switches(
   source: CountingDatabase,
   { measureMs, pacePerSecond }: SegmentBenchOptions,
 ): Promise<readonly SegmentRow[]> {
-  const { ids, segments } = await prepared(source, 'switch', pacePerSecond / 5)
+  const { ids, segments } = await createGenerator(source, 'switch', pacePerSecond / 5)
   await ids.prepare()
-  const took: number[] = []
+  const latenciesMs: number[] = []
   const start = performance.now()
   for (let elapsedMs = 0; elapsedMs < measureMs; elapsedMs = performance.now() - start) {
-    for (const due = (elapsedMs / 1000) * pacePerSecond; took.length < due; ) {
+    for (const due = (elapsedMs / 1000) * pacePerSecond; latenciesMs.length < due; ) {
       const began = performance.now()
       await ids.next()
-      took.push(performance.now() - began)
+      latenciesMs.push(performance.now() - began)
     }
     await new Promise((resolve) => setImmediate(resolve))
   }
-  took.sort((a, b) => a - b)
-  const at = (share: number): number => took[Math.floor((took.length - 1) * share)] ?? 0
+  latenciesMs.sort((a, b) => a - b)
+  const at = (share: number): number =>
+    latenciesMs[Math.floor((latenciesMs.length - 1) * share)] ?? 0
   const what = `next() at ${pacePerSecond.toLocaleString('en')} a second`
   return [
     row(source, `${what}: segments`, segments()),

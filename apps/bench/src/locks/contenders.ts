@@ -13,8 +13,8 @@ import { createLock, createRedlock, IoredisAdapter } from 'redlock-universal'
  */
 type Acquire = (resource: string) => Promise<() => Promise<unknown>>
 
-/** Holds a lock, and calls `held` once it has it. Resolves when the package says that the lock is lost. */
-type UntilLost = (resource: string, held: () => Promise<unknown>) => Promise<unknown>
+/** Acquires a lock and calls `onAcquired`. Resolves when the package reports the lock as lost. */
+type UntilLost = (resource: string, onAcquired: () => Promise<unknown>) => Promise<unknown>
 
 /** A client of some locks, with connections of its own. */
 export interface LockClient {
@@ -24,30 +24,30 @@ export interface LockClient {
   close(): Promise<void>
 }
 
-type Open = (
+type ClientFactory = (
   servers: readonly Redis[],
   ttlMs: number,
 ) => Omit<LockClient, 'close'> & Partial<LockClient>
 
-/** The beta of `redlock` 5 and its fork have the same methods. */
-function ofRedlock5(locks: Redlock5, ttlMs: number): ReturnType<Open> {
+/** Adapts the beta of `redlock` 5 or its fork, which have the same methods. */
+function ofRedlock5(locks: Redlock5, ttlMs: number): ReturnType<ClientFactory> {
   return {
     acquire: async (resource) => {
       const lock = await locks.acquire([resource], ttlMs)
       return () => lock.release()
     },
     // The release of a lost lock rejects, after its retries.
-    untilLost: (resource, held) =>
+    untilLost: (resource, onAcquired) =>
       new Promise((resolve, reject) => {
         const work = (signal: AbortSignal): Promise<unknown> =>
-          Promise.all([once(signal, 'abort'), held()]).then(resolve)
+          Promise.all([once(signal, 'abort'), onAcquired()]).then(resolve)
         locks.using([resource], ttlMs, work).catch(reject)
       }),
   }
 }
 
 /** Our locks and popular packages, each set up as its documentation says. */
-const packages: Readonly<Record<string, Open>> = {
+const packages: Readonly<Record<string, ClientFactory>> = {
   Lockstep: (masters, ttlMs) => {
     const [redis] = masters
     const answerMs = ttlMs
@@ -60,9 +60,9 @@ const packages: Readonly<Record<string, Open>> = {
         const lock = await locks.acquire(resource, { ttlMs, waitMs: 2 * ttlMs })
         return () => lock.release()
       },
-      untilLost: (resource, held) =>
+      untilLost: (resource, onAcquired) =>
         locks.using(resource, { ttlMs }, ({ signal }) =>
-          Promise.all([once(signal, 'abort'), held()]),
+          Promise.all([once(signal, 'abort'), onAcquired()]),
         ),
       close: () => locks.close(),
     }
@@ -90,9 +90,12 @@ const packages: Readonly<Record<string, Open>> = {
         await mutex.acquire()
         return () => mutex.release()
       },
-      untilLost: (resource, held) =>
+      untilLost: (resource, onAcquired) =>
         new Promise((resolve, reject) => {
-          mutexOf(resource, { lockTimeout, onLockLost: resolve }).acquire().then(held).catch(reject)
+          mutexOf(resource, { lockTimeout, onLockLost: resolve })
+            .acquire()
+            .then(onAcquired)
+            .catch(reject)
         }),
     }
   },
@@ -109,8 +112,8 @@ const packages: Readonly<Record<string, Open>> = {
         const handle = await lock.acquire()
         return () => lock.release(handle)
       },
-      untilLost: (resource, held) =>
-        lockOf(resource).using((signal) => Promise.all([once(signal, 'abort'), held()])),
+      untilLost: (resource, onAcquired) =>
+        lockOf(resource).using((signal) => Promise.all([once(signal, 'abort'), onAcquired()])),
     }
   },
 }

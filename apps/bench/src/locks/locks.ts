@@ -50,7 +50,7 @@ export async function benchLocks(options: LockBenchOptions): Promise<readonly Lo
   }
 }
 
-/** A Redis with its default settings, so no figure waits for a disk. It has no old locks of Redlock. */
+/** Starts a Redis without AOF, so that no figure waits for a disk, and skips Redlock's delay after a restart. */
 async function newRedis(): Promise<RunningServer> {
   const server = await startServer('redis', { settings: { appendonly: 'no' } })
   const admin = new Redis(server.url)
@@ -59,7 +59,7 @@ async function newRedis(): Promise<RunningServer> {
   return server
 }
 
-/** The server loses its data just after the grant. */
+/** Measures how soon a holder notices that the server lost its data just after the grant. */
 async function afterLoss(name: string, url: string, ttlMs: number): Promise<readonly LockRow[]> {
   const admin = new Redis(url)
   const client = openLocks(name, [url], ttlMs)
@@ -97,13 +97,13 @@ async function uncontended(
   }))
   // The first pair waits for the connections.
   for (const pair of pairs) await pair.run(1)
-  const spent = await inRounds(pairs, options)
+  const timings = await inRounds(pairs, options)
   for (const client of clients) await client.close()
   const what = `alone, ${urls.length} server${urls.length === 1 ? '' : 's'}`
   return lockPackages.flatMap((name, at) => {
-    const cost = (spent[at] ?? []).map(({ times, processorMs }) => (processorMs / times) * 1000)
+    const cost = (timings[at] ?? []).map(({ times, cpuMs }) => (cpuMs / times) * 1000)
     // The pairs of the warm-up do not count. The first package would pay for compiling `ioredis`.
-    const counted = (spent[at] ?? []).reduce((sum, { times }) => sum + times, 0)
+    const counted = (timings[at] ?? []).reduce((sum, { times }) => sum + times, 0)
     return [
       row(
         `${what}: acquire and release, p50, ms`,

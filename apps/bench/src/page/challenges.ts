@@ -2,15 +2,15 @@ import type { Playground } from '@lockstep/playground/browser'
 import { answers } from '@lockstep/playground/challenge-answers'
 
 /** How long users wait from pressing Try to one kind of result. */
-export interface Wait {
+export interface GradingLatency {
   readonly outcome: 'counterexample' | 'pass'
   readonly medianMs: number
   readonly slowest: string
   readonly slowestMs: number
 }
 
-/** A trial run of the bench measures only the first challenge. */
-const trialMsMax = 500
+/** Below this `measureMs`, the run is a smoke test and measures only the first challenge. */
+const smokeTestMsMax = 500
 
 /**
  * Grades a plausible wrong answer and then the solution of each challenge. Try is pressed as soon as the
@@ -19,15 +19,15 @@ const trialMsMax = 500
 export async function measureChallenges(
   playground: Playground,
   measureMs: number,
-): Promise<readonly Wait[]> {
+): Promise<readonly GradingLatency[]> {
   const times: { readonly id: string; readonly counterexample: number; readonly pass: number }[] =
     []
-  for (const { id, tempting } of measureMs < trialMsMax ? answers.slice(0, 1) : answers) {
+  for (const { id, tempting } of measureMs < smokeTestMsMax ? answers.slice(0, 1) : answers) {
     const { page } = await playground.open(`?session=worker&challenge=${id}`)
-    const waitFor = async (shown: string): Promise<number> => {
+    const waitFor = async (selector: string): Promise<number> => {
       const began = performance.now()
       await page.getByTestId('try').click()
-      await page.locator(shown).waitFor()
+      await page.locator(selector).waitFor()
       return performance.now() - began
     }
     await page.locator('.cm-content').fill(tempting.code)

@@ -6,7 +6,7 @@ import { encodeLink, type Lab, run, type Scenario } from '@lockstep/sim'
  * messages are in flight at any time after the election. The first leader needs all votes, so the election
  * timeouts are far apart.
  */
-const crowded: Scenario = {
+const heavyTraffic: Scenario = {
   v: 1,
   lab: 'raft',
   seed: 1,
@@ -20,7 +20,7 @@ const crowded: Scenario = {
 }
 const playFromMs = 16_000
 
-/** The frames of a page that plays a crowded run. */
+/** The frame timings of a page that plays a run with heavy traffic. */
 export interface FrameTimes {
   /** Messages in flight when the frames begin. */
   readonly inFlight: number
@@ -40,7 +40,7 @@ export async function measureFrames(
   lab: Lab,
   measureMs: number,
 ): Promise<FrameTimes> {
-  const query = `?session=worker&view=workbench&at=${playFromMs}#${encodeLink(crowded)}`
+  const query = `?session=worker&view=workbench&at=${playFromMs}#${encodeLink(heavyTraffic)}`
   const { page } = await playground.open('?session=worker')
   // At this speed the run does not end while its frames are timed.
   await page.evaluate(() => localStorage.setItem('lockstep.speed', '0.05'))
@@ -67,7 +67,7 @@ export async function measureFrames(
 
 /** Counts the messages of the crowded run that are in flight at a moment. */
 async function inFlightAt(lab: Lab, ms: number): Promise<number> {
-  const { trace } = await run(lab, crowded)
+  const { trace } = await run(lab, heavyTraffic)
   let inFlight = 0
   for (let row = 0; row < trace.length; row++) {
     const { at, kind } = trace.event(row)

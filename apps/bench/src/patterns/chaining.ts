@@ -29,7 +29,7 @@ const koa = compose<Request>(
   }),
 )
 
-async function passing(
+async function runChain(
   handle: (request: Request) => Promise<void>,
   times: number,
 ): Promise<unknown> {
@@ -45,7 +45,7 @@ export const chainingContests: readonly Contest[] = [
   {
     component: 'chain',
     work: 'pass five links and come back',
-    ours: { name: 'chain', run: (times) => passing(ours, times) },
-    peers: [{ name: 'koa-compose', run: (times) => passing(koa, times) }],
+    ours: { name: 'chain', run: (times) => runChain(ours, times) },
+    peers: [{ name: 'koa-compose', run: (times) => runChain(koa, times) }],
   },
 ]

@@ -42,10 +42,8 @@ export async function runContest(
   for (const peer of contest.peers) {
     if (!isDeepStrictEqual(await peer.run(1), expected)) throw new UnequalWork(contest, peer.name)
   }
-  const spent = await inRounds(contenders, options)
-  const ns = spent.map((rounds) =>
-    rounds.map(({ processorMs, times }) => (processorMs * 1e6) / times),
-  )
+  const timings = await inRounds(contenders, options)
+  const ns = timings.map((rounds) => rounds.map(({ cpuMs, times }) => (cpuMs * 1e6) / times))
   const [ours = [], ...theirs] = ns
   return theirs.map((peer, index) => ({
     component: contest.component,

@@ -14,7 +14,7 @@ interface Bus {
   emit(payload: number): void
 }
 
-const makers: Readonly<Record<string, () => Bus>> = {
+const busFactories: Readonly<Record<string, () => Bus>> = {
   EventBus: () => {
     const bus = new EventBus<Events>()
     return {
@@ -90,10 +90,10 @@ function subscribing(name: string, make: () => Bus, listeners: number): Contende
   }
 }
 
-type Make = (name: string, make: () => Bus, listeners: number) => Contender
+type ContenderFactory = (name: string, make: () => Bus, listeners: number) => Contender
 
-function contest(work: string, contender: Make, listeners: number): Contest {
-  const [ours, ...peers] = Object.entries(makers).map(([name, make]) =>
+function contest(work: string, contender: ContenderFactory, listeners: number): Contest {
+  const [ours, ...peers] = Object.entries(busFactories).map(([name, make]) =>
     contender(name, make, listeners),
   )
   return { component: 'EventBus', work, ours: ours as Contender, peers }

@@ -3,17 +3,17 @@ import jexl from 'jexl'
 import type { Contest } from './contest.ts'
 import type { Contender } from '../rounds.ts'
 
-const world = {
+const root = {
   nodes: { n1: { role: 'leader', term: 4 }, n2: { role: 'follower', term: 3 } },
   log: [{ term: 1 }, { term: 3 }, { term: 4 }],
 }
 const condition = "nodes.n1.role == 'leader' && nodes.n1.term > 3 && log[2].term + 1 == 5"
 
-interface Compiled {
+interface CompiledExpression {
   readonly evaluate: () => unknown
 }
 
-function evaluating(name: string, { evaluate }: Compiled): Contender {
+function evaluating(name: string, { evaluate }: CompiledExpression): Contender {
   return {
     name,
     run: (times) => {
@@ -24,7 +24,7 @@ function evaluating(name: string, { evaluate }: Compiled): Contender {
   }
 }
 
-function parsing(name: string, compile: (text: string) => Compiled): Contender {
+function parsing(name: string, compile: (text: string) => CompiledExpression): Contender {
   return {
     name,
     run: (times) => {
@@ -35,13 +35,13 @@ function parsing(name: string, compile: (text: string) => Compiled): Contender {
   }
 }
 
-const ours = (text: string): Compiled => {
+const ours = (text: string): CompiledExpression => {
   const expression = new Expression(text)
-  return { evaluate: () => expression.evaluate(world) }
+  return { evaluate: () => expression.evaluate(root) }
 }
-const theirs = (text: string): Compiled => {
+const theirs = (text: string): CompiledExpression => {
   const expression = jexl.compile(text)
-  return { evaluate: () => expression.evalSync(world) }
+  return { evaluate: () => expression.evalSync(root) }
 }
 
 export const interpretingContests: readonly Contest[] = [

@@ -13,15 +13,15 @@ import type { Contest } from './contest.ts'
 import type { Contender } from '../rounds.ts'
 
 const numbers: readonly number[] = Array.from({ length: 1000 }, (_, at) => at)
-const fits = (n: number): boolean => n % 3 === 0
-const change = (n: number): number => n * 2
+const isMultipleOf3 = (n: number): boolean => n % 3 === 0
+const double = (n: number): number => n * 2
 
 /** Yields the numbers asynchronously. */
-async function* arriving(): AsyncGenerator<number> {
+async function* asyncNumbers(): AsyncGenerator<number> {
   for (const number of numbers) yield number
 }
 
-function draining(name: string, drain: () => unknown): Contender {
+function syncContender(name: string, drain: () => unknown): Contender {
   return {
     name,
     run: (times) => {
@@ -32,7 +32,7 @@ function draining(name: string, drain: () => unknown): Contender {
   }
 }
 
-function awaiting(name: string, drain: () => Promise<unknown>): Contender {
+function asyncContender(name: string, drain: () => Promise<unknown>): Contender {
   return {
     name,
     run: async (times) => {
@@ -49,42 +49,54 @@ async function listOf(elements: AsyncIterable<number>): Promise<number[]> {
   return list
 }
 
-const work = async (n: number): Promise<number> => change(n)
+const work = async (n: number): Promise<number> => double(n)
 const few = numbers.slice(0, 200)
 
 export const iteratingContests: readonly Contest[] = [
   {
     component: 'Sequence',
     work: 'filter, map and take 300 of 1000',
-    ours: draining('Sequence', () => [
-      ...Sequence.from(numbers).filter(fits).map(change).take(300),
+    ours: syncContender('Sequence', () => [
+      ...Sequence.from(numbers).filter(isMultipleOf3).map(double).take(300),
     ]),
     peers: [
-      draining('ix', () => [...from(numbers).pipe(filter(fits), map(change), take(300))]),
-      draining('Iterator of the language', () =>
-        numbers.values().filter(fits).map(change).take(300).toArray(),
+      syncContender('ix', () => [
+        ...from(numbers).pipe(filter(isMultipleOf3), map(double), take(300)),
+      ]),
+      syncContender('Iterator of the language', () =>
+        numbers.values().filter(isMultipleOf3).map(double).take(300).toArray(),
       ),
     ],
   },
   {
     component: 'AsyncSequence',
     work: 'filter, map and take 300 of 1000 that arrive',
-    ours: awaiting('AsyncSequence', () =>
-      listOf(AsyncSequence.from(arriving()).filter(fits).map(change).take(300)),
+    ours: asyncContender('AsyncSequence', () =>
+      listOf(AsyncSequence.from(asyncNumbers()).filter(isMultipleOf3).map(double).take(300)),
     ),
     peers: [
-      awaiting('ix', () =>
-        listOf(asyncFrom(arriving()).pipe(asyncFilter(fits), asyncMap(change), asyncTake(300))),
+      asyncContender('ix', () =>
+        listOf(
+          asyncFrom(asyncNumbers()).pipe(
+            asyncFilter(isMultipleOf3),
+            asyncMap(double),
+            asyncTake(300),
+          ),
+        ),
       ),
     ],
   },
   {
     component: 'AsyncSequence',
     work: 'do 200 pieces of work, eight at a time',
-    ours: awaiting('mapConcurrent', () => AsyncSequence.from(few).mapConcurrent(work, 8).toArray()),
+    ours: asyncContender('mapConcurrent', () =>
+      AsyncSequence.from(few).mapConcurrent(work, 8).toArray(),
+    ),
     peers: [
-      awaiting('p-map, as an iterator', () => listOf(pMapIterable(few, work, { concurrency: 8 }))),
-      awaiting('p-map, all at the end', () => pMap(few, work, { concurrency: 8 })),
+      asyncContender('p-map, as an iterator', () =>
+        listOf(pMapIterable(few, work, { concurrency: 8 })),
+      ),
+      asyncContender('p-map, all at the end', () => pMap(few, work, { concurrency: 8 })),
     ],
   },
 ]

@@ -5,8 +5,8 @@ import type { RoundOptions } from '../rounds.ts'
 import { emittingContests } from './emitting.ts'
 import { interpretingContests } from './interpreting.ts'
 import { iteratingContests } from './iterating.ts'
-import { sharingContests } from './sharing.ts'
-import { switchingContests } from './switching.ts'
+import { internPoolContests } from './intern-pool.ts'
+import { stateMachineContests } from './state-machine.ts'
 import { undoingContests } from './undoing.ts'
 
 /** Compares components of `@lockstep/patterns` with popular equivalents. */
@@ -14,8 +14,8 @@ export const contests: readonly Contest[] = [
   ...cloningContests,
   ...emittingContests,
   ...chainingContests,
-  ...switchingContests,
-  ...sharingContests,
+  ...stateMachineContests,
+  ...internPoolContests,
   ...iteratingContests,
   ...interpretingContests,
   ...undoingContests,

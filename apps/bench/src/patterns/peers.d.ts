@@ -8,10 +8,10 @@ declare module 'koa-compose' {
 }
 
 declare module 'jexl' {
-  interface Compiled {
+  interface CompiledExpression {
     evalSync(context: object): unknown
   }
-  const jexl: { compile(text: string): Compiled }
+  const jexl: { compile(text: string): CompiledExpression }
   export default jexl
 }
 

@@ -7,7 +7,7 @@ import {
 } from '@lockstep/servers'
 import { etcdPrograms } from '../etcd-store.ts'
 import { bytesField, type Fields, fieldsOf, grpcFrame, numberField } from '../grpc.ts'
-import { call, once, opened } from '../grpc-calls.ts'
+import { call, callOnce, openConnection } from '../grpc-calls.ts'
 import { memberNumbers, Members } from './members.ts'
 import { eventually, sampleOf, type Session, type Subject, valueOf } from './subject.ts'
 
@@ -37,8 +37,8 @@ export class EtcdSubject implements Subject {
     this.name = program === 'etcd' ? 'etcd' : 'lockstep etcd'
     this.#program = program
     this.#ports = ports
-    this.members = new Members(directory, (at, isJoining) =>
-      Promise.resolve(this.#commandOf(at, isJoining)),
+    this.members = new Members(directory, (member, isJoining) =>
+      Promise.resolve(this.#commandOf(member, isJoining)),
     )
   }
 
@@ -93,38 +93,38 @@ export class EtcdSubject implements Subject {
   }
 
   async leadership(): Promise<{ leader: number; term: number }> {
-    for (const at of memberNumbers) {
-      const { id, leader, term } = await this.#statusOf(at)
+    for (const member of memberNumbers) {
+      const { id, leader, term } = await this.#statusOf(member)
       if (id !== leader) continue
       this.#connection?.close()
-      this.#connection = opened(this.#clientUrl(at))
-      return { leader: at, term }
+      this.#connection = openConnection(this.#clientUrl(member))
+      return { leader: member, term }
     }
     throw new Error('no member leads')
   }
 
-  /** etcd needs a membership change for this. */
-  async replace(at: number): Promise<void> {
-    const { id } = await this.#statusOf(at)
-    await this.members.wipe(at)
+  /** etcd also needs the member removed and added again. */
+  async replace(member: number): Promise<void> {
+    const { id } = await this.#statusOf(member)
+    await this.members.wipe(member)
     if (this.#program === 'etcd') {
       await this.#call('Cluster/MemberRemove', numberField(1, id))
       const add = (): Promise<Fields> =>
-        this.#call('Cluster/MemberAdd', bytesField(1, this.#peerUrl(at)))
+        this.#call('Cluster/MemberAdd', bytesField(1, this.#peerUrl(member)))
       await eventually(this.members, add)
     }
-    await this.members.start(at, true)
+    await this.members.start(member, true)
   }
 
-  async verify(at: number, keys: number): Promise<void> {
+  async verify(member: number, keys: number): Promise<void> {
     const read = (...fields: Buffer[]): Promise<Fields> =>
-      once(this.#clientUrl(at), '/etcdserverpb.KV/Range', Buffer.concat(fields), timeoutMs)
+      callOnce(this.#clientUrl(member), '/etcdserverpb.KV/Range', Buffer.concat(fields), timeoutMs)
     const all = await read(bytesField(1, 'key/'), bytesField(2, 'key0'), numberField(9, 1))
-    if (Number(all.get(4) ?? 0) < keys) throw new Error(`member ${at} lacks keys`)
+    if (Number(all.get(4) ?? 0) < keys) throw new Error(`member ${member} lacks keys`)
     for (const key of sampleOf(keys)) {
       const kv = fieldsOf((await read(bytesField(1, nameOf(key)))).get(2) as Uint8Array)
       const isRight = valueOf(key, this.valueBytes).equals(kv.get(5) as Uint8Array)
-      if (!isRight) throw new Error(`member ${at} has a wrong value for key ${key}`)
+      if (!isRight) throw new Error(`member ${member} has a wrong value for key ${key}`)
     }
   }
 
@@ -143,34 +143,41 @@ export class EtcdSubject implements Subject {
     return fieldsOf(await call(this.#connected, path, Buffer.concat(fields), timeoutMs))
   }
 
-  async #statusOf(at: number): Promise<{ id: bigint; leader: unknown; term: number }> {
+  async #statusOf(member: number): Promise<{ id: bigint; leader: unknown; term: number }> {
     const path = '/etcdserverpb.Maintenance/Status'
-    const status = await once(this.#clientUrl(at), path, Buffer.alloc(0), timeoutMs)
+    const status = await callOnce(this.#clientUrl(member), path, Buffer.alloc(0), timeoutMs)
     const id = fieldsOf(status.get(1) as Uint8Array).get(2) as bigint
     return { id, leader: status.get(4), term: Number(status.get(6)) }
   }
 
-  #peerUrl(at: number): string {
-    return `http://127.0.0.1:${this.#ports[at]}`
+  #peerUrl(member: number): string {
+    return `http://127.0.0.1:${this.#ports[member]}`
   }
 
-  #clientUrl(at: number): string {
-    return `http://127.0.0.1:${this.#ports[3 + at]}`
+  #clientUrl(member: number): string {
+    return `http://127.0.0.1:${this.#ports[3 + member]}`
   }
 
-  #commandOf(at: number, isJoining: boolean): Command {
-    const [peer, client] = [this.#peerUrl(at), this.#clientUrl(at)]
+  #commandOf(member: number, isJoining: boolean): Command {
+    const [peer, client] = [this.#peerUrl(member), this.#clientUrl(member)]
     const cluster = memberNumbers.map((one) => `e${one}=${this.#peerUrl(one)}`).join()
     const { file, arguments: first } = etcdPrograms[this.#program]
-    const words = [
+    const args = [
       first,
-      ['--name', `e${at}`, '--data-dir', this.members.directoryOf(at), '--log-level', 'error'],
+      [
+        '--name',
+        `e${member}`,
+        '--data-dir',
+        this.members.directoryOf(member),
+        '--log-level',
+        'error',
+      ],
       ['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
       ['--listen-client-urls', client, '--advertise-client-urls', client],
       ['--initial-cluster', cluster, '--initial-cluster-state', isJoining ? 'existing' : 'new'],
       ['--quota-backend-bytes', String(quotaBytes)],
     ]
-    return { file, arguments: words.flat() }
+    return { file, arguments: args.flat() }
   }
 }
 

@@ -3,37 +3,37 @@ import { join } from 'node:path'
 import { type Command, ServerProcess, type TemporaryDirectory } from '@lockstep/servers'
 import { residentMegabytes } from '../processes.ts'
 
-/** The three processes of a cluster. Member `at` keeps its data in `directoryOf(at)`. */
+/** The three processes of a cluster. Each member keeps its data in its own directory. */
 export class Members {
   readonly #directory: TemporaryDirectory
-  readonly #commandOf: (at: number, isJoining: boolean) => Promise<Command>
+  readonly #commandOf: (member: number, isJoining: boolean) => Promise<Command>
   readonly #processes = new Map<number, ServerProcess>()
 
   constructor(
     directory: TemporaryDirectory,
-    commandOf: (at: number, isJoining: boolean) => Promise<Command>,
+    commandOf: (member: number, isJoining: boolean) => Promise<Command>,
   ) {
     this.#directory = directory
     this.#commandOf = commandOf
   }
 
-  directoryOf(at: number): string {
-    return join(this.#directory.path, String(at))
+  directoryOf(member: number): string {
+    return join(this.#directory.path, String(member))
   }
 
-  async start(at: number, isJoining: boolean = false): Promise<void> {
-    this.#processes.set(at, ServerProcess.launch(await this.#commandOf(at, isJoining)))
+  async start(member: number, isJoining: boolean = false): Promise<void> {
+    this.#processes.set(member, ServerProcess.launch(await this.#commandOf(member, isJoining)))
   }
 
   async startAll(): Promise<void> {
-    for (const at of memberNumbers) await this.start(at)
+    for (const member of memberNumbers) await this.start(member)
   }
 
   /** Kills a member, and removes its data. */
-  async wipe(at: number): Promise<void> {
-    await this.#processes.get(at)?.kill()
-    this.#processes.delete(at)
-    await rm(this.directoryOf(at), { recursive: true })
+  async wipe(member: number): Promise<void> {
+    await this.#processes.get(member)?.kill()
+    this.#processes.delete(member)
+    await rm(this.directoryOf(member), { recursive: true })
   }
 
   async killAll(): Promise<void> {
@@ -42,8 +42,8 @@ export class Members {
 
   /** @throws if a member has ended by itself. */
   checkAlive(): void {
-    for (const [at, { hasEnded }] of this.#processes) {
-      if (hasEnded) throw new Error(`member ${at} has ended`)
+    for (const [member, { hasEnded }] of this.#processes) {
+      if (hasEnded) throw new Error(`member ${member} has ended`)
     }
   }
 
@@ -56,7 +56,9 @@ export class Members {
 
   /** The files of the largest member in MiB. */
   async disk(): Promise<number> {
-    const sizes = await Promise.all(memberNumbers.map((at) => bytesBelow(this.directoryOf(at))))
+    const sizes = await Promise.all(
+      memberNumbers.map((member) => bytesBelow(this.directoryOf(member))),
+    )
     return Math.round(Math.max(...sizes) / 2 ** 20)
   }
 

@@ -69,7 +69,8 @@ export async function measureSize(given: Subject, share: number): Promise<SizeFi
   await members.killAll()
   const restartSeconds = await secondsOf(async () => {
     await members.startAll()
-    for (const at of memberNumbers) await eventually(members, () => subject.verify(at, keys))
+    for (const member of memberNumbers)
+      await eventually(members, () => subject.verify(member, keys))
   })
   return {
     system: subject.name,

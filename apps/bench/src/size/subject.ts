@@ -23,9 +23,9 @@ export interface Subject extends AsyncDisposable {
   /** The leader and its term or epoch. */
   leadership(): Promise<{ readonly leader: number; readonly term: number }>
   /** Replaces a follower by one with an empty disk. */
-  replace(at: number): Promise<void>
+  replace(member: number): Promise<void>
   /** Rejects unless a member has at least `keys` keys, and the right values in a sample of them. */
-  verify(at: number, keys: number): Promise<void>
+  verify(member: number, keys: number): Promise<void>
 }
 
 export interface Session {

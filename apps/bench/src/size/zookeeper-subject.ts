@@ -65,15 +65,15 @@ export class ZooKeeperSubject implements Subject {
     this.name = program === 'zookeeper' ? 'ZooKeeper' : 'lockstep zookeeper'
     this.#program = program
     this.#ports = ports
-    this.members = new Members(directory, (at) => this.#commandOf(at))
+    this.members = new Members(directory, (member) => this.#commandOf(member))
   }
 
   async create(key: number): Promise<void> {
     const client = await this.#connected
     const parent = Math.floor(key / siblings)
-    const made = this.#parents.get(parent) ?? create(client, `/${parent}`, Buffer.alloc(0))
-    this.#parents.set(parent, made)
-    await made
+    const created = this.#parents.get(parent) ?? create(client, `/${parent}`, Buffer.alloc(0))
+    this.#parents.set(parent, created)
+    await created
     await create(client, pathOf(key), this.#dataOf(key))
   }
 
@@ -105,29 +105,29 @@ export class ZooKeeperSubject implements Subject {
   }
 
   async leadership(): Promise<{ leader: number; term: number }> {
-    for (const at of memberNumbers) {
-      const report = await this.#reportOf(at)
+    for (const member of memberNumbers) {
+      const report = await this.#reportOf(member)
       if (!report.includes('Mode: leader')) continue
-      this.#leader = at
-      return { leader: at, term: Number(BigInt(/Zxid: (\w+)/.exec(report)?.[1] ?? 0) >> 32n) }
+      this.#leader = member
+      return { leader: member, term: Number(BigInt(/Zxid: (\w+)/.exec(report)?.[1] ?? 0) >> 32n) }
     }
     throw new Error('no member leads')
   }
 
-  async replace(at: number): Promise<void> {
-    await this.members.wipe(at)
-    await this.members.start(at, true)
+  async replace(member: number): Promise<void> {
+    await this.members.wipe(member)
+    await this.members.start(member, true)
   }
 
-  async verify(at: number, keys: number): Promise<void> {
-    const [, count = 0] = /Node count: (\d+)/.exec(await this.#reportOf(at)) ?? []
-    if (Number(count) < keys) throw new Error(`member ${at} lacks znodes`)
-    const client = await this.#connect(at)
+  async verify(member: number, keys: number): Promise<void> {
+    const [, count = 0] = /Node count: (\d+)/.exec(await this.#reportOf(member)) ?? []
+    if (Number(count) < keys) throw new Error(`member ${member} lacks znodes`)
+    const client = await this.#connect(member)
     try {
       for (const key of sampleOf(keys)) {
         const data = await fromCallback<Buffer>((done) => client.getData(pathOf(key), done))
         if (!this.#dataOf(key).equals(data))
-          throw new Error(`member ${at} has wrong data in znode ${key}`)
+          throw new Error(`member ${member} has wrong data in znode ${key}`)
       }
     } finally {
       this.#close(client)
@@ -143,13 +143,13 @@ export class ZooKeeperSubject implements Subject {
     return (this.#client ??= this.#connect(this.#leader))
   }
 
-  #connect(at: number): Promise<Client> {
-    const client = createClient(`127.0.0.1:${this.#ports[at]}`, { sessionTimeout: 10_000 })
+  #connect(member: number): Promise<Client> {
+    const client = createClient(`127.0.0.1:${this.#ports[member]}`, { sessionTimeout: 10_000 })
     this.#clients.add(client)
     return new Promise((resolve, reject) => {
-      const late = setTimeout(() => reject(new Error(`member ${at} gives no session`)), 30_000)
+      const timer = setTimeout(() => reject(new Error(`member ${member} gives no session`)), 30_000)
       client.once('connected', () => {
-        clearTimeout(late)
+        clearTimeout(timer)
         resolve(client)
       })
       client.connect()
@@ -165,16 +165,20 @@ export class ZooKeeperSubject implements Subject {
     return Buffer.from(valueOf(key, this.valueBytes / 2).toString('hex'))
   }
 
-  #reportOf(at: number): Promise<string> {
-    const socket = connect({ host: '127.0.0.1', port: this.#ports[at] as number, timeout: 30_000 })
-    socket.on('timeout', () => socket.destroy(new Error(`member ${at} does not answer`)))
+  #reportOf(member: number): Promise<string> {
+    const socket = connect({
+      host: '127.0.0.1',
+      port: this.#ports[member] as number,
+      timeout: 30_000,
+    })
+    socket.on('timeout', () => socket.destroy(new Error(`member ${member} does not answer`)))
     socket.write('srvr')
     return text(socket)
   }
 
-  /** With the timeouts of ZooKeeper's own example. */
-  async #commandOf(at: number): Promise<Command> {
-    const dataDir = this.members.directoryOf(at)
+  /** Writes a member's `zoo.cfg`, with the timeouts of ZooKeeper's sample, and returns its command. */
+  async #commandOf(member: number): Promise<Command> {
+    const dataDir = this.members.directoryOf(member)
     const [ports, file] = [this.#ports, join(dataDir, 'zoo.cfg')]
     const servers = memberNumbers.map(
       (one) =>
@@ -182,7 +186,7 @@ export class ZooKeeperSubject implements Subject {
     )
     const settings = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'maxClientCnxns=0']
     await mkdir(dataDir, { recursive: true })
-    await writeFile(join(dataDir, 'myid'), String(at + 1))
+    await writeFile(join(dataDir, 'myid'), String(member + 1))
     await writeFile(file, [`dataDir=${dataDir}`, ...settings, ...servers].join('\n'))
     const program = programs[this.#program]
     return { file: program.file, arguments: [...program.arguments, file] }

@@ -5,7 +5,7 @@ import { json } from 'node:stream/consumers'
 import { PostgresResource } from '@lockstep/tx'
 import { Service } from '@lockstep/tx/services'
 import { Pool } from 'pg'
-import { change } from './by-hand.ts'
+import { updateBalance } from './baselines.ts'
 
 const [name = '', connectionString, secret = ''] = process.argv.slice(2)
 const pool = new Pool({ connectionString, max: 20 })
@@ -19,7 +19,7 @@ async function inLocalTransaction(values: string[]): Promise<void> {
   const client = await pool.connect()
   try {
     await client.query('begin')
-    await client.query(change, values)
+    await client.query(updateBalance, values)
     await client.query('commit')
   } finally {
     client.release()
@@ -29,11 +29,11 @@ async function inLocalTransaction(values: string[]): Promise<void> {
 async function handle(request: IncomingMessage, response: ServerResponse): Promise<object> {
   if (request.url === '/lockstep') return await service.answer(request)
   const values = (await json(request)) as string[]
-  if (request.url === '/autocommit') await pool.query(change, values)
+  if (request.url === '/autocommit') await pool.query(updateBalance, values)
   else if (request.url === '/local') await inLocalTransaction(values)
   else
     await service.join(request, response, async (joined) =>
-      (await joined.on('db')).query(change, values),
+      (await joined.on('db')).query(updateBalance, values),
     )
   return {}
 }

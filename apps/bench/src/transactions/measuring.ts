@@ -2,7 +2,7 @@ import { type RunningServer, startServer } from '@lockstep/servers'
 import { PostgresAtResource } from '@lockstep/tx'
 import { Pool } from 'pg'
 import { cpuTimeOfTrees } from '../processes.ts'
-import { type Banks, type Transfer, undoTable } from './by-hand.ts'
+import { type Banks, type Transfer, undoTable } from './baselines.ts'
 
 /** One figure. */
 export interface TransactionRow {
@@ -86,7 +86,7 @@ async function warmUp(transfer: Transfer, outstanding: number, count: number): P
 }
 
 /** Warms the contenders up and measures them alternately. CPU time covers this process and `pids`. */
-export async function alternating(
+export async function measureAlternately(
   contenders: readonly Transfer[],
   outstanding: number,
   pids: readonly number[],

@@ -6,8 +6,13 @@ import { Saga } from '@lockstep/tx'
 import { SqlSagas } from '@lockstep/tx/sql-sagas'
 import { Pool } from 'pg'
 import { median, medianRatio } from '../rounds.ts'
-import type { Transfer } from './by-hand.ts'
-import { alternating, row, type TransactionBenchOptions, type TransactionRow } from './measuring.ts'
+import type { Transfer } from './baselines.ts'
+import {
+  measureAlternately,
+  row,
+  type TransactionBenchOptions,
+  type TransactionRow,
+} from './measuring.ts'
 
 const step = (): Promise<number> => Promise.resolve(1)
 
@@ -47,7 +52,7 @@ export async function sagaRates(
       (input) => sagas.run(saga, input, { id: randomUUID() }),
       (input) => DBOS.withNextWorkflowID(randomUUID(), () => workflow(input)),
     ]
-    const [ours, theirs] = await alternating(contenders, outstanding, [server.pid], options)
+    const [ours, theirs] = await measureAlternately(contenders, outstanding, [server.pid], options)
     if (ours === undefined || theirs === undefined) return []
     return [
       row('sagas in SQL: a second', outstanding, median(ours.perSecond)),

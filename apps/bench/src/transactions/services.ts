@@ -7,9 +7,9 @@ import { Coordinator } from '@lockstep/tx'
 import { openFileLog } from '@lockstep/tx/node'
 import { remoteService, type ServiceSession } from '@lockstep/tx/services'
 import { median, medianRatio } from '../rounds.ts'
-import type { Transfer } from './by-hand.ts'
+import type { Transfer } from './baselines.ts'
 import {
-  alternating,
+  measureAlternately,
   type Rates,
   row,
   type TransactionBenchOptions,
@@ -68,7 +68,7 @@ export async function serviceRates(
             for (const [side, url] of urls.entries()) await post(fetch, url + path, account, side)
           },
       )
-      const [ours, ...others] = await alternating(
+      const [ours, ...others] = await measureAlternately(
         [coordinated, ...uncoordinated],
         outstanding,
         pids,

@@ -4,7 +4,13 @@ import { Coordinator, type DecisionLog, PostgresAtResource, PostgresResource } f
 import { openFileLog } from '@lockstep/tx/node'
 import type { PoolClient } from 'pg'
 import { median, medianRatio } from '../rounds.ts'
-import { type Banks, change, preparedByHand, type Transfer, undoableByHand } from './by-hand.ts'
+import {
+  type Banks,
+  updateBalance,
+  manualTwoPhaseCommit,
+  type Transfer,
+  manualUndoLog,
+} from './baselines.ts'
 import {
   runLoad,
   row,
@@ -25,14 +31,15 @@ export async function benchTransactions(
   await withBanks(100, async (banks, servers) => {
     for (const outstanding of options.outstanding)
       rows.push(...(await rates(banks, outstanding, options)))
-    const most = Math.max(...options.outstanding)
-    rows.push(...(await serviceRates(servers, most, options)))
-    for (const server of servers.slice(0, 1)) rows.push(...(await sagaRates(server, most, options)))
+    const outstandingMax = Math.max(...options.outstanding)
+    rows.push(...(await serviceRates(servers, outstandingMax, options)))
+    for (const server of servers.slice(0, 1))
+      rows.push(...(await sagaRates(server, outstandingMax, options)))
   })
   return [...rows, await withBanks(options.inDoubt, (banks) => recovery(banks, options.inDoubt))]
 }
 
-/** Two contenders each: ours, and the same by hand. */
+/** The commit protocols. Each has two contenders: ours, and a hand-written baseline. */
 const kinds = ['prepared, with locks', 'undo records (AT)'] as const
 
 function rates(
@@ -52,22 +59,22 @@ function rates(
         'west-at': new PostgresAtResource(banks.west),
       },
     })
-    const by =
+    const coordinated =
       (from: 'east' | 'east-at', to: 'west' | 'west-at'): Transfer =>
       (account) =>
         coordinator.run(async (transaction) => {
           const sessions = await Promise.all([transaction.on(from), transaction.on(to)])
           await Promise.all(
             sessions.map((one, side) =>
-              one.query(change, [String(account), side === 0 ? '-1' : '1']),
+              one.query(updateBalance, [String(account), side === 0 ? '-1' : '1']),
             ),
           )
         })
     const contenders = [
-      by('east', 'west'),
-      preparedByHand(banks),
-      by('east-at', 'west-at'),
-      undoableByHand(banks),
+      coordinated('east', 'west'),
+      manualTwoPhaseCommit(banks),
+      coordinated('east-at', 'west-at'),
+      manualUndoLog(banks),
     ]
     const perSecond = contenders.map((): number[] => [])
     const syncsPerTransaction: number[] = []
@@ -135,12 +142,12 @@ function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRo
       patienceMs: 1,
     })
     for (let done = 0; done < inDoubt; done += 20) {
-      const some = Array.from({ length: Math.min(20, inDoubt - done) }, (_, at) => done + at)
+      const batch = Array.from({ length: Math.min(20, inDoubt - done) }, (_, at) => done + at)
       await Promise.all(
-        some.map((account) =>
+        batch.map((account) =>
           crashing.run(async (transaction) => {
             for (const side of ['east', 'west'] as const) {
-              await (await transaction.on(side)).query(change, [account, 1])
+              await (await transaction.on(side)).query(updateBalance, [account, 1])
             }
           }),
         ),

@@ -2,7 +2,7 @@ import { chown, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { findProgram } from '../find-program.ts'
 import type { ServerProgram } from '../server-program.ts'
-import { otherUser, postgres } from './postgres.ts'
+import { unprivilegedUser, postgres } from './postgres.ts'
 
 const program = (): string | undefined => findProgram('pgbouncer', ['/usr/sbin'])
 
@@ -18,7 +18,7 @@ export const pgbouncer: ServerProgram = {
   find: () => [program()],
   prepare: async ({ directory, settings }) => {
     if (settings['server_port'] === undefined) throw new Error('the setting server_port is missing')
-    const { user } = await otherUser()
+    const { user } = await unprivilegedUser()
     if (user !== undefined) await chown(directory, user.uid, user.gid)
   },
   command: async ({ directory, ports: [port], settings: { server_port: server, ...settings } }) => {
@@ -37,6 +37,6 @@ export const pgbouncer: ServerProgram = {
     ]
     const config = join(directory, 'pgbouncer.ini')
     await writeFile(config, `${lines.join('\n')}\n`)
-    return { ...(await otherUser()), file: program() ?? 'pgbouncer', arguments: [config] }
+    return { ...(await unprivilegedUser()), file: program() ?? 'pgbouncer', arguments: [config] }
   },
 }

@@ -8,23 +8,23 @@ import type { ServerConfig, ServerProgram } from '../server-program.ts'
 import { isRoot, userNamed } from '../user.ts'
 
 /** Overrides the folder of the binaries. If it lacks the programs, there is no fallback. */
-const chosen = process.env['LOCKSTEP_POSTGRES_BIN'] ?? ''
+const binDirectory = process.env['LOCKSTEP_POSTGRES_BIN'] ?? ''
 const find = (name: string): string | undefined =>
-  chosen === '' ? findProgram(name, packaged()) : findProgramIn(name, [chosen])
+  binDirectory === '' ? findProgram(name, debianDirectories()) : findProgramIn(name, [binDirectory])
 const initdb = (): string | undefined => find('initdb')
 const server = (): string | undefined => find('postgres')
 const data = (config: ServerConfig): string => join(config.directory, 'data')
 
 /** Returns the directories in which Debian installs each version. The newest version is first. */
-function packaged(): readonly string[] {
+function debianDirectories(): readonly string[] {
   const root = '/usr/lib/postgresql'
   if (!existsSync(root)) return []
   const versions = readdirSync(root).toSorted((a, b) => Number(b) - Number(a))
   return versions.map((version) => join(root, version, 'bin'))
 }
 
-/** PostgreSQL refuses to run as root. So root starts it as the user of its package. */
-export async function otherUser(): Promise<{ user?: { uid: number; gid: number } }> {
+/** The user to run the server as. PostgreSQL refuses to run as root, so root switches to `postgres`. */
+export async function unprivilegedUser(): Promise<{ user?: { uid: number; gid: number } }> {
   return isRoot() ? { user: await userNamed('postgres') } : {}
 }
 
@@ -32,20 +32,20 @@ export async function otherUser(): Promise<{ user?: { uid: number; gid: number }
 export const postgres: ServerProgram = {
   ports: 1,
   remedy:
-    chosen === ''
+    binDirectory === ''
       ? 'On Debian, install postgresql.'
       : 'LOCKSTEP_POSTGRES_BIN must name the folder of initdb and postgres.',
   // A 'fast shutdown', which does not wait for the clients to leave.
   stopSignal: 'SIGINT',
   find: () => [initdb(), server()],
   prepare: async (config) => {
-    const { user } = await otherUser()
+    const { user } = await unprivilegedUser()
     if (user !== undefined) await chown(config.directory, user.uid, user.gid)
     const args = ['-D', data(config), '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--no-sync']
     await runToEnd(initdb() ?? 'initdb', [...args, '--locale=C'], user)
   },
   command: async (config) => ({
-    ...(await otherUser()),
+    ...(await unprivilegedUser()),
     file: server() ?? 'postgres',
     arguments: [
       ['-D', data(config), '-p', String(config.ports[0])],

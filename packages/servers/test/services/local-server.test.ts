@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { probe } from '../../src/probe.ts'
 import { findProgram } from '../../src/find-program.ts'
 import { LocalServer } from '../../src/local-server.ts'
-import { isAvailable } from '../../src/need.ts'
+import { isAvailable } from '../../src/requirement.ts'
 import type { ServerProgram } from '../../src/server-program.ts'
 import { childrenOf, directoriesOf, isGone } from '../traces.ts'
 

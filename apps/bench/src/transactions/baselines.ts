@@ -9,9 +9,9 @@ export interface Banks {
 /** Moves money between the accounts with this number. */
 export type Transfer = (account: number) => Promise<unknown>
 
-export const change = 'update account set balance = balance + $2 where id = $1'
+export const updateBalance = 'update account set balance = balance + $2 where id = $1'
 
-let names = 0
+let transactionCount = 0
 
 async function onBoth(
   { east, west }: Banks,
@@ -29,12 +29,12 @@ async function onBoth(
  * Two-phase commit with the statements of PostgreSQL, and without a decision log: after a crash nobody knows
  * which transactions to commit.
  */
-export function preparedByHand(banks: Banks): Transfer {
+export function manualTwoPhaseCommit(banks: Banks): Transfer {
   return async (account) => {
-    const name = `by hand ${++names}`
+    const name = `by hand ${++transactionCount}`
     await onBoth(banks, async (client, amount) => {
       await client.query('begin')
-      await client.query(change, [account, amount])
+      await client.query(updateBalance, [account, amount])
       await client.query(`prepare transaction '${name} ${amount}'`)
     })
     await Promise.all([
@@ -44,25 +44,25 @@ export function preparedByHand(banks: Banks): Transfer {
   }
 }
 
-/** The table for the old rows of `undoableByHand`. */
+/** The undo log table of `manualUndoLog`. */
 export const undoTable = 'create table undo (name text, id int, before text)'
 
 /**
  * Commits at once, and keeps the old row until both databases have committed. It does not check whether
  * another transaction has changed the row.
  */
-export function undoableByHand(banks: Banks): Transfer {
+export function manualUndoLog(banks: Banks): Transfer {
   return async (account) => {
-    const name = `by hand ${++names}`
+    const name = `by hand ${++transactionCount}`
     await onBoth(banks, async (client, amount) => {
       await client.query('begin')
       const old = 'select account::text as row from account where id = $1 for update'
       const { rows } = await client.query<{ row: string }>(old, [account])
-      await client.query(change, [account, amount])
+      await client.query(updateBalance, [account, amount])
       await client.query('insert into undo values ($1, $2, $3)', [name, account, rows[0]?.row])
       await client.query('commit')
     })
-    const forget = 'delete from undo where name = $1'
-    await Promise.all([banks.east.query(forget, [name]), banks.west.query(forget, [name])])
+    const deleteUndo = 'delete from undo where name = $1'
+    await Promise.all([banks.east.query(deleteUndo, [name]), banks.west.query(deleteUndo, [name])])
   }
 }

@@ -8,15 +8,17 @@ import { ZooKeeperClients, type ZooKeeperStore } from './zookeeper-store.ts'
 const command = fileURLToPath(new URL('../../cli/bin/lockstep.js', import.meta.url))
 
 /** Runs `lockstep zookeeper` in a process of its own. */
-export function launchZooKeeper(...words: readonly string[]): ServerProcess {
+export function launchZooKeeper(...args: readonly string[]): ServerProcess {
   return ServerProcess.launch({
     file: process.execPath,
-    arguments: [command, 'zookeeper', ...words],
+    arguments: [command, 'zookeeper', ...args],
   })
 }
 
 /** Three processes of `lockstep zookeeper`, with the timeouts of ZooKeeper's own example. */
-export async function startClientPorts(): Promise<Pick<ZooKeeperStore, 'pids' | 'open' | 'stop'>> {
+export async function startLockstepEnsemble(): Promise<
+  Pick<ZooKeeperStore, 'pids' | 'open' | 'stop'>
+> {
   const directory = await temporaryDirectory('lockstep-bench-')
   const ports = await freePorts(6)
   const members = [0, 1, 2].map((at) => `server.${at}=127.0.0.1:${ports[3 + at]}:0;${ports[at]}`)

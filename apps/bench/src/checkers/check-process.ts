@@ -6,7 +6,7 @@ export interface CheckMeasurement {
   /** For transactions, the strongest level. */
   readonly verdict: string
   readonly milliseconds: number
-  /** The part of that which went into reading. */
+  /** The portion of that time spent parsing. */
   readonly readingMilliseconds: number
   readonly peakMegabytes: number
 }

@@ -5,15 +5,15 @@
  * `LOCKSTEP_REQUIRE` lists it, this throws instead. That variable is comma-separated.
  */
 export function isAvailable(
-  need: string,
+  requirement: string,
   isPresent: boolean,
   remedy: string,
   required: string = process.env['LOCKSTEP_REQUIRE'] ?? '',
 ): boolean {
   if (isPresent) return true
-  if (required.split(',').includes(need)) {
-    throw new Error(`${need} is missing, but LOCKSTEP_REQUIRE names it. ${remedy}`)
+  if (required.split(',').includes(requirement)) {
+    throw new Error(`${requirement} is missing, but LOCKSTEP_REQUIRE names it. ${remedy}`)
   }
-  console.warn(`Skipped, because ${need} is missing. ${remedy}`)
+  console.warn(`Skipped, because ${requirement} is missing. ${remedy}`)
   return false
 }

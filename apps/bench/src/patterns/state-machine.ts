@@ -11,7 +11,7 @@ import { createActor, createMachine } from 'xstate'
 import type { Contest } from './contest.ts'
 import type { Contender } from '../rounds.ts'
 
-/** A lamp that is turned on and off. Each turn has a guard and an action, and the turns are counted. */
+/** A lamp that is toggled. Each transition has a guard, and an action that counts it. */
 interface Lamp {
   turns: number
   readonly broken: boolean
@@ -23,8 +23,8 @@ const count = (lamp: Lamp): void => {
   lamp.turns += 1
 }
 
-/** Turns twice each time, so that the lamp ends as it began. */
-function turning(name: string, lamp: Lamp, turn: () => void, at: () => unknown): Contender {
+/** Toggles twice per iteration, so that the lamp ends in its initial state. */
+function toggleContender(name: string, lamp: Lamp, turn: () => void, at: () => unknown): Contender {
   return {
     name,
     run: (times) => {
@@ -46,7 +46,7 @@ function ours(): Contender {
   const machine = new Machine('dark', { dark: { turn: 'lit' }, lit: { turn: 'dark' } })
   const perTurn = <F>(each: F) => ({ dark: { turn: each }, lit: { turn: each } })
   const instance = machine.start(lamp, { guard: perTurn(isIntact), action: perTurn(count) })
-  return turning(
+  return toggleContender(
     'Machine',
     lamp,
     () => void instance.send('turn'),
@@ -68,7 +68,7 @@ function xstate(): Contender {
     states: { dark: { on: { turn: to('lit') } }, lit: { on: { turn: to('dark') } } },
   })
   const actor = createActor(machine).start()
-  return turning(
+  return toggleContender(
     'xstate',
     lamp,
     () => actor.send({ type: 'turn' }),
@@ -86,7 +86,7 @@ function robot(): Contender {
     () => lamp,
   )
   const service = interpret(machine, () => {})
-  return turning(
+  return toggleContender(
     'robot3',
     lamp,
     () => service.send('turn'),
@@ -94,7 +94,7 @@ function robot(): Contender {
   )
 }
 
-export const switchingContests: readonly Contest[] = [
+export const stateMachineContests: readonly Contest[] = [
   {
     component: 'Machine',
     work: 'take two guarded transitions with actions',

@@ -31,7 +31,7 @@ function interning(name: string, share: (glyph: Glyph) => object): Contender {
 const pool = new InternPool(({ font, letter }: Glyph) => `${font}/${letter}`)
 const trie = new Trie<object>(true)
 
-export const sharingContests: readonly Contest[] = [
+export const internPoolContests: readonly Contest[] = [
   {
     component: 'InternPool',
     work: 'find the shared object of 1000 letters',
