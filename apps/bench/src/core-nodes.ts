@@ -1,5 +1,6 @@
 import type { Context, Message, NodeId, Process } from '@lockstep/process'
 import { type ClientReply, replicatedStore } from '@lockstep/raft'
+import { ownCpuUs } from './processes.ts'
 
 /** The figures of one measured load. */
 export interface RaftCoreRow {
@@ -69,10 +70,10 @@ export class CoreNodes {
 
   measure(name: string, entries: number, keys: number): RaftCoreRow {
     this.#messages = 0
-    const before = process.cpuUsage()
+    const before = ownCpuUs()
     this.put(entries, keys)
-    const { user, system } = process.cpuUsage(before)
-    const entriesPerCpuSecond = Math.round((entries * 1e6) / (user + system))
+    const cpuUs = ownCpuUs() - before
+    const entriesPerCpuSecond = Math.round((entries * 1e6) / cpuUs)
     const messagesPerEntry = Math.round((this.#messages / entries) * 1000) / 1000
     return { name, entries, entriesPerCpuSecond, messagesPerEntry }
   }

@@ -1,5 +1,6 @@
 /** How soon a systematic search finds a flaw, compared with a swarm. Both run on one thread, in CPU time. */
 import { explore, type Lab, swarm } from '@lockstep/sim'
+import { ownCpuUs } from './processes.ts'
 
 /** Four bugs that Raft's rules for lost disks once had. */
 export const lostDiskFlaws: readonly string[] = [
@@ -61,9 +62,6 @@ export async function benchExplore(
 
 /** Starts a stopwatch, which reads CPU seconds. */
 function stopwatch(): () => number {
-  const began = process.cpuUsage()
-  return () => {
-    const { user, system } = process.cpuUsage(began)
-    return (user + system) / 1e6
-  }
+  const began = ownCpuUs()
+  return () => (ownCpuUs() - began) / 1e6
 }

@@ -13,29 +13,27 @@ export interface CpuTimes {
   readonly at: number
 }
 
+/** This process's CPU time in all threads, so that the garbage collector counts and other programs do not. */
+export function ownCpuUs(): number {
+  const { user, system } = process.cpuUsage()
+  return user + system
+}
+
 /** Reads the processor time of the machine, of this process, and of some others. */
 export function cpuTimesOf(pids: readonly number[]): CpuTimes {
-  const { user, system } = process.cpuUsage()
-  const own = pids.reduce((sum, pid) => sum + cpuTimeOfProcess(pid), user + system)
+  const own = pids.reduce((sum, pid) => sum + cpuTimeOfProcess(pid), ownCpuUs())
   return { own, all: cpuTimeOfMachine(), at: performance.now() * 1000 }
 }
 
 /** The processor time of this process, of the named ones and of their children, in microseconds. */
 export function cpuTimeOfTrees(pids: readonly number[]): number {
-  const { user, system } = process.cpuUsage()
-  return pids.reduce((sum, pid) => sum + cpuTimeOfTree(pid), user + system)
+  return pids.reduce((sum, pid) => sum + cpuTimeOfTree(pid), ownCpuUs())
 }
 
-/** The time of children that have ended is in the fields 16 and 17 of their parent's `stat`. */
 function cpuTimeOfTree(pid: number): number {
   try {
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
-    const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    const ticks = line
-      .slice(line.lastIndexOf(')') + 2)
-      .split(' ')
-      .slice(11, 15)
-    const own = ticks.reduce((sum, one) => sum + Number(one) * tickUs, 0)
+    const own = cpuTimeOfProcess(pid, true)
     return children.reduce((sum, child) => sum + cpuTimeOfTree(Number(child)), own)
   } catch {
     // The process exited while it was being read.
@@ -57,12 +55,13 @@ export function residentMegabytes(pid: number, field: 'VmRSS' | 'VmHWM' = 'VmRSS
   return Math.round(Number(kilobytes) / 1024)
 }
 
-/** Processor time of a process, in user and in kernel mode (proc(5), fields 14 and 15 of `stat`). */
-function cpuTimeOfProcess(pid: number): number {
+/** A process's user and kernel time (proc(5), `stat` fields 14 and 15), and that of its exited children (16 and 17). */
+function cpuTimeOfProcess(pid: number, withExitedChildren = false): number {
   const line = readFileSync(`/proc/${pid}/stat`, 'utf8')
   // The second field, the name, may hold spaces; it ends with the last bracket.
   const behindName = line.slice(line.lastIndexOf(')') + 2).split(' ')
-  return (Number(behindName[11]) + Number(behindName[12])) * tickUs
+  const ticks = behindName.slice(11, withExitedChildren ? 15 : 13)
+  return ticks.reduce((sum, one) => sum + Number(one) * tickUs, 0)
 }
 
 /** The busy time of all processors: all of the first line, except idle time and waiting for a disk. */

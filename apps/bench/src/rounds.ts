@@ -1,3 +1,5 @@
+import { ownCpuUs } from './processes.ts'
+
 /** One implementation of a workload. */
 export interface Contender {
   readonly name: string
@@ -70,8 +72,8 @@ async function calibrate(contender: Contender, ms: number): Promise<number> {
 
 async function timed(contender: Contender, times: number): Promise<Timing> {
   const start = performance.now()
-  const before = process.cpuUsage()
+  const before = ownCpuUs()
   await contender.run(times)
-  const { user, system } = process.cpuUsage(before)
-  return { times, cpuMs: (user + system) / 1000, wallMs: performance.now() - start }
+  const cpuUs = ownCpuUs() - before
+  return { times, cpuMs: cpuUs / 1000, wallMs: performance.now() - start }
 }

@@ -158,13 +158,11 @@ function memoryOf([ours = [], theirs = []]: readonly (readonly number[])[]): rea
 }
 
 /** A printable comparison. The column of the other store has its name. */
-export type StoreRow<Other extends string> = {
-  readonly [Column in 'ours' | 'theirs' | keyof Comparison as Column extends 'ours'
-    ? 'lockstep'
-    : Column extends 'theirs'
-      ? Other
-      : Column]: Column extends 'figure' ? string : Column extends 'ours' ? number : number | ''
-}
+export type StoreRow<Other extends string> = Readonly<
+  { figure: string; lockstep: number } & Record<OptionalColumn | Other, number | ''>
+>
+
+type OptionalColumn = 'connections' | 'outstanding' | 'ratio' | 'foreign'
 
 /** Rounds the figures. The columns of a store that is not installed stay empty. */
 export function rowsOf<Other extends StoreName>(

@@ -1,4 +1,5 @@
 import { type Lab, swarm, swarmScenario, swarmVerdict } from '@lockstep/sim'
+import { ownCpuUs } from './processes.ts'
 import { median } from './rounds.ts'
 
 /** How fast one core runs the swarm of a lab. */
@@ -30,12 +31,12 @@ export async function benchSwarms(
     const seconds: number[] = []
     let steps = 0
     for (let round = 0; round <= rounds; round++) {
-      const before = process.cpuUsage()
+      const before = ownCpuUs()
       const report = await swarm(lab, swarmScenario(lab, []), { firstSeed: 1, runs })
-      const { user, system } = process.cpuUsage(before)
+      const cpuUs = ownCpuUs() - before
       if (report.violation !== undefined)
         throw new Error(`the swarm of ${lab.name} has failed: ${swarmVerdict(report).text}`)
-      if (round > 0) seconds.push((user + system) / 1e6)
+      if (round > 0) seconds.push(cpuUs / 1e6)
       steps = report.steps
     }
     const perSecond = (count: number): number => Math.round(count / median(seconds))

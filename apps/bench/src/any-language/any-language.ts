@@ -1,6 +1,5 @@
 /** Measures the overhead of testing a node that runs in another process. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { testProgram } from '@lockstep/maelstrom'
 import {
@@ -10,6 +9,8 @@ import {
   loadChallenges,
   type Report,
 } from '@lockstep/playground/challenges'
+import { inDirectory } from '@lockstep/servers'
+import { ownCpuUs } from '../processes.ts'
 
 export interface RoutingRow {
   readonly offeredPerSecond: number
@@ -43,7 +44,7 @@ export async function benchRouting(
   const node = join(import.meta.dirname, 'relay-node.ts')
   const rows: RoutingRow[] = []
   for (const offeredPerSecond of loadsPerSecond) {
-    const began = process.cpuUsage()
+    const began = ownCpuUs()
     const { figures } = await testProgram([process.execPath, node, String(hops)], {
       workload: 'echo',
       concurrency: 50,
@@ -51,9 +52,9 @@ export async function benchRouting(
       latencyMs: 10,
       timeLimitMs,
     })
-    const { user, system } = process.cpuUsage(began)
+    const cpuUs = ownCpuUs() - began
     const messages = figures.serverMessages
-    const messagesPerCpuSecond = Math.round((1e6 * messages) / (user + system))
+    const messagesPerCpuSecond = Math.round((1e6 * messages) / cpuUs)
     rows.push({ offeredPerSecond, messages, messagesPerCpuSecond })
   }
   return rows
@@ -66,10 +67,9 @@ export async function benchRouting(
  * @throws {Error} if a starter passes, or a solution does not.
  */
 export async function benchGrading(ids?: readonly string[]): Promise<readonly GradingRow[]> {
-  const directory = await mkdtemp(join(tmpdir(), 'lockstep-bench-'))
-  const file = join(directory, 'Main.java')
   const rows: GradingRow[] = []
-  try {
+  await inDirectory(async (directory) => {
+    const file = join(directory, 'Main.java')
     for (const challenge of await loadChallenges(undefined)) {
       const { id } = challenge
       const java = await javaFilesOf(challenge, 'en')
@@ -90,9 +90,7 @@ export async function benchGrading(ids?: readonly string[]): Promise<readonly Gr
         })
       }
     }
-  } finally {
-    await rm(directory, { recursive: true })
-  }
+  })
   return rows
 }
 

@@ -1,6 +1,7 @@
 /** Reads and checks one file in a process of its own, so that its memory can be measured. Prints a `CheckMeasurement`. */
 import { createReadStream } from 'node:fs'
 import { judgeHistory, type ModelName, readHistory } from '@lockstep/check/files'
+import { ownCpuUs } from '../processes.ts'
 
 export interface CheckMeasurement {
   /** For transactions, the strongest level. */
@@ -12,11 +13,8 @@ export interface CheckMeasurement {
 }
 
 const [path = '', model] = process.argv.slice(2)
-const start = process.cpuUsage()
-const cpuMs = (): number => {
-  const { user, system } = process.cpuUsage(start)
-  return Math.round((user + system) / 1000)
-}
+const start = ownCpuUs()
+const cpuMs = (): number => Math.round((ownCpuUs() - start) / 1000)
 const file = await readHistory(createReadStream(path, 'utf8'))
 const readingMilliseconds = cpuMs()
 const { verdict, strongest = [] } = judgeHistory(file, model as ModelName)

@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { benchLinearizability } from '@lockstep/check/bench'
+import { inDirectory } from '@lockstep/servers'
+import { ownCpuUs } from '../processes.ts'
 import type { CheckMeasurement } from './check-process.ts'
 import { linesOf, type Subject, subjects } from './systems.ts'
 
@@ -17,23 +18,14 @@ interface CheckerRow {
   readonly operationsPerSecond: number
 }
 
-/** Milliseconds of CPU in all threads, so that the garbage collector counts and other programs do not. */
-function cpuMs(): number {
-  const { user, system } = process.cpuUsage()
-  return Math.round((user + system) / 1000)
-}
-
 /** Measures the search for a linearization, and then each model from a file of each size, in CPU time. */
 export async function benchCheckers(sizes: readonly number[]): Promise<readonly CheckerRow[]> {
-  const rows: CheckerRow[] = benchLinearizability(cpuMs)
-  const folder = await mkdtemp(join(tmpdir(), 'lockstep-bench-'))
-  try {
+  const rows: CheckerRow[] = benchLinearizability(() => Math.round(ownCpuUs() / 1000))
+  await inDirectory(async (folder) => {
     for (const subject of subjects)
       for (const size of sizes)
         rows.push(await fromFile(subject, size, join(folder, 'history.edn')))
-  } finally {
-    await rm(folder, { recursive: true, force: true })
-  }
+  })
   return rows
 }
 

@@ -133,10 +133,10 @@ const generators: readonly (readonly [name: string, make: GeneratorFactory])[] =
   ],
   ['uuid v7', () => () => v7()],
   ['ulid monotonicFactory', () => monotonicFactory()],
-  ['nodejs-snowflake', () => peers['nodejs-snowflake']()],
-  ['@sapphire/snowflake', () => peers['@sapphire/snowflake']()],
-  ['snowyflake', () => peers.snowyflake()],
-  ['simple-flakeid (Yitter)', () => peers['simple-flakeid (Yitter)']()],
+  ['nodejs-snowflake', peers['nodejs-snowflake']],
+  ['@sapphire/snowflake', peers['@sapphire/snowflake']],
+  ['snowyflake', peers.snowyflake],
+  ['simple-flakeid (Yitter)', peers['simple-flakeid (Yitter)']],
   [
     'flake-idgen',
     () => {

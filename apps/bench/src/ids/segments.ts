@@ -5,6 +5,7 @@ import { sqlDriver, type SqlStatements } from '@lockstep/drivers'
 import { SegmentIds, SqlSegmentStore } from '@lockstep/idgen'
 import { isInstalled, startServer } from '@lockstep/servers'
 import { Pool } from 'pg'
+import { ownCpuUs } from '../processes.ts'
 
 /** One figure of one database. */
 export interface SegmentRow {
@@ -112,17 +113,17 @@ async function rates(
   for (const [method, take] of Object.entries(methods)) {
     const { ids, segments } = await createGenerator(source, `rate of ${method}`, 100_000)
     await ids.prepare()
-    const before = process.cpuUsage()
+    const before = ownCpuUs()
     const start = performance.now()
     let taken = 0
     while (performance.now() - start < measureMs) {
       taken += await take(ids)
     }
-    const { user, system } = process.cpuUsage(before)
+    const cpuUs = ownCpuUs() - before
     const wallMs = performance.now() - start
     rows.push(
       row(source, `${method}: ids a second`, (taken / wallMs) * 1000),
-      row(source, `${method}: ids a CPU second`, (taken / (user + system)) * 1e6),
+      row(source, `${method}: ids a CPU second`, (taken / cpuUs) * 1e6),
       row(source, `${method}: round trips a segment`, source.statements.count / segments()),
     )
   }

@@ -1,5 +1,6 @@
 import { loadedKilobytes, Playground, shownStep } from '@lockstep/playground/browser'
 import { builtPage, startServer } from '@lockstep/playground/server'
+import { median } from '../rounds.ts'
 
 /** The download size and load time of a lesson's first step, without a server. */
 interface LessonLoad {
@@ -59,7 +60,8 @@ async function measureLoad(
 }
 
 function medianOf(loads: readonly LessonLoad[]): LessonLoad {
-  const median = (key: keyof LessonLoad): number =>
-    loads.map((load) => load[key]).toSorted((a, b) => a - b)[loads.length >> 1] ?? Number.NaN
-  return { kilobytes: median('kilobytes'), readyMs: median('readyMs') }
+  return {
+    kilobytes: median(loads.map((load) => load.kilobytes)),
+    readyMs: median(loads.map((load) => load.readyMs)),
+  }
 }
