@@ -16,6 +16,11 @@ export const noSuccess: Verdict = {
   ...stated('check.no-success', 'Unknown: no operation succeeded'),
 }
 
+/** The verdict of an id checker that was given no ids. */
+export function noIds(checker: string): Verdict {
+  return { is: 'unknown', by: checker, ...stated('ids.none', 'Unknown: no id was given') }
+}
+
 /** Returns the verdict on a history, from the results of its partitions. */
 export function verdictOf<Op, Value, State>(
   model: Model<Op, Value, State>,

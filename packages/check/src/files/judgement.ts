@@ -33,11 +33,13 @@ export interface Judgement {
   readonly anomalies?: readonly Anomaly[]
 }
 
-/** The result when there is no successful operation to check. */
-export const nothingChecked: Judgement = {
-  verdict: {
-    is: 'unknown',
-    by: 'history',
-    text: 'Unknown: no operation succeeded that could be judged',
-  },
+/** The verdict `unknown` of the checker `by`. */
+export function inconclusive(by: string, reason: string): Judgement {
+  return { verdict: { is: 'unknown', by, text: `Unknown: ${reason}` } }
 }
+
+/** The result when there is no successful operation to check. */
+export const nothingChecked: Judgement = inconclusive(
+  'history',
+  'no operation succeeded that could be judged',
+)

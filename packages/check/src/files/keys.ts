@@ -112,13 +112,11 @@ function keysOf(
       ...(isPaired ? [tape.wordAt(calls.argument[row]! + 1)] : []),
     ]
     const compositeKey = words.length === 1 ? words[0]! : words.join()
-    if (!known.has(compositeKey))
-      words.forEach((word, i) => guards[i]!(tape.valueOfWord(word), calls.index[row]!))
-    if (!known.has(compositeKey))
-      known.set(
-        compositeKey,
-        names.push(shortened(words.map((word) => ednOf(tape.valueOfWord(word))).join(' '))) - 1,
-      )
+    if (!known.has(compositeKey)) {
+      const values = words.map((word) => tape.valueOfWord(word))
+      values.forEach((value, i) => guards[i]!(value, calls.index[row]!))
+      known.set(compositeKey, names.push(shortened(values.map(ednOf).join(' '))) - 1)
+    }
     numbers[row] = known.get(compositeKey)!
   }
   return { names, numbers }

@@ -1,5 +1,5 @@
 import { type Fact, type Verdict, worded } from '@lockstep/process'
-import { countOf, stated } from '../verdict.ts'
+import { countOf, noIds, stated } from '../verdict.ts'
 
 /** The checker's name. */
 const by = 'field truth'
@@ -60,8 +60,7 @@ export class FieldTruth<Id extends bigint | number | string> {
   }
 
   verdict(): Verdict {
-    if (this.#count === 0)
-      return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
+    if (this.#count === 0) return noIds(by)
     const ids = countOf(this.#count, 'id')
     if (this.#first === undefined)
       return { is: 'holds', ...stated('ids.true', 'Fields are true: {ids}', { ids }) }

@@ -1,5 +1,5 @@
 import type { Verdict } from '@lockstep/process'
-import { countOf, stated } from '../verdict.ts'
+import { countOf, noIds, stated } from '../verdict.ts'
 
 /** The checker's name. */
 const by = 'order'
@@ -44,7 +44,7 @@ export class Order<Id extends bigint | string> {
 
   verdict(): Verdict {
     const count = this.#sum((state) => state.count)
-    if (count === 0) return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
+    if (count === 0) return noIds(by)
     const all = { ids: countOf(count, 'id'), sources: countOf(this.#sources.size, 'source') }
     for (const [source, { first }] of this.#sources) {
       if (first === undefined) continue

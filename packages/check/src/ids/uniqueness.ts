@@ -5,7 +5,7 @@
  */
 import { type FactValue, type Verdict, worded } from '@lockstep/process'
 import { both } from '../evidence-fact.ts'
-import { countOf, stated } from '../verdict.ts'
+import { countOf, noIds, stated } from '../verdict.ts'
 import { Intervals } from './intervals.ts'
 
 /** The checker's name. */
@@ -45,8 +45,7 @@ export class Uniqueness {
   }
 
   verdict(): Verdict {
-    if (this.count === 0)
-      return { is: 'unknown', by, ...stated('ids.none', 'Unknown: no id was given') }
+    if (this.count === 0) return noIds(by)
     const duplicates = this.duplicates()
     const all = { ids: countOf(this.count, 'id'), sources: countOf(this.#sources.size, 'source') }
     if (duplicates === 0)

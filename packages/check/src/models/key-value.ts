@@ -29,7 +29,7 @@ export const keyValue: Model<KvOp, KvValue, string | null> = {
   init: null,
   step(state, op, outcome) {
     const [after, response] = applyKv(state, op)
-    return !outcome.known || isSame(outcome.value, response) ? after : undefined
+    return !outcome.known || isSameResponse(outcome.value, response) ? after : undefined
   },
   equal: (a, b) => a === b,
   hash: (state) => (state === null ? 0 : hashText(state)),
@@ -94,7 +94,10 @@ export function kvWrites(op: KvOp): readonly Cell[] {
   return [{ key, value: op.type === 'put' ? op.value : op.to }]
 }
 
-function isSame(a: KvValue, b: KvValue): boolean {
+type Response = KvValue | { readonly type: 'value'; readonly value: unknown }
+
+/** Compares two responses of a key or of a register. */
+export function isSameResponse(a: Response, b: Response): boolean {
   if (a.type === 'value') return b.type === 'value' && a.value === b.value
   if (a.type === 'deleted') return b.type === 'deleted' && a.existed === b.existed
   if (a.type === 'swapped') return b.type === 'swapped' && a.swapped === b.swapped

@@ -2,7 +2,7 @@ import { unreachable, worded, type WordedFact } from '@lockstep/process'
 import { hashText } from '../hash.ts'
 import type { Model, Outcome } from '../model.ts'
 import { describing } from './description.ts'
-import { endingOf } from './key-value.ts'
+import { endingOf, isSameResponse } from './key-value.ts'
 
 /** The content of a register. Two contents are equal if `===` says so. */
 export type RegisterContent = string | number | boolean | null
@@ -28,7 +28,7 @@ export function register(
     init: initial,
     step(state, op, outcome) {
       const [after, response] = apply(state, op)
-      return !outcome.known || isSame(outcome.value, response) ? after : undefined
+      return !outcome.known || isSameResponse(outcome.value, response) ? after : undefined
     },
     equal: (a, b) => a === b,
     hash: (state) => hashText(String(state)),
@@ -71,12 +71,6 @@ function apply(
     default:
       return unreachable(op)
   }
-}
-
-function isSame(a: RegisterValue, b: RegisterValue): boolean {
-  if (a.type === 'value') return b.type === 'value' && a.value === b.value
-  if (a.type === 'swapped') return b.type === 'swapped' && a.swapped === b.swapped
-  return a.type === b.type
 }
 
 function effectOf(op: RegisterOp, outcome: Outcome<RegisterValue>): string | undefined {

@@ -1,7 +1,7 @@
 import { isMap, shortened } from '../../columns/value.ts'
 import { countText } from '../../verdict.ts'
 import { type Decimal, decimalText, sumOf } from '../decimal.ts'
-import type { Judgement, ModelOptions } from '../judgement.ts'
+import { inconclusive, type Judgement, type ModelOptions } from '../judgement.ts'
 import { badResponse, badRequest, refuseArgument, type Request } from '../requests.ts'
 import { amountOf } from './amounts.ts'
 
@@ -18,13 +18,13 @@ export function checkBank(requests: readonly Request[], options: ModelOptions): 
   const reads = requests.filter(({ f, status }) => f === 'read' && status === 'ok')
   const [first] = reads
   if (first === undefined) {
-    return { verdict: { is: 'unknown', by, text: 'Unknown: no read of the balances succeeded' } }
+    return inconclusive(by, 'no read of the balances succeeded')
   }
   if (
     options.total === undefined &&
     reads.every(({ response }) => isMap(response) && Object.keys(response).length === 0)
   )
-    return { verdict: { is: 'unknown', by, text: 'Unknown: no read found an account' } }
+    return inconclusive(by, 'no read found an account')
   const total = decimalText(amountOf(options.total) ?? balancesOf(first).sum)
   const notes =
     options.total === undefined ? [`The total of ${total} was taken from the first read.`] : []
@@ -36,8 +36,8 @@ export function checkBank(requests: readonly Request[], options: ModelOptions): 
   if (example === undefined) {
     const mayHaveMoved = requests.some(({ f, status }) => f === 'transfer' && status !== 'fail')
     if (options.total === undefined && reads.length === 1 && mayHaveMoved) {
-      const text = `Unknown: no anomaly found in the only read, but its total of ${total} has nothing to be compared with. Name the total with --total (total)`
-      return { verdict: { is: 'unknown', by, text } }
+      const text = `no anomaly found in the only read, but its total of ${total} has nothing to be compared with. Name the total with --total (total)`
+      return inconclusive(by, text)
     }
     const text = `The money adds up: ${countText(reads.length, 'read')} with a total of ${total}`
     return { verdict: { is: 'holds', text }, notes }

@@ -3,7 +3,7 @@ import { firstAbove } from '../../first-above.ts'
 import { stepsMaxFor } from '../../steps-max.ts'
 import { countText } from '../../verdict.ts'
 import { type Decimal, decimalText, unitsAt } from '../decimal.ts'
-import type { Judgement } from '../judgement.ts'
+import { inconclusive, type Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
 import {
   badResponse,
@@ -52,13 +52,11 @@ export function checkCounter(requests: readonly Request[], options: ObjectOption
     const text = `Not a counter: read by ${request.client} returned ${value}, but ${reason}`
     return { verdict: { is: 'violated', by, text, operations: [...latest(), request.id] } }
   }
-  const unknown = (text: string): Judgement => ({
-    verdict: { is: 'unknown', by, text: `Unknown: ${text}` },
-  })
   if (!reads.some(({ request }) => request.isFinal || !hasFinal))
-    return unknown(`no ${hasFinal ? 'final ' : ''}read of the counter succeeded`)
+    return inconclusive(by, `no ${hasFinal ? 'final ' : ''}read of the counter succeeded`)
   if (undecided > 0)
-    return unknown(
+    return inconclusive(
+      by,
       `no anomaly found in the bounds of ${countText(reads.length, 'read')}, but the search for the additions behind ${undecided} of them reached its limit`,
     )
   const text = `A counter: ${countText(reads.length, 'read')}, each a sum of some of ${countText(additions.length, 'addition')}`

@@ -1,6 +1,6 @@
 import { ednOf, isList, shortened, type Value } from '../../columns/value.ts'
 import { countText } from '../../verdict.ts'
-import type { Judgement } from '../judgement.ts'
+import { inconclusive, type Judgement } from '../judgement.ts'
 import type { ObjectOptions } from '../keys.ts'
 import {
   badResponse,
@@ -55,8 +55,8 @@ export function checkSet(requests: readonly Request[], { hasFinal }: ObjectOptio
   const last = finals.at(-1)!
   if (finals.every((read) => read.calledAt < last.calledAt || incompleteReads.includes(read)))
     return lossOf(elements.lostBy(last), last, 'the last read')
-  const text = `Unknown: any of ${countText(finals.length, 'read')} may be the last, and that by ${incomplete.client} lacks ${shortened(ednOf(elements.lostBy(incomplete)[0]!.value))}. Mark the reads that must be complete with :final? true`
-  return violation ?? { verdict: { is: 'unknown', by, text } }
+  const text = `any of ${countText(finals.length, 'read')} may be the last, and that by ${incomplete.client} lacks ${shortened(ednOf(elements.lostBy(incomplete)[0]!.value))}. Mark the reads that must be complete with :final? true`
+  return violation ?? inconclusive(by, text)
 }
 
 /** The reads that no other read follows, in the order of their beginnings. */
@@ -164,11 +164,8 @@ function lossOf(lost: readonly Element[], final: Request, name: string): Judgeme
 
 /** An element that was added only after the final reads began may be missing, so nothing is known about it. */
 function verdictOn(elements: Elements, finals: readonly Request[], hasFinal: boolean): Judgement {
-  const unknown = (text: string): Judgement => ({
-    verdict: { is: 'unknown', by, text: `Unknown: ${text}` },
-  })
   const [last, kind] = [finals.at(-1), hasFinal ? 'final read' : 'read']
-  if (last === undefined) return unknown(`no ${kind} of the set succeeded`)
+  if (last === undefined) return inconclusive(by, `no ${kind} of the set succeeded`)
   const unread = elements.missingFrom(last).filter(({ proofs }) => proofs.length > 0)
   const size = valuesOf(last).length
   if (
@@ -176,7 +173,7 @@ function verdictOn(elements: Elements, finals: readonly Request[], hasFinal: boo
     unread.length > 0 &&
     unread.every(({ adds }) => adds.every((add) => precedes(last, add)))
   )
-    return unknown(`every element was added after the last ${kind}`)
+    return inconclusive(by, `every element was added after the last ${kind}`)
   const text = `No element is lost: the last ${kind} has ${countText(size, 'element')}`
   const note = `The last ${kind} began too early to judge ${countText(unread.length, 'more element')}.`
   return { verdict: { is: 'holds', text }, notes: unread.length > 0 ? [note] : [] }
