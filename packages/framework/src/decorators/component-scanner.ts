@@ -1,4 +1,5 @@
 import { type FileTree, walk } from '@lockstep/patterns/behavioral/visitor'
+import { isObject } from '../aop/methods.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 import { definitionOf } from './component.ts'
 import { routesOf } from './routes.ts'
@@ -49,6 +50,5 @@ export class ComponentScanner {
 }
 
 function isDefinition(value: unknown): value is BeanDefinition {
-  const isObject = typeof value === 'object' && value !== null
-  return isObject && 'create' in value && 'dependencies' in value && 'origin' in value
+  return isObject(value) && 'create' in value && 'dependencies' in value && 'origin' in value
 }

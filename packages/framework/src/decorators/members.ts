@@ -115,14 +115,15 @@ function annotatedMethodsOf(
 }
 
 /** Calls methods sequentially. Returns a promise only if one of them does. */
-function callInOrder(bean: unknown, marked: readonly string[]): Promise<undefined> | undefined {
-  const callFrom = (first: number): Promise<undefined> | undefined => {
-    for (const [at, name] of marked.entries()) {
-      if (at < first) continue
-      const result = (Reflect.get(bean as object, name) as () => unknown).call(bean)
-      if (result instanceof Promise) return result.then(() => callFrom(at + 1))
-    }
-    return undefined
+function callInOrder(
+  bean: object,
+  names: readonly string[],
+  from = 0,
+): Promise<undefined> | undefined {
+  for (const [at, name] of names.entries()) {
+    if (at < from) continue
+    const result = (Reflect.get(bean, name) as () => unknown).call(bean)
+    if (result instanceof Promise) return result.then(() => callInOrder(bean, names, at + 1))
   }
-  return callFrom(0)
+  return undefined
 }

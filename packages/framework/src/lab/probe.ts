@@ -1,4 +1,5 @@
 import type { Tracer } from '@lockstep/patterns/lab'
+import { isObject } from '../aop/methods.ts'
 import { shortFormOf } from './short-forms.ts'
 
 type Method = (...parameters: unknown[]) => unknown
@@ -113,10 +114,6 @@ function replaceMethod(object: object, name: string, wrapper: (inner: Method) =>
   Reflect.set(object, name, function (this: unknown, ...parameters: unknown[]) {
     return wrapper((method as Method).bind(this))(...parameters)
   })
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null
 }
 
 /** Runs a bean's coroutine to completion, so that one call encloses its steps in the diagram. */

@@ -1,7 +1,7 @@
 import { Annotation } from '../aop/annotation.ts'
 import type { Aspect } from '../aop/aspect.ts'
 import { mayHaveAdvice } from '../aop/auto-proxy.ts'
-import { methodsOf } from '../aop/methods.ts'
+import { isObject, methodsOf } from '../aop/methods.ts'
 import { annotated } from '../aop/pointcut.ts'
 import { BeanError } from '../ioc/bean-error.ts'
 import type { MadeSingleton, SmartInitializingSingleton } from '../ioc/callbacks.ts'
@@ -45,7 +45,7 @@ function wouldBegin(
 }
 
 function refuseUnproxiedBean({ definition, bean }: MadeSingleton): void {
-  if (typeof bean !== 'object' || bean === null || mayHaveAdvice(definition, bean)) return
+  if (!isObject(bean) || mayHaveAdvice(definition, bean)) return
   const marked = [...methodsOf(bean)].find((name) => transactional.of(bean, name) !== undefined)
   if (marked === undefined) return
   throw new BeanError([definition.name], {

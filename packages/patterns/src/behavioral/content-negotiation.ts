@@ -108,10 +108,11 @@ export function negotiate(
 
 function qualityOf(text: string, ranges: readonly MediaRange[]): number {
   const offer = rangeOf(text)
+  if (offer === undefined) return 0
   let bestScore = -1
   let quality = 0
-  for (const range of offer === undefined ? [] : ranges) {
-    const score = specificity(range, offer as MediaRange)
+  for (const range of ranges) {
+    const score = specificity(range, offer)
     if (score === undefined || score <= bestScore) continue
     bestScore = score
     quality = range.quality

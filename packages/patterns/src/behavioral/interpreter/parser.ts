@@ -39,7 +39,6 @@ class Parser {
   readonly #text: string
   readonly #tokens: readonly Token[]
   #position = 0
-  #tokenCount = 0
 
   constructor(text: string, start: number) {
     this.#text = text
@@ -61,8 +60,7 @@ class Parser {
   #next(): Token {
     const token = this.#peek()
     this.#position += 1
-    this.#tokenCount += 1
-    if (this.#tokenCount > TOKENS_MAX) {
+    if (this.#position > TOKENS_MAX) {
       const problem = `an expression has at most ${TOKENS_MAX} tokens`
       throw new ExpressionError('too-long', problem, this.#text, token.column)
     }
@@ -219,7 +217,7 @@ class Parser {
     const safe = opening.startsWith('?.')
     const kind = opening.at(-2) ?? ''
     if (kind === '!') return { type: 'projection', target, value: inner, safe, column }
-    const pick = opening.length > 2 && opening !== '?.[' ? PICKS.get(kind) : undefined
+    const pick = PICKS.get(kind)
     if (pick === undefined) return { type: 'index', target, index: inner, safe, column }
     return { type: 'selection', target, pick, condition: inner, safe, column }
   }
