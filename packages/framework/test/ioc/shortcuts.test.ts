@@ -139,7 +139,7 @@ test('shortcuts give the same beans, callbacks and errors as the long way', asyn
 })
 
 test('shortcuts that outlive a change of the factory are found', async () => {
-  const planted = vi.spyOn(Shortcuts.prototype, 'forget').mockReturnValue()
+  const planted = vi.spyOn(Shortcuts.prototype, 'invalidate').mockReturnValue()
   onTestFinished(() => planted.mockRestore())
   expect((await fc.check(changesNothing, { seed: 1, endOnFailure: true })).failed).toBe(true)
 })
