@@ -93,7 +93,7 @@ export class CoreNodes {
       )
     }
     this.#settle()
-    if (this.#replies.length !== requests) throw new Error('a request was not answered')
+    if (this.#replies.length !== requests) throw new Error('a request got no response')
     this.#replies = []
   }
 

@@ -28,7 +28,8 @@ export async function benchFailOvers(trials: number): Promise<FailOvers> {
     const etcd = isInstalled('etcd') ? track(await EtcdStore.start()) : undefined
     const [caller] = await defaults.open(1, 1)
     const [etcdTimedCaller] = await etcdTimed.open(1, 1)
-    if (caller === undefined || etcdTimedCaller === undefined) throw new Error('no lane was opened')
+    if (caller === undefined || etcdTimedCaller === undefined)
+      throw new Error('no caller was opened')
     const times = { withDefaults: [], withEtcdsTimeouts: [], etcd: [] } as Record<
       keyof FailOvers,
       number[]

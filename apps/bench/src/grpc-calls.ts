@@ -47,7 +47,7 @@ export function call(
     })
     stream.on('close', () => {
       if (status === '0') resolve(Buffer.concat(chunks).subarray(5))
-      else reject(new Error(`etcd answered ${path} with status ${status}`))
+      else reject(new Error(`etcd responded to ${path} with status ${status}`))
     })
     stream.end(grpcFrame(request))
   })

@@ -28,7 +28,7 @@ export function fieldsOf(message: Uint8Array): Fields {
     let value = 0n
     for (let shift = 0n; ; shift += 7n) {
       const byte = message[at++]
-      if (byte === undefined) throw new RangeError('the message ends within a number')
+      if (byte === undefined) throw new RangeError('the message ends within a varint')
       value |= BigInt(byte & 0x7f) << shift
       if (byte < 0x80) return value
     }
@@ -40,7 +40,7 @@ export function fieldsOf(message: Uint8Array): Fields {
       const length = Number(number())
       fields.set(tag >> 3, message.subarray(at, at + length))
       at += length
-    } else throw new RangeError(`field ${tag >> 3} is of a kind that is not read here`)
+    } else throw new RangeError(`field ${tag >> 3} has an unsupported wire type`)
   }
   return fields
 }

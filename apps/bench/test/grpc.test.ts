@@ -27,8 +27,8 @@ describe('protobuf', () => {
   })
 
   test('a message that ends too early, or of another kind, is refused', () => {
-    expect(() => fieldsOf(Uint8Array.from([0x20, 0xff]))).toThrow('ends within a number')
-    expect(() => fieldsOf(Uint8Array.from([0x0d, 0, 0, 0, 0]))).toThrow('kind that is not read')
+    expect(() => fieldsOf(Uint8Array.from([0x20, 0xff]))).toThrow('ends within a varint')
+    expect(() => fieldsOf(Uint8Array.from([0x0d, 0, 0, 0, 0]))).toThrow('unsupported wire type')
   })
 
   test('a frame says how long its message is', () => {

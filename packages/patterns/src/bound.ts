@@ -22,6 +22,6 @@
 export function checkBound(name: string, value: number, least: 0 | 1): void {
   if (value >= least && (Number.isInteger(value) || value === Number.POSITIVE_INFINITY)) return
   throw new RangeError(
-    `${name} is at least ${least}, and a whole number or Infinity. It cannot be ${value}`,
+    `${name} must be an integer of at least ${least}, or Infinity, but it is ${value}`,
   )
 }

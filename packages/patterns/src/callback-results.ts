@@ -16,7 +16,7 @@ export function isAllowing(result: unknown): boolean {
   // The error below reports the bug. An unhandled rejection must not crash the process as well.
   result.then(undefined, () => undefined)
   throw new TypeError(
-    'a guard must decide at once, but it returned a promise: await the answer first',
+    'a guard must be synchronous, but it returned a promise: await the result first',
   )
 }
 

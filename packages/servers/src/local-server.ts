@@ -134,7 +134,7 @@ export class LocalServer implements RunningServer {
       if (ended !== undefined) throw this.#didNotStart(`it ended with ${describeExit(ended)}`)
       if (performance.now() > deadline) {
         await launched.kill()
-        throw this.#didNotStart(`it did not answer within ${startTimeoutMs / 1000} s`)
+        throw this.#didNotStart(`it was not ready within ${startTimeoutMs / 1000} s`)
       }
       await sleep(pollMs)
     }

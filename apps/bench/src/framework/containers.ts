@@ -104,7 +104,7 @@ const lastLink = [...links.keys()].at(-1) as ServiceClass
 
 /** Compares our container with popular ones. */
 export const containerContests: readonly Contest[] = [
-  contestOf('give a singleton', resolving('singleton')),
+  contestOf('resolve a singleton', resolving('singleton')),
   contestOf('make a tree of seven prototypes', resolving('prototype')),
   contestOf('make the tree, ours with post-processors', resolving('post-processed')),
   contestOf('make the tree, ours with advice', resolving('advised')),

@@ -124,7 +124,7 @@ export async function requestContest(): Promise<{
   const [ours, ...peers] = contenders
   if (ours === undefined) throw new Error('there is no server')
   return {
-    contest: { component: 'mvc', work: 'answer a request over HTTP', ours, peers },
+    contest: { component: 'mvc', work: 'serve a request over HTTP', ours, peers },
     close: () => {
       for (const socket of sockets) socket.destroy()
       return Promise.all(opened.map((server) => server.close()))

@@ -150,7 +150,7 @@ function snowflakesAsBytes(): readonly IdContender[] {
     },
     {
       makes,
-      name: 'flake-idgen, asked again when it throws',
+      name: 'flake-idgen, retried when it throws',
       next: () => nextWithRetry(flake).readBigUInt64BE(),
       run: (times) => {
         for (let time = 0; time < times; time += 1) sink.id = nextWithRetry(flake)

@@ -73,7 +73,13 @@ async function afterLoss(name: string, url: string, ttlMs: number): Promise<read
   admin.disconnect()
   return lostAt === undefined
     ? []
-    : [row('a loss is told after this share of the ttl', name, (notifiedAt - lostAt) / ttlMs)]
+    : [
+        row(
+          'a loss is reported after this fraction of the ttl',
+          name,
+          (notifiedAt - lostAt) / ttlMs,
+        ),
+      ]
 }
 
 /** Measures an uncontended lock. */
@@ -131,7 +137,7 @@ async function withPausedServer(
     const acquiring = client.acquire(`silent ${name}`)
     const released = acquiring.then((release) => release()).catch(() => undefined)
     await Promise.race([acquiring.catch(() => undefined), sleep(giveUpMs)])
-    const figure = `one of 5 servers stands still: acquire, ms (${giveUpMs}: gave up)`
+    const figure = `one of 5 servers is paused: acquire, ms (${giveUpMs}: gave up)`
     rows.push(row(figure, name, performance.now() - began))
     process.kill(pid, 'SIGCONT')
     await released

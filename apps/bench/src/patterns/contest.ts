@@ -23,7 +23,7 @@ export interface ContestRow {
 /** A peer returned another result than ours, so their times cannot be compared. */
 export class UnequalWork extends Error {
   constructor({ component, work }: Contest, peer: string) {
-    super(`${component} and ${peer} do not give the same when they ${work}`)
+    super(`${component} and ${peer} return different results when they ${work}`)
   }
 }
 

@@ -102,5 +102,5 @@ function contest(work: string, contender: ContenderFactory, listeners: number): 
 export const emittingContests: readonly Contest[] = [
   contest('emit to one listener', emitting, 1),
   contest('emit to ten listeners', emitting, 10),
-  contest('subscribe beside ten and end it', subscribing, 10),
+  contest('subscribe and unsubscribe beside ten listeners', subscribing, 10),
 ]

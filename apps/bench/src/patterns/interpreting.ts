@@ -47,13 +47,13 @@ const theirs = (text: string): CompiledExpression => {
 export const interpretingContests: readonly Contest[] = [
   {
     component: 'Expression',
-    work: 'evaluate a condition that was read',
+    work: 'evaluate a parsed condition',
     ours: evaluating('Expression', ours(condition)),
     peers: [evaluating('jexl', theirs(condition))],
   },
   {
     component: 'Expression',
-    work: 'read a condition',
+    work: 'parse a condition',
     ours: parsing('Expression', ours),
     peers: [parsing('jexl', theirs)],
   },

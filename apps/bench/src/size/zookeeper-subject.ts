@@ -147,7 +147,10 @@ export class ZooKeeperSubject implements Subject {
     const client = createClient(`127.0.0.1:${this.#ports[member]}`, { sessionTimeout: 10_000 })
     this.#clients.add(client)
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`member ${member} gives no session`)), 30_000)
+      const timer = setTimeout(
+        () => reject(new Error(`member ${member} did not open a session`)),
+        30_000,
+      )
       client.once('connected', () => {
         clearTimeout(timer)
         resolve(client)

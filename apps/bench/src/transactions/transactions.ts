@@ -171,6 +171,6 @@ function recovery({ east, west }: Banks, inDoubt: number): Promise<TransactionRo
 /** A participant that prepares, but never receives the decision. */
 class PrepareOnlyResource extends PostgresResource<PoolClient> {
   override finish(): Promise<never> {
-    return Promise.reject(new Error('nobody hears this'))
+    return Promise.reject(new Error('the decision is dropped'))
   }
 }

@@ -44,7 +44,7 @@ export async function readHistory(
       throw new HistoryFileError(
         'syntax',
         events.line,
-        "a piece is no string. Read the file as 'utf8'",
+        "a chunk is not a string. Read the file as 'utf8'",
       )
     checkLength((length += chunk.length), all.fileLengthMax, 'the file', events.line)
     if (reader === undefined && /\S/.test(chunk))

@@ -111,7 +111,7 @@ function withResponseValues({ calls }: Recording): Interpretation | undefined {
   if (rows.length === 0) return undefined
   return {
     index: calls.endIndex[rows[0]!]!,
-    ambiguity: 'an update answers with another value than its own',
+    ambiguity: 'an update returns a value other than its argument',
     advice: 'Record in both events the value that was written',
     apply(table) {
       table.argument = table.argument.slice()

@@ -69,7 +69,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
 
 const notesMax = 5
 const uncheckedResponses =
-  'Some updates answer with another value than their own. That was taken for a success, and the value was not judged.'
+  'Some updates return a value other than their argument. That was taken for a success, and the value was not judged.'
 
 function isPairAt({ tape }: CallTable, at: number): boolean {
   const end = tape.endOf(at)

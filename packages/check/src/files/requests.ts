@@ -78,7 +78,7 @@ export function badRequest({ f, argument, index }: Request, expected: string): M
 
 /** The error for a response whose shape does not fit the model. */
 export function badResponse({ response, endIndex }: Request, expected: string): MalformedHistory {
-  const text = `expected ${expected} as the answer, but found ${shortened(ednOf(response))}`
+  const text = `expected ${expected} as the response, but found ${shortened(ednOf(response))}`
   return new MalformedHistory('bad-operation', endIndex, text)
 }
 

@@ -28,7 +28,7 @@ export class Uniqueness {
   /**
    * Adds ids of a source, in any order.
    *
-   * @throws `RangeError` for a `bigint` that is no unsigned 64-bit number.
+   * @throws `RangeError` for a `bigint` that is not an unsigned 64-bit integer.
    */
   add(source: string, ids: BigUint64Array | readonly bigint[] | readonly string[]): void {
     const index = this.#sources.get(source) ?? this.#sources.size
@@ -88,5 +88,5 @@ export class Uniqueness {
 /** A typed array would wrap another number around, and so make two ids equal. */
 function unsigned(id: bigint): bigint {
   if (BigInt.asUintN(64, id) === id) return id
-  throw new RangeError(`${id} is no unsigned 64-bit number. Add such ids as strings`)
+  throw new RangeError(`${id} is not an unsigned 64-bit integer. Add such ids as strings`)
 }

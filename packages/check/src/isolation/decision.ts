@@ -104,7 +104,7 @@ function inferDependencies(transactions: Transactions, workload: Workload): Infe
   const builder = new GraphBuilder(transactions)
   const [anomalies, versions] = [new DirectAnomalies(transactions), new Versions()]
   if (transactions.firstChanged !== undefined) {
-    const text = (): string => 'was answered with other steps than it asked for'
+    const text = (): string => 'returned different steps than it requested'
     anomalies.add('changed-answer', [transactions.firstChanged], text)
   }
   const infer = workload === 'list-append' ? inferFromLists : inferFromRegisters

@@ -261,7 +261,7 @@ class Inference {
     const at = elements.findIndex((word, i) => word !== lists.elementOf(longest, i))
     const [own, other] = [read, longest].map((one) => txns.scalarOf(lists.elementOf(one, at)))
     const text = (): string =>
-      `read ${own} at place ${at + 1} of key ${txns.keyOf(read)}, where ${txns.nameOf(txns.owner[longest]!)} read ${other}`
+      `read ${own} at position ${at + 1} of key ${txns.keyOf(read)}, where ${txns.nameOf(txns.owner[longest]!)} read ${other}`
     this.#anomalies.add('incompatible-order', [txns.owner[read]!, txns.owner[longest]!], text)
     const hasDuplicate = new Set(elements).size < elements.length
     if (hasDuplicate)

@@ -214,7 +214,7 @@ class StepReader {
     const [request, response] = [this.#request.view(), this.#response.view()]
     if (request.length === 0) {
       const text =
-        'this transaction is invoked without the steps of its answer. Record them in both'
+        'this transaction is invoked without the steps of its response. Record them in both'
       throw new MalformedHistory('bad-operation', this.#calls.index[row]!, text)
     }
     response.forEach((word, i) => {

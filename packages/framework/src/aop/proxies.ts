@@ -109,7 +109,7 @@ function refuseFinal(target: object, method: string): void {
     )
   if (Object.hasOwn(target, method)) {
     throw notProxyable(
-      `${method} is a field with a function, and a subclass has no part in it`,
+      `${method} is a field with a function, which a subclass cannot override`,
       'make it a method of the class, or use the kind interface',
     )
   }

@@ -105,7 +105,7 @@ export class BeanCreator {
     throw new BeanError([], {
       code: 'creation-failed',
       problem: `its factory returned ${String(bean)}`,
-      remedy: 'return a bean, or let users ask by optional(…) and do not register it',
+      remedy: 'return a bean, or do not register it and inject it with optional(…)',
     })
   }
 
@@ -229,8 +229,8 @@ function exposedObject(creation: Creation, bean: unknown, finished: unknown): un
   if (finished === bean) return early
   throw new BeanError([], {
     code: 'raw-version',
-    problem: `a post-processor replaced it, but ${creation.holders.join(', ')} hold the object of before`,
-    remedy: `let the post-processor return its object from getEarlyBeanReference, or ask by lazy(${definition.types[0]?.name})`,
+    problem: `a post-processor replaced it, but ${creation.holders.join(', ')} already hold the raw object`,
+    remedy: `let the post-processor return its object from getEarlyBeanReference, or inject it with lazy(${definition.types[0]?.name})`,
   })
 }
 

@@ -86,7 +86,7 @@ export class BeanError extends LockstepError<BeanErrorCode> {
     return new BeanError([name], {
       code: 'creation-failed',
       problem: `its creation failed: ${messageOf(error)}`,
-      remedy: 'the cause of this error has the place',
+      remedy: 'the cause of this error has the stack trace',
       cause: error,
     })
   }

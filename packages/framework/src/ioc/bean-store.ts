@@ -41,7 +41,7 @@ export class BeanStore implements ScopeStore {
     if (this.#closing !== undefined) {
       throw new BeanError([creation.definition.name], {
         code: 'closed',
-        problem: 'its scope has ended, and no new bean is made',
+        problem: 'its scope has ended, so no new bean is created',
         remedy: 'ask for it before the scope is closed',
       })
     }

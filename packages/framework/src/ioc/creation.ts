@@ -319,7 +319,7 @@ export function cycleError(path: readonly Creation[]): BeanError {
   return new BeanError(first, {
     code: 'in-creation',
     problem: `it has a circular dependency: ${cycle.join(' → ')}`,
-    remedy: 'inject one of these beans as a property, or ask for it by lazy(…)',
+    remedy: 'inject one of these beans as a property, or inject it with lazy(…)',
     cycle,
   })
 }

@@ -158,7 +158,7 @@ export class DefaultBeanFactory implements BeanFactory {
     if (running?.isInProgress === true) {
       throw new BeanError([running.definition.name], {
         code: 'in-creation',
-        problem: 'it closes its container while it is being made',
+        problem: 'it closes its container while it is being created',
         remedy: 'do this after the start, as in a listener of ContextRefreshedEvent',
       })
     }
@@ -172,8 +172,8 @@ export class DefaultBeanFactory implements BeanFactory {
     if (!(bean instanceof SyncDeferred)) return bean
     throw new BeanError([textOf(lookup)], {
       code: 'asynchronous',
-      problem: 'it is still being made',
-      remedy: 'wait for it by getBeanAsync',
+      problem: 'it is still being created',
+      remedy: 'wait for it with getBeanAsync',
     })
   }
 
@@ -246,9 +246,9 @@ export class DefaultBeanFactory implements BeanFactory {
       code: 'inactive-scope',
       problem: this.#scopes.has(scope)
         ? `this code does not run in a ${scope}`
-        : `nobody has registered the scope ${scope}`,
+        : `the scope ${scope} is not registered`,
       remedy: this.#scopes.has(scope)
-        ? 'ask for it within the work of the scope'
+        ? 'request it while the scope is active'
         : 'register the scope first',
     })
   }
@@ -353,6 +353,6 @@ function refuseNarrowerScope(
   throw new BeanError([name], {
     code: 'narrower-scope',
     problem: `the singleton ${scopedOwner.definition.name} would keep it after its ${scope} has ended`,
-    remedy: 'ask for it by lazy(…) or provider(…)',
+    remedy: 'inject it with lazy(…) or provider(…)',
   })
 }

@@ -127,6 +127,6 @@ export function noSuchBean(lookup: string | BeanType<unknown>): BeanError {
   return new BeanError([isName ? lookup : lookup.name], {
     code: 'no-such-bean',
     problem: isName ? 'no bean has this name' : 'no bean has this type',
-    remedy: 'register one, or ask for it by optional(…)',
+    remedy: 'register one, or inject it with optional(…)',
   })
 }

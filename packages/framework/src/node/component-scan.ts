@@ -48,7 +48,7 @@ async function load(path: string): Promise<Readonly<Record<string, unknown>>> {
   throw new BeanError([path], {
     code: 'in-creation',
     problem: `its import has not ended after ${importMsMax} ms, as happens if it awaits this scan`,
-    remedy: 'leave it out by isComponent',
+    remedy: 'exclude it with isComponent',
   })
 }
 

@@ -77,7 +77,7 @@ function headersOf(response: WebAnswer): OutgoingHttpHeaders {
 function checkedChunk(chunk: unknown): unknown {
   if (typeof chunk === 'string' || chunk instanceof Uint8Array) return chunk
   throw new TypeError(
-    `a part of a streamed body must be a string or bytes, not of type ${typeof chunk}`,
+    `a chunk of a streamed body must be a string or bytes, not of type ${typeof chunk}`,
   )
 }
 

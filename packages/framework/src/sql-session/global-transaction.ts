@@ -44,7 +44,7 @@ export function admitInGlobalTransaction(
   if (transaction === undefined) return joined !== undefined
   if (ignoresGlobalTransactions(source)) {
     if (!writes || hasCommitted(transaction)) return false
-    const text = `${id} would commit apart from the global transaction; give the sessions a postgresOrmPool or mysqlOrmPool as their dataSource, or call it in outsideTransaction`
+    const text = `${id} would commit independently of the global transaction; give the sessions a postgresOrmPool or mysqlOrmPool as their dataSource, or call it in outsideTransaction`
     throw new SqlSessionError('global-transaction', text)
   }
   if (!writes || !clearsCache) return true

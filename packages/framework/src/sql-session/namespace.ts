@@ -95,6 +95,6 @@ function parameterOf(id: string, name: string, parameters: unknown): SqlParamete
 function checkedValue(id: string, name: string, value: unknown): SqlValue {
   if (value === null || value instanceof Date || value instanceof Uint8Array) return value
   if (['string', 'number', 'bigint', 'boolean'].includes(typeof value)) return value as SqlValue
-  const message = `${id}: #{${name}} is of type ${typeof value}; give a text, a number, a boolean, a date, bytes or null`
+  const message = `${id}: #{${name}} is of type ${typeof value}; pass a string, a number, a boolean, a date, bytes or null`
   throw new SqlSessionError('invalid-parameter', message)
 }

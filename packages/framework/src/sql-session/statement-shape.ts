@@ -46,7 +46,7 @@ function analyze(
   // MySQL would bind each later value to the wrong parameter.
   const hidden = offsets.findIndex((offset) => code[offset] !== '?')
   if (dialect !== undefined && hidden >= 0) {
-    const message = `${id}: parameter ${hidden + 1} is in a comment or in quotes, where the database does not see it; remove it, or join texts with concat() or ||`
+    const message = `${id}: parameter ${hidden + 1} is in a comment or in quotes, where the database does not see it; remove it, or join strings with concat() or ||`
     throw new SqlSessionError('invalid-mapping', message)
   }
   if (dialect === 'sqlite' && /;[\s;]*[^\s;]/.test(code) && !trigger.test(code)) {

@@ -52,6 +52,6 @@ function refuseUnproxiedBean({ definition, bean }: MadeSingleton): void {
     code: 'not-proxyable',
     problem: `${marked} is transactional, but would run without a transaction, because the bean has no proxy`,
     remedy:
-      'register autoProxyCreator(), let the container create the bean, and let an aspect or a post-processor that needs it ask by lazy(…)',
+      'register autoProxyCreator(), let the container create the bean, and let an aspect or a post-processor that needs it inject it with lazy(…)',
   })
 }

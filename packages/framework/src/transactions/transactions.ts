@@ -306,7 +306,7 @@ export class Transactions<T> {
     const rollbackIfExclusive = async (): Promise<void> => {
       if (outer.accessCount === accessCount) return void (await rollback())
       const message =
-        'a nested part failed while other work used the transaction, whose changes its savepoint would undo too; await the nested part first'
+        'a nested transaction failed while other work used the transaction, whose changes its savepoint would undo too; await the nested transaction first'
       throw new TransactionError('rolled-back', message)
     }
     const unit = new Unit(outer.transaction, outer.isolation, outer)
@@ -338,7 +338,7 @@ export class Transactions<T> {
       return result
     }
     await end.rollback()
-    const message = 'the changes were rolled back, because a part of the work has failed'
+    const message = 'the changes were rolled back, because a participant has failed'
     throw new TransactionError('rolled-back', message, { cause: unit.failures[0] })
   }
 }

@@ -159,7 +159,7 @@ test('what JavaScript does not allow is refused with a remedy', async () => {
   await refused(
     new Greeter(),
     'subclass',
-    'bean: kept is a field with a function, and a subclass has no part in it; make it a method',
+    'bean: kept is a field with a function, which a subclass cannot override; make it a method',
   )
   await refused(
     Object.freeze(new Greeter()),

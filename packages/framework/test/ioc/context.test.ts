@@ -199,7 +199,7 @@ describe('refresh', () => {
       return 1
     })
     await expect(started({ beans: [closing] })).rejects.toThrow(
-      'it closes its container while it is being made',
+      'it closes its container while it is being created',
     )
   })
 })
@@ -326,7 +326,7 @@ test('a text is found in the nearest language, and its values are filled in', as
     say('bye', 'zh-TW'),
     say('bye', 'zh'),
   ]).toEqual(['你好 Ada', 'hello Ada', '再見', 'bye'])
-  expect(() => say('toString', 'de')).toThrow('toString: there is no text for de')
+  expect(() => say('toString', 'de')).toThrow('toString: there is no message for de')
 })
 
 test('a context sees the beans above it, and has its own scopes', async () => {

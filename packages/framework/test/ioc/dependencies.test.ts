@@ -141,7 +141,7 @@ test('the error of a missing bean names the way to it, and what to do', () => {
   const factory = factoryOf(component(Books, [STORE, PORT]), existing(PORT, 1))
   const error = errorOf(() => factory.getBean(Books))
   expect(error.message).toBe(
-    'books → Store: no bean has this type; register one, or ask for it by optional(…)',
+    'books → Store: no bean has this type; register one, or inject it with optional(…)',
   )
   expect(errorOf(() => factory.getBean('book')).path).toEqual(['book'])
   expect(errorOf(() => factory.getBean(STORE, 'port')).code).toBe('wrong-type')

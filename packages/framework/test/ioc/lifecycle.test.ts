@@ -187,7 +187,7 @@ describe('a post-processor', () => {
     factory.register(...circle)
     await expect(factory.getBeanAsync(Friend)).rejects.toMatchObject({
       code: 'raw-version',
-      message: expect.stringContaining('but told hold the object of before') as string,
+      message: expect.stringContaining('but told already hold the raw object') as string,
     })
   })
 })

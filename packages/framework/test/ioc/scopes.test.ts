@@ -82,10 +82,10 @@ test('a session keeps its beans from one request to the next, until its store is
 test('a scope that is unknown or not active is refused with its name', () => {
   const { factory } = shopWith('request')
   expect(() => factory.getBean(Basket)).toThrow(
-    'basket: this code does not run in a request; ask for it within the work of the scope',
+    'basket: this code does not run in a request; request it while the scope is active',
   )
   expect(() => shopWith('tenant').factory.getBean(Basket)).toThrow(
-    'has registered the scope tenant',
+    'the scope tenant is not registered',
   )
 })
 

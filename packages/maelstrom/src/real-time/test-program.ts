@@ -76,7 +76,7 @@ export async function testProgram(
     verdict.is === 'holds' && idleNodesNote(calls),
     verdict.is !== 'holds' &&
       state.usedServices.has('seq-kv') &&
-      'seq-kv may answer a read from an old state, however long ago the last write was. A node sees the newest state after a write of its own that changes a value',
+      'seq-kv may serve a read from a stale state, however long ago the last write was. A node sees the newest state after a write of its own that changes a value',
     overload &&
       verdict.is !== 'unknown' &&
       `The machine was overloaded (${overload.text}), so the figures may be too high`,

@@ -105,7 +105,7 @@ export class NodeProcess implements Process<Packet> {
     if (typeof envelope === 'string') return this.#refuse(line, envelope)
     const { src, dest, body } = envelope
     if (!state.servers.has(src) && !isClient(src)) {
-      return this.#refuse(line, 'has a "src" that is no node, client or service')
+      return this.#refuse(line, 'has a "src" that is not a node, client or service')
     }
     if (dest === setupClient) return this.#onSetupReply(line, envelope)
     const packet = { type: typeOf(body), line: withId(state.nextId(), line, envelope) }
@@ -114,7 +114,7 @@ export class NodeProcess implements Process<Packet> {
       state.serverMessages++
       this.#context.send(dest, packet)
     } else if (!isClient(dest)) {
-      this.#refuse(line, 'has a "dest" that is no node, client or service')
+      this.#refuse(line, 'has a "dest" that is not a node, client or service')
     } else if (typeof inReplyTo === 'number') {
       if (inReplyTo < 1 || inReplyTo > (state.lastRequestIds.get(dest) ?? 0)) {
         state.strayReply ??= `${this.#location()} has "in_reply_to": ${inReplyTo}, but ${dest} has sent no request with that msg_id: ${printable(line)}`

@@ -38,7 +38,7 @@ describe.concurrent('real processes', () => {
       ...brief,
       availability: 1,
     })
-    expect(notes).toContainEqual(expect.stringMatching(/^seq-kv may answer a read from an old/))
+    expect(notes).toContainEqual(expect.stringMatching(/^seq-kv may serve a read from a stale/))
   })
 
   test('are killed and started again', async () => {

@@ -122,7 +122,7 @@ export function handler<Request, Answer>(link: Link<Request, Answer>): Handler<R
   return (request) =>
     Promise.resolve(
       composed(request, () =>
-        Promise.reject(new ChainError('unhandled', 'no link of the chain answered')),
+        Promise.reject(new ChainError('unhandled', 'no link of the chain handled the request')),
       ),
     )
 }

@@ -37,7 +37,7 @@ export class QueueFull extends Error {
   override readonly name = 'QueueFull'
 
   constructor(sizeMax: number) {
-    super(`${sizeMax} tasks wait or run already; try again when one has ended`)
+    super(`${sizeMax} tasks are already queued or running; retry when one has finished`)
   }
 }
 

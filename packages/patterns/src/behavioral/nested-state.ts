@@ -210,7 +210,7 @@ export class Chart<const C extends Region> {
       const code = candidates.length === 0 ? 'undefined' : 'guarded'
       const why =
         code === 'undefined'
-          ? 'neither this state nor an outer one takes it'
+          ? 'neither this state nor an outer one handles it'
           : 'a guard refuses it now'
       throw new TransitionRefused(code, from.path, `${event}: ${why}`)
     }

@@ -19,7 +19,9 @@ export class MixedDialectsError extends Error {
   override readonly name = 'MixedDialectsError'
 
   constructor(expected: string, found: string) {
-    super(`a part of dialect '${found}' stands in a text of '${expected}'; use one dialect only`)
+    super(
+      `a part of dialect '${found}' is used in a statement of '${expected}'; use one dialect only`,
+    )
   }
 }
 

@@ -105,7 +105,7 @@ export function ranged<T>(
   create: (value: number) => T,
 ): (value: number) => T {
   if (!Number.isInteger(min) || !Number.isInteger(max) || max < min)
-    throw new RangeError(`${min} to ${max} is not a range of whole numbers`)
+    throw new RangeError(`${min} to ${max} is not a range of integers`)
   const cached = Array.from({ length: max - min + 1 }, (_, at) => create(min + at))
   return (value) =>
     Number.isInteger(value) && value >= min && value <= max

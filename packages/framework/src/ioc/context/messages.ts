@@ -29,7 +29,7 @@ export class MessageSource {
     if (text !== undefined) return new Template(text).render(values)
     throw new BeanError([code], {
       code: 'no-such-message',
-      problem: `there is no text for ${locale}`,
+      problem: `there is no message for ${locale}`,
       remedy: 'add one to the messages of the language, or to default',
     })
   }

@@ -196,7 +196,7 @@ class Evaluator {
       if (error instanceof ExpressionError) throw error
       if (error instanceof AccessError)
         throw this.#error(error.code, error.message, at, error.cause)
-      throw this.#error('call-failed', 'this part of the value cannot be read', at, error)
+      throw this.#error('call-failed', 'this member of the value cannot be read', at, error)
     }
   }
 
@@ -260,7 +260,7 @@ class Evaluator {
     const target = this.value(tree.target, current)
     if (isNullish(target)) {
       if (tree.safe) return null
-      throw this.#error('null-access', 'this reads a part of null', tree)
+      throw this.#error('null-access', 'this reads a member of null', tree)
     }
     return this.#withErrorPosition(tree, () => this.#readMember(tree, target, current)) ?? null
   }
@@ -275,7 +275,7 @@ class Evaluator {
       const value = readProperty(target, tree.name, access)
       if (value !== undefined || this.#scope.lenient) return value
       const { name } = tree
-      const hint = isBare(tree) ? `; if it is a text, write '${name}'` : ''
+      const hint = isBare(tree) ? `; if it is a string, write '${name}'` : ''
       throw this.#error('unknown-name', `there is no property ${name}${hint}`, tree)
     }
     if (tree.type === 'method') {

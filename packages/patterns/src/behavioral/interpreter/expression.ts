@@ -159,13 +159,18 @@ export class Template {
       if (typeof part === 'string') return part
       const value = evaluateTree(part, this.text, scope) ?? ''
       if (isPlain(value)) return this.#chargeOutput(String(value), part, scope)
-      throw new ExpressionError('type', 'an object cannot become text', this.text, part.column)
+      throw new ExpressionError(
+        'type',
+        'an object cannot be converted to a string',
+        this.text,
+        part.column,
+      )
     })
     return texts.join('')
   }
 
   #chargeOutput(value: string, { column }: Tree, { budget }: Scope): string {
     if (budget.take(value.length)) return value
-    throw new ExpressionError('too-long', 'the text becomes too long', this.text, column)
+    throw new ExpressionError('too-long', 'the rendered string is too long', this.text, column)
   }
 }

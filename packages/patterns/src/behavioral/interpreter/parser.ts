@@ -144,7 +144,7 @@ class Parser {
       throw new ExpressionError('syntax', 'this number is too large', this.#text, column)
     const isInteger = /^(?:\d+|0x.+)$/i.test(digits)
     if (!isInteger || BigInt(digits) === BigInt(value)) return { type: 'literal', value, column }
-    const problem = 'this whole number would be rounded; pass it as a bigint in a variable'
+    const problem = 'this integer would be rounded; pass it as a bigint in a variable'
     throw new ExpressionError('syntax', problem, this.#text, column)
   }
 

@@ -100,7 +100,7 @@ function tokenAt(text: string, at: number, afterDot: boolean): readonly [Token, 
  */
 export function tokenize(text: string, start = 0): readonly Token[] {
   if (text.length > LENGTH_MAX) {
-    const problem = `a text has at most ${LENGTH_MAX} characters`
+    const problem = `an expression has at most ${LENGTH_MAX} characters`
     throw new ExpressionError('too-long', problem, '', 1)
   }
   const tokens: Token[] = []

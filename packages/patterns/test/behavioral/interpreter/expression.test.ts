@@ -76,9 +76,9 @@ describe('the language', () => {
 
   test('a missing property is an error, or null if `lenient` is set', () => {
     expect(errorOf(() => value('nodes.n1.rule')).code).toBe('unknown-name')
-    expect(errorOf(() => value('nodes.n1.rule')).message).not.toContain('if it is a text')
+    expect(errorOf(() => value('nodes.n1.rule')).message).not.toContain('if it is a string')
     expect(errorOf(() => value('nodes.n1.role == leader')).message).toContain(
-      "there is no property leader; if it is a text, write 'leader'",
+      "there is no property leader; if it is a string, write 'leader'",
     )
     expect(new Expression('nodes.n9?.role').evaluate(world, { lenient: true })).toBe(null)
   })
