@@ -1,7 +1,9 @@
-import { readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { hasCode } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
 import * as v from 'valibot'
+import { readJsonFile, writeJsonFile } from './json-file.ts'
 
 const schema = v.strictObject({
   v: v.literal(1),
@@ -28,9 +30,7 @@ const pathOf = (directory: string): string => join(directory, 'cluster.json')
 
 /** Replaces the file atomically. */
 export async function writeClusterFile(directory: string, file: ClusterFile): Promise<void> {
-  const temporary = `${pathOf(directory)}.${process.pid}.new`
-  await writeFile(temporary, `${JSON.stringify(file, null, 2)}\n`)
-  await rename(temporary, pathOf(directory))
+  await writeJsonFile(pathOf(directory), file)
 }
 
 export async function removeClusterFile(directory: string): Promise<void> {
@@ -39,21 +39,8 @@ export async function removeClusterFile(directory: string): Promise<void> {
 
 /** Reads a directory's cluster file; `undefined` if no cluster runs there. Throws if it is corrupt. */
 export async function readClusterFile(directory: string): Promise<ClusterFile | undefined> {
-  let text: string
-  try {
-    text = await readFile(pathOf(directory), 'utf8')
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
-    throw error
-  }
-  const damaged = `${pathOf(directory)} is damaged. Stop the cluster, remove the file, and start it again.`
-  try {
-    const result = v.safeParse(schema, JSON.parse(text))
-    if (result.success) return result.output
-  } catch {
-    throw new Error(damaged)
-  }
-  throw new Error(damaged)
+  const remedy = 'Stop the cluster, remove the file, and start it again.'
+  return readJsonFile(pathOf(directory), schema, remedy)
 }
 
 /** Whether a process with this PID is running. */
@@ -62,6 +49,6 @@ export function isRunning(pid: number): boolean {
     process.kill(pid, 0)
     return true
   } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM'
+    return hasCode(error, 'EPERM')
   }
 }

@@ -1,8 +1,9 @@
-import { readdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { lockDirectory } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import * as v from 'valibot'
+import { readJsonFile, writeJsonFile } from './json-file.ts'
 
 const schema = v.strictObject({
   v: v.literal(1),
@@ -65,26 +66,11 @@ export function isNodeName(name: string): boolean {
 
 /** Replaces the roster atomically. */
 export async function writeRoster(directory: string, roster: Roster): Promise<void> {
-  const aside = `${pathOf(directory)}.${process.pid}.new`
-  await writeFile(aside, `${JSON.stringify(roster, null, 2)}\n`)
-  await rename(aside, pathOf(directory))
+  await writeJsonFile(pathOf(directory), roster)
 }
 
 /** The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is corrupt. */
 export async function readRoster(directory: string): Promise<Roster | undefined> {
-  let text: string
-  try {
-    text = await readFile(pathOf(directory), 'utf8')
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
-    throw error
-  }
-  const damaged = `${pathOf(directory)} is damaged. Write into it which nodes there are, or choose another directory.`
-  try {
-    const result = v.safeParse(schema, JSON.parse(text))
-    if (result.success) return result.output
-  } catch {
-    throw new Error(damaged)
-  }
-  throw new Error(damaged)
+  const remedy = 'Write into it which nodes there are, or choose another directory.'
+  return readJsonFile(pathOf(directory), schema, remedy)
 }

@@ -1,8 +1,15 @@
 /** The lifecycle of one node's OS process. */
 import { resolve } from 'node:path'
 import { HostError, type NodeOptions, type HostedNode, refusalIn, startNode } from '@lockstep/host'
+import { hasCode } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
-import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
+import {
+  checkOptions,
+  messageOf,
+  option,
+  type OptionRule,
+  type OptionRules,
+} from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { buildOf } from './bootstrap.ts'
 import { liveScenario } from './live-scenario.ts'
@@ -39,6 +46,9 @@ interface Operator {
   readonly clusterStopping: Promise<void>
 }
 
+const addressRule: OptionRule = (given) =>
+  typeof (given ?? {}) === 'object' ? undefined : 'an object with host and port'
+
 /** `liveScenario` and `startNode` check the values that they get. */
 const rules: OptionRules<LiveNodeOptions> = {
   id: option.required(option.text),
@@ -48,8 +58,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   joins: option.flag,
   bootstrap: option.flag,
   bootstrapDelayMs: option.duration({ min: 0 }),
-  listen: (listen) =>
-    typeof (listen ?? {}) === 'object' ? undefined : 'an object with host and port',
+  listen: addressRule,
   peers: option.any,
   secretFile: option.text,
   tls: option.any,
@@ -59,8 +68,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   metricsHost: option.text,
   logLevel: option.oneOf(...logLevels),
   silenceMs: option.any,
-  gateway: (gateway) =>
-    typeof (gateway ?? {}) === 'object' ? undefined : 'an object with host and port',
+  gateway: addressRule,
 }
 
 /**
@@ -245,7 +253,7 @@ async function startMonitored(
     return { ...started, metrics: await serveMetrics(metrics, node, metricsPort, metricsHost) }
   } catch (error) {
     await node.stop(0)
-    if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error
+    if (!hasCode(error, 'EADDRINUSE')) throw error
     throw portTaken('metricsPort', metricsPort)
   }
 }

@@ -1,4 +1,4 @@
-import { type FileHandle, open } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { messageOf } from '@lockstep/process/async'
 import { OptionError } from './option-error.ts'
@@ -21,7 +21,9 @@ const groupAndOtherBits = 0o077
 export async function readSecret(name: string | undefined): Promise<Secret | undefined> {
   if (name === undefined) return undefined
   const file = resolve(name)
-  const handle = await openSecretFile(file)
+  const handle = await open(file, 'r').catch((error: unknown) => {
+    throw unreadableError(file, error)
+  })
   try {
     const { mode, size } = await handle.stat()
     if ((mode & groupAndOtherBits) !== 0 && process.platform !== 'win32') {
@@ -48,14 +50,6 @@ export async function readSecret(name: string | undefined): Promise<Secret | und
     'secretFile',
     `${file} is empty. Write a secret into it that cannot be guessed: openssl rand -hex 32 > ${file}`,
   )
-}
-
-async function openSecretFile(file: string): Promise<FileHandle> {
-  try {
-    return await open(file, 'r')
-  } catch (error) {
-    throw unreadableError(file, error)
-  }
 }
 
 function unreadableError(file: string, error: unknown): OptionError {

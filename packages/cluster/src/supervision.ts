@@ -109,17 +109,8 @@ export interface ListeningMessage {
   readonly gateway?: GatewayInfo
 }
 export function isListening(message: unknown): message is ListeningMessage {
-  return (
-    typeof message === 'object' &&
-    message !== null &&
-    'type' in message &&
-    message.type === 'listening' &&
-    'url' in message &&
-    typeof message.url === 'string' &&
-    'incarnation' in message &&
-    typeof message.incarnation === 'number' &&
-    (!('metrics' in message) || typeof message.metrics === 'string')
-  )
+  const fields = { url: v.string(), incarnation: v.number(), metrics: v.exactOptional(v.string()) }
+  return v.is(v.object({ type: v.literal('listening'), ...fields }), message)
 }
 
 /** Sent to the supervisor when the activity of the gateway's clients has changed. */

@@ -1,4 +1,7 @@
 /** What only Lockstep's own packages use. These names may change in any release. */
 export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
+export { startInDirectory } from './data-directory.ts'
 export { bootstrapOf } from './embedding.ts'
 export { followRenewals } from './links/tls.ts'
+export { joinHostPort, listenOn } from './listen.ts'
+export { hasCode } from './system-error.ts'

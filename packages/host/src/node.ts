@@ -13,7 +13,7 @@ import {
 import { BundleCache } from './bundle-cache.ts'
 import { HostClock } from './clock.ts'
 import { type Codec, codecOf } from './codec.ts'
-import { serveControl } from './control/serve.ts'
+import { type ControlledNode, serveControl } from './control/serve.ts'
 import type { NodeState } from './control/protocol.ts'
 import { Draws } from './draws.ts'
 import { badLimit, HostError } from './host-error.ts'
@@ -32,6 +32,7 @@ import {
   tlsRule,
 } from './links/tls.ts'
 import { linkPath, nameRule } from './links/wire.ts'
+import { joinHostPort } from './listen.ts'
 import { isLoopback } from './loopback.ts'
 import type { NodeFault } from './node-fault.ts'
 import type { Attachment } from './attachment.ts'
@@ -308,7 +309,7 @@ class HostNode implements HostedNode {
   get url(): string {
     const host = this.#options.host ?? '127.0.0.1'
     const scheme = this.#options.tls === undefined ? 'ws' : 'wss'
-    return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${this.port}${linkPath}`
+    return `${scheme}://${joinHostPort(host, this.port)}${linkPath}`
   }
 
   async start(): Promise<void> {
@@ -412,7 +413,7 @@ class HostNode implements HostedNode {
     }
   }
 
-  #controlled(): Parameters<typeof serveControl>[0] {
+  #controlled(): ControlledNode {
     return {
       tracer: this.#tracer,
       look: () => this.look(),

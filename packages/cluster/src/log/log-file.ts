@@ -1,6 +1,7 @@
 import { createWriteStream, fstatSync, openSync, renameSync, type WriteStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { hasCode } from '@lockstep/host/internal'
 
 /** The path of the log file in a node's directory. */
 export function logFileOf(directory: string): string {
@@ -78,7 +79,7 @@ export async function lastLines(path: string, count: number): Promise<readonly s
   try {
     return (await readFile(path, 'utf8')).trimEnd().split('\n').slice(-count)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return []
+    if (hasCode(error, 'ENOENT')) return []
     throw error
   }
 }

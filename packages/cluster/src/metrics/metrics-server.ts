@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import type { ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { RunningNode } from '@lockstep/host'
+import { joinHostPort } from '@lockstep/host/internal'
 import type { NodeMetrics } from './node-metrics.ts'
 
 // Importing this module would also load Node's HTTP client, which costs 5 MB.
@@ -43,7 +44,7 @@ export async function serveMetrics(
   await once(server, 'listening')
   const { port: boundPort } = server.address() as AddressInfo
   return {
-    url: `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}/metrics`,
+    url: `http://${joinHostPort(host, boundPort)}/metrics`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve())

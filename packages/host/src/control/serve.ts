@@ -1,5 +1,6 @@
 import { unreachable } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { isRecord } from '@lockstep/process/validation'
 import * as v from 'valibot'
 import { plain } from '../codec.ts'
 import type { AcceptedLink, Handler } from '../links/server.ts'
@@ -67,10 +68,10 @@ export function serveControl(
     onFrame: (frame) => {
       const parsed = v.safeParse(ControlRequestSchema, frame)
       if (!parsed.success) {
-        const number = requestNumber(frame)
+        const requestId = isRecord(frame) ? frame['request'] : undefined
         const text = v.summarize(parsed.issues)
-        if (number === undefined) refuse('malformed', text)
-        else send({ type: 'failed', request: number, text })
+        if (typeof requestId !== 'number') refuse('malformed', text)
+        else send({ type: 'failed', request: requestId, text })
         return
       }
       const { request } = parsed.output
@@ -106,9 +107,4 @@ function backupsOf(controlled: ControlledNode): (begins: boolean) => readonly un
     }
     return next
   }
-}
-
-function requestNumber(frame: unknown): number | undefined {
-  if (typeof frame !== 'object' || frame === null || !('request' in frame)) return undefined
-  return typeof frame.request === 'number' ? frame.request : undefined
 }

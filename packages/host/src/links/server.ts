@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import type { IncomingMessage, RequestListener, Server } from 'node:http'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import type { Milliseconds, NodeId, Shapes } from '@lockstep/process'
@@ -8,7 +8,7 @@ import { endsWithin } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { type Codec, codecOf, plain } from '../codec.ts'
-import { HostError } from '../host-error.ts'
+import { listenOn } from '../listen.ts'
 import { Connection, type ConnectionEnd, socketOptions } from './connection.ts'
 import { closeGracefully } from './graceful-close.ts'
 import type { LinkLimits } from './link.ts'
@@ -149,21 +149,10 @@ export class LinkServer {
    *
    * @throws `HostError` with code `port-taken`.
    */
-  async listen(incarnation: number): Promise<number> {
+  listen(incarnation: number): Promise<number> {
     this.#incarnation = incarnation
     const { host, port } = this.#options
-    await new Promise<void>((resolve, reject) => {
-      this.#http.once('error', (error: NodeJS.ErrnoException) => {
-        if (error.code !== 'EADDRINUSE') return reject(error)
-        const text = `port ${port} of ${host} is in use. Choose another port, or 0 for any free port.`
-        reject(new HostError('port-taken', text, { cause: error }))
-      })
-      this.#http.listen(port, host, resolve)
-    })
-    const address: AddressInfo | string | null = this.#http.address()
-    if (address === null || typeof address === 'string')
-      throw new Error('the server has no address')
-    return address.port
+    return listenOn(this.#http, { host, port })
   }
 
   /** Closes all connections. Messages that were already sent can still arrive for `graceMs`. */

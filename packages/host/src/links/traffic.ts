@@ -8,28 +8,20 @@ export interface Traffic {
 
 /** Counts the traffic of one or several links. */
 export class TrafficCount {
-  #sentMessages = 0
-  #sentBytes = 0
-  #receivedMessages = 0
-  #receivedBytes = 0
+  readonly #counts = { sentMessages: 0, sentBytes: 0, receivedMessages: 0, receivedBytes: 0 }
 
   sent(messages: number, bytes: number): void {
-    this.#sentMessages += messages
-    this.#sentBytes += bytes
+    this.#counts.sentMessages += messages
+    this.#counts.sentBytes += bytes
   }
 
   received(messages: number, bytes: number): void {
-    this.#receivedMessages += messages
-    this.#receivedBytes += bytes
+    this.#counts.receivedMessages += messages
+    this.#counts.receivedBytes += bytes
   }
 
   /** The counts so far. */
   get total(): Traffic {
-    return {
-      sentMessages: this.#sentMessages,
-      sentBytes: this.#sentBytes,
-      receivedMessages: this.#receivedMessages,
-      receivedBytes: this.#receivedBytes,
-    }
+    return { ...this.#counts }
   }
 }

@@ -1,6 +1,6 @@
 import { messageOf } from '@lockstep/process/async'
 import { HostError } from '../host-error.ts'
-import { hasCode } from './owner.ts'
+import { hasCode } from '../system-error.ts'
 
 /** Turns an error of a disk operation into a `HostError` with code `disk-full` or `disk-failed`. */
 export function diskError(error: unknown): HostError {

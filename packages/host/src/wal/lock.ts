@@ -12,7 +12,8 @@ import {
 } from 'node:fs/promises'
 import { connect, type Server } from 'node:net'
 import { join } from 'node:path'
-import { type DirectoryLock, hasCode, inUse, listenAsOwner } from './owner.ts'
+import { hasCode } from '../system-error.ts'
+import { type DirectoryLock, inUse, listenAsOwner } from './owner.ts'
 import { lockByPipe } from './pipe-lock.ts'
 
 /** No node can have this name, so the lock also fits into a directory with a folder for each node. */

@@ -28,8 +28,3 @@ export function inUse(directory: string, pid: number): HostError {
   const text = `${directory} is in use by ${owner}. Stop that process, or choose another directory.`
   return new HostError('directory-locked', text)
 }
-
-/** Whether a system error has one of these codes. */
-export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code))
-}

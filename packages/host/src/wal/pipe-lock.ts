@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
 import { realpath } from 'node:fs/promises'
 import { connect } from 'node:net'
-import { hasCode, inUse, listenAsOwner, type DirectoryLock } from './owner.ts'
+import { hasCode } from '../system-error.ts'
+import { inUse, listenAsOwner, type DirectoryLock } from './owner.ts'
 
 /** How long to wait for the owner's PID. A paused owner never sends it. */
 const pidTimeoutMs = 1000

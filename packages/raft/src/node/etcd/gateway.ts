@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Gateway, GatewayNode, TlsOptions } from '@lockstep/host'
+import { joinHostPort } from '@lockstep/host/internal'
 import { assert, type Milliseconds } from '@lockstep/process'
 import { StoreNode } from '../../store/node.ts'
 import { checkQuota } from './memory.ts'
@@ -58,7 +59,7 @@ export class EtcdServer {
     const listener = new Listener(this.#state, tls, this.#gatewayNode.show)
     const bound = await listener.listen({ host, port })
     this.#listeners.push(listener)
-    return `${tls === undefined ? 'http' : 'https'}://${host.includes(':') ? `[${host}]` : host}:${bound}`
+    return `${tls === undefined ? 'http' : 'https'}://${joinHostPort(host, bound)}`
   }
 
   /** Sets this member's advertised URLs for the member list. */

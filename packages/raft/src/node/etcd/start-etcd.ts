@@ -1,15 +1,14 @@
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   checkEmbedded,
   embed,
   type Embedding,
+  endpointOf,
   type GatewayNode,
   type TlsOptions,
   tlsRule,
 } from '@lockstep/host'
+import { startInDirectory } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
 import { guarded, InvalidOptionError, option, type OptionRule } from '@lockstep/process/async'
 import { electionTimer } from '../../core/elections.ts'
@@ -114,14 +113,8 @@ export async function startEtcd(given: StartEtcdOptions = {}): Promise<RunningEt
   const why = shortageOf(given.config?.quotaBytes ?? etcdDefaults.quotaBytes)
   if (why !== undefined) given.onWarning?.('may run out of memory', { why })
   const ports = portsOf(given)
-  if (given.directory !== undefined) return start(options, ports, () => Promise.resolve())
-  const temporary = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'))
-  const cleanUp = (): Promise<void> => rm(temporary, { recursive: true, force: true })
-  return start({ ...options, directory: temporary }, ports, cleanUp).catch(
-    async (error: unknown) => {
-      await cleanUp()
-      throw error
-    },
+  return startInDirectory(given.directory, 'lockstep-etcd-', (path, cleanUp) =>
+    start({ ...options, directory: path }, ports, cleanUp),
   )
 }
 
@@ -134,16 +127,10 @@ function portsOf({
       'a client URL with https and a certificate for clients need each other',
     )
   }
-  return clientUrls.map((url) => {
-    const { protocol, hostname, port } = new URL(url)
-    const tls = protocol === 'https:' ? clientTls : undefined
-    const defaultPort = tls === undefined ? 80 : 443
-    return {
-      host: hostname.replace(/^\[|\]$/g, ''),
-      port: port === '' ? defaultPort : Number(port),
-      tls,
-    }
-  })
+  return clientUrls.map((url) => ({
+    ...endpointOf(url.replace(/^http/, 'ws')),
+    tls: url.startsWith('https:') ? clientTls : undefined,
+  }))
 }
 
 async function start(

@@ -1,6 +1,5 @@
 /** The sockets of ZooKeeper's clients. Each of their events becomes a step of the server. */
-import { once } from 'node:events'
-import { type AddressInfo, createServer, type Server, type Socket as NetSocket } from 'node:net'
+import { createServer, type Server, type Socket as NetSocket } from 'node:net'
 import { clearTimeout, setTimeout } from 'node:timers'
 import {
   type Gateway,
@@ -9,6 +8,7 @@ import {
   type OpenGateway,
   type HostedNode,
 } from '@lockstep/host'
+import { joinHostPort, listenOn } from '@lockstep/host/internal'
 import { assert, type Milliseconds } from '@lockstep/process'
 import { InvalidOptionError, messageOf } from '@lockstep/process/async'
 import { ZabNode } from '../../core/node.ts'
@@ -50,7 +50,7 @@ export async function openClientPort(
     serveSocket(socket, processor, host)
   })
   return {
-    endpoint: `${listen.host.includes(':') ? `[${listen.host}]` : listen.host}:${port}`,
+    endpoint: joinHostPort(listen.host, port),
     port,
     close: () => {
       for (const socket of sockets) socket.destroy()
@@ -61,16 +61,10 @@ export async function openClientPort(
 
 async function listening(server: Server, { host, port }: GatewayNode['listen']): Promise<number> {
   try {
-    await once(server.listen({ host, port, backlog }), 'listening')
-    return (server.address() as AddressInfo).port
-  } catch (cause) {
-    if (!(cause instanceof Error && 'code' in cause && cause.code === 'EADDRINUSE')) {
-      throw new InvalidOptionError(
-        `clients cannot be served at ${host}:${port}: ${messageOf(cause)}`,
-      )
-    }
-    const text = `port ${port} of ${host} is in use. Choose another port, or 0 for any free port.`
-    throw new HostError('port-taken', text, { cause })
+    return await listenOn(server, { host, port, backlog })
+  } catch (error) {
+    if (error instanceof HostError) throw error
+    throw new InvalidOptionError(`clients cannot be served at ${host}:${port}: ${messageOf(error)}`)
   }
 }
 

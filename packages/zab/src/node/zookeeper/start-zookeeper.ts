@@ -1,7 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import {
   checkEmbedded,
   embed,
@@ -9,6 +6,7 @@ import {
   type OpenGateway,
   type ReadyOptions,
 } from '@lockstep/host'
+import { startInDirectory } from '@lockstep/host/internal'
 import type { Milliseconds, NodeId } from '@lockstep/process'
 import {
   checkOptions,
@@ -89,16 +87,12 @@ export async function startZooKeeper(
   checkOptions(options, rules)
   const unknown = Object.keys(options).find((name) => !Object.hasOwn(rules, name))
   if (unknown !== undefined) throw new InvalidOptionError(`${unknown} is not an option`)
-  if (options.directory !== undefined) return startIn(options.directory, options, async () => {})
-  if (options.ensemble !== undefined) {
+  if (options.directory === undefined && options.ensemble !== undefined) {
     throw new InvalidOptionError('a server of an ensemble needs a directory')
   }
-  const directory = await mkdtemp(join(tmpdir(), 'lockstep-zookeeper-'))
-  const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
-  return startIn(directory, options, remove).catch(async (error: unknown) => {
-    await remove()
-    throw error
-  })
+  return startInDirectory(options.directory, 'lockstep-zookeeper-', (directory, cleanUp) =>
+    startIn(directory, options, cleanUp),
+  )
 }
 
 async function startIn(

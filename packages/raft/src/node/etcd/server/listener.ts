@@ -1,4 +1,3 @@
-import { once } from 'node:events'
 import { createServer as createHttp1 } from 'node:http'
 import {
   type Http2Session,
@@ -6,16 +5,10 @@ import {
   performServerHandshake,
   type ServerHttp2Stream,
 } from 'node:http2'
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
+import { createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls'
-import {
-  type GatewayNode,
-  HostError,
-  isAdmitted,
-  listeningOptions,
-  type TlsOptions,
-} from '@lockstep/host'
-import { followRenewals } from '@lockstep/host/internal'
+import { type GatewayNode, isAdmitted, listeningOptions, type TlsOptions } from '@lockstep/host'
+import { followRenewals, listenOn } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { ServerState } from './call.ts'
 import { Connection, heldBytesMax } from './connection.ts'
@@ -84,19 +77,13 @@ export class Listener {
    * @throws `HostError` with code `port-taken`.
    */
   async listen({ host, port }: GatewayNode['listen']): Promise<number> {
-    try {
-      await once(this.#server.listen(port, host), 'listening')
-    } catch (cause) {
-      if ((cause as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw cause
-      const text = `port ${port} of ${host} is in use. Choose another port, or 0 for any free port.`
-      throw new HostError('port-taken', text, { cause })
-    }
+    const boundPort = await listenOn(this.#server, { host, port })
     this.#server.on('error', ({ message }) =>
       this.#state.warn('could not accept a client', { why: message }),
     )
     // Only this starts the timer that enforces `headersTimeout`.
     this.#http1.emit('listening')
-    return (this.#server.address() as AddressInfo).port
+    return boundPort
   }
 
   /** Stops accepting connections, and tells clients to start no new calls. */
