@@ -2,7 +2,7 @@ import { type Context, type Milliseconds, type NodeId, unreachable } from '@lock
 import type { Command, Session } from './command.ts'
 import type { Applied } from './commitment.ts'
 import type { RaftConfig } from './config.ts'
-import { type Configuration, isJoint } from './configuration.ts'
+import { isJoint } from './configuration.ts'
 import { bytesOf } from './entry-bytes.ts'
 import { Batcher } from './batcher.ts'
 import type {
@@ -175,7 +175,7 @@ export class Requests {
         for (const one of raft.takeApplied()) this.#onApplied(one)
         const { planned } = raft
         const refusal = raft.change(request.change)
-        if (planned !== undefined && planned !== raft.planned) this.#supersede()
+        if (planned !== undefined && planned !== raft.planned) this.#completeChange(superseded)
         if (refusal !== undefined) return { type: 'change-refused', ...refusal }
         this.#pendingChange = { client, id: request.id, text }
         return undefined
@@ -185,19 +185,12 @@ export class Requests {
     }
   }
 
-  /** Fails the deferred change. */
-  #supersede(): void {
-    if (this.#pendingChange !== undefined)
-      this.#reply(this.#pendingChange.client, this.#pendingChange.id, superseded)
-    this.#pendingChange = undefined
-  }
-
-  /** Responds to the pending membership change. */
-  #configured(configuration: Configuration): void {
-    if (this.#pendingChange === undefined || isJoint(configuration)) return
+  /** Responds to the pending membership change, if there is one. */
+  #completeChange(result: ClientResult): void {
+    if (this.#pendingChange === undefined) return
     const { client, id } = this.#pendingChange
     this.#pendingChange = undefined
-    this.#reply(client, id, { type: 'changed', configuration })
+    this.#reply(client, id, result)
   }
 
   /**
@@ -253,7 +246,8 @@ export class Requests {
 
   /** Responds to the client that waits for an applied entry, if any. */
   #onApplied({ entry: { index, term, command }, result }: Applied): void {
-    if (command.type === 'configure') this.#configured(command.configuration)
+    if (command.type === 'configure' && !isJoint(command.configuration))
+      this.#completeChange({ type: 'changed', configuration: command.configuration })
     if (index === this.#proposed) this.#proposalBatcher.done()
     if (result?.type === 'session-expired')
       this.#context.mark('refused an expired session', { index })
@@ -275,11 +269,7 @@ export class Requests {
   /** Responds to all pending requests after losing leadership. Their commands may or may not be applied. */
   #deposed(): void {
     this.#term = noTerm
-    if (this.#pendingChange !== undefined) {
-      const { client, id } = this.#pendingChange
-      this.#pendingChange = undefined
-      this.#reply(client, id, { type: 'deposed' })
-    }
+    this.#completeChange({ type: 'deposed' })
     for (const { request } of this.#proposalBatcher.clear()) {
       this.#reply(request.client, request.id, { type: 'not-leader', leader: null })
     }

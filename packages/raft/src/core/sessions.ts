@@ -1,6 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import type { Session } from './command.ts'
 import type { SessionLimits } from './limits.ts'
+import type { Mutable } from './mutable.ts'
 import type { LogIndex } from './term.ts'
 import { emptyTree, pairsOf, type Tree, TreeMap } from './tree.ts'
 
@@ -32,12 +33,7 @@ export interface SessionState {
 }
 
 /** A session that no snapshot shares, so it may be modified in place (copy-on-write). */
-interface MutableSession {
-  received: number
-  results: CachedResult[]
-  used: number
-  at: Milliseconds
-}
+type MutableSession = Mutable<SessionState>
 
 /** All sessions as plain data. */
 export interface SessionTable {

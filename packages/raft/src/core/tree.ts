@@ -1,3 +1,5 @@
+import type { Mutable } from './mutable.ts'
+
 type Key = string | number
 
 /**
@@ -26,23 +28,8 @@ interface Branch<K, V> {
 /** The root of an ordered map: a B+ tree of plain data. Only the empty map has an empty leaf. */
 export type Tree<K, V> = Leaf<K, V> | Branch<K, V>
 
-/** A leaf that belongs to no saved map. */
-interface MutableLeaf<K, V> {
-  keys: K[]
-  values: V[]
-  size: number
-  readonly owner: Owner
-}
-
-/** A branch that belongs to no saved map. */
-interface MutableBranch<K, V> {
-  keys: K[]
-  children: Tree<K, V>[]
-  size: number
-  readonly owner: Owner
-}
-
-type MutableNode<K, V> = MutableLeaf<K, V> | MutableBranch<K, V>
+/** A node that belongs to no saved map. */
+type MutableNode<K, V> = Mutable<Leaf<K, V>> | Mutable<Branch<K, V>>
 
 /** The maximum fan-out of leaves and branches. */
 const widthMax = 32
@@ -97,12 +84,6 @@ export class TreeMap<K extends Key, V> {
     return this.#root.keys[0]
   }
 
-  /** The greatest key; `undefined` in the empty map. */
-  get greatest(): K | undefined {
-    let node = this.#root
-    while (isBranch(node)) node = node.children.at(-1) as Tree<K, V>
-    return node.keys.at(-1)
-  }
   set(key: K, value: V): void {
     this.#put(key, value, true)
   }
@@ -159,11 +140,11 @@ export class TreeMap<K extends Key, V> {
   }
 
   #insertHere(
-    leaf: MutableLeaf<K, V>,
+    leaf: Mutable<Leaf<K, V>>,
     key: K,
     value: V,
     replaces: boolean,
-  ): MutableLeaf<K, V> | undefined {
+  ): Mutable<Leaf<K, V>> | undefined {
     const at = firstNotBelow(leaf.keys, key)
     if (leaf.keys[at] === key) {
       if (replaces) leaf.values[at] = value
@@ -210,7 +191,7 @@ export class TreeMap<K extends Key, V> {
       : { keys: node.keys.slice(), values: node.values.slice(), size, owner }
   }
 
-  #branchOf(children: Tree<K, V>[]): MutableBranch<K, V> {
+  #branchOf(children: Tree<K, V>[]): Mutable<Branch<K, V>> {
     let size = 0
     for (const child of children) size += child.size
     const keys = children.map((child) => child.keys[0] as K)
@@ -248,7 +229,7 @@ function isBranch<K, V>(tree: Tree<K, V>): tree is Branch<K, V> {
 }
 
 /** The index of the first key that is not less than `key`. */
-function firstNotBelow<K extends Key>(keys: readonly K[], key: K): number {
+export function firstNotBelow<K extends Key>(keys: readonly K[], key: K): number {
   let low = 0
   let high = keys.length
   while (low < high) {

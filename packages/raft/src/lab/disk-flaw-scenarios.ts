@@ -5,7 +5,7 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import type { Flaw, ScriptedOperation } from '@lockstep/sim'
 import type { MembershipStep } from '../core/configuration.ts'
-import { get, put } from './experiments/steady.ts'
+import { get, partition, put } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 import type { RaftLabConfig } from './work.ts'
 
@@ -34,15 +34,6 @@ function change(type: MembershipStep['type'], ...ids: readonly string[]): LabOp 
 
 function loseDisk(node: string, at: Milliseconds): TimedFault {
   return { do: 'lose-disk', node, at, for: 20, ifSpare: true }
-}
-
-function partition(
-  one: readonly string[],
-  other: readonly string[],
-  at: Milliseconds,
-  until: Milliseconds,
-): TimedFault {
-  return { do: 'partition', groups: [one, other], at, for: until - at }
 }
 
 /** n1 begins to remove n3, and is paused before any follower has the entry. Later it meets only the blank n2. */

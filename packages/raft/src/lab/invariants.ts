@@ -370,6 +370,6 @@ function isSame(a: Entry, b: Entry): boolean {
   )
 }
 
-function violationOf(invariant: string, fact: Fact): InvariantViolation {
+export function violationOf(invariant: string, fact: Fact): InvariantViolation {
   return { invariant, ...english.stated(fact) }
 }

@@ -10,14 +10,13 @@ export function measuresOf(untyped: unknown): Measures {
   return {
     isReady: view.leader !== null,
     values: [
-      ...roles.map(
-        (role): Measure => ({
-          name: 'raft_role',
-          text: '1 for the role of the node, 0 for the others.',
-          type: 'gauge',
-          value: view.role === role ? 1 : 0,
-          labels: { role },
-        }),
+      ...roles.map((role) =>
+        gauge(
+          'raft_role',
+          '1 for the role of the node, 0 for the others.',
+          Number(view.role === role),
+          { role },
+        ),
       ),
       gauge('raft_term', 'The term of the node.', view.term),
       gauge('raft_commit_index', 'The highest index known to be committed.', view.commit),
@@ -52,6 +51,6 @@ export function measuresOf(untyped: unknown): Measures {
   }
 }
 
-function gauge(name: string, text: string, value: number): Measure {
-  return { name, text, type: 'gauge', value }
+function gauge(name: string, text: string, value: number, labels?: Measure['labels']): Measure {
+  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
 }

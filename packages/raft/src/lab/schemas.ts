@@ -2,7 +2,9 @@ import * as v from 'valibot'
 import { raftDefaults } from '../core/config.ts'
 import type { RaftLabConfig } from './work.ts'
 
-const span = v.pipe(v.number(), v.finite(), v.minValue(1))
+const duration = v.pipe(v.number(), v.finite(), v.minValue(1))
+const durationOrZero = v.pipe(v.number(), v.finite(), v.minValue(0))
+const count = v.pipe(v.number(), v.integer(), v.minValue(0))
 const limit = v.pipe(v.number(), v.integer(), v.minValue(1))
 const text = v.pipe(v.string(), v.maxLength(256))
 
@@ -44,8 +46,8 @@ const textbook = v.partial(
 export const configSchema: v.GenericSchema = v.pipe(
   v.partial(
     v.strictObject({
-      electionTimeoutMinMs: span,
-      electionTimeoutMaxMs: span,
+      electionTimeoutMinMs: duration,
+      electionTimeoutMaxMs: duration,
       foundedBy: v.picklist(['all', 'majority']),
       bootstrapMode: v.picklist(['once', 'always']),
       spares: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8)),
@@ -56,7 +58,7 @@ export const configSchema: v.GenericSchema = v.pipe(
       checkQuorum: v.boolean(),
       handOverOnStall: v.boolean(),
       reads: v.picklist(['index', 'lease', 'log']),
-      heartbeatMs: span,
+      heartbeatMs: duration,
       batchEntriesMax: limit,
       batchBytesMax: limit,
       inFlightMessagesMax: limit,
@@ -64,32 +66,32 @@ export const configSchema: v.GenericSchema = v.pipe(
       inFlightBytesMax: limit,
       uncommittedBytesMax: limit,
       clockDriftMax: v.pipe(v.number(), v.minValue(0), v.maxValue(0.99)),
-      commitDelayMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
-      confirmDelayMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
+      commitDelayMs: durationOrZero,
+      confirmDelayMs: durationOrZero,
       snapshotEntries: limit,
-      keepEntries: v.pipe(v.number(), v.integer(), v.minValue(0)),
+      keepEntries: count,
       snapshotChunkBytes: limit,
-      learnerLagMax: v.pipe(v.number(), v.integer(), v.minValue(0)),
-      lingerMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
+      learnerLagMax: count,
+      lingerMs: durationOrZero,
       pendingMax: limit,
       entryBytesMax: limit,
       logBytesMax: limit,
       sessionsMax: limit,
-      sessionTimeoutMs: span,
+      sessionTimeoutMs: duration,
       sessionWindow: limit,
       sessionBytesMax: limit,
       historyRevisions: limit,
       quotaBytes: limit,
       watchesMax: limit,
       watchBytesMax: limit,
-      leaseTtlMinMs: span,
+      leaseTtlMinMs: duration,
       readKeysMax: limit,
       removedKeysMax: limit,
       answerBytesMax: limit,
-      attemptTimeoutMs: span,
+      attemptTimeoutMs: duration,
       pipelineMax: limit,
       readsFrom: v.picklist(['leader', 'any']),
-      voters: v.pipe(v.number(), v.integer(), v.minValue(0)),
+      voters: count,
     } satisfies Readonly<Record<keyof RaftLabConfig, unknown>>),
   ),
   v.check((given) => {
@@ -117,7 +119,7 @@ export const operationSchema: v.GenericSchema = v.variant('type', [
     success: v.array(v.union([plainPut, leasedPut])),
     failure: v.tuple([]),
   }),
-  v.strictObject({ type: v.literal('grant'), lease: limit, ttlMs: span }),
+  v.strictObject({ type: v.literal('grant'), lease: limit, ttlMs: duration }),
   v.strictObject({ type: v.picklist(['revoke', 'keep-alive']), lease: limit }),
   v.strictObject({ type: v.literal('leases-end') }),
   v.strictObject({ type: v.literal('compact'), revision: limit }),

@@ -11,6 +11,7 @@
  * The `value` of a packed key is a getter, so the rest of the store does not see the difference.
  */
 import { platform } from '@lockstep/process/internal'
+import type { Mutable } from '../core/mutable.ts'
 import { bytesOfText, textOfBytes } from './client/bytes.ts'
 import type { KeyValue } from './key-value.ts'
 
@@ -26,7 +27,6 @@ interface Packed {
   readonly length: number
 }
 
-type Mutable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] }
 type StoredKeyValue = KeyValue & { readonly [packed]?: Packed }
 
 /** Only Node has `Buffer`, which converts strings ten times as fast. */

@@ -1,3 +1,5 @@
+import { firstNotBelow } from '../core/tree.ts'
+
 /** A key range: one key, or all from `key` up to, not including, `end`. Keys are ordered by their UTF-16 code units. */
 export interface KeyRange {
   readonly key: string
@@ -47,13 +49,6 @@ function isBeforeEnd(key: string, { key: first, end }: KeyRange): boolean {
 }
 
 export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
-  let low = 0
-  let high = sorted.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((sorted[middle] as string) < range.key) low = middle + 1
-    else high = middle
-  }
-  const first = sorted[low]
+  const first = sorted[firstNotBelow(sorted, range.key)]
   return first !== undefined && isIn(first, range)
 }

@@ -1,3 +1,4 @@
+import type { Mutable } from '../core/mutable.ts'
 import type { Owner } from '../core/tree.ts'
 
 interface Page<V> {
@@ -11,18 +12,6 @@ interface Branch<V> {
 }
 
 type Node<V> = Page<V> | Branch<V>
-
-/** A page that belongs to no saved vector. */
-interface MutablePage<V> {
-  readonly values: V[]
-  readonly owner: Owner
-}
-
-/** A branch that belongs to no saved vector. */
-interface MutableBranch<V> {
-  readonly children: Node<V>[]
-  readonly owner: Owner
-}
 
 /** A list, stored as a radix tree of plain data. Only its last page is not full. */
 export interface Vector<V> {
@@ -107,9 +96,9 @@ export class VectorList<V> {
     return last
   }
 
-  #pop(node: MutablePage<V> | MutableBranch<V>, height: number): V | undefined {
-    if (height === 0) return (node as MutablePage<V>).values.pop()
-    const { children } = node as MutableBranch<V>
+  #pop(node: Mutable<Node<V>>, height: number): V | undefined {
+    if (height === 0) return (node as Mutable<Page<V>>).values.pop()
+    const { children } = node as Mutable<Branch<V>>
     const child = this.#owned(children.at(-1) as Node<V>)
     children[children.length - 1] = child
     const last = this.#pop(child, height - 1)
@@ -122,7 +111,7 @@ export class VectorList<V> {
     let node = this.#owned(this.#root)
     this.#root = node
     for (let height = this.#height; height > 0; height--) {
-      const { children } = node as MutableBranch<V>
+      const { children } = node as Mutable<Branch<V>>
       const at = (index >> (bits * height)) % width
       const owner = this.#owner
       const known = children[at]
@@ -130,14 +119,14 @@ export class VectorList<V> {
       else node = height > 1 ? { children: [], owner } : { values: [], owner }
       children[at] = node
     }
-    const { values } = node as MutablePage<V>
+    const { values } = node as Mutable<Page<V>>
     return values
   }
 
   /** The node itself if it may be changed, otherwise a copy of it. */
-  #owned(node: Node<V>): MutablePage<V> | MutableBranch<V> {
+  #owned(node: Node<V>): Mutable<Node<V>> {
     const owner = this.#owner
-    if (node.owner === owner) return node as MutablePage<V> | MutableBranch<V>
+    if (node.owner === owner) return node as Mutable<Node<V>>
     return 'children' in node
       ? { children: node.children.slice(), owner }
       : { values: node.values.slice(), owner }

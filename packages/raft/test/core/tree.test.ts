@@ -39,7 +39,7 @@ function agrees(build: () => TreeMap<number, string>) {
       expect(map.delete(-1)).toBe(false)
     }
     expect([...pairsOf(map.root, skip)]).toEqual(sorted().slice(skip))
-    expect([map.least, map.greatest]).toEqual([sorted()[0]?.[0], sorted().at(-1)?.[0]])
+    expect(map.least).toBe(sorted()[0]?.[0])
     for (const [root, pairs] of saved) expect([...pairsOf(root)]).toEqual(pairs)
   })
 }

@@ -25,7 +25,7 @@ export const calm: Omit<RaftScenario, 'work'> = {
 }
 
 /** One client, which writes at these times. */
-function writes(
+export function writes(
   ...all: readonly (readonly [atMs: number, key: string, value: number])[]
 ): RaftScenario['work'] {
   const script = all.map(

@@ -1,6 +1,7 @@
 import {
   figure2,
   get,
+  partition,
   put,
   type RaftExperiment,
   type RaftScenario,
@@ -21,25 +22,9 @@ const figure8: RaftScenario = {
     timeoutMs: 3000,
   },
   faults: [
-    {
-      do: 'partition',
-      groups: [
-        ['n1', 'n2'],
-        ['n3', 'n4', 'n5'],
-      ],
-      at: 400,
-      for: 160,
-    },
+    partition(['n1', 'n2'], ['n3', 'n4', 'n5'], 400, 560),
     { do: 'isolate', node: 'n5', at: 535, for: 227 },
-    {
-      do: 'partition',
-      groups: [
-        ['n1', 'n2'],
-        ['n3', 'n4', 'n5'],
-      ],
-      at: 762,
-      for: 1000,
-    },
+    partition(['n1', 'n2'], ['n3', 'n4', 'n5'], 762, 1762),
   ],
   forced: {
     'n1/election#0': 0,

@@ -4,6 +4,7 @@ import type { LabOp } from '../judges.ts'
 import {
   figure2,
   get,
+  partition,
   put,
   type RaftExperiment,
   type RaftScenario,
@@ -131,17 +132,7 @@ function exchange(cutAt: number): RaftScenario {
       ],
       timeoutMs: 3000,
     },
-    faults: [
-      {
-        do: 'partition',
-        groups: [
-          ['n1', 'n4', 'n5'],
-          ['n2', 'n3'],
-        ],
-        at: cutAt,
-        for: 1000,
-      },
-    ],
+    faults: [partition(['n1', 'n4', 'n5'], ['n2', 'n3'], cutAt, cutAt + 1000)],
     forced: {
       'n1/election#0': 0,
       'c1/first node#0': 0,
@@ -235,25 +226,9 @@ const rivalChanges: RaftScenario = {
     timeoutMs: 3000,
   },
   faults: [
-    {
-      do: 'partition',
-      groups: [
-        ['n1', 'n5'],
-        ['n2', 'n3', 'n4'],
-      ],
-      at: 490,
-      for: 410,
-    },
+    partition(['n1', 'n5'], ['n2', 'n3', 'n4'], 490, 900),
     { do: 'cut', from: 'n2', to: 'n4', at: 680, for: 1220 },
-    {
-      do: 'partition',
-      groups: [
-        ['n2', 'n3'],
-        ['n1', 'n4', 'n5'],
-      ],
-      at: 900,
-      for: 1000,
-    },
+    partition(['n2', 'n3'], ['n1', 'n4', 'n5'], 900, 1900),
   ],
   forced: {
     'n1/election#0': 0,

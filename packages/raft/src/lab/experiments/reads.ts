@@ -3,6 +3,7 @@ import type { KvOp } from '../../store/operation.ts'
 import {
   figure2,
   get,
+  partition,
   put,
   type RaftExperiment,
   type RaftScenario,
@@ -56,7 +57,7 @@ const staleRead: RaftExperiment = {
       ],
       timeoutMs: 2000,
     },
-    faults: [{ do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 500, for: 1200 }],
+    faults: [partition(['n1'], ['n2', 'n3'], 500, 1700)],
     forced: { 'n1/election#0': 0, 'c1/first node#0': 0, 'c2/first node#0': 0 },
     healMs: 2000,
   },
@@ -90,7 +91,7 @@ const slowLeader: RaftScenario = {
     { do: 'clock', node: 'n1', rate: 0.5, at: 250 },
     { do: 'clock', node: 'n2', rate: 1.5, at: 250 },
     { do: 'clock', node: 'n3', rate: 1.5, at: 250 },
-    { do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 500, for: 1000 },
+    partition(['n1'], ['n2', 'n3'], 500, 1500),
   ],
   forced: {
     'n1/election#0': 0,
@@ -206,7 +207,7 @@ const threeReads: RaftScenario = {
   },
   faults: [
     { do: 'clock', node: 'n1', rate: 0.5, at: 300 },
-    { do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 470, for: 1000 },
+    partition(['n1'], ['n2', 'n3'], 470, 1470),
   ],
   forced: {
     'n1/election#0': 0,

@@ -1,6 +1,14 @@
 import type { ScriptedOperation } from '@lockstep/sim'
 import type { KvOp } from '../../store/operation.ts'
-import { figure2, get, put, type RaftExperiment, steady, writerAndReader } from './steady.ts'
+import {
+  figure2,
+  get,
+  partition,
+  put,
+  type RaftExperiment,
+  steady,
+  writerAndReader,
+} from './steady.ts'
 
 /** A partition leaves the leader with one follower. */
 export const partitionedLeader: RaftExperiment = {
@@ -35,17 +43,7 @@ export const partitionedLeader: RaftExperiment = {
   scenario: {
     ...steady,
     work: { script: writerAndReader(100, 20), timeoutMs: 3000 },
-    faults: [
-      {
-        do: 'partition',
-        groups: [
-          ['n1', 'n2'],
-          ['n3', 'n4', 'n5'],
-        ],
-        at: 1000,
-        for: 1000,
-      },
-    ],
+    faults: [partition(['n1', 'n2'], ['n3', 'n4', 'n5'], 1000, 2000)],
     forced: { 'n1/election#0': 0 },
     healMs: 3000,
   },

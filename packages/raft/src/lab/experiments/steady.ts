@@ -1,3 +1,4 @@
+import type { Milliseconds, NodeId, TimedFault } from '@lockstep/process'
 import type { Experiment, Knob, ScriptedOperation } from '@lockstep/sim'
 import type { KvOp } from '../../store/operation.ts'
 import type { LabOp } from '../judges.ts'
@@ -46,4 +47,14 @@ export function writerAndReader(everyMs: number, count: number): ScriptedOperati
     [0, 250 + i * everyMs, put('x', String(i + 1))],
     [1, 250 + (i + 0.5) * everyMs, get('x')],
   ]).flat()
+}
+
+/** Partitions two groups from each other, from one time until another. */
+export function partition(
+  one: readonly NodeId[],
+  other: readonly NodeId[],
+  at: Milliseconds,
+  until: Milliseconds,
+): TimedFault {
+  return { do: 'partition', groups: [one, other], at, for: until - at }
 }

@@ -1,7 +1,7 @@
 import type { ScriptedOperation } from '@lockstep/sim'
 import { everyKey } from '../../store/range.ts'
 import type { LabOp } from '../judges.ts'
-import { type RaftExperiment, ruleSwitch, steady } from './steady.ts'
+import { put, type RaftExperiment, ruleSwitch, steady } from './steady.ts'
 
 /** Three nodes with all additions of the thesis. */
 const three: typeof steady = { ...steady, nodes: 3, config: {} }
@@ -12,6 +12,11 @@ const leased: LabOp = {
   compare: [],
   success: [{ type: 'put', key: 'lock', value: 'mine', lease: 7 }],
   failure: [],
+}
+
+/** A client that writes 1, 2, 3, … to one key. */
+function writer(everyMs: number, count: number): readonly ScriptedOperation<LabOp>[] {
+  return Array.from({ length: count }, (_, i) => [0, 400 + i * everyMs, put('x', String(i + 1))])
 }
 
 /** A client that polls its watcher. */
@@ -85,18 +90,7 @@ const watchAcrossCrash: RaftExperiment = {
   scenario: {
     ...three,
     work: {
-      script: [
-        ...Array.from(
-          { length: 20 },
-          (_, i): ScriptedOperation<LabOp> => [
-            0,
-            400 + 100 * i,
-            { type: 'put', key: 'x', value: String(i + 1) },
-          ],
-        ),
-        ...watcher(1, 450, 60, 40),
-        ...watcher(2, 480, 90, 30),
-      ],
+      script: [...writer(100, 20), ...watcher(1, 450, 60, 40), ...watcher(2, 480, 90, 30)],
       timeoutMs: 2000,
     },
     faults: [{ do: 'crash', node: '@leader', at: 1003, for: 1000 }],
@@ -139,18 +133,7 @@ const watchSkips: RaftExperiment = {
     ...watchAcrossCrash.scenario,
     config: { watchBytesMax: 1 },
     work: {
-      script: [
-        ...Array.from(
-          { length: 10 },
-          (_, i): ScriptedOperation<LabOp> => [
-            0,
-            400 + 50 * i,
-            { type: 'put', key: 'x', value: String(i + 1) },
-          ],
-        ),
-        ...watcher(1, 400, 40, 15),
-        ...watcher(2, 1500, 50, 3),
-      ],
+      script: [...writer(50, 10), ...watcher(1, 400, 40, 15), ...watcher(2, 1500, 50, 3)],
       timeoutMs: 2000,
     },
     faults: [],

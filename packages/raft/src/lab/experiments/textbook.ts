@@ -1,4 +1,4 @@
-import { calm } from './basics.ts'
+import { calm, writes } from './basics.ts'
 import { get, put, type RaftExperiment } from './steady.ts'
 
 const source = (declaration: string): string => `packages/raft/src/lab/textbook/${declaration}`
@@ -32,13 +32,7 @@ export const commitAndApply: RaftExperiment = {
   scenario: {
     ...calm,
     config: { textbook: { applyMs: 20 } },
-    work: {
-      script: [
-        [0, 200, put('x', '1')],
-        [0, 320, put('x', '2')],
-      ],
-      timeoutMs: 1000,
-    },
+    work: writes([200, 'x', 1], [320, 'x', 2]),
     faults: [{ do: 'crash', node: 'n3', at: 440, for: 20 }],
   },
   expect: holds,
@@ -93,7 +87,7 @@ export const logConflict: RaftExperiment = {
         ],
       },
     },
-    work: { script: [[0, 400, put('x', '1')]], timeoutMs: 1000 },
+    work: writes([400, 'x', 1]),
   },
   expect: holds,
 }

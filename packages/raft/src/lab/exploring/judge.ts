@@ -12,11 +12,11 @@
  * | `written` | the newest value whose put was acknowledged |
  * | `read N` | that value when node N got its oldest open read |
  */
-import type { Fact, NodeId } from '@lockstep/process'
+import type { NodeId } from '@lockstep/process'
 import type { InvariantViolation, Observation } from '@lockstep/sim'
 import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
-import { english } from '../english.ts'
+import { violationOf } from '../invariants.ts'
 import type { RaftLook } from './look.ts'
 import { plainId } from './requests.ts'
 
@@ -45,10 +45,6 @@ export function judge(step: Step, past: CheckerState): MaybeViolation {
     checkStateMachine(step, past) ??
     checkReads(step, past)
   )
-}
-
-function violationOf(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...english.stated(fact) }
 }
 
 /** Stores a value unless the key has one, and returns the stored value. */

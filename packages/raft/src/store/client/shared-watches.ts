@@ -24,10 +24,10 @@ const lingerMs: Milliseconds = 1
 export class SharedWatches {
   readonly #port: Port
   readonly #pollOptions: PollOptions
-  readonly #signal: Pick<Signal, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'>
   #groups: readonly Group[] = []
 
-  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'>) {
     this.#port = port
     this.#pollOptions = pollOptions
     this.#signal = signal
@@ -123,13 +123,13 @@ class Group {
   readonly founding: number | undefined
   readonly #port: Port
   readonly #pollOptions: PollOptions
-  readonly #signal: Pick<Signal, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'>
   readonly #waiting = new Set<SharedWatcher>()
   #isPolling = false
   /** Abandons the current poll, because it does not include a new watcher. */
   #onJoined: () => void = () => {}
 
-  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'>) {
     this.founding = pollOptions.nodes.founding
     this.#port = port
     this.#pollOptions = { ...pollOptions, founding: this.founding }
@@ -176,8 +176,7 @@ class Group {
     for (;;) {
       const response = await Promise.race([poller.ask(), joined])
       if (response === 'joined') return
-      if (response === undefined && this.#signal?.aborted !== true && this.#waiting.size > 0)
-        continue
+      if (response === undefined && !this.#signal.aborted && this.#waiting.size > 0) continue
       for (const member of watchers) {
         if (this.#waiting.delete(member)) member.take(response, poller.next)
       }
@@ -206,10 +205,10 @@ function widest(filters: readonly WatchFilter[]): WatchFilter {
 export async function* responsesOf(
   poller: SharedWatcher,
   options: WatchOptions,
-  client: Pick<Signal, 'aborted'> | undefined,
+  client: Pick<Signal, 'aborted'>,
 ): AsyncGenerator<WatchAnswer, void, undefined> {
   const { progress, signal } = options
-  const isOver = (): boolean => signal?.aborted === true || client?.aborted === true
+  const isOver = (): boolean => signal?.aborted === true || client.aborted
   try {
     while (!isOver()) {
       const response = await unlessAborted(poller.ask(), signal)

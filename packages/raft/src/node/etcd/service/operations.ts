@@ -1,4 +1,5 @@
 /** Turns etcd's requests into operations of the store. */
+import type { Mutable } from '../../../core/mutable.ts'
 import type {
   Compare,
   DeleteRangeStep,
@@ -45,7 +46,7 @@ export function keyRangeOf({ key, range_end: end }: KeyRangeRequest): KeyRange {
 const sortTargets = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const
 
 export function rangeOf(request: RangeRequest): RangeOp {
-  const op: { -readonly [Name in keyof RangeOp]: RangeOp[Name] } = {
+  const op: Mutable<RangeOp> = {
     type: 'range',
     ...keyRangeOf(request),
   }
@@ -79,7 +80,7 @@ function sortOf({ sort_order: order, sort_target: target }: RangeRequest): Sort 
 }
 
 export function putOf(request: PutRequest): PutStep {
-  const step: { -readonly [Name in keyof PutStep]: PutStep[Name] } = {
+  const step: Mutable<PutStep> = {
     type: 'put',
     key: textOfEtcdBytes(request.key),
   }
