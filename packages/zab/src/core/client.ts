@@ -64,7 +64,8 @@ interface Call {
   isInFlight: boolean
 }
 
-const texts: Readonly<Record<RefusalCode | 'no-answer', string>> = {
+/** The message of each failure, shared with the znode tree's client. */
+export const failureMessages: Readonly<Record<RefusalCode | 'no-answer', string>> = {
   'not-serving': 'no server has a leader',
   'not-connected': 'the server has forgotten this client',
   overloaded: 'the servers have too many open requests',
@@ -174,7 +175,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
       this.#node++
       if (refusals % this.#options.nodes.length === 0) await backoff.after(code)
       if (code === 'bad-operation' || this.#port.elapsed() >= deadline) {
-        return { type: 'failed', code, text: texts[code] }
+        return { type: 'failed', code, text: failureMessages[code] }
       }
     }
   }

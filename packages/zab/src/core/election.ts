@@ -141,7 +141,7 @@ export class Election {
 
   #onVote(from: NodeId, { round, vote }: Notification): void {
     // A server without a vote only waits for servers that have a leader.
-    if (vote === null || this.#own === null || !this.#config.voters.includes(from)) return
+    if (vote === null || this.#own === null) return
     if (round < this.#round) return this.answer(from, 'looking')
     if (round > this.#round) {
       this.#enter(round, this.#isBetter(vote, this.#own) ? vote : this.#own)
@@ -167,10 +167,7 @@ export class Election {
     if (round === this.#round) this.#record(from, vote)
     const agrees = ({ vote: other }: Notification): boolean =>
       other?.leader === vote.leader && other.epoch === vote.epoch
-    const { voters } = this.#config
-    const agreeing = [...this.#outOfElection].filter(
-      ([id, one]) => voters.includes(id) && agrees(one),
-    )
+    const agreeing = [...this.#outOfElection.values()].filter(agrees)
     if (agreeing.length < this.needed) return undefined
     if (this.#outOfElection.get(vote.leader)?.standing !== 'leading') return undefined
     this.join(vote, round)
@@ -178,7 +175,7 @@ export class Election {
   }
 
   #record(from: NodeId, vote: Vote): void {
-    if (this.#own === null || !this.#config.voters.includes(from)) return
+    if (this.#own === null) return
     this.#votes.set(from, vote)
     if (this.#isAgreed) this.#context.setTimer(decideTimer, this.#config.finalizeWaitMs)
   }

@@ -271,7 +271,7 @@ export class Zab {
     if (role instanceof Following) this.#needsSnapshot = role.needsSnapshot
     this.#leaderExitReason = role instanceof Leading ? reason : undefined
     const name = role instanceof Leading ? 'stopped leading' : 'left its leader'
-    this.#context.mark(name, { reason: reason })
+    this.#context.mark(name, { reason })
     role.end()
     this.#role = undefined
     this.#startElection()

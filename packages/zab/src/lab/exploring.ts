@@ -11,8 +11,8 @@ import type {
 import { voteTimer } from '../core/election.ts'
 import type { Position } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
+import { primaryOrderViolation, totalOrderViolation, violationOf } from './invariants.ts'
 import type { LabServer, Submit } from './lab-server.ts'
-import { english } from './reports.ts'
 import type { ZabLabConfig } from './work.ts'
 
 /** The part of a server's state that the search's checker needs. */
@@ -88,7 +88,7 @@ function checkLeadership(
   const other = past.get(`leader ${epoch}`)
   if (typeof other === 'string') {
     const fact = { say: 'two-leaders', nodes: [other, node], epoch }
-    return { invariant: 'one leader for each epoch', ...english.stated(fact) }
+    return violationOf('one leader for each epoch', fact)
   }
   past.set(`leader ${epoch}`, node)
   const lacking = deliveredIn(past)
@@ -96,7 +96,7 @@ function checkLeadership(
     .find((one) => one !== null && one.epoch < epoch && !zxids.some((own) => isSameZxid(own, one)))
   if (!lacking) return undefined
   const fact = { say: 'leads-without', node, epoch, zxid: zxidText(lacking) }
-  return { invariant: 'primary integrity', ...english.stated(fact) }
+  return violationOf('primary integrity', fact)
 }
 
 /** All servers deliver the same transactions in the same order, and have equal states after them. */
@@ -107,7 +107,7 @@ function checkDelivery(
   const { index, zxid: last } = now.applied
   if (before !== undefined && index < before.applied.index) {
     const fact = { say: 'went-back', node, before: before.applied.index, applied: index }
-    return { invariant: 'integrity', ...english.stated(fact) }
+    return violationOf('integrity', fact)
   }
   if (!now.isServing || index === 0) return undefined
   for (let at = Math.min(index, now.compacted + 1); at <= index; at++) {
@@ -118,7 +118,7 @@ function checkDelivery(
   const state = past.get(`state ${index}`) ?? now.state
   past.set(`state ${index}`, state)
   if (state === now.state) return undefined
-  return { invariant: 'equal states', ...english.stated({ say: 'other-state', node, index }) }
+  return violationOf('equal states', { say: 'other-state', node, index })
 }
 
 function deliver(
@@ -128,13 +128,9 @@ function deliver(
   past: CheckerState,
 ): InvariantViolation | undefined {
   const delivered = deliveredIn(past)
-  const zxid = zxidText(own)
   const first = delivered[index - 1]
   if (first) {
-    const fact = { say: 'other-txn', node, zxid, index, first: zxidText(first) }
-    return isSameZxid(first, own)
-      ? undefined
-      : { invariant: 'total order', ...english.stated(fact) }
+    return isSameZxid(first, own) ? undefined : totalOrderViolation(node, index, own, first)
   }
   const length = Math.max(index, delivered.length)
   past.set(
@@ -142,14 +138,10 @@ function deliver(
     Array.from({ length }, (_, at) => (at === index - 1 ? own : (delivered[at] ?? null))),
   )
   const previous = index === 1 ? noZxid : delivered[index - 2]
-  if (previous && !follows(own, previous)) {
-    const order = own.epoch === previous.epoch ? 'local primary order' : 'global primary order'
-    const fact = { say: 'out-of-order', node, zxid, previous: zxidText(previous) }
-    return { invariant: order, ...english.stated(fact) }
-  }
+  if (previous && !follows(own, previous)) return primaryOrderViolation(node, own, previous)
   if (past.has(`leader ${own.epoch}`)) return undefined
-  const fact = { say: 'no-leader', node, zxid, epoch: own.epoch }
-  return { invariant: 'integrity', ...english.stated(fact) }
+  const fact = { say: 'no-leader', node, zxid: zxidText(own), epoch: own.epoch }
+  return violationOf('integrity', fact)
 }
 
 /** The durable part of a server's history. */
@@ -174,7 +166,7 @@ function checkDurability(
   })
   if (holders.length >= majority(voters.length)) return undefined
   const fact = { say: 'not-durable', node, zxid: zxidText(applied.zxid) }
-  return { invariant: 'durability', ...english.stated(fact) }
+  return violationOf('durability', fact)
 }
 
 /** Each write has a key of its own, so a state shows every write that went into it. */

@@ -14,11 +14,11 @@
  * Two more are about this implementation. An epoch has at most one established leader. Servers that
  * delivered equally many transactions have equal states.
  */
-import type { NodeId, Process } from '@lockstep/process'
+import type { Fact, NodeId, Process } from '@lockstep/process'
 import type { InvariantViolation, Invariants } from '@lockstep/sim'
 import { ZabNode } from '../core/node.ts'
 import type { Txn } from '../core/txn.ts'
-import { follows, isSameZxid, noZxid, zxidText } from '../core/zxid.ts'
+import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
 import { english } from './reports.ts'
 
 /** A server at the last check. */
@@ -76,11 +76,11 @@ export class ZabInvariants implements Invariants {
       const isCovered = count <= storage.history.base.index
       if (last !== undefined && !isCovered && storage.history.placeOf(last.zxid) === undefined) {
         const fact = { say: 'leads-without', node: id, epoch, zxid: zxidText(last.zxid) }
-        return { invariant: 'primary integrity', ...english.stated(fact) }
+        return violationOf('primary integrity', fact)
       }
     } else if (other !== own) {
       const fact = { say: 'two-leaders', nodes: [other.split(' ')[0] ?? '', id], epoch }
-      return { invariant: 'one leader for each epoch', ...english.stated(fact) }
+      return violationOf('one leader for each epoch', fact)
     }
     return undefined
   }
@@ -93,7 +93,7 @@ export class ZabInvariants implements Invariants {
     const { index: applied, zxid } = replica.applied
     if (applied < lastCheck.compared) {
       const fact = { say: 'went-back', node: id, before: lastCheck.compared, applied }
-      return { invariant: 'integrity', ...english.stated(fact) }
+      return violationOf('integrity', fact)
     }
     if (!zab.isServing || applied === lastCheck.applied) return undefined
     const from = Math.max(lastCheck.applied, history.base.index)
@@ -104,30 +104,24 @@ export class ZabInvariants implements Invariants {
     const first = this.#delivered[applied - 1]
     return first === undefined || isSameZxid(first.zxid, zxid)
       ? undefined
-      : totalOrderViolation(id, applied, zxidText(zxid), zxidText(first.zxid))
+      : totalOrderViolation(id, applied, zxid, first.zxid)
   }
 
   #deliver(id: NodeId, txn: Txn, before: number): InvariantViolation | undefined {
-    const name = zxidText(txn.zxid)
     const first = this.#delivered[before]
     if (first !== undefined) {
       const isSame = first === txn || JSON.stringify(first) === JSON.stringify(txn)
-      return isSame ? undefined : totalOrderViolation(id, before + 1, name, zxidText(first.zxid))
+      return isSame ? undefined : totalOrderViolation(id, before + 1, txn.zxid, first.zxid)
     }
     this.#delivered[before] = txn
     // A server that delivered and compacted in one step shows only the end. Others show the rest.
     const previous = before === 0 ? noZxid : this.#delivered[before - 1]?.zxid
     if (previous !== undefined && !follows(txn.zxid, previous)) {
-      const isGlobal = txn.zxid.epoch !== previous.epoch
-      const fact = { say: 'out-of-order', node: id, zxid: name, previous: zxidText(previous) }
-      return {
-        invariant: isGlobal ? 'global primary order' : 'local primary order',
-        ...english.stated(fact),
-      }
+      return primaryOrderViolation(id, txn.zxid, previous)
     }
     if (this.#leaders.has(txn.zxid.epoch)) return undefined
-    const fact = { say: 'no-leader', node: id, zxid: name, epoch: txn.zxid.epoch }
-    return { invariant: 'integrity', ...english.stated(fact) }
+    const fact = { say: 'no-leader', node: id, zxid: zxidText(txn.zxid), epoch: txn.zxid.epoch }
+    return violationOf('integrity', fact)
   }
 
   #checkState({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
@@ -138,16 +132,26 @@ export class ZabInvariants implements Invariants {
     const first = (this.#states[index] ??= state)
     if (first === state) return undefined
     const fact = { say: 'other-state', node: id, index }
-    return { invariant: 'equal states', ...english.stated(fact) }
+    return violationOf('equal states', fact)
   }
 }
 
-function totalOrderViolation(
-  id: NodeId,
+export function primaryOrderViolation(node: NodeId, own: Zxid, previous: Zxid): InvariantViolation {
+  const order = own.epoch === previous.epoch ? 'local primary order' : 'global primary order'
+  const fact = { say: 'out-of-order', node, zxid: zxidText(own), previous: zxidText(previous) }
+  return violationOf(order, fact)
+}
+
+export function totalOrderViolation(
+  node: NodeId,
   index: number,
-  own: string,
-  first: string,
+  own: Zxid,
+  first: Zxid,
 ): InvariantViolation {
-  const fact = { say: 'other-txn', node: id, zxid: own, index, first }
-  return { invariant: 'total order', ...english.stated(fact) }
+  const fact = { say: 'other-txn', node, zxid: zxidText(own), index, first: zxidText(first) }
+  return violationOf('total order', fact)
+}
+
+export function violationOf(invariant: string, fact: Fact): InvariantViolation {
+  return { invariant, ...english.stated(fact) }
 }

@@ -11,14 +11,13 @@ export function measuresOf(untyped: unknown): Measures {
   return {
     isReady: view.isServing,
     values: [
-      ...serverStates.map(
-        (standing): Measure => ({
-          name: 'zab_standing',
-          text: '1 for what the server does now, 0 for the others.',
-          type: 'gauge',
-          value: view.standing === standing ? 1 : 0,
-          labels: { standing },
-        }),
+      ...serverStates.map((standing) =>
+        gauge(
+          'zab_standing',
+          '1 for what the server does now, 0 for the others.',
+          Number(view.standing === standing),
+          { standing },
+        ),
       ),
       gauge('zab_epoch', 'The epoch to which the server belongs.', view.currentEpoch),
       gauge('zab_last_index', 'Transactions in the history.', view.last),
@@ -50,37 +49,33 @@ function leaderMeasures({ followers, voters, leader, last, spare }: ZabView): re
       'How many more voters may fail before the leader has no majority.',
       spare,
     ),
-    ...Array.from(others, (follower) => ({
-      ...gauge(
+    ...Array.from(others, (follower) =>
+      gauge(
         'zab_follower_synchronized',
         '1 for a server that is connected and belongs to the epoch, 0 for the others.',
         Number(followers.some(({ id, isInEpoch }) => id === follower && isInEpoch)),
+        { follower },
       ),
-      labels: { follower },
-    })),
+    ),
     ...followers.flatMap(({ id, acked, silenceMs }) => [
-      {
-        ...gauge(
-          'zab_follower_lag',
-          'Transactions that a follower does not have on disk yet.',
-          last - acked,
-        ),
-        labels: { follower: id },
-      },
-      {
-        ...gauge(
-          'zab_follower_silence_seconds',
-          'How long ago a follower said something.',
-          silenceMs / 1000,
-        ),
-        labels: { follower: id },
-      },
+      gauge(
+        'zab_follower_lag',
+        'Transactions that a follower does not have on disk yet.',
+        last - acked,
+        { follower: id },
+      ),
+      gauge(
+        'zab_follower_silence_seconds',
+        'How long ago a follower said something.',
+        silenceMs / 1000,
+        { follower: id },
+      ),
     ]),
   ]
 }
 
-function gauge(name: string, text: string, value: number): Measure {
-  return { name, text, type: 'gauge', value }
+function gauge(name: string, text: string, value: number, labels?: Measure['labels']): Measure {
+  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
 }
 
 /** The marks that the log of a live server shows. Marks of single votes are left out. */

@@ -10,9 +10,6 @@ export interface Peek {
   readonly key: string
 }
 
-/** The maximum number of keys in one part of a snapshot. */
-const partKeys = 1
-
 const operation = oneOfTypes({
   get: { key: text },
   put: { key: text, value: text },
@@ -66,10 +63,10 @@ export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
     return firstOf(this.#values, shownMax).toSorted(([a], [b]) => (a < b ? -1 : 1))
   }
 
+  /** One key per part. */
   snapshot(): readonly (readonly Pair[])[] {
     const pairs = [...this.#values].toSorted(([a], [b]) => (a < b ? -1 : 1))
-    const count = Math.ceil(pairs.length / partKeys)
-    return Array.from({ length: count }, (_, i) => pairs.slice(i * partKeys, (i + 1) * partKeys))
+    return pairs.map((pair) => [pair])
   }
 
   restore(parts: readonly unknown[]): void {

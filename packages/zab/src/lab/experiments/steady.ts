@@ -5,7 +5,7 @@ import type { LabOp, ZabLabConfig } from '../work.ts'
 export type ZabExperiment = Experiment<ZabLabConfig, LabOp>
 
 /** Messages take 5 ms and a sync takes 2 ms. That is slow enough to watch. */
-export const steady: Omit<ZabExperiment['scenario'], 'work' | 'faults' | 'healMs'> = {
+export const steady: Omit<ZabExperiment['scenario'], 'work' | 'hand' | 'faults' | 'healMs'> = {
   v: 1,
   lab: 'zab',
   seed: 1,

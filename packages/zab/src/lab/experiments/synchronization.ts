@@ -52,6 +52,8 @@ const away: ZabExperiment = {
   ],
 }
 
+const twoWrites = writes(200, 202, 1, 2)
+
 /** The old leader is back. */
 const rejoining = { pictures: ['logs', 'lanes'], windowMs: [1446, 1498] } as const
 
@@ -68,13 +70,7 @@ const surplus: ZabExperiment = {
   marks: ['truncated its history'],
   scenario: {
     ...steady,
-    work: {
-      script: [
-        [0, 200, put('x', '1')],
-        [0, 402, put('x', '2')],
-      ],
-      timeoutMs: 2000,
-    },
+    work: { script: twoWrites, timeoutMs: 2000 },
     // The second write has just left the leader.
     faults: [{ do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 900 }],
     healMs: 2000,
@@ -117,18 +113,8 @@ const surplusAndGap: ZabExperiment = {
   expect: { is: 'holds' },
   marks: ['truncated its history'],
   scenario: {
-    ...steady,
-    work: {
-      script: [
-        [0, 200, put('x', '1')],
-        [0, 402, put('x', '2')],
-        [1, 1000, put('x', '3')],
-      ],
-      timeoutMs: 2000,
-    },
-    // The second write has just left the leader.
-    faults: [{ do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 900 }],
-    healMs: 2000,
+    ...surplus.scenario,
+    work: { script: [...twoWrites, [1, 1000, put('x', '3')]], timeoutMs: 2000 },
   },
   steps: [
     { id: 'cut', when: { kind: 'cut' }, look: ['n3', 'logs'] },

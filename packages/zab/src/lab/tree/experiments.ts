@@ -1,24 +1,17 @@
 import type { Experiment } from '@lockstep/sim'
-import { ruleKnob, source } from '../experiments/steady.ts'
+import { ruleKnob, source, steady as steadyZab } from '../experiments/steady.ts'
 import type { TreeLabConfig, TreeLabOp } from './work.ts'
 
 type TreeExperiment = Experiment<TreeLabConfig, TreeLabOp>
 
 /**
- * Messages take 5 ms and a sync takes 2 ms. That is slow enough to watch. A client closes its session after its last
- * operation, so the scripts end with reads that keep the sessions open through the guide.
+ * A client closes its session after its last operation, so the scripts end with reads that keep the sessions
+ * open through the guide.
  */
-const steady: Omit<TreeExperiment['scenario'], 'work' | 'faults' | 'healMs'> = {
-  v: 1,
-  lab: 'zk',
-  seed: 1,
-  nodes: 3,
-  net: { delayMinMs: 5, delaySpreadMs: 0, tailShare: 0, fifo: true },
-  disk: { syncMinMs: 2, syncSpreadMs: 0 },
-  clocks: { skewMs: 0, drift: 0 },
-  quietMs: 500,
-}
+const steady = { ...steadyZab, lab: 'zk' }
 
+const get = (path: string): TreeLabOp => ({ type: 'get', path })
+const set = (path: string, data: string): TreeLabOp => ({ type: 'set', path, data })
 const create = (path: string, data: string, ephemeral = false): TreeLabOp => ({
   type: 'create',
   path,
@@ -42,11 +35,11 @@ const znodes: TreeExperiment = {
         [0, 280, create('/app/config', 'v1')],
         [1, 350, create('/app/worker', 'up', true)],
         [1, 450, { type: 'watch', path: '/app/config' }],
-        [0, 500, { type: 'set', path: '/app/config', data: 'v2' }],
-        [1, 600, { type: 'get', path: '/app/config' }],
-        [1, 650, { type: 'get', path: '/app/worker' }],
-        [0, 750, { type: 'get', path: '/app/worker' }],
-        [0, 850, { type: 'get', path: '/app/config' }],
+        [0, 500, set('/app/config', 'v2')],
+        [1, 600, get('/app/config')],
+        [1, 650, get('/app/worker')],
+        [0, 750, get('/app/worker')],
+        [0, 850, get('/app/config')],
       ],
       timeoutMs: 2000,
     },
@@ -106,13 +99,13 @@ const staleRead: TreeExperiment = {
     work: {
       script: [
         [0, 200, create('/price', '10')],
-        [1, 350, { type: 'get', path: '/price' }],
-        [0, 520, { type: 'set', path: '/price', data: '20' }],
-        [1, 600, { type: 'get', path: '/price' }],
+        [1, 350, get('/price')],
+        [0, 520, set('/price', '20')],
+        [1, 600, get('/price')],
         [1, 620, { type: 'sync' }],
-        [1, 850, { type: 'get', path: '/price' }],
-        [0, 1000, { type: 'get', path: '/price' }],
-        [1, 1000, { type: 'get', path: '/price' }],
+        [1, 850, get('/price')],
+        [0, 1000, get('/price')],
+        [1, 1000, get('/price')],
       ],
       timeoutMs: 2000,
     },
@@ -163,8 +156,8 @@ const syncHole: TreeExperiment = {
     work: {
       script: [
         [0, 200, create('/price', '10')],
-        [2, 300, { type: 'get', path: '/price' }],
-        [0, 900, { type: 'set', path: '/price', data: '20' }],
+        [2, 300, get('/price')],
+        [0, 900, set('/price', '20')],
         [2, 1200, { type: 'synced', path: '/price' }],
         [2, 1300, { type: 'latest', path: '/price' }],
       ],
@@ -216,10 +209,10 @@ const sessionMoves: TreeExperiment = {
     work: {
       script: [
         [0, 200, create('/worker', 'up', true)],
-        [1, 1800, { type: 'get', path: '/worker' }],
-        [1, 4600, { type: 'get', path: '/worker' }],
-        [0, 5200, { type: 'get', path: '/worker' }],
-        [1, 5600, { type: 'get', path: '/worker' }],
+        [1, 1800, get('/worker')],
+        [1, 4600, get('/worker')],
+        [0, 5200, get('/worker')],
+        [1, 5600, get('/worker')],
       ],
       timeoutMs: 2000,
     },
@@ -278,10 +271,10 @@ const watchOrder: TreeExperiment = {
       script: [
         [0, 200, create('/colour', 'red')],
         [1, 400, { type: 'watch', path: '/colour' }],
-        [0, 500, { type: 'set', path: '/colour', data: 'blue' }],
-        [1, 600, { type: 'get', path: '/colour' }],
-        [0, 900, { type: 'get', path: '/colour' }],
-        [1, 900, { type: 'get', path: '/colour' }],
+        [0, 500, set('/colour', 'blue')],
+        [1, 600, get('/colour')],
+        [0, 900, get('/colour')],
+        [1, 900, get('/colour')],
       ],
       timeoutMs: 2000,
     },

@@ -1,4 +1,5 @@
 import { type ErrorKind, LockstepError } from '@lockstep/process/async'
+import { failureMessages } from '../../core/client.ts'
 import { zabKinds } from '../../core/zab-error.ts'
 import type { Zxid } from '../../core/zxid.ts'
 import type { ServerRefusal, TreeResult } from '../messages.ts'
@@ -45,14 +46,10 @@ const texts: Readonly<Record<TreeFailure, string>> = {
   'nested-quota': 'a znode above or below this one has a quota already',
   'session-expired': 'the session is over, and its ephemeral nodes are gone',
   'session-moved': 'the session uses another connection now',
-  'not-serving': 'no server has a leader',
-  'not-connected': 'the server has forgotten this client',
-  overloaded: 'the servers have too many open requests',
-  behind: 'every server is older than what this client has seen',
+  ...failureMessages,
   'bad-operation': 'the operation is too large, or not valid',
   'too-large':
     'the names of the children exceed the setting answerMax, so read them with childrenPage',
-  'no-answer': 'no server answers',
   closed: 'the port of the client is closed',
   refused: 'every server refuses this client',
   aborted: 'the client was told to stop',
