@@ -32,7 +32,7 @@ export class Bootstrap {
   }
 
   /** A node lost its disk. If no `others` are left, the cluster is gone, and the node may start a new one. */
-  lostDisk(id: NodeId, others: number): void {
+  onDiskLost(id: NodeId, others: number): void {
     if (others > 0) this.#forbidden.add(id)
     else this.#forbidden.delete(id)
   }

@@ -16,16 +16,16 @@ export class BreakablePort implements Port {
   readonly id: NodeId
   readonly #port: InterruptibleClock & Port
   #isEnded = false
-  #paused: { readonly over: Promise<void>; readonly resume: () => void } | undefined
+  #paused: { readonly resumed: Promise<void>; readonly resume: () => void } | undefined
   #rate = 1
   /** When the rate was last set, on the underlying clock and on the skewed one. */
-  #since: { readonly true: Milliseconds; readonly own: Milliseconds }
+  #since: { readonly actual: Milliseconds; readonly skewed: Milliseconds }
   #wallOffset = 0
 
   constructor(port: Port) {
     this.id = port.id
     this.#port = port
-    this.#since = { true: port.elapsed(), own: port.elapsed() }
+    this.#since = { actual: port.elapsed(), skewed: port.elapsed() }
   }
 
   wall(): Milliseconds {
@@ -34,7 +34,7 @@ export class BreakablePort implements Port {
   }
 
   elapsed(): Milliseconds {
-    return this.#since.own + (this.#port.elapsed() - this.#since.true) * this.#rate
+    return this.#since.skewed + (this.#port.elapsed() - this.#since.actual) * this.#rate
   }
 
   random(label: string): number {
@@ -60,10 +60,10 @@ export class BreakablePort implements Port {
   pause(): void {
     if (this.#paused !== undefined) return
     let resume = (): void => {}
-    const over = new Promise<void>((resolve) => {
+    const resumed = new Promise<void>((resolve) => {
       resume = resolve
     })
-    this.#paused = { over, resume }
+    this.#paused = { resumed, resume }
   }
 
   resume(): void {
@@ -74,7 +74,7 @@ export class BreakablePort implements Port {
   /** Moves the wall clock, and sets the rate of both clocks; 1 is true time. */
   setClock({ jump = 0, rate = this.#rate }: { jump?: Milliseconds; rate?: number }): void {
     this.#wallOffset += jump
-    this.#since = { true: this.#port.elapsed(), own: this.elapsed() }
+    this.#since = { actual: this.#port.elapsed(), skewed: this.elapsed() }
     this.#rate = rate
   }
 
@@ -86,7 +86,7 @@ export class BreakablePort implements Port {
 
   async #unlessPaused<Value>(value: Promise<Value>): Promise<Value> {
     const settled = await value
-    while (this.#paused !== undefined) await this.#paused.over
+    while (this.#paused !== undefined) await this.#paused.resumed
     return this.#isEnded ? new Promise<never>(() => {}) : settled
   }
 }

@@ -48,7 +48,7 @@ export interface ClusterClientOptions {
 interface Task {
   readonly operations: readonly PlannedOperation<unknown>[]
   readonly record: Recorder
-  readonly open: Set<number>
+  readonly pending: Set<number>
   /** How many operations have begun. */
   begun: number
   readonly done: (result: Promise<void>) => void
@@ -118,7 +118,7 @@ export class ClusterClient {
   /** Runs and records operations sequentially. Each waits for its scheduled time, relative to now. */
   run(operations: readonly PlannedOperation<unknown>[], record: Recorder): Promise<void> {
     return new Promise((done) => {
-      const task = { operations, record, open: new Set<number>(), begun: 0, done }
+      const task = { operations, record, pending: new Set<number>(), begun: 0, done }
       this.#tasks.add(task)
       if (!this.#isDown) this.#begin(task)
     })
@@ -196,9 +196,9 @@ export class ClusterClient {
     this.#isDown = true
     this.#port.end()
     const fact = worded('client.crashed', 'the client crashed')
-    for (const { open, record } of this.#tasks) {
-      for (const id of open) record.info(id, fact.text, fact)
-      open.clear()
+    for (const { pending, record } of this.#tasks) {
+      for (const id of pending) record.info(id, fact.text, fact)
+      pending.clear()
     }
   }
 
@@ -233,9 +233,9 @@ export class ClusterClient {
 
 /** Wraps a task's recorder to track which operations have begun and which are pending. */
 function recordOf(task: Task): Recorder {
-  const { record, open } = task
+  const { record, pending } = task
   const end = (type: 'ok' | 'fail' | 'info', id: number, result: unknown, fact?: Fact): void => {
-    open.delete(id)
+    pending.delete(id)
     if (type === 'ok') record.ok(id, result)
     else record[type](id, String(result), fact)
   }
@@ -243,7 +243,7 @@ function recordOf(task: Task): Recorder {
     invoke: (op) => {
       task.begun++
       const id = record.invoke(op)
-      open.add(id)
+      pending.add(id)
       return id
     },
     ok: (id, value) => end('ok', id, value),

@@ -81,7 +81,7 @@ export type Change =
   | { readonly type: 'paused' | 'resumed'; readonly id: NodeId }
   /** The node no longer belongs to the cluster. */
   | { readonly type: 'removed'; readonly id: NodeId }
-  /** `asked` is false if the supervisor did not cause the exit. */
+  /** `asked` means requested: it is false if the supervisor did not cause the exit. */
   | { readonly type: 'down'; readonly id: NodeId; readonly asked: boolean; readonly ended: Ended }
 
 type ProcessState = 'starting' | 'up' | 'paused' | 'down'
@@ -89,6 +89,7 @@ type ProcessState = 'starting' | 'up' | 'paused' | 'down'
 /** The status of a node's process, as tracked by the supervisor. */
 export interface NodeStatus {
   readonly id: NodeId
+  /** The state of the process. */
   readonly standing: ProcessState
   readonly pid: number | undefined
   readonly url: string | undefined
@@ -98,7 +99,7 @@ export interface NodeStatus {
 }
 
 interface SupervisedNode {
-  standing: ProcessState
+  state: ProcessState
   running: NodeProcess | undefined
   control: Control | undefined
   /** Whether the supervisor has told the current process to exit. */
@@ -163,9 +164,9 @@ export class Cluster {
   }
 
   status(): readonly NodeStatus[] {
-    return [...this.#nodes].map(([id, { standing, running }]) => ({
+    return [...this.#nodes].map(([id, { state, running }]) => ({
       id,
-      standing,
+      standing: state,
       pid: running?.pid,
       url: running?.url,
       incarnation: running?.incarnation,
@@ -176,7 +177,7 @@ export class Cluster {
   /** A node's control connection, for inspection and fault injection; `undefined` if it is down or paused. */
   control(id: NodeId): Control | undefined {
     const node = this.#node(id)
-    return node.standing === 'up' ? node.control : undefined
+    return node.state === 'up' ? node.control : undefined
   }
 
   /** The path of a node's log. */
@@ -247,7 +248,7 @@ export class Cluster {
   /** Stops and forgets a node that is no longer a member. Its data is kept. */
   async remove(id: NodeId): Promise<void> {
     const node = this.#node(id)
-    if (node.standing === 'starting')
+    if (node.state === 'starting')
       throw refusal('cluster.starting', '{id} starts just now.', { id })
     node.isStopping = true
     await node.running?.stop()
@@ -283,25 +284,25 @@ export class Cluster {
   }
 
   async #loseDisk(id: NodeId): Promise<void> {
-    if (this.#node(id).standing !== 'down') await this.#crash(id)
+    if (this.#node(id).state !== 'down') await this.#crash(id)
     await this.#wipe(id)
   }
 
   async #wipe(id: NodeId): Promise<void> {
-    this.#bootstrap.lostDisk(id, this.#nodes.size - 1)
+    this.#bootstrap.onDiskLost(id, this.#nodes.size - 1)
     await rm(this.#directoryOf(id), { recursive: true, force: true })
   }
 
   /** Shuts a node down gracefully, as in an upgrade: it transfers leadership first. */
   async #stop(id: NodeId): Promise<void> {
     const node = this.#node(id)
-    if (node.standing !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
+    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
     node.isStopping = true
     await node.running?.stop()
   }
 
   async #restart(id: NodeId, wipe: boolean): Promise<void> {
-    if (this.#node(id).standing !== 'down') {
+    if (this.#node(id).state !== 'down') {
       throw refusal('cluster.up', '{id} runs. Kill it first, and then restart it.', { id })
     }
     if (wipe) await this.#wipe(id)
@@ -311,22 +312,21 @@ export class Cluster {
 
   #pause(id: NodeId): void {
     const node = this.#node(id)
-    if (node.standing !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
+    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
     if (!hasSignals())
       throw refusal(
         'cluster.windows',
         'Windows cannot pause a process. Pause a node in a simulation.',
       )
-    node.standing = 'paused'
+    node.state = 'paused'
     node.running?.signal('SIGSTOP')
     this.#onChange({ type: 'paused', id })
   }
 
   #resume(id: NodeId): void {
     const node = this.#node(id)
-    if (node.standing !== 'paused')
-      throw refusal('cluster.not-paused', '{id} is not paused.', { id })
-    node.standing = 'up'
+    if (node.state !== 'paused') throw refusal('cluster.not-paused', '{id} is not paused.', { id })
+    node.state = 'up'
     node.running?.signal('SIGCONT')
     this.#onChange({ type: 'resumed', id })
   }
@@ -351,8 +351,8 @@ export class Cluster {
   }
 
   async #heal(): Promise<void> {
-    for (const [id, { standing }] of this.#nodes) if (standing === 'paused') this.#resume(id)
-    const down = [...this.#nodes].filter(([, { standing }]) => standing === 'down')
+    for (const [id, { state }] of this.#nodes) if (state === 'paused') this.#resume(id)
+    const down = [...this.#nodes].filter(([, { state }]) => state === 'down')
     await Promise.all(down.map(([id]) => this.#start(id)))
     if (down.length > 0) await this.#publishAddresses()
     this.#faults = []
@@ -363,7 +363,7 @@ export class Cluster {
     const node = this.#node(id)
     const { program, cluster, secret, flaws, settings, signal } = this.#options
     const { metrics = false, logLevel } = this.#options
-    node.standing = 'starting'
+    node.state = 'starting'
     node.isStopping = false
     try {
       const options = {
@@ -382,28 +382,28 @@ export class Cluster {
       }
       const started = await startNodeProcess(program, options, signal)
       node.running = started
-      if (started.gateway !== undefined) this.#gateways?.opened(id, started.gateway)
-      started.onReport((report) => this.#gateways?.reported(id, report))
+      if (started.gateway !== undefined) this.#gateways?.onOpened(id, started.gateway)
+      started.onReport((report) => this.#gateways?.onReport(id, report))
       void started.ended.then((ended) => this.#onEnded(id, node, ended))
       const dial = (): Promise<Control> => connectControl(started.url, cluster, secret?.text)
       node.control = new ReconnectingControl(await dial(), dial)
     } catch (error) {
       node.running?.signal('SIGKILL')
-      node.standing = 'down'
+      node.state = 'down'
       throw error
     }
-    node.standing = 'up'
+    node.state = 'up'
     this.#onChange({ type: 'up', id, control: node.control })
     for (const fault of this.#faults) await node.control.fault(fault)
   }
 
   #onEnded(id: NodeId, node: SupervisedNode, ended: Ended): void {
     const { control, isStopping } = node
-    node.standing = 'down'
+    node.state = 'down'
     node.running = undefined
     node.control = undefined
     void control?.close()
-    this.#gateways?.ended(id)
+    this.#gateways?.onExited(id)
     this.#onChange({ type: 'down', id, asked: isStopping || this.#stopping, ended })
   }
 
@@ -462,7 +462,7 @@ function initialRosterOf({ lab, nodes, flaws = [], settings = {} }: ClusterOptio
 }
 
 function stoppedNode(joins: boolean): SupervisedNode {
-  return { standing: 'down', running: undefined, control: undefined, isStopping: false, joins }
+  return { state: 'down', running: undefined, control: undefined, isStopping: false, joins }
 }
 
 /** The nodes that a fault names and that must exist. Link endpoints are exempt: they may be clients. */

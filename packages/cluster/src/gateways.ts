@@ -37,16 +37,16 @@ export class Gateways {
     return { host, port }
   }
 
-  opened(id: NodeId, info: GatewayInfo): void {
+  onOpened(id: NodeId, info: GatewayInfo): void {
     this.#infos.set(id, info)
   }
 
-  reported(id: NodeId, report: OutsideReport): void {
+  onReport(id: NodeId, report: OutsideReport): void {
     this.#reports.set(id, report)
   }
 
   /** Drops the report of a node whose process has exited. */
-  ended(id: NodeId): void {
+  onExited(id: NodeId): void {
     this.#reports.delete(id)
   }
 

@@ -1,2 +1,2 @@
-/** What only Lockstep's own packages use. These names may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { exitCodeOfRefusal } from './refusal.ts'

@@ -6,14 +6,14 @@ import type { OutsideReport } from './outside-clients.ts'
 import { exitCodeOfRefusal } from './refusal.ts'
 import { exitCodeOfSignal } from './signals.ts'
 import {
-  asArgument,
-  endNow,
+  clusterStopMessage,
+  encodeNodeOptions,
   type GatewayInfo,
   isListening,
   isReportMessage,
   type ListeningMessage,
   type LiveNodeOptions,
-  stopNow,
+  stopMessage,
 } from './supervision.ts'
 
 /** The exit status of a node process. */
@@ -24,7 +24,7 @@ export interface Ended {
   readonly isOrderly: boolean
   /** Whether the node refused to continue, so that a restart does not help. */
   readonly hasRefused?: boolean
-  /** The last lines that the process wrote to stderr. */
+  /** The tail of the process's stderr. */
   readonly said: string
 }
 
@@ -95,7 +95,7 @@ export async function startNodeProcess(
   signal?.throwIfAborted()
   const child = spawn(
     process.execPath,
-    [...nodeFlags, ...nodeArgs, file, ...args, asArgument(options)],
+    [...nodeFlags, ...nodeArgs, file, ...args, encodeNodeOptions(options)],
     { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
   )
   const ended = exitOf(child)
@@ -128,8 +128,8 @@ export async function startNodeProcess(
         if (isReportMessage(message)) listener(message.report)
       }),
     signal: (name) => void child.kill(name),
-    stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : send(stopNow))),
-    end: () => finish(() => send(endNow)),
+    stop: () => finish(() => (hasSignals() ? child.kill('SIGTERM') : send(stopMessage))),
+    end: () => finish(() => send(clusterStopMessage)),
   }
 }
 

@@ -17,7 +17,7 @@ export interface OutsideClient {
   readonly isConnected: boolean
   readonly sessions: readonly string[]
   readonly watches: readonly string[]
-  /** How many requests it has sent. */
+  /** The number of requests that it has sent. */
   readonly asked: number
   /** The latest requests, newest first. */
   readonly requests: readonly OutsideRequest[]
@@ -31,7 +31,7 @@ export interface OutsideReport {
   readonly clients: readonly OutsideClient[]
 }
 
-const shownMax = { clients: 8, requests: 6, held: 6, characters: 120 } as const
+const shownMax = { clients: 8, requests: 6, resources: 6, characters: 120 } as const
 
 type ClientResources = ReturnType<Parameters<ShownClient['holds']>[0]>
 
@@ -43,7 +43,7 @@ interface Entry {
   read: () => ClientResources
 }
 
-const nothing = (): ClientResources => ({ sessions: [], watches: [] })
+const noResources = (): ClientResources => ({ sessions: [], watches: [] })
 
 /** Tracks a gateway's recent clients, since a command such as `etcdctl put` disconnects before the next poll. */
 export class OutsideClients {
@@ -53,7 +53,7 @@ export class OutsideClients {
 
   /** Registers a new connection. */
   readonly show = (address: string): ShownClient => {
-    const entry: Entry = { address, requests: [], asked: 0, isConnected: true, read: nothing }
+    const entry: Entry = { address, requests: [], asked: 0, isConnected: true, read: noResources }
     this.#connected++
     this.#touch(entry)
     return {
@@ -64,7 +64,7 @@ export class OutsideClients {
       left: () => {
         if (entry.isConnected) this.#connected--
         entry.isConnected = false
-        entry.read = nothing
+        entry.read = noResources
       },
     }
   }
@@ -103,7 +103,7 @@ export class OutsideClients {
 function firstOf(all: Iterable<string>): readonly string[] {
   const first: string[] = []
   for (const one of all) {
-    if (first.length === shownMax.held) return [...first, '…']
+    if (first.length === shownMax.resources) return [...first, '…']
     first.push(printable(one))
   }
   return first

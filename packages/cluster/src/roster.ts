@@ -14,7 +14,7 @@ const schema = v.strictObject({
 /** The persisted member list of a cluster whose membership has changed. */
 export interface Roster {
   readonly v: 1
-  /** The number of initial members. */
+  /** The number of initial members, which bootstrapped the cluster. */
   readonly founders: number
   /** `joins` is true for a node that was added later. The others start with the initial configuration. */
   readonly nodes: readonly { readonly id: NodeId; readonly joins: boolean }[]
@@ -32,9 +32,9 @@ const pathOf = (directory: string): string => join(directory, 'roster.json')
 export async function keepOnly(directory: string, id: NodeId): Promise<readonly string[]> {
   const lock = await lockDirectory(directory)
   try {
-    const aside = await setOthersAside(directory, id)
+    const newNames = await setOthersAside(directory, id)
     await writeRoster(directory, { v: 1, founders: 1, nodes: [{ id, joins: true }] })
-    return aside
+    return newNames
   } finally {
     await lock.release()
   }
@@ -50,13 +50,13 @@ export async function setOthersAside(directory: string, id: NodeId): Promise<rea
   const others = folders.filter(
     (one) => one.isDirectory() && isNodeName(one.name) && one.name !== id,
   )
-  const aside: string[] = []
+  const newNames: string[] = []
   for (const { name } of others) {
     const to = `${name}.${Date.now()}.old`
     await rename(join(directory, name), join(directory, to))
-    aside.push(to)
+    newNames.push(to)
   }
-  return aside
+  return newNames
 }
 
 /** Whether a name is valid for a node. It must be a valid folder name on every OS. */

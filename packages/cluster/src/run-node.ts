@@ -24,12 +24,12 @@ import { readSecret } from './secret.ts'
 import { exitCodeOfRefusal } from './refusal.ts'
 import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
 import {
-  endNow,
-  fromArgument,
+  clusterStopMessage,
   type ListeningMessage,
   type LiveNodeOptions,
+  parseNodeOptions,
   type ReportMessage,
-  stopNow,
+  stopMessage,
 } from './supervision.ts'
 
 /** The controller of a node process: a user at a terminal, or a supervisor. */
@@ -41,7 +41,7 @@ interface Operator {
   /** Receives a copy of each log line. */
   readonly write: (line: string) => void
   /** Resolves on a shutdown request. The node may transfer leadership first. */
-  readonly ending: Promise<EndingSignal>
+  readonly shutdownSignal: Promise<EndingSignal>
   /** Resolves when the whole cluster stops, so that no node is left to take over. */
   readonly clusterStopping: Promise<void>
 }
@@ -91,7 +91,7 @@ export async function runNode(
   }
   const supervisorPid = process.ppid
   try {
-    await run(lab, fromArgument(process.argv.at(-1)), supervisor(), gateway)
+    await run(lab, parseNodeOptions(process.argv.at(-1)), supervisor(), gateway)
   } catch (error) {
     // The supervisor shows the last lines of stderr when a node dies.
     console.error(messageOf(error))
@@ -120,7 +120,7 @@ function terminalUser(): Operator {
         console.log(`${id} serves ${gateway.protocol} clients at ${gateway.endpoint}`)
     },
     write: (line) => console.error(line),
-    ending: endingSignal(),
+    shutdownSignal: endingSignal(),
     clusterStopping: new Promise(() => {}),
   }
 }
@@ -138,13 +138,13 @@ function supervisor(): Operator {
     },
     // The supervisor shows stderr as the cause of a crash, so the log stays out of it.
     write: () => {},
-    ending: Promise.race([
+    shutdownSignal: Promise.race([
       endingSignal(['SIGTERM']),
-      untilMessage(stopNow).then(() => 'SIGTERM' as const),
+      untilMessage(stopMessage).then(() => 'SIGTERM' as const),
     ]),
     clusterStopping: Promise.race([
       new Promise<void>((done) => process.once('disconnect', done)),
-      untilMessage(endNow),
+      untilMessage(clusterStopMessage),
     ]),
   }
 }
@@ -207,7 +207,7 @@ async function run(
     ...(gateway && { gateway: gateway.info }),
   }
   operator.listening(id, metrics === undefined ? message : { ...message, metrics: metrics.url })
-  void operator.ending.then((signal) => {
+  void operator.shutdownSignal.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
     void node.stop()
   })

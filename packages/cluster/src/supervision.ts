@@ -10,7 +10,7 @@ export interface GatewayAddress {
   readonly host: string
   /** 0 picks a free port. */
   readonly port: number
-  /** Whether any free port will do if this one is taken. */
+  /** Whether to fall back to any free port if this one is taken. */
   readonly mayMove?: boolean | undefined
 }
 
@@ -84,12 +84,12 @@ const nodeOptions = v.strictObject({
 })
 
 /** Encodes a node's options as its last command-line argument, so that `ps` shows which node a process is. */
-export function asArgument(options: LiveNodeOptions): string {
+export function encodeNodeOptions(options: LiveNodeOptions): string {
   return JSON.stringify(options)
 }
 
-/** Parses the options that `asArgument` encoded. */
-export function fromArgument(text: string | undefined): LiveNodeOptions {
+/** Parses the options that `encodeNodeOptions` encoded. */
+export function parseNodeOptions(text: string | undefined): LiveNodeOptions {
   try {
     return v.parse(nodeOptions, JSON.parse(text ?? ''))
   } catch {
@@ -123,7 +123,7 @@ export function isReportMessage(message: unknown): message is ReportMessage {
 }
 
 /** Replaces SIGTERM on Windows, where that signal kills immediately. */
-export const stopNow = 'stop now'
+export const stopMessage = 'stop now'
 
 /** Tells a node that the whole cluster is stopping. */
-export const endNow = 'end now'
+export const clusterStopMessage = 'end now'

@@ -33,7 +33,7 @@ export class BundleCache {
   }
 
   /** Returns the messages with their bundles encoded, ready to be sent to a peer. */
-  wrapped(messages: readonly NumberedMessage[]): readonly NumberedMessage[] {
+  wrapAll(messages: readonly NumberedMessage[]): readonly NumberedMessage[] {
     return messages.map(([number, message]) => [number, this.#wrap(message)])
   }
 

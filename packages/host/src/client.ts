@@ -37,7 +37,8 @@ export interface ClientOptions {
   /** Encrypts all links, whatever the scheme of their addresses. `{}` trusts the public CAs. */
   readonly tls?: TlsOptions | undefined
   /**
-   * A node in this process, which is called without a socket. Never call it within one of its steps.
+   * A co-located node in this process, which is called without a socket. Never call it within one of its
+   * steps.
    *
    * @internal
    */
@@ -170,7 +171,7 @@ class Client implements LiveClient {
   call(to: NodeId, request: Message, timeout: Milliseconds): Promise<Reply | undefined> {
     return new Promise((resolve) => {
       if (this.#closed) return resolve(undefined)
-      if (this.#sweepTimer !== undefined) this.#use(to)
+      if (this.#sweepTimer !== undefined) this.#markUsed(to)
       const id = ++this.#lastRequestId
       const timer = setTimeout(() => this.#settle(id, undefined), timeout)
       this.#calls.set(id, { to, timer, resolve })
@@ -207,7 +208,7 @@ class Client implements LiveClient {
     this.#dial()
   }
 
-  #use(node: NodeId): void {
+  #markUsed(node: NodeId): void {
     const isNew = !this.#used.has(node)
     this.#used.set(node, true)
     if (isNew) this.#dial()

@@ -1,4 +1,4 @@
-/** What only Lockstep's own packages use. These names may change in any release. */
+/** Exports for Lockstep's own packages. They may change in any release. */
 export { emptyDisk, reachedWithinMs } from './bootstrap.ts'
 export { startInDirectory } from './data-directory.ts'
 export { bootstrapOf } from './embedding.ts'

@@ -164,7 +164,7 @@ export class Router {
       } as const
       const link = new Link(url, { hello, secret, credentials }, limits, this.#options.turn, {
         onMessages: () => undefined,
-        prepared: (messages) => bundles.wrapped(messages),
+        prepare: (messages) => bundles.wrapAll(messages),
         onSent: (messages, bytes) => traffic.sent(messages, bytes),
         onDropped: this.#onDropped(peer),
         onUp: () => this.#tracer.mark('reached a peer', { peer }),
@@ -203,9 +203,9 @@ export class Router {
   /** Applies this node's part of a fault. Faults that do not concern links are ignored here. */
   fault(fault: NodeFault): void {
     const others = [...this.#links.keys(), ...this.#clients.keys()]
-    const before = this.#faults.seen(others)
+    const before = this.#faults.linksWith(others)
     this.#faults.apply(fault)
-    for (const [index, after] of this.#faults.seen(others).entries()) {
+    for (const [index, after] of this.#faults.linksWith(others).entries()) {
       const was = before[index]
       // Both ends know of a link between nodes. Only its sender reports it.
       if (was === undefined || (after.to === this.#options.id && this.#links.has(after.from)))
@@ -285,7 +285,7 @@ export class Router {
         connection.send(frame)
         this.#clientTraffic.sent(messages, frame.length)
       },
-      waitingBytes: (): number => connection.socket.bufferedAmount,
+      bufferedBytes: (): number => connection.socket.bufferedAmount,
       codec: this.#options.codec,
       turn: this.#options.turn,
       stage: 'replies' as const,

@@ -19,7 +19,7 @@ function appendOf(entries: readonly object[]): Append {
 
 /** Encodes a message with the bundles of one node and decodes it with those of another. */
 function sent(message: Append, from: BundleCache, to: BundleCache, codec: Codec = plain): Append {
-  const [[, arrived]] = plain.decode(plain.encode(from.wrapped([[1, message]]))) as [
+  const [[, arrived]] = plain.decode(plain.encode(from.wrapAll([[1, message]]))) as [
     NumberedMessage,
   ]
   to.unwrap(arrived, codec)
@@ -79,7 +79,7 @@ describe('the bundles of a node', () => {
     const entries = bundled([{ key: 'a' }])
     const message = { type: 'Append', entries } as Message
     const bytes = from
-      .wrapped([
+      .wrapAll([
         [1, message],
         [2, message],
       ])
@@ -89,7 +89,7 @@ describe('the bundles of a node', () => {
 
   it('do not change a message without bundles', () => {
     const message = { type: 'Append', entries: [{ key: 'a' }] } as Message
-    expect(new BundleCache(plain).wrapped([[1, message]])[0]?.[1]).toBe(message)
+    expect(new BundleCache(plain).wrapAll([[1, message]])[0]?.[1]).toBe(message)
   })
 
   it('drop the oldest one', () => {

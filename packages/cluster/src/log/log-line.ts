@@ -9,7 +9,7 @@ export type LogLevel = (typeof logLevels)[number]
 /** The structured fields of a log line. */
 export type Facts = Readonly<Record<string, unknown>>
 
-const factCharactersMax = 200
+const fieldLengthMax = 200
 
 /**
  * Formats an event as one line: time, level, node, message, and `key=value` fields. Values may be untrusted,
@@ -25,16 +25,16 @@ export function logLine(
   facts: Facts,
 ): string {
   const fields = Object.entries(facts).flatMap(([key, value]) =>
-    value === undefined ? [] : [`${key}=${factText(value)}`],
+    value === undefined ? [] : [`${key}=${formatField(value)}`],
   )
   return [at.toISOString(), level.toUpperCase().padEnd(5), node, text, ...fields].join(' ')
 }
 
-function factText(value: unknown): string {
+function formatField(value: unknown): string {
   const text =
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? JSON.stringify(value)
       : String(value)
-  const short = clipped(text, factCharactersMax)
+  const short = clipped(text, fieldLengthMax)
   return /^[\w.,:/@+-]+$/.test(short) ? short : JSON.stringify(short)
 }

@@ -51,7 +51,7 @@ const hostLevels: Readonly<Record<string, LogLevel>> = {
  */
 export class NodeLog {
   readonly #options: NodeLogOptions
-  readonly #buckets = new Map<string, { readonly bucket: TokenBucket; unsaid: number }>()
+  readonly #buckets = new Map<string, { readonly bucket: TokenBucket; suppressed: number }>()
   #lastStatus = ''
   #pollTimer: NodeJS.Timeout | undefined
 
@@ -63,15 +63,15 @@ export class NodeLog {
   readonly onEvent = (event: NodeEvent): void => {
     const { kind, name, value, data } = event
     if (kind === 'start') {
-      this.#log('info', 'started', { incarnation: value, ...factsOf(data) })
-      const { entries, snapshot } = factsOf(data)
+      this.#log('info', 'started', { incarnation: value, ...fieldsOf(data) })
+      const { entries, snapshot } = fieldsOf(data)
       if (this.#options.bootstrap === false && entries === 0 && snapshot === false) {
         this.#log('warn', 'waits for its cluster', { text: mustNotBootstrap })
       }
     } else if (kind === 'stop') this.#log('info', 'was asked to stop')
     else if (kind === 'mark') {
       const level = this.#options.journal?.levels[name] ?? hostLevels[name]
-      if (level !== undefined) this.#log(level, name, factsOf(data))
+      if (level !== undefined) this.#log(level, name, fieldsOf(data))
     } else {
       const { node, peer } = event
       this.#log('warn', `was given a fault: ${kind}`, { node, peer, value })
@@ -107,29 +107,30 @@ export class NodeLog {
     const now = performance.now()
     const rate = this.#buckets.get(text) ?? {
       bucket: new TokenBucket(burst, 1 / secondsPerLine, now),
-      unsaid: 0,
+      suppressed: 0,
     }
     this.#buckets.set(text, rate)
     if (!rate.bucket.take(now)) {
-      rate.unsaid++
+      rate.suppressed++
       return
     }
-    const { unsaid } = rate
-    rate.unsaid = 0
-    write(logLine(new Date(), level, id, text, unsaid === 0 ? facts : { ...facts, unsaid }))
+    const { suppressed } = rate
+    rate.suppressed = 0
+    const fields = suppressed === 0 ? facts : { ...facts, unsaid: suppressed }
+    write(logLine(new Date(), level, id, text, fields))
   }
 
   #poll(node: RunningNode): void {
     const view = node.view()
     if (view === undefined) return
-    const standing = this.#options.journal?.standing(view)
-    const status = JSON.stringify(standing) ?? ''
-    if (status === this.#lastStatus) return
-    this.#lastStatus = status
-    if (standing !== undefined) this.#log('info', standing.text, standing.facts)
+    const status = this.#options.journal?.standing(view)
+    const json = JSON.stringify(status) ?? ''
+    if (json === this.#lastStatus) return
+    this.#lastStatus = json
+    if (status !== undefined) this.#log('info', status.text, status.facts)
   }
 }
 
-function factsOf(data: unknown): Facts {
+function fieldsOf(data: unknown): Facts {
   return typeof data === 'object' && data !== null ? { ...data } : {}
 }

@@ -117,11 +117,11 @@ async function checkCrashRecovery(lab: Lab, live: LiveCluster): Promise<void> {
 async function checkReconnection(lab: Lab, live: LiveCluster): Promise<void> {
   const { cluster, history, client } = live
   const operations = operationsOf(lab)
-  const left = operations.map(([, op]) => op).values()
+  const remaining = operations.map(([, op]) => op).values()
   const succeeds = async (when: string): Promise<void> => {
     const deadline = performance.now() + timeoutMs
     while (performance.now() < deadline) {
-      const { done, value: op } = left.next()
+      const { done, value: op } = remaining.next()
       if (done === true) break
       const outcome = await client('c1', attemptMs).operate(op, history.recorder('c1'))
       if (outcome.type === 'ok') return
@@ -152,7 +152,7 @@ async function checkHistory(
 ): Promise<void> {
   const reads = lab.finalReads(done.map(([, op]) => op)).map((op) => [0, op] as const)
   await client(finalReaderId).run(reads, history.recorder(finalReaderId))
-  const succeeded = countOf(history.events, finalReaderId)
+  const succeeded = successCount(history.events, finalReaderId)
   if (succeeded < reads.length) {
     throw new Error(`${reads.length - succeeded} of ${reads.length} final reads had no answer`)
   }
@@ -161,6 +161,6 @@ async function checkHistory(
   }
 }
 
-function countOf(history: History, client: NodeId): number {
+function successCount(history: History, client: NodeId): number {
   return history.filter((event) => event.type === 'ok' && event.client === client).length
 }

@@ -9,13 +9,13 @@ import { closeGracefully } from '../links/graceful-close.ts'
 import { limitRules, limitsOf } from '../links/limits.ts'
 import { DiallerHandshake, secretKey, unprovenWelcome } from '../links/secret.ts'
 import {
+  certificateRequired,
+  certificateRequiredStatus,
   credentialsOf,
   dialledUrl,
-  type TlsOptions,
   tlsFailureOf,
+  type TlsOptions,
   tlsRule,
-  uncertified,
-  uncertifiedStatus,
 } from '../links/tls.ts'
 import {
   controlPath,
@@ -83,7 +83,7 @@ export async function connectControl(
   return new Promise<Control>((resolve, reject) => {
     let link: ControlLink | undefined
     const onHandshakeFrame = (frame: unknown): void => {
-      const proof = handshake.answer(frame)
+      const proof = handshake.respond(frame)
       if (proof !== undefined) return connection.send(plain.encode(proof))
       if (v.is(WelcomeSchema, frame) && handshake.isProven(frame)) {
         connection.startHeartbeat(silenceMs)
@@ -91,14 +91,14 @@ export async function connectControl(
         return resolve(link)
       }
       reject(new HostError('refused', `${url} refused the connection: ${refusalReasonOf(frame)}`))
-      connection.cut()
+      connection.terminate()
     }
     const connection: Connection = new Connection(socket, {
       onFrame: (bytes) =>
         link === undefined ? onHandshakeFrame(tryDecode(bytes)) : link.receive(bytes),
       onEnd: (how) => {
         if (link === undefined) reject(new HostError('unreachable', `${url} closed the connection`))
-        else link.ended(how)
+        else link.onClosed(how)
       },
     })
     socket.on('open', () => connection.send(plain.encode(handshake.hello)))
@@ -109,8 +109,8 @@ export async function connectControl(
 }
 
 function failureOf(url: string, cause: Error): HostError {
-  const why = cause.message.endsWith(`response: ${uncertifiedStatus}`)
-    ? uncertified
+  const why = cause.message.endsWith(`response: ${certificateRequiredStatus}`)
+    ? certificateRequired
     : tlsFailureOf(cause)
   if (why !== undefined)
     return new HostError('refused', `${url} refused the connection: ${why}`, { cause })
@@ -190,7 +190,7 @@ class ControlLink implements Control {
     })
   }
 
-  ended(how: ConnectionEnd): void {
+  onClosed(how: ConnectionEnd): void {
     const text = `the connection to ${this.id} ${how === 'silent' ? 'fell silent' : 'is closed'}`
     const error = new HostError('unreachable', text, { maybeApplied: true })
     for (const call of this.#pending.values()) call.reject(error)

@@ -15,7 +15,7 @@ export interface ConnectionEvents {
 /** The options that the WebSocket of a `Connection` needs. The connection answers pings itself. */
 export const socketOptions = { perMessageDeflate: false, autoPong: false } as const
 
-const beatsPerSilence = 8
+const ticksPerTimeout = 8
 /** A longer delay overflows Node's timers, which then fire at once. */
 const timerMaxMs: Milliseconds = 2 ** 31 - 1
 /** At most this many bytes are sent between two pings. */
@@ -40,7 +40,7 @@ export class Connection {
   #transport: Socket | undefined
   #heartbeat: NodeJS.Timeout | undefined
   #readBytes = 0
-  #silentBeats = 0
+  #silentTicks = 0
   #unpingedBytes = 0
   #isSilenced = false
   #hasEnded = false
@@ -72,8 +72,8 @@ export class Connection {
 
   /** Until this is called, the handshake timeout guards the connection. */
   startHeartbeat(silenceMs: Milliseconds): void {
-    const beatMs = Math.min(silenceMs / beatsPerSilence, timerMaxMs)
-    this.#heartbeat = setInterval(() => this.#beat(), beatMs).unref()
+    const tickMs = Math.min(silenceMs / ticksPerTimeout, timerMaxMs)
+    this.#heartbeat = setInterval(() => this.#tick(), tickMs).unref()
   }
 
   /** Sends a frame. Does nothing unless the connection is open. */
@@ -94,11 +94,11 @@ export class Connection {
 
   /** Terminates the connection if it is blackholed, since it has lost frames. */
   heal(): void {
-    if (this.#isSilenced) this.cut()
+    if (this.#isSilenced) this.terminate()
   }
 
   /** Terminates the connection without a closing handshake. */
-  cut(): void {
+  terminate(): void {
     this.socket.terminate()
     this.#end('broken')
   }
@@ -113,12 +113,12 @@ export class Connection {
     this.socket.ping()
   }
 
-  #beat(): void {
+  #tick(): void {
     const readBytes = this.#transport?.bytesRead ?? 0
     const hasReceived = readBytes !== this.#readBytes && !this.#isSilenced
     this.#readBytes = readBytes
-    this.#silentBeats = hasReceived ? 0 : this.#silentBeats + 1
-    if (this.#silentBeats >= beatsPerSilence) this.#onTimeout()
+    this.#silentTicks = hasReceived ? 0 : this.#silentTicks + 1
+    if (this.#silentTicks >= ticksPerTimeout) this.#onTimeout()
     else if (this.#isIdle) this.#ping()
   }
 

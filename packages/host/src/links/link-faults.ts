@@ -42,7 +42,7 @@ export class LinkFaults {
    * The faults in both directions between this node and each of the others. The order is always the
    * same.
    */
-  seen(others: readonly NodeId[]): readonly (LinkFault & { from: NodeId; to: NodeId })[] {
+  linksWith(others: readonly NodeId[]): readonly (LinkFault & { from: NodeId; to: NodeId })[] {
     return others.flatMap((other) => [
       { ...none, ...this.outgoing(other), from: this.#self, to: other },
       { ...none, ...this.incoming(other), from: other, to: this.#self },

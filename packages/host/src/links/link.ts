@@ -10,11 +10,11 @@ import { closeGracefully } from './graceful-close.ts'
 import { type OnDropped, Outbox, type OutboxLimits } from './outbox.ts'
 import { DiallerHandshake, unprovenWelcome } from './secret.ts'
 import {
+  certificateRequired,
+  certificateRequiredStatus,
   type Credentials,
   dialledUrl,
   tlsFailureOf,
-  uncertified,
-  uncertifiedStatus,
 } from './tls.ts'
 import {
   type Hello,
@@ -49,7 +49,7 @@ export interface LinkEvents {
   /** Messages came back over the link. Only clients get any. */
   onMessages(messages: readonly NumberedMessage[]): void
   /** Prepares messages for a frame. Without this function they are sent unchanged. */
-  prepared?(messages: readonly NumberedMessage[]): readonly NumberedMessage[]
+  prepare?(messages: readonly NumberedMessage[]): readonly NumberedMessage[]
   /** A frame with this many messages was sent. */
   onSent(messages: number, bytes: number): void
   /** A message will not arrive. */
@@ -108,8 +108,8 @@ export class Link {
     this.#codec = codecOf(hello.role === 'control' ? [] : hello.shapes)
     const sink = {
       write: (frame: Uint8Array, messages: number): void => this.#write(frame, messages),
-      prepared: (messages: readonly NumberedMessage[]) => events.prepared?.(messages) ?? messages,
-      waitingBytes: (): number =>
+      prepare: (messages: readonly NumberedMessage[]) => events.prepare?.(messages) ?? messages,
+      bufferedBytes: (): number =>
         this.#queuedBytes + (this.#connection?.socket.bufferedAmount ?? 0),
       codec: this.#codec,
       turn,
@@ -137,7 +137,7 @@ export class Link {
     if (isNew && this.#isEstablished) this.#drop('broken')
     else if (isNew && attempt?.socket.readyState === WebSocket.CONNECTING) {
       this.#connection = undefined
-      attempt.cut()
+      attempt.terminate()
     }
     if (this.#connection === undefined && !this.#closed) this.#dial()
   }
@@ -190,8 +190,8 @@ export class Link {
     })
     socket.on('unexpected-response', (_, { statusCode = 0 }) => {
       // A proxy responds with 5xx while the node behind it is down.
-      if (statusCode === uncertifiedStatus && credentials !== undefined) {
-        this.#events.onRefused('bad-tls', uncertified)
+      if (statusCode === certificateRequiredStatus && credentials !== undefined) {
+        this.#events.onRefused('bad-tls', certificateRequired)
       } else if (statusCode < 500) {
         const text = `the address answers with HTTP status ${statusCode}: see that its port and its path are right`
         this.#events.onRefused('not-a-node', text)
@@ -219,7 +219,7 @@ export class Link {
 
   /** Continues the handshake. No message is sent before the other side has authenticated. */
   #onHandshakeFrame(connection: Connection, frame: unknown): void {
-    const proof = this.#handshake?.answer(frame)
+    const proof = this.#handshake?.respond(frame)
     if (proof !== undefined) connection.send(plain.encode(proof))
     else if (!v.is(WelcomeSchema, frame)) connection.socket.close(1002, 'a welcome was expected')
     else if (this.#handshake?.isProven(frame) === true) this.#welcome(connection, frame)

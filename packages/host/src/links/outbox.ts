@@ -8,9 +8,9 @@ export interface Sink {
   /** Writes a frame with this many messages. */
   write(frame: Uint8Array, messages: number): void
   /** The number of bytes written but not yet sent. */
-  waitingBytes(): number
+  bufferedBytes(): number
   /** Prepares messages for a frame. Without this function they are sent unchanged. */
-  prepared?(messages: readonly NumberedMessage[]): readonly NumberedMessage[]
+  prepare?(messages: readonly NumberedMessage[]): readonly NumberedMessage[]
   readonly codec: Codec
   /** The outbox writes at the end of this turn, in this stage. */
   readonly turn: Turn
@@ -60,7 +60,7 @@ export class Outbox {
   }
 
   push(number: number, message: Message): void {
-    if (this.#sink.waitingBytes() > this.#limits.queueBytesMax) {
+    if (this.#sink.bufferedBytes() > this.#limits.queueBytesMax) {
       this.#onDropped(message, number, 'refused')
       return
     }
@@ -107,7 +107,7 @@ export class Outbox {
   /** Returns `undefined` if a message holds something that is not plain data, such as a cycle. */
   #tryEncode(batch: readonly NumberedMessage[]): Uint8Array | undefined {
     try {
-      return this.#sink.codec.encode(this.#sink.prepared?.(batch) ?? batch)
+      return this.#sink.codec.encode(this.#sink.prepare?.(batch) ?? batch)
     } catch {
       return undefined
     }

@@ -41,7 +41,7 @@ export class Quotas {
     if (links.size >= linksMax) {
       if (refusal !== undefined) return refusal
       const [oldest] = links
-      oldest?.cut()
+      oldest?.terminate()
     }
     this.#byKey.set(key, links.add(connection))
     this.#admitted.set(connection, { key, role: hello.role })

@@ -123,7 +123,7 @@ export class DiallerHandshake {
   }
 
   /** Responds to the first challenge. Returns `undefined` for any other frame. */
-  answer(frame: unknown): Proof | undefined {
+  respond(frame: unknown): Proof | undefined {
     const { hello } = this
     if (this.#key === undefined || this.#transcript !== undefined) return undefined
     if (!v.is(ChallengeSchema, frame)) return undefined

@@ -16,11 +16,11 @@ import { PendingHandshakes } from './pending-handshakes.ts'
 import { Quotas } from './quotas.ts'
 import { ListenerHandshake, authMessages } from './secret.ts'
 import {
+  certificateRequiredStatus,
   followRenewals,
   isAdmitted,
   listeningOptions,
   type TlsOptions,
-  uncertifiedStatus,
 } from './tls.ts'
 import {
   controlPath,
@@ -198,7 +198,7 @@ export class LinkServer {
     if (tls !== undefined && !isAdmitted(secure, tls)) {
       const text = `${secure.remoteAddress} has no certificate that the ca has signed (${secure.authorizationError})`
       this.#options.onRefused('bad-tls', text, undefined)
-      return rejectUpgrade(socket, `${uncertifiedStatus} Unauthorized`)
+      return rejectUpgrade(socket, `${certificateRequiredStatus} Unauthorized`)
     }
     if (request.headers.origin !== undefined) return rejectUpgrade(socket, '403 Forbidden')
     if (path !== linkPath && path !== controlPath) return rejectUpgrade(socket, '404 Not Found')

@@ -147,10 +147,10 @@ export function dialledUrl(url: string | URL, credentials: Credentials | undefin
 }
 
 /** The HTTP status for a rejected client certificate. */
-export const uncertifiedStatus = 401
+export const certificateRequiredStatus = 401
 
-/** The dialler's error message for `uncertifiedStatus`. */
-export const uncertified =
+/** The dialler's error message for `certificateRequiredStatus`. */
+export const certificateRequired =
   'it admits only certificates that its ca has signed: give such a cert, and its key'
 
 /** Explains a TLS handshake failure; `undefined` for other errors. */

@@ -40,6 +40,6 @@ export function checksum(...parts: readonly Uint8Array[]): number {
 }
 
 /** Continues a CRC-32C with one more part. The checksum of no bytes is 0. */
-export function checksumOn(before: number, part: Uint8Array): number {
+export function updateChecksum(before: number, part: Uint8Array): number {
   return crc32c(part, before) >>> 0
 }

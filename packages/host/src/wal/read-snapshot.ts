@@ -1,8 +1,8 @@
 import { plain } from '../codec.ts'
 import { CorruptLogError } from '../host-error.ts'
-import { checksumOn } from './checksum.ts'
+import { updateChecksum } from './checksum.ts'
 import type { Files } from './files.ts'
-import { SliceDecoder, slicesMark } from './slices.ts'
+import { SliceDecoder, slicesMagic } from './slices.ts'
 
 /** How many bytes are read at a time. */
 const chunkBytes = 1 << 20
@@ -22,13 +22,13 @@ export async function readSnapshotFile(
   let firstByte: number | undefined
   for await (const chunk of chunksOf(files, name)) {
     firstByte ??= chunk[0]
-    checksum = checksumOn(checksum, chunk)
+    checksum = updateChecksum(checksum, chunk)
     bytes += chunk.length
   }
   if (expected !== undefined && expected !== checksum)
     throw new CorruptLogError(name, 0, 'the checksum of the snapshot does not match')
   const chunks = chunksOf(files, name)
-  const snapshot = await (firstByte === slicesMark
+  const snapshot = await (firstByte === slicesMagic
     ? decodeSlices(chunks)
     : decodeDocument(chunks, bytes))
   return { snapshot, bytes }

@@ -19,7 +19,7 @@ type Slice =
   | readonly ['array' | 'object' | 'end']
 
 /** The first byte of a file of slices. */
-export const slicesMark = 0xc1
+export const slicesMagic = 0xc1
 const lengthBytes = 4
 
 /**
@@ -27,7 +27,7 @@ const lengthBytes = 4
  * iterator within the value stands for the array of its elements.
  */
 export function* encodeInSlices(value: unknown, bytesMax: number): Generator<Uint8Array> {
-  yield Uint8Array.of(slicesMark)
+  yield Uint8Array.of(slicesMagic)
   for (const slice of slicesOf(value, bytesMax)) {
     const bytes = plain.encodeWithHeadroom(lengthBytes, withLatin1(slice))
     new DataView(bytes.buffer, bytes.byteOffset).setUint32(0, bytes.length - lengthBytes, true)
@@ -36,7 +36,7 @@ export function* encodeInSlices(value: unknown, bytesMax: number): Generator<Uin
 }
 
 function* slicesOf(value: unknown, bytesMax: number): Generator<Slice> {
-  const isLarge = weightOf(value, bytesMax) > bytesMax
+  const isLarge = estimateBytes(value, bytesMax) > bytesMax
   if (isLarge && (Array.isArray(value) || isIterator(value))) yield* slicesOfArray(value, bytesMax)
   else if (isLarge && isPlain(value)) {
     yield ['object']
@@ -51,41 +51,41 @@ function* slicesOf(value: unknown, bytesMax: number): Generator<Slice> {
 /** Batches small elements, and splits large ones. */
 function* slicesOfArray(elements: Iterable<unknown>, bytesMax: number): Generator<Slice> {
   yield ['array']
-  let run: unknown[] = []
-  let weight = 0
+  let batch: unknown[] = []
+  let bytes = 0
   for (const element of elements) {
-    const more = weightOf(element, bytesMax)
-    if (weight + more > bytesMax && run.length > 0) {
-      yield ['elements', run]
-      run = []
-      weight = 0
+    const elementBytes = estimateBytes(element, bytesMax)
+    if (bytes + elementBytes > bytesMax && batch.length > 0) {
+      yield ['elements', batch]
+      batch = []
+      bytes = 0
     }
-    if (more > bytesMax) yield* slicesOf(element, bytesMax)
+    if (elementBytes > bytesMax) yield* slicesOf(element, bytesMax)
     else {
-      run.push(element)
-      weight += more
+      batch.push(element)
+      bytes += elementBytes
     }
   }
-  if (run.length > 0) yield ['elements', run]
+  if (batch.length > 0) yield ['elements', batch]
   yield ['end']
 }
 
 /** Estimates the encoded size of a value in bytes. Stops counting above `max`. */
-function weightOf(value: unknown, max: number): number {
+function estimateBytes(value: unknown, max: number): number {
   if (typeof value === 'string' || value instanceof Uint8Array) return 5 + value.length
-  let weight = 5
+  let bytes = 5
   if (Array.isArray(value)) {
     for (const element of value) {
-      weight += weightOf(element, max - weight)
-      if (weight > max) break
+      bytes += estimateBytes(element, max - bytes)
+      if (bytes > max) break
     }
   } else if (isPlain(value)) {
     for (const key in value) {
-      weight += key.length + weightOf(value[key], max - weight)
-      if (weight > max) break
+      bytes += key.length + estimateBytes(value[key], max - bytes)
+      if (bytes > max) break
     }
   } else if (isIterator(value)) return Number.POSITIVE_INFINITY
-  return weight
+  return bytes
 }
 
 function isPlain(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -114,7 +114,7 @@ export class SliceDecoder {
   #pendingBytes = 0
   /** How many bytes must be pending before a slice can be complete. */
   #neededBytes = lengthBytes
-  #hasMark = false
+  #hasMagic = false
 
   /** @throws `Error` if the chunks ended before the value did. */
   get value(): unknown {
@@ -125,8 +125,8 @@ export class SliceDecoder {
 
   /** Consumes the next non-empty chunk. */
   push(chunk: Uint8Array): void {
-    const content = this.#hasMark ? chunk : chunk.subarray(1)
-    this.#hasMark = true
+    const content = this.#hasMagic ? chunk : chunk.subarray(1)
+    this.#hasMagic = true
     this.#pending.push(content)
     this.#pendingBytes += content.length
     if (this.#pendingBytes < this.#neededBytes) return

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '@lockstep/process'
 import { notPlain } from '../host-error.ts'
-import { checksumOn } from './checksum.ts'
+import { updateChecksum } from './checksum.ts'
 import type { Files } from './files.ts'
 import { encodeInSlices } from './slices.ts'
 import type { SnapshotContent } from './snapshot.ts'
@@ -73,7 +73,7 @@ export async function writeSnapshotFile(
         startedAt = performance.now()
       }
       if (!isNeeded()) return content
-      content.checksum = checksumOn(content.checksum, part)
+      content.checksum = updateChecksum(content.checksum, part)
       parts.push(part)
       size += part.length
       slice += part.length

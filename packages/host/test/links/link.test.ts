@@ -116,7 +116,7 @@ test('an outbox drops new messages while more than its limit waits, and not at t
   let waiting = 10_000
   const sink = {
     write: () => undefined,
-    waitingBytes: () => waiting,
+    bufferedBytes: () => waiting,
     codec: plain,
     turn: new Turn(),
     stage: 'links' as const,

@@ -37,7 +37,7 @@ function listener(rules: SecretRules, id: string, hello: Hello): ListenerHandsha
 }
 
 function proofFor(one: DiallerHandshake, challenge: ListenerHandshake['challenge']): Proof {
-  const proof = one.answer(challenge)
+  const proof = one.respond(challenge)
   if (proof === undefined) throw new Error('no proof')
   return proof
 }
@@ -154,7 +154,7 @@ describe('two ends of a link', () => {
         if (a === undefined || b === undefined) throw new Error('no key')
         const dials = new DiallerHandshake(said, a)
         const node = new ListenerHandshake(said.role === 'control' ? 'n1' : said.to, dials.hello, b)
-        const proof = dials.answer(plain.decode(plain.encode(node.challenge)))
+        const proof = dials.respond(plain.decode(plain.encode(node.challenge)))
         const isOne = mine.trim() === other.trim()
         expect(node.verify(plain.decode(plain.encode(proof)))).toBe(isOne)
         const welcome = { type: 'welcome', id: 'n1', incarnation: 1, proof: node.proof } as const
@@ -295,8 +295,8 @@ describe('a client with a secret', () => {
     const welcome = { type: 'welcome', id: 'n1', incarnation: 1, proof: 'z'.repeat(43) }
     const url = await impostor((frame, socket) => {
       heard.push(frame)
-      const [answer = welcome] = heard.length === 1 ? first : []
-      socket.send(plain.encode(answer))
+      const [response = welcome] = heard.length === 1 ? first : []
+      socket.send(plain.encode(response))
     })
     const refused = new Promise<string>((resolve) => {
       const onRefused = (_n: string, code: string): void => resolve(code)
@@ -319,12 +319,12 @@ describe('a client with a secret', () => {
   }
 })
 
-/** Listens like a node and answers each frame with `answer`. Returns the address. */
-async function impostor(answer: (frame: unknown, socket: WebSocket) => void): Promise<string> {
+/** Listens like a node and answers each frame with `respond`. Returns the address. */
+async function impostor(respond: (frame: unknown, socket: WebSocket) => void): Promise<string> {
   const http = createServer()
   const sockets = new WebSocketServer({ server: http })
   sockets.on('connection', (socket) => {
-    socket.on('message', (bytes: Buffer) => answer(plain.decode(bytes), socket))
+    socket.on('message', (bytes: Buffer) => respond(plain.decode(bytes), socket))
   })
   onTestFinished(() => {
     for (const socket of sockets.clients) socket.terminate()
