@@ -31,6 +31,7 @@ type Runtime = Pick<Context<Members>, 'id' | 'elapsed' | 'send'> & MarkContext
 
 /** One node's filter for peer messages. */
 export class Admission {
+  /** The split-brain guard. */
   readonly secondCluster: SplitBrainGuard
   readonly #context: Runtime
   readonly #rules: Rules
@@ -63,6 +64,7 @@ export class Admission {
   /** Why a message is rejected; `undefined` if it is admitted. */
   refusalOf(from: NodeId, message: PeerMessage): Refusal | undefined {
     if (this.#isLeaderAppend(from, message)) return undefined
+    // Even a message that is rejected below can reveal a split brain.
     this.secondCluster.heard(from, message)
     if (!this.#isAllowedSender(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'

@@ -56,7 +56,7 @@ export class ClusterIdentity {
   }
 
   /** Whether the cluster still has its initial voters. */
-  get hasFirstVoters(): boolean {
+  get hasInitialVoters(): boolean {
     const { configuration, configurationIndex } = this.#state.log
     // An initial voter that was started with `join` has no list of them.
     if (configurationIndex === 1) return true
@@ -76,7 +76,7 @@ export class ClusterIdentity {
    * Whether this node ignores a candidate that would bootstrap, during its delay. A candidate with a log
    * makes it wait longer, because that cluster may soon have a leader.
    */
-  defers({ lastIndex }: { readonly lastIndex: LogIndex }): boolean {
+  ignoresCandidate({ lastIndex }: { readonly lastIndex: LogIndex }): boolean {
     if (!this.isDelayed) return false
     if (lastIndex > noIndex) this.#contactedAt = this.#context.elapsed()
     return lastIndex === noIndex
@@ -95,7 +95,7 @@ export class ClusterIdentity {
   }
 
   /** Records a voter's log version. Version 2 sends no `version`, and version 1 no `disk` either. */
-  voted({ disk, version }: Pick<Vote, 'disk' | 'version'>): void {
+  recordVersion({ disk, version }: Pick<Vote, 'disk' | 'version'>): void {
     if (this.#state.log.last > noIndex) return
     this.#version = Math.min(this.#version, version ?? (disk === undefined ? 1 : 2))
   }
@@ -113,7 +113,7 @@ export class ClusterIdentity {
   }
 
   /** The ID of the cluster that a vote for this candidate would bootstrap, if any. */
-  supportedBy(request: Pick<RequestVote, 'lastIndex' | 'founding'>): number | undefined {
+  bootstrapIdOf(request: Pick<RequestVote, 'lastIndex' | 'founding'>): number | undefined {
     const isBootstrap = request.lastIndex === noIndex && this.diskFor(request) === 'founder'
     return isBootstrap ? request.founding : undefined
   }
@@ -132,11 +132,11 @@ export class ClusterIdentity {
     readonly lastIndex: LogIndex
     readonly founding?: number | undefined
   }): VoterDisk {
-    if (this.#persistent.isWhole) return 'log'
+    if (this.#persistent.hasCompleteLog) return 'log'
     if (this.#state.log.last > noIndex) return 'blank'
-    const { foundings, joins } = this.#persistent
+    const { clusterIds, joins } = this.#persistent
     if (lastIndex === noIndex)
       return this.#options.bootstrap === false || joins ? 'blank' : 'founder'
-    return founding !== undefined && foundings.includes(founding) ? 'founder' : 'blank'
+    return founding !== undefined && clusterIds.includes(founding) ? 'founder' : 'blank'
   }
 }

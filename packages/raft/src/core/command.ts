@@ -31,7 +31,7 @@ export type Command<Operation = unknown> =
     }
   /** The limits under which the later entries are applied. */
   | { readonly type: 'limits'; readonly limits: ReplicaLimits }
-  /** Moves the time of the log forward, so that deadlines pass. */
+  /** Advances log time, so that deadlines expire. */
   | { readonly type: 'tick' }
   /** Opens a session whose ID is this entry's index. */
   | { readonly type: 'open' }

@@ -64,7 +64,7 @@ export class Commitment {
     if (index <= this.#commit) return
     // Clients only wait for entries that a leader applies.
     const isAwaited = this.#state.role === 'leader'
-    if (isAwaited) this.#replication.commits(index)
+    if (isAwaited) this.#replication.beforeCommit(index)
     this.#commit = index
     const entries = this.#state.log.between(this.#applied, index)
     this.#compaction.applied(this.#state.log.bytesBetween(this.#applied, index))
@@ -77,7 +77,7 @@ export class Commitment {
       const result = this.#replica.apply(entry)
       if (isAwaited) this.#results.push({ entry, result })
     }
-    this.#keepSettings()
+    this.#persistSettings()
     // The effect of older entries depends on settings, so no node may ever apply them again.
     if (isUpgraded || this.#compaction.isOfFormerCluster) this.#compaction.take(index, true)
     else if (this.#compaction.isDue) this.#compaction.take(this.#replication.baseBelow(index))
@@ -100,7 +100,7 @@ export class Commitment {
     this.#persistent.replay(saved)
     const { settings } = this.#persistent
     if (settings !== undefined) this.#replica.assume(settings)
-    this.#keepSettings()
+    this.#persistSettings()
   }
 
   /**
@@ -112,7 +112,7 @@ export class Commitment {
     if (received !== undefined) return received
     this.#commit = chunk.index
     this.#applied = chunk.index
-    this.#keepSettings()
+    this.#persistSettings()
     return undefined
   }
 
@@ -124,7 +124,7 @@ export class Commitment {
   }
 
   /** Until the log has limits, a restart with other settings must not change what its entries did. */
-  #keepSettings(): void {
-    if (this.#replica.isOfOlderVersion) this.#persistent.keep(this.#replica.assumed)
+  #persistSettings(): void {
+    if (this.#replica.isOfOlderVersion) this.#persistent.saveSettings(this.#replica.assumed)
   }
 }

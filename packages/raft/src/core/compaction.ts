@@ -100,9 +100,9 @@ export class Compaction {
     const { log, applied } = this.#state
     const first = log.base === noIndex ? log.at(asIndex(1))?.command : this.#snapshot
     const oldest = first !== undefined && 'configuration' in first ? first.configuration : undefined
-    const { founding } = log.configuration
-    if (oldest?.founding === undefined || oldest.founding === founding) return false
-    return log.configurationAt(applied).founding === founding
+    const { founding: clusterId } = log.configuration
+    if (oldest?.founding === undefined || oldest.founding === clusterId) return false
+    return log.configurationAt(applied).founding === clusterId
   }
 
   /**
@@ -114,11 +114,11 @@ export class Compaction {
     const state = this.#replica.save()
     const configuration = log.configurationAt(index)
     const snapshot: Snapshot = { index, term: log.termOf(index), configuration, state }
-    this.#hold(snapshot)
+    this.#setNewest(snapshot)
     log.compact(base)
     this.#context.mark('took a snapshot', { index, base: log.base })
     if (!mustPersist && !this.#isWriteDue) return
-    this.#wrote(snapshot)
+    this.#recordWrite(snapshot)
     this.#context.compact(...this.#toSave(snapshot))
   }
 
@@ -128,8 +128,8 @@ export class Compaction {
     const state = stateOfSaved(saved, this.#replica.format)
     const snapshot: Snapshot = { index, term, configuration, state }
     this.#replica.restore(state, configuration)
-    this.#hold(snapshot)
-    this.#wrote(snapshot)
+    this.#setNewest(snapshot)
+    this.#recordWrite(snapshot)
     this.#state.log.reset(base, baseTerm, { index, configuration })
   }
 
@@ -174,12 +174,12 @@ export class Compaction {
     return bytes >= logShareOfState * (this.#replica.machine.stateBytes ?? 0)
   }
 
-  #wrote({ index, state }: Snapshot): void {
+  #recordWrite({ index, state }: Snapshot): void {
     this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
     this.#appliedBytes.sinceWritten = 0
   }
 
-  #hold(snapshot: Snapshot): void {
+  #setNewest(snapshot: Snapshot): void {
     this.#snapshot = snapshot
     this.#appliedBytes.sinceTaken = 0
     const { machine } = this.#replica

@@ -156,7 +156,7 @@ export function changed(
   if (to.voters.length === 0) {
     return refusal('no-voters', 'nobody would be left to vote; keep or add a voter')
   }
-  const isSimple = votersBetween(from, to) <= 1
+  const isSimple = changedVoterCount(from, to) <= 1
   if (mode === 'simple' && !isSimple) {
     const text = 'a simple change takes one voter; make the change joint, or one after another'
     return refusal('several-voters', text)
@@ -175,20 +175,20 @@ export function refusal(code: ChangeRefusalCode, text: string): ChangeRefusal {
 }
 
 /** How many nodes vote in one of two configurations and not in the other. */
-function votersBetween(from: Configuration, to: Configuration): number {
+function changedVoterCount(from: Configuration, to: Configuration): number {
   const gone = from.voters.filter((id) => !to.voters.includes(id)).length
   return gone + to.voters.filter((id) => !from.voters.includes(id)).length
 }
 
 function applyStep(from: Configuration, step: MembershipStep): Configuration | ChangeRefusal {
   const { id } = step
-  const votes = from.voters.includes(id)
-  const learns = from.learners.includes(id)
+  const isVoting = from.voters.includes(id)
+  const isLearner = from.learners.includes(id)
   switch (step.type) {
     case 'add-voter':
     case 'add-learner': {
-      if (votes || learns) {
-        const is = votes ? 'votes already' : 'learns already; promote it if it is to vote'
+      if (isVoting || isLearner) {
+        const is = isVoting ? 'votes already' : 'learns already; promote it if it is to vote'
         return refusal('already-a-member', `${id} ${is}`)
       }
       const { voters, learners } = from
@@ -200,15 +200,15 @@ function applyStep(from: Configuration, step: MembershipStep): Configuration | C
       return { ...from, learners: [...learners, id], addresses }
     }
     case 'promote':
-      if (votes) return refusal('already-a-member', `${id} votes already`)
-      if (!learns) return unknownNode(id)
+      if (isVoting) return refusal('already-a-member', `${id} votes already`)
+      if (!isLearner) return unknownNode(id)
       return { ...without(from, id), voters: [...from.voters, id] }
     case 'demote':
-      if (learns) return refusal('already-a-member', `${id} learns already`)
-      if (!votes) return unknownNode(id)
+      if (isLearner) return refusal('already-a-member', `${id} learns already`)
+      if (!isVoting) return unknownNode(id)
       return { ...without(from, id), learners: [...from.learners, id] }
     case 'remove':
-      return votes || learns ? without(from, id) : unknownNode(id)
+      return isVoting || isLearner ? without(from, id) : unknownNode(id)
     default:
       return unreachable(step)
   }

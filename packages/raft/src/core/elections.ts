@@ -115,7 +115,7 @@ export class Elections {
   }
 
   /** Whether the connection to the leader closed, and this follower has heard from no other leader since. */
-  get isEarlyWanted(): boolean {
+  get wantsEarlyElection(): boolean {
     const { role, leader, term } = this.#state
     return (
       role === 'follower' &&
@@ -223,12 +223,12 @@ export class Elections {
    * rivals whose ID sorts after its own. Rejecting a pre-vote is always safe.
    */
   onRequestPreVote(from: NodeId, request: RequestPreVote): void {
-    if (this.#identity.defers(request)) return
+    if (this.#identity.ignoresCandidate(request)) return
     if (this.#hasActiveLeader())
       return this.#context.mark('ignored a candidate', { candidate: from })
     const own = this.#state.term
     const isUpToDate = this.#isUpToDate(request)
-    const isRival = isUpToDate && this.#comesBefore(from, request)
+    const isRival = isUpToDate && this.#outranks(from, request)
     const granted = request.term > own && isUpToDate && !isRival
     if (!isUpToDate)
       this.#context.mark('refused a stale log', { candidate: from, term: request.term })
@@ -238,7 +238,7 @@ export class Elections {
   }
 
   /** The response to a candidate, in this node's term. */
-  voteFor(request: RequestVote, granted: boolean): Vote {
+  responseTo(request: RequestVote, granted: boolean): Vote {
     const vote: Vote = { type: 'Vote', term: this.#state.term, granted }
     if (!granted) return vote
     const wantsVersion = request.lastIndex === noIndex && request.isTransfer === false
@@ -247,7 +247,7 @@ export class Elections {
 
   /** Counts a response to this candidate's `RequestVote`. */
   onVote(voter: NodeId, vote: Vote): ElectionResult {
-    if (vote.granted) this.#identity.voted(vote)
+    if (vote.granted) this.#identity.recordVersion(vote)
     return this.count(voter, vote)
   }
 
@@ -279,7 +279,7 @@ export class Elections {
   votesFor(candidate: NodeId, request: RequestVote): boolean | undefined {
     const { term, votedFor } = this.#state
     const isNewTerm = request.term > term
-    if (this.#identity.defers(request)) return undefined
+    if (this.#identity.ignoresCandidate(request)) return undefined
     // A late response can raise the term of a node that has confirmed a lease.
     const isUnwanted =
       (isNewTerm || (this.#hasLeases && votedFor === undefined)) && request.isTransfer !== true
@@ -306,7 +306,7 @@ export class Elections {
   }
 
   /** Whether this node is an early pre-candidate for the rival's term, with an equal log and a lower ID. */
-  #comesBefore(rival: NodeId, { term, lastIndex, lastTerm }: RequestPreVote): boolean {
+  #outranks(rival: NodeId, { term, lastIndex, lastTerm }: RequestPreVote): boolean {
     const { role, term: own, log } = this.#state
     const isRival = this.#isEarly && role === 'pre-candidate' && term === own + 1
     if (!isRival || this.#context.id > rival) return false

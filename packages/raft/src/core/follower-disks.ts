@@ -1,7 +1,7 @@
 /**
- * The leader's side of the rule for lost disks (`mayTeach` in `rules.ts`). The follower enforces the rule:
- * with a blank (new or wiped) disk, it rejects every append until the leader admits it. So the leader
- * replicates to all followers alike.
+ * The leader's side of the rule for lost disks (`mayTeach` in `rules.ts`: whether it may send the log to an
+ * empty replica). The follower enforces the rule: with a blank (new or wiped) disk, it rejects every append
+ * until the leader admits it. So the leader replicates to all followers alike.
  *
  * ```
  * leader                                  follower with an empty disk
@@ -67,8 +67,8 @@ export class FollowerDisks {
     return [this.#new, this.#addedAt, this.#blank, this.#denials, this.#counted]
   }
 
-  /** A follower lost entries. If its disk is blank, it waits for `until`, which the leader appends now. */
-  lose(follower: NodeId, result: Failure, until: LogIndex): void {
+  /** Records that a follower lost entries. If its disk is blank, it waits for `until`, which the leader appends now. */
+  onEntriesLost(follower: NodeId, result: Failure, until: LogIndex): void {
     this.#denials.delete(follower)
     if (result.isBlank !== true) return
     this.#blank.set(follower, { id: diskIn(result), until, state: 'waiting' })
@@ -125,7 +125,7 @@ export class FollowerDisks {
   }
 
   /** Records a rejected append. Duplicates count once. */
-  refused(follower: NodeId, match: LogIndex, result: Failure): AppendRejection {
+  onRejection(follower: NodeId, match: LogIndex, result: Failure): AppendRejection {
     let denials = this.#denials.get(follower) ?? 0
     if (match > 0 && result.rejected <= match && !this.#counted.has(follower)) {
       this.#counted.add(follower)

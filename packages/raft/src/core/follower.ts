@@ -62,14 +62,15 @@ export class Follower {
    */
   handle(
     from: NodeId,
-    sent: FromLeader,
+    message: FromLeader,
   ): AppendResult | SnapshotResult | LeaderConfirmed | undefined {
-    if (sent.type !== 'ConfirmLeader' && sent.term === this.#state.term) this.#takeAdmission(sent)
-    if (sent.type === 'AppendEntries') return this.#onAppendEntries(from, sent)
-    if (sent.type === 'InstallSnapshot') return this.#onInstallSnapshot(from, sent)
+    if (message.type !== 'ConfirmLeader' && message.term === this.#state.term)
+      this.#takeAdmission(message)
+    if (message.type === 'AppendEntries') return this.#onAppendEntries(from, message)
+    if (message.type === 'InstallSnapshot') return this.#onInstallSnapshot(from, message)
     const { term, log } = this.#state
-    const confirms = this.#rules.mayConfirm(sent.term, term, log.last)
-    return { type: 'LeaderConfirmed', term, round: confirms ? sent.round : 0 }
+    const confirms = this.#rules.mayConfirm(message.term, term, log.last)
+    return { type: 'LeaderConfirmed', term, round: confirms ? message.round : 0 }
   }
 
   /** An admission counts only for the disk that it names. A leader of an older version names none. */
@@ -84,20 +85,21 @@ export class Follower {
   /**
    * Makes the log equal to that of the leader, and commits the entries that the leader committed.
    */
-  #onAppendEntries(from: NodeId, sent: AppendEntries): AppendResult | undefined {
+  #onAppendEntries(from: NodeId, message: AppendEntries): AppendResult | undefined {
     const { log, term, commit } = this.#state
-    if (sent.term < term) return this.#rejection(sent)
-    if (!this.#mayAccept(sent.founding, sent.prevIndex)) return this.#blankRejection(sent.prevIndex)
-    const end = asIndex(sent.prevIndex + sent.entries.length)
+    if (message.term < term) return this.#rejection(message)
+    if (!this.#mayAccept(message.founding, message.prevIndex))
+      return this.#blankRejection(message.prevIndex)
+    const end = asIndex(message.prevIndex + message.entries.length)
     if (end <= commit) return this.#success(commit)
-    const append = withoutCompacted(log.base, sent)
+    const append = withoutCompacted(log.base, message)
     if (!this.#rules.matchesPrevious(log.termAt(append.prevIndex), append.prevTerm)) {
       this.#context.mark('rejected an append', { from, prevIndex: append.prevIndex })
       return this.#rejection(append)
     }
     const known = this.#replace(append)
     if (known === undefined) return undefined
-    this.#membership.noteAfter(known)
+    this.#membership.traceAfter(known)
     this.#commitment.commitUpTo(asIndex(Math.min(append.commit, end)))
     return this.#success(end)
   }
@@ -107,8 +109,8 @@ export class Follower {
     const { log, term, commit } = this.#state
     const { index, lastTerm } = chunk
     const isOld = chunk.term < term
-    const founding = chunk.configuration.founding ?? (chunk.limits && legacyClusterId)
-    if (!isOld && !this.#mayAccept(founding, noIndex)) return this.#blankRejection(index)
+    const clusterId = chunk.configuration.founding ?? (chunk.limits && legacyClusterId)
+    if (!isOld && !this.#mayAccept(clusterId, noIndex)) return this.#blankRejection(index)
     const isInLog = log.termAt(index) === lastTerm
     if (isOld || this.#rules.needsSnapshot(index, commit, isInLog)) {
       const received = isOld ? 0 : this.#commitment.install(from, chunk)
@@ -121,10 +123,10 @@ export class Follower {
    * Whether this node accepts entries after `prevIndex`. A version 1 leader sends no cluster ID and no
    * admissions, so the start of its log is always accepted.
    */
-  #mayAccept(founding: number | undefined, prevIndex: LogIndex): boolean {
+  #mayAccept(clusterId: number | undefined, prevIndex: LogIndex): boolean {
     if (this.#state.log.last > noIndex) return true
-    if (founding === undefined && prevIndex === noIndex) return true
-    const disk = this.#identity.diskFor({ lastIndex: asIndex(1), founding })
+    if (clusterId === undefined && prevIndex === noIndex) return true
+    const disk = this.#identity.diskFor({ lastIndex: asIndex(1), founding: clusterId })
     if (this.#rules.mayBeginLog(disk, this.#persistent.until)) return true
     this.#persistent.join()
     return false
@@ -152,13 +154,13 @@ export class Follower {
    * leader                   its last entry of term 2 or earlier is 3: it tries 3 next, not 4
    * ```
    */
-  #rejection({ prevIndex, prevTerm, founding }: AppendEntries): AppendResult {
+  #rejection({ prevIndex, prevTerm, founding: clusterId }: AppendEntries): AppendResult {
     const { log, term } = this.#state
     const hintIndex = log.lastAtMost(prevTerm, prevIndex)
     const hintTerm = log.termAt(hintIndex) ?? noTerm
     const hint = { rejected: prevIndex, hintIndex, hintTerm }
     const result = { type: 'AppendResult', term, success: false, ...hint } as const
-    return hintIndex === noIndex && founding !== undefined ? { ...result, isBlank: false } : result
+    return hintIndex === noIndex && clusterId !== undefined ? { ...result, isBlank: false } : result
   }
 
   /**

@@ -98,11 +98,11 @@ export class ForwardedReads {
 
   /** The leader has changed, so no response will come. */
   #failAll(): void {
-    const left = [...this.#inFlight, ...this.#next]
+    const readers = [...this.#inFlight, ...this.#next]
     this.#inFlight = []
     this.#next = []
     this.#context.clearTimer(readIndexTimer)
-    for (const reader of left) reader(false)
+    for (const reader of readers) reader(false)
   }
 
   #begin(): void {

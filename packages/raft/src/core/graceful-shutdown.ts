@@ -29,7 +29,7 @@ export class GracefulShutdown {
     this.#connected = new Set([id])
   }
 
-  heard(peer: NodeId): void {
+  onMessage(peer: NodeId): void {
     if (!this.#connected.has(peer) && isMember(this.#raft.log.configuration, peer))
       this.#connected.add(peer)
   }

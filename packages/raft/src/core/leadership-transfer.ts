@@ -84,8 +84,8 @@ export class LeadershipTransfer {
     const { log, term } = this.#state
     if (this.#replication.matchOf(follower) !== log.last) return
     this.#hasSentTimeoutNow = true
-    const { founding } = log.configuration
-    this.#context.send(follower, { type: 'TimeoutNow', term, founding })
+    const { founding: clusterId } = log.configuration
+    this.#context.send(follower, { type: 'TimeoutNow', term, founding: clusterId })
   }
 
   /**
@@ -115,7 +115,7 @@ export class LeadershipTransfer {
    * Whether the leader should begin a transfer: its own disk wrote nothing for an election timeout,
    * and the others can elect a leader.
    */
-  isWanted(): boolean {
+  isNeeded(): boolean {
     const isStalled = this.#isStalled()
     if (!this.#config.handOverOnStall || !isStalled) return false
     if (this.#target !== undefined || !this.#canElect()) return false
@@ -131,14 +131,15 @@ export class LeadershipTransfer {
 
   /** A removed leader sends `TimeoutNow` to its best successor, which saves an election timeout. */
   leave(): void {
-    const { best } = this
+    const { bestSuccessor } = this
     const { term, log } = this.#state
-    const { founding } = log.configuration
-    if (best !== undefined) this.#context.send(best, { type: 'TimeoutNow', term, founding })
+    const { founding: clusterId } = log.configuration
+    if (bestSuccessor !== undefined)
+      this.#context.send(bestSuccessor, { type: 'TimeoutNow', term, founding: clusterId })
   }
 
   /** The active voter with the highest match index. */
-  get best(): NodeId | undefined {
+  get bestSuccessor(): NodeId | undefined {
     return this.#successors()[0]?.id
   }
 

@@ -9,19 +9,19 @@ import type { Milliseconds } from '@lockstep/process'
  * clock matters, and the time without a leader does not count: no event ever comes too early.
  */
 export class LogTime {
-  #from: Milliseconds = 0
-  #since: Milliseconds = 0
+  #baseTime: Milliseconds = 0
+  #baseElapsed: Milliseconds = 0
 
   /**
    * A new leader continues from the time of its last entry, while its own clock shows `elapsed`.
    */
   lead(last: Milliseconds, elapsed: Milliseconds): void {
-    this.#from = last
-    this.#since = elapsed
+    this.#baseTime = last
+    this.#baseElapsed = elapsed
   }
 
   /** The time when the leader's clock shows `elapsed`. */
   at(elapsed: Milliseconds): Milliseconds {
-    return this.#from + Math.max(0, elapsed - this.#since)
+    return this.#baseTime + Math.max(0, elapsed - this.#baseElapsed)
   }
 }

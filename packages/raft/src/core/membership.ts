@@ -169,12 +169,12 @@ export class Membership {
 
   /** This leader appended a configuration at an index. */
   appended(index: LogIndex): void {
-    this.noteAfter(asIndex(index - 1))
+    this.traceAfter(asIndex(index - 1))
     this.#replication.setFollowers(this.#receivers, true)
   }
 
   /** Traces the configurations after an index of the log. They are in use from now on (thesis §4.1). */
-  noteAfter(last: LogIndex): void {
+  traceAfter(last: LogIndex): void {
     if (this.#state.log.configurationIndex <= last) return
     for (const [before, { index, configuration }] of this.#state.log.configurationsAfter(last)) {
       const { voters, outgoing, learners } = configuration
@@ -204,8 +204,8 @@ export class Membership {
     const { last, configurationIndex } = this.#state.log
     const match = this.#replication.matchOf(id)
     const { learnerLagMax } = this.#config
-    const isNear = this.#rules.mayPromote(match, configurationIndex, last, learnerLagMax)
-    return isNear ? undefined : last - match
+    const mayPromote = this.#rules.mayPromote(match, configurationIndex, last, learnerLagMax)
+    return mayPromote ? undefined : last - match
   }
 
   #plan(change: MembershipChange): Configuration | ChangeRefusal {
@@ -225,8 +225,8 @@ export class Membership {
     const isActive = (id: NodeId): boolean =>
       id === this.#context.id || (this.#contact.isActive(id) && !this.#replication.isBlank(id))
     if (hasQuorum(groupsOf(to), isActive)) return undefined
-    const silent = to.voters.filter((id) => !isActive(id)).join(', ')
-    const text = `too few of the voters would be heard: not ${silent}; start them, add new ones as learners first, or force it`
+    const inactive = to.voters.filter((id) => !isActive(id)).join(', ')
+    const text = `too few of the voters would be heard: not ${inactive}; start them, add new ones as learners first, or force it`
     return refusal('unreachable-quorum', text)
   }
 

@@ -90,7 +90,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
   }
 
   #onPeerMessage(from: NodeId, message: PeerMessage | VersionMessage): void {
-    this.#shutdown.heard(from)
+    this.#shutdown.onMessage(from)
     // A node that shuts down would depose its leader, and then never commit as the next one.
     if (message.type === 'TimeoutNow' && this.#shutdown.hasBegun) return
     if (message.type === 'RequestVersion' || message.type === 'Version') {

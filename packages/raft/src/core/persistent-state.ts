@@ -79,7 +79,7 @@ export class PersistentState {
   }
 
   /** The cluster IDs whose bootstrap this node voted for while it had no log. */
-  get foundings(): readonly number[] {
+  get clusterIds(): readonly number[] {
     return this.#clusterIds
   }
 
@@ -119,7 +119,7 @@ export class PersistentState {
   }
 
   /** Whether this node has a log, and lost no entry that it ever acknowledged. */
-  get isWhole(): boolean {
+  get hasCompleteLog(): boolean {
     return this.#log.last > noIndex && this.#log.last >= this.#until
   }
 
@@ -169,15 +169,15 @@ export class PersistentState {
 
   /**
    * Persists a new term or vote, and returns its WAL position. A vote for a candidate without a log is a vote
-   * to bootstrap the cluster with the ID `founding`.
+   * to bootstrap the cluster with the ID `clusterId`.
    */
-  adopt(term: Term, votedFor: NodeId | undefined, founding?: number): number {
+  adopt(term: Term, votedFor: NodeId | undefined, clusterId?: number): number {
     this.#term = term
     this.#votedFor = votedFor
     if (votedFor !== undefined && votedFor !== this.#context.id) this.#wasLastLeader = false
-    this.#hasBootstrapped ||= founding !== undefined
-    if (founding !== undefined && !this.#clusterIds.includes(founding)) {
-      this.#clusterIds = [...this.#clusterIds, founding].slice(-clusterIdsMax)
+    this.#hasBootstrapped ||= clusterId !== undefined
+    if (clusterId !== undefined && !this.#clusterIds.includes(clusterId)) {
+      this.#clusterIds = [...this.#clusterIds, clusterId].slice(-clusterIdsMax)
     }
     return this.writeVote()
   }
@@ -197,7 +197,7 @@ export class PersistentState {
   }
 
   /** Records a split brain: a node of another cluster has this node as a member. */
-  yieldTo(rival: NodeId): void {
+  recordRival(rival: NodeId): void {
     this.#rival = rival
     this.writeVote()
   }
@@ -218,7 +218,7 @@ export class PersistentState {
   }
 
   /** Persists the settings for an older version's entries, unless some are stored already. */
-  keep(settings: ReplicaLimits): void {
+  saveSettings(settings: ReplicaLimits): void {
     if (this.#settings !== undefined) return
     this.#settings = settings
     this.writeVote()

@@ -40,7 +40,7 @@ export class Progress {
   readonly #limits: WindowLimits
   #match: LogIndex = noIndex
   #next: LogIndex
-  #flights: InFlightAppend[] = []
+  #appends: InFlightAppend[] = []
   #bytes = 0
   #isOverdue = false
   #isProbing = true
@@ -75,26 +75,26 @@ export class Progress {
 
   /** The last in-flight entry; 0 without one. */
   get inFlight(): LogIndex {
-    return this.#flights.at(-1)?.last ?? noIndex
+    return this.#appends.at(-1)?.last ?? noIndex
   }
 
   /** The number of non-empty appends in flight. */
   get flights(): number {
-    return this.#flights.length
+    return this.#appends.length
   }
 
   /** Whether another non-empty append may be sent now. */
   get hasRoom(): boolean {
-    if (this.#flights.length === 0) return true
+    if (this.#appends.length === 0) return true
     if (this.#isProbing) return false
     const { messagesMax, bytesMax } = this.#limits
-    return this.#flights.length < messagesMax && this.#bytes < bytesMax
+    return this.#appends.length < messagesMax && this.#bytes < bytesMax
   }
 
   /** The leader has sent the entries from `next` up to `last`. */
   sent(last: LogIndex, bytes: number): void {
-    if (this.#isProbing) this.#flights = []
-    this.#flights.push({ last, bytes })
+    if (this.#isProbing) this.#appends = []
+    this.#appends.push({ last, bytes })
     this.#bytes = this.#isProbing ? bytes : this.#bytes + bytes
     this.#isOverdue = false
     if (!this.#isProbing) this.#next = asIndex(last + 1)
@@ -129,7 +129,7 @@ export class Progress {
 
   /** Called on each heartbeat. Returns whether the in-flight appends are presumed lost, and must be resent. */
   waited(): boolean {
-    if (this.#flights.length === 0) return false
+    if (this.#appends.length === 0) return false
     if (this.#isOverdue) {
       this.#probeFrom(this.#isProbing ? this.#next : asIndex(this.#match + 1))
       return true
@@ -141,7 +141,7 @@ export class Progress {
   #probeFrom(next: LogIndex): void {
     assert(this.#match < next, 'match < next')
     this.#next = next
-    this.#flights = []
+    this.#appends = []
     this.#bytes = 0
     this.#isOverdue = false
     this.#isProbing = true
@@ -150,13 +150,13 @@ export class Progress {
   /** The appends that end at or before `index` have arrived. */
   #freeUpTo(index: LogIndex): void {
     let freed = 0
-    for (const { last, bytes } of this.#flights) {
+    for (const { last, bytes } of this.#appends) {
       if (last > index) break
       this.#bytes -= bytes
       freed++
     }
     if (freed === 0) return
-    this.#flights.splice(0, freed)
+    this.#appends.splice(0, freed)
     this.#isOverdue = false
   }
 }

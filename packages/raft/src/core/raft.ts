@@ -1,15 +1,15 @@
-// Just below 500 lines: each handler is here with everything that it causes. Components have their own files.
+// Over 450 lines: each handler is here with everything that it causes. Components have their own files.
 /**
- * Raft: what a node does with each message, timer and sync, in one readable order. The parts of the algorithm
- * have files of their own, such as `elections.ts`, `replication.ts` for a leader, and `follower.ts` for its
- * followers. They return what happened, and `Raft` acts on it. No part calls back.
+ * Raft: what a node does with each message, timer and sync, in one readable order. The components have files
+ * of their own, such as `elections.ts`, `replication.ts` for a leader, and `follower.ts` for its followers.
+ * They return what happened, and `Raft` acts on it. No component calls back.
  *
  * The problem: several nodes agree on one growing sequence of commands, although nodes crash and messages are
  * lost, duplicated, delayed and reordered. An agreed command is never lost as long as the disks keep what
  * they synced, and the cluster makes progress while a majority is up and connected.
  *
- * The source: Ongaro and Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)',
- * 2014. It describes leader election (§5.2, §5.4.1), log replication (§5.3), commitment (§5.4.2), log
+ * The source: Ongaro and Ousterhout, 'In Search of an Understandable Consensus Algorithm (Extended Version)'
+ * (2014). It describes leader election (§5.2, §5.4.1), log replication (§5.3), commitment (§5.4.2), log
  * compaction (§7) and restart. Ongaro's thesis, of the same year, adds the pre-vote (§9.6), the quorum check
  * (§6.2), reads without the log (§6.4), leadership transfer (§3.10) and membership changes (§4). The
  * decisions that keep it safe are in `rules.ts`.
@@ -55,7 +55,7 @@ import type { Rules } from './rules.ts'
 import type { SavedSnapshot, Snapshot } from './snapshot.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, type Term } from './term.ts'
 
-/** One node of the consensus: it turns messages, timeouts and syncs into a log that all nodes share. */
+/** One Raft node: it turns messages, timeouts and syncs into a replicated log. */
 export class Raft implements NodeState {
   readonly log: Log
   readonly refusals: Refusals
@@ -169,7 +169,7 @@ export class Raft implements NodeState {
 
   /** Whether this node has a log, and every entry that it may have acknowledged before a lost disk. */
   get hasCaughtUp(): boolean {
-    return this.#persistent.isWhole
+    return this.#persistent.hasCompleteLog
   }
 
   // Called by the runtime
@@ -214,7 +214,7 @@ export class Raft implements NodeState {
 
   timeout(timer: string): void {
     if (timer === electionTimer) this.#onElectionTimeout()
-    else if (timer === earlyTimer && this.#elections.isEarlyWanted) this.#preCampaign(true)
+    else if (timer === earlyTimer && this.#elections.wantsEarlyElection) this.#preCampaign(true)
     else if (timer === 'heartbeat') this.#beat()
     else if (timer === commitTimer) this.#replication.timedOut()
     else if (timer === confirmTimer) this.#reads.timedOut()
@@ -247,7 +247,7 @@ export class Raft implements NodeState {
     this.#forwarded.flush()
   }
 
-  // Called for the clients of the node
+  // Called for client requests
 
   /** Whether this many more bytes fit within the leader's limit on uncommitted entries. */
   hasRoomFor(bytes: number): boolean {
@@ -276,7 +276,7 @@ export class Raft implements NodeState {
    * As the leader, transfers leadership to a voter (thesis §3.10); by default, to the one with the longest
    * log. Its own ID cancels a transfer. Returns `false` for an unknown voter.
    */
-  transfer(to: NodeId | undefined = this.#transfer.best): boolean {
+  transfer(to: NodeId | undefined = this.#transfer.bestSuccessor): boolean {
     return this.#role === 'leader' && to !== undefined && this.#transfer.begin(to)
   }
 
@@ -316,8 +316,8 @@ export class Raft implements NodeState {
   }
 
   #campaign(isTransfer: boolean): void {
-    const founding = this.log.last === noIndex ? this.#identity.campaignId : undefined
-    const votePosition = this.#adopt(asTerm(this.term + 1), this.#context.id, founding)
+    const clusterId = this.log.last === noIndex ? this.#identity.campaignId : undefined
+    const votePosition = this.#adopt(asTerm(this.term + 1), this.#context.id, clusterId)
     this.#become('candidate', undefined)
     this.#elections.requestVotes(votePosition, isTransfer)
   }
@@ -339,12 +339,16 @@ export class Raft implements NodeState {
     if (granted === undefined) return
     const votedFor = granted ? from : undefined
     if (isNewTerm || (granted && this.votedFor !== from)) {
-      this.#adopt(request.term, votedFor, granted ? this.#identity.supportedBy(request) : undefined)
+      this.#adopt(
+        request.term,
+        votedFor,
+        granted ? this.#identity.bootstrapIdOf(request) : undefined,
+      )
     }
     const isOver = isNewTerm || (granted && this.#role === 'pre-candidate')
     if (isOver) this.#become('follower', undefined)
     if (granted) this.#elections.resetTimer()
-    this.#context.sendOnceSynced(from, this.#elections.voteFor(request, granted))
+    this.#context.sendOnceSynced(from, this.#elections.responseTo(request, granted))
   }
 
   #lead(): void {
@@ -406,11 +410,11 @@ export class Raft implements NodeState {
 
   #onAppendResult(from: NodeId, result: m.AppendResult): void {
     const outcome = this.#replication.onAppendResult(from, result)
-    if (outcome === 'late') return
+    if (outcome === 'stale') return
     if (outcome === 'blank') return void this.#appendOwn({ type: 'tick' })
     if (outcome === 'impossible')
       return this.refusals.refuse('answers a message that was never sent')
-    if (outcome === 'more') this.#advanceCommit()
+    if (outcome === 'advanced') this.#advanceCommit()
     // The committed entry may remove this leader.
     if (this.#role !== 'leader') return
     this.#replication.replicateTo(from)
@@ -425,7 +429,7 @@ export class Raft implements NodeState {
       this.#context.mark('heard no majority', { term: this.term })
       return this.#become('follower', undefined)
     }
-    if (this.#transfer.isWanted()) this.transfer()
+    if (this.#transfer.isNeeded()) this.transfer()
     this.#context.setTimer('heartbeat', this.#config.heartbeatMs)
     this.#replication.beat()
     this.#reads.retry()
@@ -463,7 +467,7 @@ export class Raft implements NodeState {
     return index
   }
 
-  // Changes of a node in any role
+  // State transitions
 
   /** Becomes a follower: in a new term, or as a candidate in its own term. */
   #follow(term: Term, leader: NodeId | undefined): void {
@@ -489,11 +493,11 @@ export class Raft implements NodeState {
   }
 
   /** Writes term and vote to the disk, and returns their position. Each new term gets a new election timeout. */
-  #adopt(term: Term, votedFor: NodeId | undefined, founding?: number): number {
+  #adopt(term: Term, votedFor: NodeId | undefined, clusterId?: number): number {
     const isNewTerm = term > this.term
     const isFirstVote = votedFor !== undefined && this.#rules.mayVoteFor(votedFor, this.votedFor)
     assert(term >= this.term && (isNewTerm || isFirstVote), 'neither term nor vote is taken back')
     if (isNewTerm) this.#elections.drawTimeout()
-    return this.#persistent.adopt(term, votedFor, founding)
+    return this.#persistent.adopt(term, votedFor, clusterId)
   }
 }

@@ -173,9 +173,14 @@ export class Reads {
 
   #sendRound(targets: readonly NodeId[]): void {
     const { term, log } = this.#state
-    const { founding } = log.configuration
+    const { founding: clusterId } = log.configuration
     for (const id of targets) {
-      this.#context.send(id, { type: 'ConfirmLeader', term, round: this.#round, founding })
+      this.#context.send(id, {
+        type: 'ConfirmLeader',
+        term,
+        round: this.#round,
+        founding: clusterId,
+      })
     }
   }
 
@@ -207,7 +212,7 @@ export class Reads {
     const confirmed = this.#newestConfirmed()
     this.#renewLease(confirmed)
     let done = 0
-    while (this.#isDone(this.#waiting[done], confirmed)) done++
+    while (this.#isConfirmed(this.#waiting[done], confirmed)) done++
     if (done > 1) this.#mark('answered reads together')
     if (done < this.#waiting.length && this.#holdsLease()) {
       this.#mark('read under its lease')
@@ -216,7 +221,7 @@ export class Reads {
     for (const { reader } of this.#waiting.splice(0, done)) reader(true)
   }
 
-  #isDone(read: PendingRead | undefined, confirmed: number): boolean {
+  #isConfirmed(read: PendingRead | undefined, confirmed: number): boolean {
     return read !== undefined && this.#rules.isConfirmed(read.round, confirmed)
   }
 

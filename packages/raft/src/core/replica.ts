@@ -112,13 +112,13 @@ export class Replica {
 
   /** Deduplicates a command: returns its cached result or a rejection; `undefined` if it may be applied. */
   settled(session: Session): ClientResult | undefined {
-    const uses = this.sessions.get(session.client)
-    if (uses === undefined) return expired
-    const recorded = resultOf(uses, session.seq)
-    if (!this.#rules.mayApply(session.seq, uses.received, recorded !== undefined)) {
+    const state = this.sessions.get(session.client)
+    if (state === undefined) return expired
+    const recorded = resultOf(state, session.seq)
+    if (!this.#rules.mayApply(session.seq, state.received, recorded !== undefined)) {
       return recorded === undefined ? superseded : { type: 'applied', value: recorded.value }
     }
-    return this.sessions.isFull(uses, session) ? overloaded : undefined
+    return this.sessions.isFull(state, session) ? overloaded : undefined
   }
 
   #stateOf(sessions: SessionTable, machine: unknown): ReplicaState {

@@ -36,12 +36,12 @@ type Runtime = Pick<
 
 /** What the leader learned from the response to an append. */
 export type Acknowledgement =
-  /** The follower has more of the log than before. */
-  | 'more'
-  /** The follower has no more than before, and can get the next entries. */
-  | 'no more'
+  /** The follower's match index has advanced. */
+  | 'advanced'
+  /** The follower's match index is unchanged, and it can get the next entries. */
+  | 'unchanged'
   /** The response is stale. */
-  | 'late'
+  | 'stale'
   /** The follower has a blank disk, which waits for the commit of the next entry. */
   | 'blank'
   /** The follower claims to have entries that were never sent. */
@@ -190,7 +190,7 @@ export class Replication {
   }
 
   /** The entries up to an index are about to be committed. */
-  commits(index: LogIndex): void {
+  beforeCommit(index: LogIndex): void {
     const { log, commit, term } = this.#state
     this.#uncommittedBytes -= log.bytesBetween(commit, index)
     const isMixed = log.termOf(index) === term && log.termOf(asIndex(commit + 1)) !== term
@@ -235,6 +235,7 @@ export class Replication {
     for (const follower of this.#followers) {
       if (follower.next <= log.base) this.#offerSnapshot(follower)
       else if (follower.waited()) {
+        // The in-flight appends have timed out.
         this.#context.mark('sent an append again', { to: follower.id })
         this.#replicate(follower)
       } else {
@@ -249,20 +250,20 @@ export class Replication {
   onAppendResult(from: NodeId, result: AppendResult): Acknowledgement {
     const { log } = this.#state
     const follower = this.follower(from)
-    if (follower === undefined) return 'late'
+    if (follower === undefined) return 'stale'
     if (!result.success && this.#hasLostEntries(follower, result))
-      return result.isBlank === true ? 'blank' : 'no more'
-    if (!result.success && result.isBlank === true && this.isBlank(from)) return 'late'
+      return result.isBlank === true ? 'blank' : 'unchanged'
+    if (!result.success && result.isBlank === true && this.isBlank(from)) return 'stale'
     this.#contact.onResponse(from)
     if (!result.success) {
       const candidate = log.lastAtMost(result.hintTerm, result.hintIndex)
-      return follower.rejected(result.rejected, candidate) ? 'no more' : 'late'
+      return follower.rejected(result.rejected, candidate) ? 'unchanged' : 'stale'
     }
     if (result.match > log.last) return 'impossible'
     this.#disks.acknowledged(from, result.match)
     const hasMore = follower.acknowledged(result.match)
     if (follower.next > log.base) follower.transfer = undefined
-    return hasMore ? 'more' : 'no more'
+    return hasMore ? 'advanced' : 'unchanged'
   }
 
   /** Whether a rejection shows that the follower lost entries. If so, its progress is reset. */
@@ -270,11 +271,11 @@ export class Replication {
     { id, match }: Progress,
     result: AppendResult & { readonly success: false },
   ): boolean {
-    const refused = this.#disks.refused(id, match, result)
-    if (!this.#rules.hasLostEntries(refused)) return false
+    const rejection = this.#disks.onRejection(id, match, result)
+    if (!this.#rules.hasLostEntries(rejection)) return false
     const next = asIndex(this.#state.log.last + 1)
-    this.#disks.lose(id, result, next)
-    if (!refused.isNew) this.#context.mark('found a lost disk', { follower: id })
+    this.#disks.onEntriesLost(id, result, next)
+    if (!rejection.isNew) this.#context.mark('found a lost disk', { follower: id })
     const reset = new Progress(id, next, this.#limits)
     this.#followers = this.#followers.map((follower) => (follower.id === id ? reset : follower))
     const { groups, configuration } = this.#state.log
@@ -291,7 +292,8 @@ export class Replication {
     const until = this.#disks.awaitedBy(id)
     if (until === undefined) return
     const { log, commit } = this.#state
-    if (!this.#rules.mayTeach(until, commit, !this.#lastLeader.isIrreplaceable)) return
+    const mayAdmit = this.#rules.mayTeach(until, commit, !this.#lastLeader.isIrreplaceable)
+    if (!mayAdmit) return
     this.#disks.admit(id)
     const mark = this.#disks.isNew(id) ? 'admitted a newcomer' : 'taught a lost disk'
     this.#context.mark(mark, { follower: id, until })
@@ -304,9 +306,9 @@ export class Replication {
     this.#contact.onResponse(from)
     const transfer = this.follower(from)?.transfer
     if (transfer?.snapshot.index !== index) return
-    const sending = transfer.answered(received, this.#config.snapshotChunkBytes)
-    if (sending === undefined) return
-    const { chunk, is } = sending
+    const next = transfer.answered(received, this.#config.snapshotChunkBytes)
+    if (next === undefined) return
+    const { chunk, is } = next
     if (is === 'first') this.#context.mark('sent a snapshot', { to: from, index })
     if (is === 'resumed') this.#context.mark('resumed a snapshot', { to: from, offset: received })
     const { term } = this.#state

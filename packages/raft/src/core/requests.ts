@@ -134,20 +134,20 @@ export class Requests {
     return hasEnded ? Math.max(0, Math.floor(this.#raft.time - sessions.endedUse)) : 0
   }
 
-  #operate(from: NodeId, { id, session, op, founding }: ClientRequest): void {
+  #operate(from: NodeId, { id, session, op, founding: clusterId }: ClientRequest): void {
     const { machine, format } = this.#replica
     // Another cluster may have a session with the same ID, and results of other commands.
-    if (founding !== undefined && founding !== this.#clusterId)
+    if (clusterId !== undefined && clusterId !== this.#clusterId)
       return this.#reply(from, id, { type: 'session-expired' })
     const refused = machine.refuse?.(op)
     if (refused !== undefined) return this.#reply(from, id, { type: 'applied', value: refused })
     const request = { client: from, id, key: keyOf(session) }
     const query = this.#reads === 'log' ? undefined : format.queryIn(op)
     if (query !== undefined) return this.#read(request, query, op)
-    const settled = this.#replica.settled(session)
-    if (settled?.type === 'applied') {
+    const cached = this.#replica.settled(session)
+    if (cached?.type === 'applied') {
       this.#context.mark('answered a retry from the session', session)
-      return this.#reply(from, id, settled)
+      return this.#reply(from, id, cached)
     }
     this.#propose(request, { type: 'operate', session, op })
   }

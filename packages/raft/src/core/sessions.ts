@@ -35,7 +35,7 @@ export interface SessionState {
 /** A session that no snapshot shares, so it may be modified in place (copy-on-write). */
 type MutableSession = Mutable<SessionState>
 
-/** All sessions as plain data. */
+/** All sessions as plain data. `uses` has the state of each session, by its ID. */
 export interface SessionTable {
   readonly uses: Tree<LogIndex, SessionState>
   /** The LRU index. A session's key may be an outdated stamp, which the search for the oldest corrects. */
@@ -145,7 +145,7 @@ export class Sessions {
       const at = oldest === undefined ? undefined : this.#sessions.get(oldest)?.at
       this.#expiresFrom = at === undefined ? Infinity : at + this.#limits.sessionTimeoutMs
       if (oldest === undefined || this.#expiresFrom > now) break
-      this.#forget(oldest)
+      this.#remove(oldest)
       expired++
     }
     return expired
@@ -161,7 +161,8 @@ export class Sessions {
     const { sessionWindow, sessionBytesMax } = this.#limits
     if (seq > Math.max(received, uses.received) + sessionWindow) return true
     let kept = 0
-    for (const { seq: of, bytes = 0 } of uses.results) if (of > received) kept += bytes
+    for (const { seq: cachedSeq, bytes = 0 } of uses.results)
+      if (cachedSeq > received) kept += bytes
     return kept >= sessionBytesMax
   }
 
@@ -220,10 +221,10 @@ export class Sessions {
 
   #evictOldest(): void {
     const oldest = this.#oldest()
-    if (oldest !== undefined) this.#forget(oldest)
+    if (oldest !== undefined) this.#remove(oldest)
   }
 
-  #forget(session: LogIndex): void {
+  #remove(session: LogIndex): void {
     const uses = this.#sessions.get(session)
     if (uses === undefined) return
     this.#endedUse = Math.max(this.#endedUse, uses.at)

@@ -43,11 +43,11 @@ export function sizeOf({ machine, sessions }: ReplicaState, { pieces }: Format):
 }
 
 /**
- * How many entries are applied before the next snapshot is written: four times as many as the last one
- * had pieces, or `entriesMin` if that is more.
+ * How many entries are applied before the next snapshot is written: four times as many as the last one had
+ * pieces, or `entriesMin` if that is more.
  *
- * So an entry never pays for more than a quarter of a piece, however large the state is. And a
- * restart never reads many more than four entries a piece.
+ * So the amortized cost per entry is at most a quarter of a piece, however large the state is, and a restart
+ * replays at most about four entries per piece.
  */
 export function entriesBetween(entriesMin: number, piecesOfLast: number): number {
   return Math.max(entriesMin, 4 * piecesOfLast)

@@ -41,11 +41,13 @@ export class SplitBrainGuard {
    */
   heard(from: NodeId, message: PeerMessage): void {
     if (message.type === 'RequestVote' || message.type === 'RequestPreVote') {
-      const isTrusted = message.lastIndex > noIndex && this.#identity.hasFirstVoters
-      if (isTrusted && this.#isRival(from, message.founding)) this.#yieldTo(from, message.founding)
+      const isTrusted = message.lastIndex > noIndex && this.#identity.hasInitialVoters
+      if (isTrusted && this.#isRival(from, message.founding))
+        this.#recordRival(from, message.founding)
     } else if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot') {
-      const { founding } = message.type === 'AppendEntries' ? message : message.configuration
-      if (this.#isRival(from, founding)) this.#context.send(from, { type: 'Members', id: 0 })
+      const { founding: clusterId } =
+        message.type === 'AppendEntries' ? message : message.configuration
+      if (this.#isRival(from, clusterId)) this.#context.send(from, { type: 'Members', id: 0 })
     }
   }
 
@@ -55,25 +57,25 @@ export class SplitBrainGuard {
    */
   heardMembers(from: NodeId, configuration: Configuration): void {
     const { id } = this.#context
-    const { founding, learners, addresses } = configuration
+    const { founding: clusterId, learners, addresses } = configuration
     const isInitialMember = learners.includes(id) && !addresses.some((one) => one.id === id)
-    if ((isInitialMember || isVoter(configuration, id)) && this.#isRival(from, founding))
-      this.#yieldTo(from, founding)
+    if ((isInitialMember || isVoter(configuration, id)) && this.#isRival(from, clusterId))
+      this.#recordRival(from, clusterId)
   }
 
   /** A voter has belonged to this cluster, so it is the one with the wrong disk. A learner may never have. */
-  #isRival(from: NodeId, founding: number | undefined): boolean {
+  #isRival(from: NodeId, clusterId: number | undefined): boolean {
     const { id: own } = this.#identity
     const { rival, hasBootstrapped } = this.#persistent
     if (!hasBootstrapped || rival !== undefined) return false
-    if (own === undefined || founding === undefined || founding === own) return false
+    if (own === undefined || clusterId === undefined || clusterId === own) return false
     return !isVoter(this.#state.log.configuration, from)
   }
 
   /** Persists the conflict, so that the node does not serve after a restart either. */
-  #yieldTo(from: NodeId, founding: number | undefined): void {
-    this.#context.mark('met another cluster', { from, founding, own: this.#identity.id })
-    this.#persistent.yieldTo(from)
+  #recordRival(from: NodeId, clusterId: number | undefined): void {
+    this.#context.mark('met another cluster', { from, founding: clusterId, own: this.#identity.id })
+    this.#persistent.recordRival(from)
   }
 
   /** @throws {Refusal} once the disk says that another cluster claims this node. */

@@ -92,7 +92,7 @@ const session = such(
   ' must have client, seq and received, all whole numbers, with received below seq',
 )
 
-const uses = where(
+const sessionState = where(
   record({
     received: count,
     results: listOf(record({ seq: count, value: opaque, bytes: optional(count) })),
@@ -140,7 +140,7 @@ const chunk = record({
   limits: optional(replicaLimits),
   offset: count,
   pieces: listOf(opaque),
-  sessions: listOf(record({ session: positive, uses })),
+  sessions: listOf(record({ session: positive, uses: sessionState })),
   text: optional(count),
   done: flag,
   checksum: count,
@@ -290,8 +290,8 @@ function hasPieces({ pieces, sessions, text: hash }: Fields, format: Format): bo
 
 /** A fast path for the most frequent client request. */
 function isOperation(m: Fields, format: Format): boolean {
-  const { type, id, session: of, op, founding } = m
-  if (type !== 'ClientRequest' || !isCount(id) || !isSession(of)) return false
+  const { type, id, session: given, op, founding } = m
+  if (type !== 'ClientRequest' || !isCount(id) || !isSession(given)) return false
   return hasFields(m, isPositive(founding) ? 5 : 4) && validateCommand(op, format) === undefined
 }
 
@@ -326,12 +326,17 @@ function isAppendEntries(m: Fields, format: Format): boolean {
   let timeBefore = 0
   for (const entry of entries as readonly unknown[]) {
     if (!isRecord(entry) || entry['type'] !== 'entry' || entry['index'] !== ++index) return false
-    const of = entry['term']
-    if (!isPositive(of) || of < before || of > term || !isEntryCommand(entry['command'], format))
+    const entryTerm = entry['term']
+    if (
+      !isPositive(entryTerm) ||
+      entryTerm < before ||
+      entryTerm > term ||
+      !isEntryCommand(entry['command'], format)
+    )
       return false
     const time = entry['time']
     if (!isCount(time) || time < timeBefore || !hasFields(entry, 5)) return false
-    before = of
+    before = entryTerm
     timeBefore = time
   }
   return true

@@ -6,7 +6,7 @@
  * took part. So a vote reports the disk's state, and `isElected` in `rules.ts` decides whether it counts.
  */
 export type VoterDisk =
-  /** A log. */
+  /** An intact log. */
   | 'log'
   /** No log yet. This node voted to bootstrap the cluster, or votes for it now. */
   | 'founder'

@@ -40,7 +40,7 @@ function nodeCommand(usage: string, text: string, run: (id: NodeId) => Promise<s
 
 class Members {
   readonly #fleet: Fleet
-  #client: { readonly of: string; readonly store: StoreClient } | undefined
+  #client: { readonly key: string; readonly store: StoreClient } | undefined
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
@@ -102,8 +102,8 @@ class Members {
     const all = this.#fleet.nodes()
     const running = all.filter(({ isRunning }) => isRunning)
     const nodes = (running.length > 0 ? running : all).map(({ id }) => id)
-    const of = nodes.join()
-    if (this.#client?.of !== of) {
+    const key = nodes.join()
+    if (this.#client?.key !== key) {
       const { port, isEnding } = this.#fleet
       const signal = {
         get aborted() {
@@ -111,14 +111,14 @@ class Members {
         },
       }
       const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal })
-      this.#client = { of, store }
+      this.#client = { key, store }
     }
     return this.#client.store
   }
 
   /**
-   * Refuses a change after which too few voters run. The fleet knows at once which nodes run. A
-   * leader only knows which nodes it heard within an election timeout. So soon after a crash the
+   * Rejects a change that leaves too few running voters. The supervisor knows at once which nodes are
+   * running. A leader only knows which nodes responded within an election timeout. So soon after a crash the
    * leader would accept a change that cannot be committed.
    */
   #checkMajority(voters: readonly NodeId[], without: NodeId): void {

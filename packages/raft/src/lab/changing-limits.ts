@@ -1,7 +1,7 @@
 import type { Context } from '@lockstep/process'
 import type { StoreOptions } from '../store/config.ts'
 
-/** Limits that the work of the lab reaches, but under which a cluster still works. */
+/** Limits that the lab's workload reaches, but under which a cluster still works. */
 const tightLimits: Partial<StoreOptions> = {
   sessionsMax: 9,
   sessionTimeoutMs: 4000,

@@ -1,34 +1,34 @@
 import type { Milliseconds, TimedFault } from '@lockstep/process'
 import { type Flaw, nodeIds, type ScriptedOperation } from '@lockstep/sim'
 import { diskFlawScenarios } from './disk-flaw-scenarios.ts'
-import { figure2 as ofLessons } from './experiments/steady.ts'
+import { figure2 as lessonConfig } from './experiments/steady.ts'
 import type { LabOp } from './judges.ts'
 
 type FlawScenario = NonNullable<Flaw['where']>
 
 /** The settings of the paper, in a cluster that bootstraps like a real one. */
-const figure2 = { ...ofLessons, foundedBy: 'all' } as const
+const figure2 = { ...lessonConfig, foundedBy: 'all' } as const
 
 const healMs: Milliseconds = 5000
 /** Rival leaders need more time. */
 const rivalHealMs: Milliseconds = 8000
 
 /** One fault after another at even intervals, until the faults end. */
-function inTurn<Item>(everyMs: Milliseconds, fault: (turn: number) => Item): readonly Item[] {
+function periodically<Item>(everyMs: Milliseconds, fault: (turn: number) => Item): readonly Item[] {
   return Array.from({ length: Math.ceil(healMs / everyMs) - 1 }, (_, turn) => fault(turn))
 }
 
-/** Partitions the current leader off, alone or with `company` other nodes in turn. Clients reach both sides. */
+/** Partitions the current leader off, alone or with `companions` other nodes in turn. Clients reach both sides. */
 function leadersCutOff(
   nodes: number,
   everyMs: Milliseconds,
   forMs: Milliseconds,
-  company = 0,
+  companions = 0,
 ): readonly TimedFault[] {
   const ids = nodeIds(nodes)
-  return inTurn(everyMs, (turn) => {
-    const beside = Array.from({ length: company }, (_, i) => ids[(turn + i) % nodes] ?? '')
-    const groups = [ids, ['@leader', ...beside]]
+  return periodically(everyMs, (turn) => {
+    const others = Array.from({ length: companions }, (_, i) => ids[(turn + i) % nodes] ?? '')
+    const groups = [ids, ['@leader', ...others]]
     return { do: 'partition', groups, at: everyMs * (turn + 1), for: forMs }
   })
 }
@@ -54,45 +54,45 @@ const membershipChurn = {
 } as const
 
 /**
- * Two leaders that change the same members. In each round the leader of four voters is cut off,
- * while all nodes are asked for a change. The others elect a second leader. Soon that leader is cut
- * off too, together with one other node, and all nodes are asked for a change again.
+ * Two leaders that change the same configuration. In each round the leader of four voters is cut off, while
+ * all nodes are asked for a change. The others elect a second leader. Soon that leader is cut off too,
+ * together with one other node, and all nodes are asked for a change again.
  *
- * Messages are slow, so the fourth node has often voted already but received no entry yet. Together
- * with the first leader it is a majority of the members that this leader knows. The two others are
- * a majority of the members that they know. Between the rounds all nodes become members again.
+ * Messages are slow, so the fourth node has often voted already but received no entry yet. Together with the
+ * first leader it is a majority of the members that this leader knows. The two others are a majority of the
+ * members that they know. Between the rounds all nodes become members again.
  */
-const rivalLeaders: FlawScenario = rivalry({ aloneMs: 350, apartMs: 500, togetherMs: 700 })
+const rivalLeaders: FlawScenario = rivalry({ isolatedMs: 350, splitMs: 500, healedMs: 700 })
 
 function rivalry(span: {
-  readonly aloneMs: Milliseconds
-  readonly apartMs: Milliseconds
-  readonly togetherMs: Milliseconds
+  readonly isolatedMs: Milliseconds
+  readonly splitMs: Milliseconds
+  readonly healedMs: Milliseconds
 }): FlawScenario {
-  const { aloneMs, apartMs, togetherMs } = span
+  const { isolatedMs, splitMs, healedMs } = span
   const ids = nodeIds(4)
   const faults: TimedFault[] = []
   const script: ScriptedOperation<LabOp>[] = []
   // Each request has its own client, so no request waits for another's response.
-  const askFor = (at: Milliseconds, type: 'remove' | 'add-voter'): void => {
+  const requestChanges = (at: Milliseconds, type: 'remove' | 'add-voter'): void => {
     for (const id of ids) {
       script.push([script.length, at, { type: 'change', change: { steps: [{ type, id }] } }])
     }
   }
-  const roundMs = aloneMs + apartMs + togetherMs
+  const roundMs = isolatedMs + splitMs + healedMs
   const rounds = Math.floor((rivalHealMs - 600) / roundMs)
   for (let round = 0; round < rounds; round++) {
-    const alone = 600 + round * roundMs
-    const apart = alone + aloneMs
-    const together = apart + apartMs
-    const beside = ids[round % ids.length] ?? ''
+    const isolatedAt = 600 + round * roundMs
+    const splitAt = isolatedAt + isolatedMs
+    const healedAt = splitAt + splitMs
+    const companion = ids[round % ids.length] ?? ''
     faults.push(
-      { do: 'partition', groups: [ids, ['@leader']], at: alone, for: aloneMs },
-      { do: 'partition', groups: [ids, ['@leader', beside]], at: apart, for: apartMs },
+      { do: 'partition', groups: [ids, ['@leader']], at: isolatedAt, for: isolatedMs },
+      { do: 'partition', groups: [ids, ['@leader', companion]], at: splitAt, for: splitMs },
     )
-    askFor(alone + 60, 'remove')
-    for (const after of [0, 50, 100, 150]) askFor(apart + after, 'remove')
-    for (const after of [100, 250, 400, 550]) askFor(together + after, 'add-voter')
+    requestChanges(isolatedAt + 60, 'remove')
+    for (const after of [0, 50, 100, 150]) requestChanges(splitAt + after, 'remove')
+    for (const after of [100, 250, 400, 550]) requestChanges(healedAt + after, 'add-voter')
   }
   return {
     nodes: 4,
@@ -133,7 +133,12 @@ const leaderAfterLeader: FlawScenario = {
 const leadersCrash: FlawScenario = {
   ...leaderAfterLeader,
   config: { ...leaderAfterLeader.config, reads: 'index' },
-  faults: inTurn(300, (turn) => ({ do: 'crash', node: '@leader', at: 300 * (turn + 1), for: 100 })),
+  faults: periodically(300, (turn) => ({
+    do: 'crash',
+    node: '@leader',
+    at: 300 * (turn + 1),
+    for: 100,
+  })),
 }
 
 /** Two nodes at a time lose power, and with it all writes that their disks had not finished. */
@@ -142,7 +147,7 @@ const powerFails: FlawScenario = {
   config: figure2,
   disk: { syncMinMs: 20, syncSpreadMs: 60, loseAll: 1 },
   faults: [0, 1].flatMap((next) =>
-    inTurn(400, (turn) => ({
+    periodically(400, (turn) => ({
       do: 'crash',
       node: nodeIds(3)[(turn + next) % 3] ?? '',
       at: 400 * (turn + 1),
@@ -160,12 +165,12 @@ const lostDisks: FlawScenario = {
   work: { ...singleKeys, operations: 120, thinkMs: 40, keys: 2 },
   config: { ...figure2, preVote: true, electionTimeoutMaxMs: 200 },
   disk: { syncMinMs: 1, syncSpreadMs: 4 },
-  faults: inTurn(1700, (turn) => 1700 * (turn + 1)).flatMap((at, turn) => {
-    const [late = '', wiped = '', third = ''] = [0, 1, 2].map(
+  faults: periodically(1700, (turn) => 1700 * (turn + 1)).flatMap((at, turn) => {
+    const [lagging = '', wiped = '', third = ''] = [0, 1, 2].map(
       (next) => nodeIds(3)[(turn + next) % 3],
     )
     return [
-      { do: 'isolate', node: late, at: at - 300, for: 300 },
+      { do: 'isolate', node: lagging, at: at - 300, for: 300 },
       { do: 'crash', node: wiped, at: at - 10 },
       { do: 'isolate', node: third, at: at - 5, for: 500 },
       { do: 'restart', node: wiped, wipe: true, at },
@@ -201,7 +206,7 @@ const foreignDisk: FlawScenario = {
 /** An outsider forges a member's messages, to each node in turn. */
 const forger: FlawScenario = {
   work: { ...singleKeys, operations: 20, thinkMs: 40, keys: 2 },
-  faults: inTurn(500, (turn) => ({
+  faults: periodically(500, (turn) => ({
     do: 'intrude' as const,
     stranger: 'leader-of-a-far-term',
     from: nodeIds(3)[(turn + 1) % 3] ?? '',
@@ -231,7 +236,7 @@ export const flawScenarios: Readonly<Record<string, FlawScenario>> = {
     },
     net: { tailShare: 0.2, tailMs: 50 },
     disk: { syncMinMs: 30, syncSpreadMs: 40, loseAll: 1 },
-    faults: inTurn(60, (turn) => ({
+    faults: periodically(60, (turn) => ({
       do: 'crash' as const,
       node: nodeIds(3)[turn % 3] ?? '',
       at: 60 * (turn + 1),
@@ -281,7 +286,7 @@ export const flawScenarios: Readonly<Record<string, FlawScenario>> = {
     },
     net: { delaySpreadMs: 2, tailShare: 0, hangUps: true },
     disk: { syncMinMs: 1, syncSpreadMs: 4 },
-    faults: inTurn(900, (turn) => 900 * (turn + 1)).flatMap((at) => [
+    faults: periodically(900, (turn) => 900 * (turn + 1)).flatMap((at) => [
       { do: 'partition', groups: [nodeIds(3), ['@leader']], at, for: 30 },
       { do: 'partition', groups: [nodeIds(3), ['@leader']], at: at + 36, for: 400 },
     ]),

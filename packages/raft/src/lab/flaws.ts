@@ -8,7 +8,7 @@ import { Leases } from '../store/leases.ts'
 import { watchTimer } from '../store/watch-server.ts'
 import { type StoreContext, StoreNode } from '../store/node.ts'
 import { readIn, type StoreOp } from '../store/operation.ts'
-import { settledTxn } from '../store/txn.ts'
+import { withFixedResult } from '../store/txn.ts'
 import { diskFlaws } from './disk-flaws.ts'
 import type { RaftFlaw } from './flaw.ts'
 import { replace } from './replace.ts'
@@ -220,7 +220,7 @@ export const flaws: readonly RaftFlaw[] = [
       replace(node, 'receive', (receive) => (from, message) => {
         const op = operationIn(message)
         if (op?.type !== 'txn' || node.raft.role !== 'leader') return receive(from, message)
-        const settled = { ...message, op: settledTxn(op, node.store.succeeds(op)) }
+        const settled = { ...message, op: withFixedResult(op, node.store.succeeds(op)) }
         return receive(from, settled)
       }),
   },
@@ -249,16 +249,16 @@ export const flaws: readonly RaftFlaw[] = [
 export function storeWith(
   names: readonly string[],
 ): (options: StoreOptions, sound?: Rules) => (context: StoreContext) => StoreNode {
-  const broken = names.map(flawNamed)
+  const enabled = names.map(flawNamed)
   return (options, sound = paper) => {
     const config = completeStoreConfig(
-      broken.reduce((all, flaw) => ({ ...all, ...flaw.options }), options),
+      enabled.reduce((all, flaw) => ({ ...all, ...flaw.options }), options),
     )
-    const rules = broken.reduce((all, flaw) => ({ ...all, ...flaw.rules }), sound)
+    const rules = enabled.reduce((all, flaw) => ({ ...all, ...flaw.rules }), sound)
     return (context) => {
-      const runtime = broken.length === 0 ? context : brokenContext(context, {})
+      const runtime = enabled.length === 0 ? context : brokenContext(context, {})
       const node = new StoreNode(runtime, config, rules)
-      for (const flaw of broken) flaw.patch?.(node, runtime)
+      for (const flaw of enabled) flaw.patch?.(node, runtime)
       return node
     }
   }

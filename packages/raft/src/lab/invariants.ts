@@ -65,11 +65,11 @@ interface Committed {
 
 /**
  * A state is compared by a digest, which costs more than a step. So it is compared after each of the
- * first entries, and later after every `STATES_EVERY` entries. Most runs have no more than
- * `STATES_MAX` entries.
+ * first entries, and later after every `compareInterval` entries. Most runs have no more than
+ * `alwaysComparedMax` entries.
  */
-const STATES_MAX = 256
-const STATES_EVERY = 64
+const alwaysComparedMax = 256
+const compareInterval = 64
 
 /** Checks the processes of one run. Each invariant is reported once. */
 export class RaftInvariants implements Invariants {
@@ -205,9 +205,9 @@ export class RaftInvariants implements Invariants {
     if (wrongBase !== undefined) return wrongBase
     const { base, log: seen } = lastCheck
     const before = seen.length
-    let needless: InvariantViolation | undefined
+    let wrongTruncation: InvariantViolation | undefined
     while (seen.length > 0 && log.at(asIndex(base + seen.length)) !== seen.at(-1)) {
-      needless = this.#needlessCut(raft, seen.pop() as Entry, id)
+      wrongTruncation = this.#checkTruncation(raft, seen.pop() as Entry, id)
     }
     if (
       seen.length < before &&
@@ -221,7 +221,7 @@ export class RaftInvariants implements Invariants {
         term: raft.term,
       })
     }
-    if (needless !== undefined) return needless
+    if (wrongTruncation !== undefined) return wrongTruncation
     while (base + seen.length < log.last) {
       const previous = seen.at(-1)?.term ?? log.baseTerm
       const entry = log.at(asIndex(base + seen.length + 1)) as Entry
@@ -240,7 +240,7 @@ export class RaftInvariants implements Invariants {
   }
 
   /** Finds a cut of an entry that the leader of this term has. */
-  #needlessCut({ term }: Raft, cut: Entry, id: NodeId): InvariantViolation | undefined {
+  #checkTruncation({ term }: Raft, cut: Entry, id: NodeId): InvariantViolation | undefined {
     const leader = this.#leaders.get(term)
     if (leader === undefined) return undefined
     const { role, term: led, log } = leader.raft
@@ -267,13 +267,13 @@ export class RaftInvariants implements Invariants {
 
   /** Says how an entry differs from the first one with the same index and term. */
   #differs(entry: Entry, before: Term): Fact | undefined {
-    const first = this.#firstLike(entry, before)
+    const first = this.#firstSeen(entry, before)
     if (first.entry !== entry && !isSame(first.entry, entry)) return { say: 'entry-differs' }
     if (first.before === before) return undefined
     return { say: 'predecessor-differs', before, other: first.before }
   }
 
-  #firstLike(entry: Entry, before: Term): LinkedEntry {
+  #firstSeen(entry: Entry, before: Term): LinkedEntry {
     const { index, term } = entry
     const first = (this.#first[index] ??= { entry, before })
     if (first.entry.term === term) return first
@@ -332,7 +332,7 @@ export class RaftInvariants implements Invariants {
   ): InvariantViolation | undefined {
     const { applied } = raft
     if (applied === lastCheck.compared || applied === noIndex) return undefined
-    if (applied > STATES_MAX && applied % STATES_EVERY !== 0) return undefined
+    if (applied > alwaysComparedMax && applied % compareInterval !== 0) return undefined
     const state = digestOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined

@@ -29,7 +29,7 @@ interface LeasesEndOp {
 export type LabOp = StoreOp | WatchOp | LeasesEndOp | ChangeOp
 
 /** A watch response: all events of the revisions from `from` up to, but not including, `next`. */
-interface Watched {
+interface WatchResponse {
   readonly type: 'watched'
   readonly from: Revision
   readonly next: Revision
@@ -39,7 +39,7 @@ interface Watched {
 /** A value that a client in the lab receives. */
 export type LabValue =
   | StoreValue
-  | Watched
+  | WatchResponse
   | { readonly type: 'watch-compacted'; readonly compacted: Revision }
   | MembersValue
 
@@ -173,13 +173,13 @@ function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
   const written = new Map<Revision, ObservedEvent[]>()
   const spans: {
     readonly id: number
-    readonly watched: Watched
+    readonly watched: WatchResponse
     readonly by: Map<Revision, string>
   }[] = []
   for (const event of history) {
     if (event.type !== 'ok') continue
     const { id, value } = event
-    if (value.type === 'txn') noteWrites(ops.get(id), value, id, written)
+    if (value.type === 'txn') recordWrites(ops.get(id), value, id, written)
     if (value.type !== 'watched') continue
     const by = byRevision(value)
     if (by === undefined) return violated({ say: 'watch-disordered' }, [id])
@@ -214,7 +214,7 @@ function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
 /**
  * The events of each revision as text. `undefined` if they are out of order or outside of the span.
  */
-function byRevision({ from, next, events }: Watched): Map<Revision, string> | undefined {
+function byRevision({ from, next, events }: WatchResponse): Map<Revision, string> | undefined {
   const by = new Map<Revision, string>()
   let last = from
   for (const event of events) {
@@ -226,7 +226,7 @@ function byRevision({ from, next, events }: Watched): Map<Revision, string> | un
   return by
 }
 
-function noteWrites(
+function recordWrites(
   op: LabOp | undefined,
   value: LabValue & { readonly type: 'txn' },
   id: number,

@@ -1,17 +1,16 @@
 import type { NodeId } from '@lockstep/process'
 
 /**
- * Returns the voters that do not run, if the others could commit nothing after `without` is
- * removed. Returns an empty list if a majority of the remaining voters runs, or if `without` has no
- * vote.
+ * The voters that are down, if the running ones are no majority once `removed` has left. Empty if they are a
+ * majority, or if `removed` is not a voter.
  */
 export function missingWithout(
   voters: readonly NodeId[],
-  without: NodeId,
-  runs: (id: NodeId) => boolean,
+  removed: NodeId,
+  isRunning: (id: NodeId) => boolean,
 ): readonly NodeId[] {
-  const left = voters.filter((id) => id !== without)
-  if (left.length === voters.length) return []
-  const silent = left.filter((id) => !runs(id))
-  return 2 * (left.length - silent.length) > left.length ? [] : silent
+  const remaining = voters.filter((id) => id !== removed)
+  if (remaining.length === voters.length) return []
+  const down = remaining.filter((id) => !isRunning(id))
+  return 2 * (remaining.length - down.length) > remaining.length ? [] : down
 }

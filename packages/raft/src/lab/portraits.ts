@@ -4,7 +4,7 @@ import type { StoreView } from '../store/view.ts'
 import type { TextbookView } from './textbook/view.ts'
 
 /** How many keys are shown beside the log, and in the box of the state machine. */
-const keysShown = { beside: 3, inBox: 8 } as const
+const keysShown = { besideLog: 3, inBox: 8 } as const
 /** Keys and values can be long, and a portrait must stay small. */
 const textMax = 16
 
@@ -66,7 +66,7 @@ function jointPointers({ voters, outgoing, log }: StoreView): readonly LogPointe
 
 function machineLabel({ store, keys }: StoreView): Label {
   if (keys === 0) return { say: 'no-keys' }
-  const pairs = Object.entries(store).slice(0, keysShown.beside)
+  const pairs = Object.entries(store).slice(0, keysShown.besideLog)
   const texts = pairs.map(([key, value]) => `${clipped(key, textMax)}=${clipped(value, textMax)}`)
   return [...texts, ...(keys > pairs.length ? ['…'] : [])].join(' ')
 }

@@ -41,30 +41,31 @@ export function initialMembersOf({ nodes, config: { voters } }: Scenario): reado
 const bootstrapDelayMs = 500
 
 /** Builds the nodes and the spare ones, each for its first disk and for a later one. */
-export function servers(scenario: Scenario, own: Partial<Rules> = {}): ServerDefinition[] {
-  const { nodes, config, flaws: broken } = scenario
-  if (config.textbook !== undefined && broken.length > 0) {
+export function servers(scenario: Scenario, overrides: Partial<Rules> = {}): ServerDefinition[] {
+  const { nodes, config, flaws } = scenario
+  if (config.textbook !== undefined && flaws.length > 0) {
     throw new ScenarioError(
       'flaws',
       worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
-      broken,
+      flaws,
     )
   }
   if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
   const initialMembers = initialMembersOf(scenario)
-  const store = storeWith(broken)
-  const rules = { ...(config.foundedBy === 'majority' ? majorityBootstrap : paper), ...own }
+  const store = storeWith(flaws)
+  const rules = { ...(config.foundedBy === 'majority' ? majorityBootstrap : paper), ...overrides }
   const buildOf = (options: StoreOptions): Build =>
     config.limitsChange
       ? (context) => store(withChangedLimits(options, context), rules)(context)
       : store(options, rules)
-  const later = config.bootstrapMode === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
+  const afterDiskLoss =
+    config.bootstrapMode === 'always' ? { bootstrapDelayMs } : { bootstrap: false }
   return nodeIds(nodes + (config.spares ?? 0)).map((id) => {
     const options = {
       ...nodeConfig(config),
       nodes: initialMembers.includes(id) ? initialMembers : [],
     }
-    return { id, build: buildOf(options), replacement: buildOf({ ...options, ...later }) }
+    return { id, build: buildOf(options), replacement: buildOf({ ...options, ...afterDiskLoss }) }
   })
 }
 
@@ -75,6 +76,6 @@ function textbookServers(nodes: readonly NodeId[], config: RaftLabConfig): Serve
 }
 
 /** Builds a node that is not an initial member, and waits until the cluster adds it. */
-export function newcomer({ config, flaws: broken }: Scenario): Build {
-  return storeWith(broken)({ ...nodeConfig(config), nodes: [] })
+export function newcomer({ config, flaws }: Scenario): Build {
+  return storeWith(flaws)({ ...nodeConfig(config), nodes: [] })
 }

@@ -3,46 +3,46 @@ import { pairsOf } from '../core/tree.ts'
 import { itemsOf, type StoreState } from '../store/format.ts'
 import { changesOf, noHistory } from '../store/history.ts'
 
-const HISTORY_MAX = 4
+const changesMax = 4
 
 /** A 32-bit hash of a store and its sessions. It skips older history, which was compared before. */
 export function digestOf(store: StoreState, { uses }: SessionTable): number {
   const { history } = store
-  let hash = mixed(0, history.size)
-  for (const change of changesOf(history, Math.max(0, history.size - HISTORY_MAX)))
-    hash = withValue(hash, change)
-  for (const item of itemsOf({ ...store, history: noHistory })) hash = withValue(hash, item)
-  for (const pair of pairsOf(uses)) hash = withValue(hash, pair)
+  let hash = mix(0, history.size)
+  for (const change of changesOf(history, Math.max(0, history.size - changesMax)))
+    hash = hashValue(hash, change)
+  for (const item of itemsOf({ ...store, history: noHistory })) hash = hashValue(hash, item)
+  for (const pair of pairsOf(uses)) hash = hashValue(hash, pair)
   return hash
 }
 
 /** Adds plain data to a hash. As in JSON, a field that is `undefined` is no field. */
-function withValue(before: number, value: unknown): number {
+function hashValue(before: number, value: unknown): number {
   if (typeof value === 'number') {
-    return value === (value | 0) ? mixed(before, value) : withText(before, String(value))
+    return value === (value | 0) ? mix(before, value) : hashString(before, String(value))
   }
-  if (typeof value === 'string') return withText(before, value)
-  if (typeof value !== 'object' || value === null) return withText(~before, String(value))
-  let hash = mixed(before, -1)
+  if (typeof value === 'string') return hashString(before, value)
+  if (typeof value !== 'object' || value === null) return hashString(~before, String(value))
+  let hash = mix(before, -1)
   if (Array.isArray(value)) {
-    for (const item of value as readonly unknown[]) hash = withValue(hash, item)
+    for (const item of value as readonly unknown[]) hash = hashValue(hash, item)
   } else {
     for (const name in value) {
       const field: unknown = value[name as keyof object]
-      if (field !== undefined) hash = withValue(withText(hash, name), field)
+      if (field !== undefined) hash = hashValue(hashString(hash, name), field)
     }
   }
-  return mixed(hash, -2)
+  return mix(hash, -2)
 }
 
-function withText(before: number, text: string): number {
-  let hash = mixed(before, ~text.length)
-  for (let i = 0; i < text.length; i++) hash = mixed(hash, text.charCodeAt(i))
+function hashString(before: number, text: string): number {
+  let hash = mix(before, ~text.length)
+  for (let i = 0; i < text.length; i++) hash = mix(hash, text.charCodeAt(i))
   return hash
 }
 
 /** Mixes a word into a hash. For a given `word`, distinct hashes stay distinct. */
-function mixed(hash: number, word: number): number {
+function mix(hash: number, word: number): number {
   const product = Math.imul(hash ^ word, 0x9e3779b1)
   return product ^ (product >>> 15)
 }

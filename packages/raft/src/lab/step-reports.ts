@@ -6,7 +6,7 @@ import { clientFacts } from './step-reports/clients.ts'
 import { receivedFacts } from './step-reports/received.ts'
 import { sentFact } from './step-reports/sent.ts'
 import { type LabMessage, type StepFacts, Step } from './step-reports/step.ts'
-import { wokenFacts } from './step-reports/timers.ts'
+import { timerFacts } from './step-reports/timers.ts'
 
 /**
  * One or two facts about a step: what reached a participant, and what it did. A live cluster shows
@@ -31,7 +31,7 @@ function factsOf(step: Step): StepFacts {
   const { kind } = first
   if (kind === 'mark') return [report(first)]
   if (kind === 'stop' || kind === 'hang-up') return [step.lastMark]
-  if (kind === 'fire' || kind === 'sync') return wokenFacts(step)
+  if (kind === 'fire' || kind === 'sync') return timerFacts(step)
   if (kind === 'send') return [sentFact(step) ?? clientFacts(step)[0]]
   if (kind !== 'deliver' || message === undefined) return []
   return message.type === 'ClientReply' ? clientFacts(step) : receivedFacts(step, message)

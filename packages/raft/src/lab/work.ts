@@ -44,7 +44,7 @@ export interface RaftLabConfig extends RaftConfig, StoreConfig {
   readonly bootstrapMode?: 'once' | 'always'
   /** Whether drawn faults may take the disks of a majority at a time. */
   readonly losesQuorum?: boolean
-  /** The votes that the very first leader needs. */
+  /** The votes needed to bootstrap the cluster, that is, to elect its very first leader. */
   readonly foundedBy: 'all' | 'majority'
   /** Whether each node draws its own limits whenever it starts. */
   readonly limitsChange: boolean
@@ -66,7 +66,7 @@ export function generateWork(
   draw: Draw,
   config?: RaftLabConfig,
 ): ScriptedWork<LabOp> {
-  const work = sized({ ...knobs, ...given }, draw)
+  const work = drawSize({ ...knobs, ...given }, draw)
   const { clients, thinkMs, timeoutMs, keys, severalShare } = work
   const mayChange = config === undefined || survivesChanges(config)
   const at = new Map<number, number>()
@@ -104,7 +104,7 @@ export function generateWork(
 }
 
 /** A small run is quicker, and a flaw that needs an idle follower hides in a busy one. */
-function sized(work: GeneratedWork & typeof knobs, draw: Draw): GeneratedWork & typeof knobs {
+function drawSize(work: GeneratedWork & typeof knobs, draw: Draw): GeneratedWork & typeof knobs {
   if (work.smallShare === 0 || draw('small') >= work.smallShare) return work
   return { ...work, clients: Math.min(3, work.clients), operations: Math.ceil(work.operations / 4) }
 }
@@ -176,9 +176,9 @@ export async function runClient(
       record.fail(id, outcome.text, reportFailure(outcome, textbook))
     } else record.info(id, outcome.text, reportFailure(outcome, textbook))
   }
-  const left = operations.values()
+  const remaining = operations.values()
   const work = async (): Promise<void> => {
-    for (const [notBefore, op] of left) {
+    for (const [notBefore, op] of remaining) {
       const wait = startedAt + notBefore - port.elapsed()
       if (wait > 0) await port.sleep(wait)
       await operate(op)

@@ -27,7 +27,7 @@ export class RunningRaft {
       isReady: () =>
         node.raft.leader !== undefined &&
         node.raft.log.termAt(node.raft.applied) === node.raft.term,
-      obstacle: () => obstacleOf(node),
+      obstacle: () => whyNotReady(node),
       errorOf: (code, text) => new RaftError({ type: 'failed', code, text }),
     })
     this.ended = this.#embedded.ended
@@ -74,7 +74,7 @@ export class RunningRaft {
 const recover =
   "if a majority of the voters has lost its disks, stop all nodes and run 'lockstep kv recover' on the one with the newest log"
 
-function obstacleOf({ raft }: RaftNode): string | undefined {
+function whyNotReady({ raft }: RaftNode): string | undefined {
   if (raft.log.last === 0) return `${emptyDisk}; ${recover}`
   if (raft.leader !== undefined) return undefined
   return `it knows no leader: see that the other nodes run, and that this node is a member; ${recover}`

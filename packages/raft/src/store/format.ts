@@ -17,7 +17,7 @@ import { Keys, type KeyTable, kvIn, kvsOf } from './keys.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import type { MemberUrls } from './members.ts'
 import { type ReadOp, readIn, type StoreOp, type StoreValue } from './operation.ts'
-import { heldKv, type PackedKeyValue, packedKv } from './packed-value.ts'
+import { type PackedKeyValue, packedKv, toMemoryForm } from './packed-value.ts'
 import { ChangeReader, type SharedChange, sharedChange } from './shared-changes.ts'
 import { changeBytes, commandBytes, kvBytes, memberBytes, valueBytes } from './size.ts'
 import {
@@ -149,8 +149,8 @@ class StoreAssembly {
         return
       }
       case 'key':
-        this.#keys.set(heldKv(item.kv))
-        return this.#leases.moved(item.kv.key, 0, item.kv.lease)
+        this.#keys.set(toMemoryForm(item.kv))
+        return this.#leases.moveKey(item.kv.key, 0, item.kv.lease)
       case 'change':
       case 'shared-change': {
         const change = this.#changes.read(item.change)

@@ -5,7 +5,7 @@
 const entries = 8
 const bucketNumbers = 2 * entries
 /** The load factor, in slots per bucket. A bucket that is not split yet has up to twice as many. */
-const load = 3
+const loadFactor = 3
 
 /**
  * A lossy hash index from keys to the slots of their values. The caller verifies each hit, and falls back to
@@ -23,7 +23,7 @@ export class HashIndex {
   readonly #segments: Int32Array[] = [new Int32Array(bucketNumbers)]
   #buckets = 1
   /** The greatest power of two up to the number of buckets. */
-  #round = 1
+  #baseBuckets = 1
   /** The number of slots that were seen so far. */
   #slots = 0
   readonly #isAt: (key: string, slot: number) => boolean
@@ -37,7 +37,7 @@ export class HashIndex {
   find(key: string, hash: number): number | undefined {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
-    const begin = beginOf(bucket)
+    const begin = offsetOf(bucket)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       if (segment[at] !== hash) continue
       const slot = (segment[at + 1] as number) - 1
@@ -49,14 +49,14 @@ export class HashIndex {
   /** Reads from the hash's bucket, to load it into the CPU cache. */
   touch(hash: number): number {
     const bucket = this.#bucketOf(hash)
-    return this.#segmentOf(bucket)[beginOf(bucket)] as number
+    return this.#segmentOf(bucket)[offsetOf(bucket)] as number
   }
 
   /** The slot of some key with this hash; 0 if none is known. */
   guess(hash: number): number {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
-    const begin = beginOf(bucket)
+    const begin = offsetOf(bucket)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       if (segment[at] === hash && segment[at + 1] !== 0) return (segment[at + 1] as number) - 1
     }
@@ -67,14 +67,14 @@ export class HashIndex {
   add(hash: number, slot: number): void {
     this.#put(this.#bucketOf(hash), hash, slot + 1)
     this.#slots = Math.max(this.#slots, slot + 1)
-    if (this.#slots > this.#buckets * load) this.#split()
+    if (this.#slots > this.#buckets * loadFactor) this.#split()
   }
 
   /** Removes the slot of a key with this hash. */
   delete(hash: number, slot: number): void {
     const bucket = this.#bucketOf(hash)
     const segment = this.#segmentOf(bucket)
-    const begin = beginOf(bucket)
+    const begin = offsetOf(bucket)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       if (segment[at] !== hash || segment[at + 1] !== slot + 1) continue
       segment[at + 1] = 0
@@ -85,7 +85,7 @@ export class HashIndex {
   /** Fills the first free entry of a bucket. In a full bucket it evicts an entry chosen by the slot. */
   #put(bucket: number, hash: number, stored: number): void {
     const segment = this.#segmentOf(bucket)
-    const begin = beginOf(bucket)
+    const begin = offsetOf(bucket)
     let at = begin
     while (at < begin + bucketNumbers && segment[at + 1] !== 0) at += 2
     if (at === begin + bucketNumbers) at = begin + 2 * (stored % entries)
@@ -96,11 +96,11 @@ export class HashIndex {
   /** Adds a bucket, and moves the entries to it that belong there now. */
   #split(): void {
     const to = this.#buckets++
-    const from = to - this.#round
-    if (this.#buckets === 2 * this.#round) this.#round = this.#buckets
+    const from = to - this.#baseBuckets
+    if (this.#buckets === 2 * this.#baseBuckets) this.#baseBuckets = this.#buckets
     if (from === 0) this.#segments.push(new Int32Array(to * bucketNumbers))
     const segment = this.#segmentOf(from)
-    const begin = beginOf(from)
+    const begin = offsetOf(from)
     for (let at = begin; at < begin + bucketNumbers; at += 2) {
       const hash = segment[at] as number
       const stored = segment[at + 1] as number
@@ -112,8 +112,8 @@ export class HashIndex {
 
   #bucketOf(hash: number): number {
     // The low bits of the hash do not depend on the high bits of the string.
-    const bucket = (hash ^ (hash >>> 16)) & (2 * this.#round - 1)
-    return bucket < this.#buckets ? bucket : bucket - this.#round
+    const bucket = (hash ^ (hash >>> 16)) & (2 * this.#baseBuckets - 1)
+    return bucket < this.#buckets ? bucket : bucket - this.#baseBuckets
   }
 
   #segmentOf(bucket: number): Int32Array {
@@ -122,6 +122,6 @@ export class HashIndex {
 }
 
 /** The offset of a bucket in its segment. A segment of n buckets starts with bucket n. */
-function beginOf(bucket: number): number {
+function offsetOf(bucket: number): number {
   return bucket === 0 ? 0 : (bucket - (1 << (31 - Math.clz32(bucket)))) * bucketNumbers
 }

@@ -1,6 +1,6 @@
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { isIn, type KeyRange, overlap } from './range.ts'
-import { heldChangeBytes, replacedBytesOf } from './size.ts'
+import { changeMemoryBytes, replacedBytesOf } from './size.ts'
 import { emptyTree, type Tree, TreeMap } from '../core/tree.ts'
 
 /**
@@ -116,7 +116,7 @@ export class History {
   add(change: Change): void {
     if (!this.#ownsTail) this.#tail = [...this.#tail]
     this.#ownsTail = true
-    this.#tail.push(change.revision, change.before, change.after, heldChangeBytes(change))
+    this.#tail.push(change.revision, change.before, change.after, changeMemoryBytes(change))
     this.#count(this.#tail, this.#next++ % width, 1)
     if (this.#tail.length < slots * width) return
     // A copy has no spare capacity, unlike an array that grew.

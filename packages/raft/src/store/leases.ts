@@ -102,7 +102,7 @@ export class Leases {
   }
 
   /** Reindexes a lease that `renewAll` has extended. Returns whether it did. */
-  postponed(lease: Lease): boolean {
+  reindexIfRenewed(lease: Lease): boolean {
     const expiresAt = this.expiryOf(lease)
     if (expiresAt === lease.expiresAt) return false
     this.set({ ...lease, expiresAt })
@@ -134,7 +134,7 @@ export class Leases {
   }
 
   /** A key moved to another lease; 0 is none. */
-  moved(key: string, from: number, to: number): void {
+  moveKey(key: string, from: number, to: number): void {
     if (from === to) return
     if (from !== 0) this.#keys.delete(`${from}/${key}`)
     if (to !== 0) this.#keys.set(`${to}/${key}`, key)

@@ -96,11 +96,11 @@ function responseBytes(
         break
       }
       case 'put':
-        if (step.prevKv === true) bytes += keptBytes(step, state)
+        if (step.prevKv === true) bytes += existingBytes(step, state)
         written.push({ range: { key: step.key }, bytes: writtenBytes(step, state, limits) })
         break
       case 'delete-range':
-        if (step.prevKv === true) bytes += keptBytes(step, state)
+        if (step.prevKv === true) bytes += existingBytes(step, state)
         written.push({ range: step, bytes: 0 })
         break
       default:
@@ -126,7 +126,7 @@ function widened(
 /** The bytes that a put may add to the result of a later range. */
 function writtenBytes(step: PutStep, state: KeySpace, { overcounts }: RangeLimits): number {
   const keepsValue = step.ignoreValue === true && overcounts !== true
-  return opBytes(step) + (keepsValue ? keptBytes({ key: step.key }, state) : 0)
+  return opBytes(step) + (keepsValue ? existingBytes({ key: step.key }, state) : 0)
 }
 
 function rangeBytes(op: RangeOp, state: KeySpace, limits: RangeLimits): number {
@@ -136,7 +136,7 @@ function rangeBytes(op: RangeOp, state: KeySpace, limits: RangeLimits): number {
   return kvs.reduce((sum, kv) => sum + kvBytes(kv), 0)
 }
 
-function keptBytes({ key, end }: KeyRange, { keys }: KeySpace): number {
+function existingBytes({ key, end }: KeyRange, { keys }: KeySpace): number {
   let bytes = 0
   for (const kv of keysIn(keys, end === undefined ? { key } : { key, end })) bytes += kvBytes(kv)
   return bytes

@@ -42,8 +42,8 @@ const valueGetter: PropertyDescriptor = {
   },
 }
 
-/** The form in which the store holds a key: the same one, unless packing its value saves memory. */
-export function heldKv(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
+/** Converts a key-value pair to its in-memory form: unchanged, unless packing its value saves memory. */
+export function toMemoryForm(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
   if (packed in kv) return kv
   const { value, utf8Bytes } = kv
   if (utf8Bytes !== undefined) {
@@ -55,7 +55,7 @@ export function heldKv(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
   return form.bytes.length < 2 * value.length ? withGetter(kv, form) : kv
 }
 
-/** A key for a snapshot, without unpacking its value. `heldKv` undoes this. */
+/** A key for a snapshot, without unpacking its value. `toMemoryForm` undoes this. */
 export function packedKv(kv: StoredKeyValue): PackedKeyValue {
   const form = kv[packed]
   if (form === undefined) return kv

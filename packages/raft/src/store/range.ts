@@ -48,6 +48,7 @@ function isBeforeEnd(key: string, { key: first, end }: KeyRange): boolean {
   return end === noEnd || key < (end ?? `${first}\0`)
 }
 
+/** Whether a range contains one of these sorted keys. */
 export function hasAny(range: KeyRange, sorted: readonly string[]): boolean {
   const first = sorted[firstNotBelow(sorted, range.key)]
   return first !== undefined && isIn(first, range)

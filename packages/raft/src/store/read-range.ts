@@ -5,7 +5,7 @@ import type { KeyValue, Revision } from './key-value.ts'
 import { type KeyTable, kvsOf } from './keys.ts'
 import type { RangeOp, RangeResult, Sort } from './operation.ts'
 import { isIn, type KeyRange, noEnd } from './range.ts'
-import { kvBytes, shownBytes } from './size.ts'
+import { kvBytes, kvResponseBytes } from './size.ts'
 
 export type RangeLimits = WorkLimits & Pick<AppliedLimits, 'overcounts' | 'stopsAtLimit'>
 
@@ -39,7 +39,7 @@ export function readRange(
 ): RangeResult {
   const isPast = op.revision !== undefined && op.revision !== 0 && op.revision < revision
   const previous = isPast ? history.before(op.revision, op) : noChanges
-  const count = countIn(keys, op) + gainOf(keys, previous)
+  const count = countIn(keys, op) + countDeltaOf(keys, previous)
   const head = { type: 'range', revision } as const
   if (op.countOnly === true) return { ...head, kvs: [], count, more: false }
   const source = isPast ? historicalKeys(keys, previous, op) : keysIn(keys, op)
@@ -76,7 +76,7 @@ export function sortAndLimit(
 const noChanges: ReadonlyMap<string, KeyValue | null> = new Map()
 
 /** The number of keys before some changes, minus the current number. */
-function gainOf(keys: KeyTable, previous: ReadonlyMap<string, KeyValue | null>): number {
+function countDeltaOf(keys: KeyTable, previous: ReadonlyMap<string, KeyValue | null>): number {
   let gain = 0
   for (const [key, kv] of previous) gain += (kv === null ? 0 : 1) - countIn(keys, { key })
   return gain
@@ -131,7 +131,7 @@ function pageOf(source: Iterable<KeyValue>, op: RangeOp, limits: RangeLimits): P
 /** A key's size for the page limit. Only sorting tells which keys of a sorted range are in the result. */
 function countedBytes(kv: KeyValue, op: RangeOp, { overcounts }: RangeLimits): number {
   if (overcounts === true || op.sort?.by === 'value') return kvBytes(kv)
-  return op.sort === undefined ? shownBytes(kv, op) : 0
+  return op.sort === undefined ? kvResponseBytes(kv, op) : 0
 }
 
 /** Whether some keys fit into a response. One always does. */

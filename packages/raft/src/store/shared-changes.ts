@@ -10,7 +10,7 @@
  *              before: 'shared'   after: 'shared'   the state of the key x
  */
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
-import { heldKv, type PackedKeyValue, packedKv } from './packed-value.ts'
+import { type PackedKeyValue, packedKv, toMemoryForm } from './packed-value.ts'
 
 /** A change as a snapshot has it. */
 export interface SharedChange {
@@ -73,7 +73,7 @@ function resolved(
   known: KeyValue | undefined,
 ): KeyValue | null | undefined {
   if (state === null) return null
-  return state === 'shared' || isSameState(state, known) ? known : heldKv(state)
+  return state === 'shared' || isSameState(state, known) ? known : toMemoryForm(state)
 }
 
 /** One revision changes a key at most once. */

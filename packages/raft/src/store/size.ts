@@ -104,7 +104,7 @@ export function kvBytes(kv: KeyValue | null): number {
 }
 
 /** The approximate size of a key in a range response. */
-export function shownBytes(kv: KeyValue, { keysOnly }: RangeOp): number {
+export function kvResponseBytes(kv: KeyValue, { keysOnly }: RangeOp): number {
   return keysOnly === true ? headBytes + textBytes(kv.key) : kvBytes(kv)
 }
 
@@ -125,18 +125,18 @@ export const leaseIdBytesMax = 9
 const headBytes = 48
 
 /** The approximate memory size of a key-value pair, at one byte per character. */
-export function heldKvBytes(kv: KeyValue | null): number {
+export function kvMemoryBytes(kv: KeyValue | null): number {
   return kv === null ? 1 : headBytes + kv.key.length + valueLength(kv)
 }
 
 /** The approximate memory size of a change. */
-export function heldChangeBytes({ before, after }: Change): number {
-  return 24 + heldKvBytes(before) + heldKvBytes(after)
+export function changeMemoryBytes({ before, after }: Change): number {
+  return 24 + kvMemoryBytes(before) + kvMemoryBytes(after)
 }
 
 /** The approximate memory that a change retains beyond the current keys. `before` is the superseded version. */
 export function replacedBytesOf(before: KeyValue | null): number {
-  return 24 + heldKvBytes(before)
+  return 24 + kvMemoryBytes(before)
 }
 
 function txnBytes({ compare, success, failure }: TxnOp, measure: Measure): number {

@@ -28,11 +28,11 @@ import type {
   TxnStepResult,
 } from './operation.ts'
 import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
-import { heldKv } from './packed-value.ts'
+import { toMemoryForm } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
-import { heldKvBytes } from './size.ts'
-import { decided, holds, stepsTaken, validateTxn, validateStep } from './txn.ts'
+import { kvMemoryBytes } from './size.ts'
+import { evaluateUpFront, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -103,7 +103,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   get bytes(): StoreBytes {
     if (this.#keyBytes === undefined) {
       this.#keyBytes = 0
-      for (const kv of kvsOf(this.#keys.table)) this.#keyBytes += heldKvBytes(kv)
+      for (const kv of kvsOf(this.#keys.table)) this.#keyBytes += kvMemoryBytes(kv)
     }
     return { keys: this.#keyBytes, history: this.#history.bytes }
   }
@@ -197,7 +197,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     let work = 0
     for (let due = this.#leases.first; due !== undefined; due = this.#leases.first) {
       if (due.expiresAt > this.#now || work > this.#limits.removedKeysMax) return
-      work += this.#leases.postponed(due) ? 1 : 1 + this.#deleteLease(due)
+      work += this.#leases.reindexIfRenewed(due) ? 1 : 1 + this.#deleteLease(due)
     }
   }
 
@@ -223,8 +223,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /**
-   * After each save, a write copies the pages that it changes. With this interval an entry pays for ten keys
-   * at most.
+   * After each save, a write copies the pages that it changes. This interval amortizes that to at most ten
+   * keys per entry.
    */
   entriesBetweenSaves({ keys }: StoreState): number {
     return keys.size / 10
@@ -278,8 +278,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   query(op: ReadOp, now: Milliseconds = this.#now): StoreValue {
     switch (op.type) {
       case 'get': {
-        const held = this.#keys.get(op.key)
-        return held === undefined ? missing : { type: 'value', value: held.value }
+        const current = this.#keys.get(op.key)
+        return current === undefined ? missing : { type: 'value', value: current.value }
       }
       case 'range': {
         const problem = validateStep(op) ?? checkRevision(op, this)
@@ -338,7 +338,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #put(key: string, value: string, lease: number): KeyValue | null {
     const revision = this.#revision + 1
     const kv = { key, value, createRevision: revision, modRevision: revision, version: 1, lease }
-    const after = heldKv(kv)
+    const after = toMemoryForm(kv)
     const before = this.#keys.set(after) ?? null
     if (before !== null) {
       // All versions of a key share one string, so it is in memory only once.
@@ -369,11 +369,11 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #recordChange(change: Change): void {
     const { before, after } = change
     this.#history.add(change)
-    this.#leases.moved(keyOf(change), before?.lease ?? 0, after?.lease ?? 0)
+    this.#leases.moveKey(keyOf(change), before?.lease ?? 0, after?.lease ?? 0)
     this.#isWriting = true
     if (this.#keyBytes === undefined) return
-    if (before !== null) this.#keyBytes -= heldKvBytes(before)
-    if (after !== null) this.#keyBytes += heldKvBytes(after)
+    if (before !== null) this.#keyBytes -= kvMemoryBytes(before)
+    if (after !== null) this.#keyBytes += kvMemoryBytes(after)
   }
 
   #range(op: RangeOp): TxnStepResult & { type: 'range' } {
@@ -388,13 +388,13 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const tooCostly = checkCompareCost(op, this.#keys.table, this.#limits)
     if (tooCostly !== undefined) return this.#refused(tooCostly)
     // All conditions see the state before the transaction, so they are decided before it begins.
-    const succeeds = decided(op, (txn) => this.succeeds(txn))
+    const succeeds = evaluateUpFront(op, (txn) => this.succeeds(txn))
     const steps = [...stepsTaken([op], succeeds)]
     const { removedKeysMax } = this.#limits
-    const held = { revisions: this, keys: this.#keys, leases: this.#leases, removedKeysMax }
+    const context = { revisions: this, keys: this.#keys, leases: this.#leases, removedKeysMax }
     for (const step of steps) {
-      const missed = checkPreconditions(step, held)
-      if (missed !== undefined) return this.#refused(missed)
+      const unmet = checkPreconditions(step, context)
+      if (unmet !== undefined) return this.#refused(unmet)
     }
     const state = { keys: this.#keys.table, history: this.#history, revision: this.#revision }
     const excess = checkStepCost(steps, state, this.#limits)
@@ -430,11 +430,11 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   #putStep({ key, value, lease, prevKv, ignoreValue, ignoreLease }: PutStep): TxnStepResult {
-    const held = this.#keys.get(key)
+    const current = this.#keys.get(key)
     const before = this.#put(
       key,
-      ignoreValue === true && held !== undefined ? held.value : (value ?? ''),
-      ignoreLease === true && held !== undefined ? held.lease : (lease ?? 0),
+      ignoreValue === true && current !== undefined ? current.value : (value ?? ''),
+      ignoreLease === true && current !== undefined ? current.lease : (lease ?? 0),
     )
     const result = { type: 'put', revision: this.#revision + 1 } as const
     return prevKv === true && before !== null ? { ...result, prevKv: before } : result

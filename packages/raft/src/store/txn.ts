@@ -97,7 +97,10 @@ function holdsFor({ is, than }: Compare, found: string | number): boolean {
 }
 
 /** Evaluates the comparisons of a transaction and its nested ones up front, and returns a lookup of the results. */
-export function decided(op: TxnOp, succeeds: (txn: TxnOp) => boolean): (txn: TxnOp) => boolean {
+export function evaluateUpFront(
+  op: TxnOp,
+  succeeds: (txn: TxnOp) => boolean,
+): (txn: TxnOp) => boolean {
   const decisions = new Map<TxnOp, boolean>()
   const decide = (txn: TxnOp): void => {
     decisions.set(txn, succeeds(txn))
@@ -107,8 +110,8 @@ export function decided(op: TxnOp, succeeds: (txn: TxnOp) => boolean): (txn: Txn
   return (txn) => decisions.get(txn) === true
 }
 
-/** A transaction whose conditions were decided before. */
-export function settledTxn(txn: TxnOp, succeeds: boolean): TxnOp {
+/** Replaces a transaction's comparisons with a fixed result. */
+export function withFixedResult(txn: TxnOp, succeeds: boolean): TxnOp {
   const never: Compare = { key: '\0', target: 'version', is: 'less', than: 0 }
   return { ...txn, compare: succeeds ? [] : [never] }
 }

@@ -114,12 +114,12 @@ export class WatchServer {
     return this.#polls.size
   }
 
-  /** Handles a watch request. `founding` is this node's cluster ID. */
-  receive(client: NodeId, watch: Watch, founding: number | undefined): void {
+  /** Handles a watch request. `clusterId` is this node's cluster ID. */
+  receive(client: NodeId, watch: Watch, clusterId: number | undefined): void {
     const dueAt = this.#context.elapsed() + Math.min(waitMaxMs, watch.waitMs)
     const poll: LongPoll = { client, watch, from: watch.fromRevision, dueAt }
     // Another cluster has other events under the same revisions.
-    if (watch.founding !== undefined && watch.founding !== founding)
+    if (watch.founding !== undefined && watch.founding !== clusterId)
       return this.#reply(poll, { type: 'other-cluster' })
     if (this.#respond(poll)) return
     if (!this.#quota.admits(client)) {

@@ -39,7 +39,7 @@ test("the table has the fields of etcd's own definitions, as the package etcd3 s
 function split(splitter: Splitter, body: Buffer, cuts: readonly number[]): string[] {
   const places = [0, ...cuts.map((cut) => cut % (body.length + 1)).toSorted((a, b) => a - b)]
   const found = places.flatMap((from, at) => splitter.push(body.subarray(from, places[at + 1])))
-  expect(splitter.heldBytes).toBe(0)
+  expect(splitter.bufferedBytes).toBe(0)
   return found.map((message) => message.toString())
 }
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  heldKv,
   type PackedKeyValue,
   packedKv,
+  toMemoryForm,
   valueLength,
   valuePrefix,
 } from '../../src/store/packed-value.ts'
@@ -19,8 +19,8 @@ const kvOf = (text: string) => {
 
 function keepsValues(send: (kv: PackedKeyValue) => PackedKeyValue) {
   return fc.property(value, (text) => {
-    const held = heldKv(kvOf(text))
-    for (const kv of [held, heldKv(send(packedKv(held)))]) {
+    const held = toMemoryForm(kvOf(text))
+    for (const kv of [held, toMemoryForm(send(packedKv(held)))]) {
       expect(structuredClone(kv)).toEqual(kvOf(text))
       expect(valueLength(kv)).toBe(text.length)
     }
@@ -37,7 +37,7 @@ test('a snapshot that forgets where the UTF-8 ends is noticed', () => {
 })
 
 test('one wide character does not double a long value', () => {
-  const { value: bytes } = packedKv(heldKv(kvOf(`好${'é'.repeat(1000)}`)))
+  const { value: bytes } = packedKv(toMemoryForm(kvOf(`好${'é'.repeat(1000)}`)))
   expect(bytes).toBe(`\u00e5\u00a5\u00bd${'é'.repeat(1000)}`)
 })
 
@@ -45,14 +45,14 @@ test('a prefix of a held value may end anywhere, also within a character', () =>
   fc.assert(
     fc.property(fc.array(wide), value, fc.oneof(fc.nat(12), fc.nat(900)), (head, rest, length) => {
       const text = head.join('') + rest
-      expect(valuePrefix(heldKv(kvOf(text)), length)).toBe(text.slice(0, length))
+      expect(valuePrefix(toMemoryForm(kvOf(text)), length)).toBe(text.slice(0, length))
     }),
   )
 })
 
 test('a comparison does not unpack the whole value', () => {
   // A read of the whole value would give the wrong answer.
-  const kv = new Proxy(heldKv(kvOf(`${'a'.repeat(1000)}好`)), {
+  const kv = new Proxy(toMemoryForm(kvOf(`${'a'.repeat(1000)}好`)), {
     get: (held, name) => (name === 'value' ? '' : Reflect.get(held, name)),
   })
   expect(holds({ key: 'k', target: 'value', is: 'greater', than: 'aa' }, [kv])).toBe(true)

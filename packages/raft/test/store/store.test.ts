@@ -12,7 +12,7 @@ import { everyKey } from '../../src/store/range.ts'
 import { itemsOf, storeFormat, type StoreState } from '../../src/store/format.ts'
 import { refusedOutcome } from '../../src/store/client/outcome.ts'
 import { wholeRange } from '../../src/store/client/whole-range.ts'
-import { heldChangeBytes, heldKvBytes, valueBytes } from '../../src/store/size.ts'
+import { changeMemoryBytes, kvMemoryBytes, valueBytes } from '../../src/store/size.ts'
 import { storeDefaults, type StoreLimits } from '../../src/store/config.ts'
 import { Store, type StoreBytes } from '../../src/store/store.ts'
 import { mutant } from '../mutant.ts'
@@ -77,9 +77,9 @@ function agrees(build: (of: StoreLimits) => Store) {
 function bytesIn(store: Store): StoreBytes {
   const all = store.query({ type: 'range', ...everyKey })
   if (all.type !== 'range') throw new Error('a range was refused')
-  const keys = all.kvs.reduce((sum, kv) => sum + heldKvBytes(kv), 0)
+  const keys = all.kvs.reduce((sum, kv) => sum + kvMemoryBytes(kv), 0)
   const history = [...store.history.since(0)].reduce(
-    (sum, change) => sum + heldChangeBytes(change),
+    (sum, change) => sum + changeMemoryBytes(change),
     0,
   )
   return { keys, history }

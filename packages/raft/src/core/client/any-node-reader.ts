@@ -24,20 +24,20 @@ export class AnyNodeReader {
 
   /** Tries the nodes in turn until one responds, the deadline passes, or a stop condition holds. */
   async send(request: Message, deadline: Milliseconds, signal?: Signal): Promise<CallResult> {
-    const { attemptTimeoutMs, backoffMs, obstacles: stopConditions } = this.#retry
+    const { attemptTimeoutMs, backoffMs, stopConditions } = this.#retry
     let target = Math.floor(this.#port.random('any node') * this.#nodes.members.length)
     const backoff = new Backoff(this.#port, backoffMs, deadline)
     for (let maybeProposed = false; ; maybeProposed = true) {
-      const left = deadline - this.#port.elapsed()
-      if (!(left > 0) || stopConditions.to(signal) !== undefined)
+      const remainingMs = deadline - this.#port.elapsed()
+      if (!(remainingMs > 0) || stopConditions.to(signal) !== undefined)
         return { result: undefined, maybeProposed }
       const node = inTurn(this.#nodes.members, target)
-      const called = this.#port.call(node, request, Math.min(left, attemptTimeoutMs))
+      const called = this.#port.call(node, request, Math.min(remainingMs, attemptTimeoutMs))
       const reply = await unlessAborted(called, signal)
       const result = reply === undefined ? undefined : this.#retry.resultIn(reply)
       if (result?.type === 'applied' || result?.type === 'malformed')
         return { result, maybeProposed: false }
-      // A removed node still responds, but always with a rejection.
+      // Refresh the members after a rejection too, because a removed node still responds.
       this.#nodes.silent()
       target++
       await backoff.after(result?.type, signal)

@@ -51,8 +51,9 @@ export class KnownNodes {
   get founding(): number | undefined {
     return this.#clusterId
   }
-  foundedAs(founding: number | undefined): void {
-    this.#clusterId = founding
+  /** Sets the cluster ID. */
+  foundedAs(clusterId: number | undefined): void {
+    this.#clusterId = clusterId
   }
 
   /** Adopts the configuration that the leader reported. */

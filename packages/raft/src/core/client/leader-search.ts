@@ -17,7 +17,7 @@ import type { CallResult } from './outcome.ts'
 export interface RetryOptions {
   readonly attemptTimeoutMs: Milliseconds
   readonly backoffMs: Milliseconds
-  readonly obstacles: StopConditions
+  readonly stopConditions: StopConditions
   /** Extracts a reply's result; `undefined` if it is malformed. */
   resultIn(reply: Reply): ClientResult | undefined
 }
@@ -55,7 +55,7 @@ export class LeaderSearch {
     deadline: Milliseconds,
     signal?: Signal,
   ): Promise<CallResult> {
-    const { obstacles: stopConditions } = this.#retry
+    const { stopConditions } = this.#retry
     let maybeProposed = false
     let hints = 0
     let timeoutMs = this.#retry.attemptTimeoutMs
@@ -63,11 +63,12 @@ export class LeaderSearch {
     const backoff = new Backoff(this.#port, this.#retry.backoffMs, deadline)
     for (;;) {
       const startedAt = this.#port.elapsed()
-      const left = deadline - startedAt
-      if (!(left > 0) || stopConditions.to(signal) !== undefined) return { result, maybeProposed }
+      const remainingMs = deadline - startedAt
+      if (!(remainingMs > 0) || stopConditions.to(signal) !== undefined)
+        return { result, maybeProposed }
       const target = this.#target
       const request = typeof source === 'function' ? source() : source
-      const called = this.#port.call(target, request, Math.min(left, timeoutMs))
+      const called = this.#port.call(target, request, Math.min(remainingMs, timeoutMs))
       const reply = await unlessAborted(called, signal)
       // The node is not at fault, so it remains the target of other requests.
       if (reply === undefined && signal?.aborted === true)
@@ -107,6 +108,7 @@ export class LeaderSearch {
     if (this.#target !== tried) return true
     if (leader === null || leader === tried) return false
     this.#target = leader
+    // A hint at an unknown node refreshes the members.
     this.#nodes.named(leader)
     return true
   }

@@ -19,7 +19,7 @@ export class StopConditions {
     this.#signal = signal
   }
 
-  /** Why a call with this signal must stop now; `undefined` if it may continue. */
+  /** The reason to stop a call with this signal now; `undefined` if it may continue. */
   to(signal: Signal | undefined): StopReason | undefined {
     if (signal?.aborted === true || this.#signal?.aborted === true)
       return { code: 'aborted', text: 'the call was aborted' }

@@ -129,8 +129,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   readonly #timeoutMs: Milliseconds
   readonly #pipelineMax: number
   readonly #entryBytesMax: number
-  /** The conditions that stop this client's retries early. */
-  readonly obstacles: StopConditions
+  readonly #stopConditions: StopConditions
   #session: Session | undefined
   /** The session that expired last, until another one is open. */
   #expired: Session | undefined
@@ -157,11 +156,11 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     // A read must be able to find new members before its timeout, even right after the last refresh.
     const refreshIntervalMs = Math.min(this.#timeoutMs, 5000) / 2
     this.nodes = new KnownNodes(nodes, port, refreshIntervalMs, () => this.members())
-    this.obstacles = new StopConditions(port, this.nodes, signal)
+    this.#stopConditions = new StopConditions(port, this.nodes, signal)
     const retry: RetryOptions = {
       attemptTimeoutMs,
       backoffMs,
-      obstacles: this.obstacles,
+      stopConditions: this.#stopConditions,
       resultIn: (reply: Reply): ClientResult | undefined => resultIn(reply, complete),
     }
     this.#port = port
@@ -170,6 +169,11 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     this.#any = new AnyNodeReader(port, this.nodes, retry)
     this.#pipelineMax = options.pipelineMax ?? 64
     this.#entryBytesMax = options.entryBytesMax ?? raftDefaults.entryBytesMax
+  }
+
+  /** The conditions that stop this client's retries early. */
+  get obstacles(): StopConditions {
+    return this.#stopConditions
   }
 
   /** Proposes a command, waiting for a free in-flight slot if necessary. The value is the state machine's result. */
@@ -182,14 +186,14 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
       const session = this.#session
       if (session === undefined) {
         const failure = await this.#open(deadline, options)
-        if (failure !== undefined) return this.obstacles.explained(failure, signal)
+        if (failure !== undefined) return this.#stopConditions.explained(failure, signal)
         continue
       }
       let slot = this.#trySlot(session)
       if (slot === undefined) {
         const queue = this.#format.isUrgent?.(command) === true ? this.#urgent : this.#waiting
         const granted = await this.#waitForSlot(queue, deadline, options)
-        if (granted === 'left') return this.obstacles.explained(timedOut, signal)
+        if (granted === 'cancelled') return this.#stopConditions.explained(timedOut, signal)
         if (options?.timeoutMs === undefined) deadline = this.#deadlineOf(options)
         if (granted === undefined) continue
         slot = granted
@@ -202,7 +206,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         if (!isUnapplied) outcome = unknownAfter(response)
       }
       if (outcome === undefined) continue
-      return outcome.type === 'ok' ? outcome : this.obstacles.explained(outcome, signal)
+      return outcome.type === 'ok' ? outcome : this.#stopConditions.explained(outcome, signal)
     }
   }
 
@@ -224,7 +228,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const response = await this.#callLeader(request, options)
     if (response.result?.type === 'transferring') return { type: 'ok', value: undefined }
     if (response.maybeProposed)
-      return this.obstacles.explained<FailureCode>(unknownAfter(response), options?.signal)
+      return this.#stopConditions.explained<FailureCode>(unknownAfter(response), options?.signal)
     if (response.result?.type !== 'unknown-member') return this.#failureOf(response, options)
     return failed('unknown-member', `${to} is not a voter, or leads already`)
   }
@@ -237,9 +241,9 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     const { patienceMs = 0, timeoutMs = Number.POSITIVE_INFINITY, signal } = options
     const request = { type: 'ChangeMembership', change }
     const began = this.#port.elapsed()
-    const left = countdown(options, this.#port)
+    const remainingOptions = countdown(options, this.#port)
     for (;;) {
-      const outcome = membershipOutcome(await this.#callLeader(request, left()))
+      const outcome = membershipOutcome(await this.#callLeader(request, remainingOptions()))
       if (outcome.type === 'ok') {
         this.nodes.learn(outcome.value)
         return outcome
@@ -250,7 +254,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
         retryWindowOf(outcome.code),
       )
       if (this.#port.elapsed() - began >= retryWindowMs)
-        return this.obstacles.explained(outcome, signal)
+        return this.#stopConditions.explained(outcome, signal)
       await unlessAborted(this.#port.sleep(changeRetryMs), signal)
     }
   }
@@ -273,7 +277,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   }
 
   #failureOf(response: CallResult, options: CallOptions | undefined): Failure {
-    return this.obstacles.explained(failureOf(response), options?.signal)
+    return this.#stopConditions.explained(failureOf(response), options?.signal)
   }
 
   /** Validates a command locally. Returns why every node would reject it, or `undefined`. */
@@ -342,7 +346,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
       if (ended === undefined) return timedOut
       const isTransient = transientCodes.includes(ended.value?.code ?? '')
       const mayContinue =
-        options.timeoutMs !== undefined && this.obstacles.to(options.signal) === undefined
+        options.timeoutMs !== undefined && this.#stopConditions.to(options.signal) === undefined
       return isTransient && mayContinue ? undefined : ended.value
     })
   }
@@ -359,15 +363,15 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     this.#opening = undefined
     const { result } = response
     if (result?.type !== 'opened') return failureOf(response)
-    const { session: name, founding, idleMs = Infinity } = result
+    const { session: name, founding: clusterId, idleMs = Infinity } = result
     if (expired !== undefined) {
       // A session of another cluster has applied nothing in this one.
-      const atLeastMs = founding === expired.founding ? idleMs / clockRateMax : Infinity
+      const atLeastMs = clusterId === expired.founding ? idleMs / clockRateMax : Infinity
       expired.lastUseMax = this.#port.elapsed() - atLeastMs
       this.#expired = undefined
     }
-    this.nodes.foundedAs(founding)
-    this.#session = { name, founding, window: new Window(this.#pipelineMax) }
+    this.nodes.foundedAs(clusterId)
+    this.#session = { name, founding: clusterId, window: new Window(this.#pipelineMax) }
     return undefined
   }
 
@@ -377,12 +381,15 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
     return { session, seq: session.window.begin() }
   }
 
-  /** Waits for a free slot; `undefined` if the session has expired, `left` if the call timed out or was aborted. */
+  /**
+   * Waits for a free slot; `undefined` if the session has expired, `cancelled` if the call timed out or was
+   * aborted.
+   */
   #waitForSlot(
     queue: Waiter[],
     deadline: Milliseconds,
     options: CallOptions | undefined,
-  ): Promise<Slot | undefined | 'left'> {
+  ): Promise<Slot | undefined | 'cancelled'> {
     const granted = new Promise<Slot | undefined>((resolve) => queue.push(resolve))
     if (options === undefined) return granted
     const waiter = queue.at(-1)
@@ -391,7 +398,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
       // An assigned slot must be freed later, even if it arrived at the last moment.
       if (position < 0) return granted
       queue.splice(position, 1)
-      return 'left'
+      return 'cancelled'
     })
   }
 
@@ -407,10 +414,13 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
 }
 
 /** Each attempt acknowledges the responses received so far, which an overloaded session may be waiting for. */
-function requestOf({ session: { name, founding, window }, seq }: Slot, op: unknown): () => Message {
+function requestOf(
+  { session: { name, founding: clusterId, window }, seq }: Slot,
+  op: unknown,
+): () => Message {
   return () => {
     const session = { client: name, seq, received: window.received }
-    return { type: 'ClientRequest', session, op, founding } as Message
+    return { type: 'ClientRequest', session, op, founding: clusterId } as Message
   }
 }
 

@@ -10,7 +10,7 @@ import {
 } from './steady.ts'
 
 /** Three nodes without a fault. n1 leads first, and the client knows that. */
-export const calm: Omit<RaftScenario, 'work'> = {
+export const faultFree: Omit<RaftScenario, 'work'> = {
   ...steady,
   nodes: 3,
   faults: [],
@@ -82,7 +82,7 @@ export const logReplication: RaftExperiment = {
     },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     // The next entry brings the commit index, so that each reply in the picture belongs to an entry.
     config: { ...figure2, snapshotEntries: 6, keepEntries: 0, commitDelayMs: 100 },
     work: writes([200, 'x', 1], [280, 'x', 2], [400, 'x', 3], [430, 'x', 4]),
@@ -133,14 +133,14 @@ export const electionRestriction: RaftExperiment = {
     },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     work: writes([200, 'x', 1], [280, 'x', 2]),
     faults: [
       { do: 'cut', from: 'n1', to: 'n3', at: 275, for: 60 },
       { do: 'crash', node: 'n1', at: 320, for: 600 },
     ],
     forced: {
-      ...calm.forced,
+      ...faultFree.forced,
       'n3/election#1': 0,
       'n3/election#2': 0.9,
       'n2/election#1': 0.3,
@@ -179,7 +179,7 @@ export const copyOnWrite: RaftExperiment = {
     { id: 'when', when: 'nodes.n3.log.commit > 6' },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     config: { ...figure2, snapshotEntries: 6, keepEntries: 0 },
     work: writes([200, 'x', 1], [260, 'y', 1], [300, 'x', 2], [340, 'z', 1], [400, 'x', 3]),
   },

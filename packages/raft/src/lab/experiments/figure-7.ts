@@ -4,7 +4,7 @@ import { figure2, put, type RaftExperiment, steady } from './steady.ts'
 const ids: readonly NodeId[] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']
 
 /** Each client's target leader and time. An uncommitted request is a single entry, which opens a session. */
-const asked: readonly (readonly [leader: NodeId, atMs: number])[] = [
+const requests: readonly (readonly [leader: NodeId, atMs: number])[] = [
   ['n7', 200],
   ['n7', 480],
   ['n7', 490],
@@ -32,7 +32,7 @@ const shortest: Readonly<Record<NodeId, readonly number[]>> = {
   n7: [0, 2, 4],
 }
 
-function alone(node: NodeId, at: number, span: number): TimedFault {
+function isolate(node: NodeId, at: number, span: number): TimedFault {
   const others = ids.filter((id) => id !== node)
   return { do: 'partition', groups: [[node], others], at, for: span }
 }
@@ -77,23 +77,23 @@ export const figure7: RaftExperiment = {
     // A client without a response tries the other nodes only after the last election.
     config: { ...figure2, attemptTimeoutMs: 1400 },
     work: {
-      script: asked.map(([, atMs], client) => [client, atMs, put('x', String(client + 1))]),
+      script: requests.map(([, atMs], client) => [client, atMs, put('x', String(client + 1))]),
       timeoutMs: 3000,
     },
     faults: [
       { do: 'crash', node: 'n7', at: 300, for: 1 },
-      alone('n7', 467, 100),
+      isolate('n7', 467, 100),
       { do: 'crash', node: 'n7', at: 520, for: 1 },
-      alone('n7', 687, 100),
+      isolate('n7', 687, 100),
       { do: 'crash', node: 'n7', at: 740, for: 660 },
       { do: 'crash', node: 'n3', at: 855, for: 545 },
-      alone('n6', 900, 100),
+      isolate('n6', 900, 100),
       { do: 'crash', node: 'n6', at: 930, for: 470 },
       { do: 'crash', node: 'n1', at: 1150, for: 1 },
       { do: 'cut', from: 'n4', to: 'n2', at: 1320, for: 100 },
-      alone('n4', 1345, 100),
+      isolate('n4', 1345, 100),
       { do: 'crash', node: 'n4', at: 1380, for: 340 },
-      alone('n5', 1504, 296),
+      isolate('n5', 1504, 296),
     ],
     forced: {
       ...Object.fromEntries(
@@ -105,7 +105,7 @@ export const figure7: RaftExperiment = {
         ),
       ),
       ...Object.fromEntries(
-        asked.map(([leader], client) => [
+        requests.map(([leader], client) => [
           `c${client + 1}/first node#0`,
           (ids.indexOf(leader) + 0.5) / ids.length,
         ]),

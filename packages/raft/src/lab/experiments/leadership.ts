@@ -9,7 +9,7 @@ import {
 } from './steady.ts'
 
 /** n3 is cut off for a second, and no client writes until it is back. */
-const returner: RaftScenario = {
+const rejoiningNode: RaftScenario = {
   ...steady,
   nodes: 3,
   work: {
@@ -46,7 +46,7 @@ export const disruptiveReturner: RaftExperiment = {
     { id: 'down', when: { mark: 'stepped down', node: 'leader' }, look: ['leader'] },
     { id: 'next', when: { mark: 'became leader', as: 'next' }, look: ['next'] },
   ],
-  scenario: returner,
+  scenario: rejoiningNode,
   expect: { is: 'holds' },
   marks: ['ran out of votes in time', 'stepped down'],
 }
@@ -71,7 +71,7 @@ export const preVote: RaftExperiment = {
     { id: 'returns', when: { kind: 'mend' }, look: ['n3', 'leader'] },
     { id: 'follows', when: "nodes.n3.role == 'follower'", look: ['n3', 'leader'] },
   ],
-  scenario: { ...returner, config: { ...figure2, preVote: true } },
+  scenario: { ...rejoiningNode, config: { ...figure2, preVote: true } },
   expect: { is: 'holds' },
   marks: ['asked for pre-votes'],
 }

@@ -21,8 +21,8 @@ const change = (...steps: readonly MembershipStep[]): LabOp => ({
   change: { steps, force: true },
 })
 
-/** A client that writes, another one that reads, and an administrator who changes the members. */
-const used = (
+/** The workload of a writer and a reader, plus an administrator's membership changes. */
+const workloadWith = (
   ...changes: readonly ScriptedOperation<LabOp>[]
 ): readonly ScriptedOperation<LabOp>[] => [...writerAndReader(100, 20), ...changes]
 
@@ -55,7 +55,7 @@ const learner: RaftExperiment = {
     nodes: 4,
     config: { ...config, voters: 3 },
     work: {
-      script: used(
+      script: workloadWith(
         [2, 800, { type: 'change', change: { steps: [{ type: 'add-learner', id: 'n4' }] } }],
         [2, 1200, { type: 'change', change: { steps: [{ type: 'promote', id: 'n4' }] } }],
       ),
@@ -97,7 +97,7 @@ const removedLeader: RaftExperiment = {
     ...steady,
     nodes: 3,
     config,
-    work: { script: used([2, 1003, removal]), timeoutMs: 2000 },
+    work: { script: workloadWith([2, 1003, removal]), timeoutMs: 2000 },
     faults: [],
     forced: { 'n1/election#0': 0, 'c3/first node#0': 0 },
     healMs: 2500,
@@ -107,7 +107,7 @@ const removedLeader: RaftExperiment = {
 }
 
 /** The voters change from n1, n2, n3 to n1, n4, n5. A partition interrupts the change at `cutAt`. */
-function exchange(cutAt: number): RaftScenario {
+function voterReplacement(cutAt: number): RaftScenario {
   return {
     ...steady,
     config: { ...config, voters: 3 },
@@ -164,7 +164,7 @@ const joint: RaftExperiment = {
     { id: 'left', when: { mark: 'left a joint configuration' }, look: ['next', 'logs'] },
   ],
   compare: ['raft-one-majority-of-two'],
-  scenario: exchange(713),
+  scenario: voterReplacement(713),
   expect: { is: 'holds' },
   marks: [
     'entered a joint configuration',
@@ -205,7 +205,7 @@ const oneMajority: RaftExperiment = {
     },
   ],
   compare: ['raft-joint-consensus'],
-  scenario: { ...exchange(702), flaws: ['one-majority-of-two'] },
+  scenario: { ...voterReplacement(702), flaws: ['one-majority-of-two'] },
   expect: { is: 'violated', by: 'leader completeness' },
   marks: ['entered a joint configuration', 'became leader'],
 }

@@ -220,7 +220,10 @@ const threeReads: RaftScenario = {
   healMs: 2000,
 }
 
-/** The messages that the second read costs, and what the leader answers once it is cut off. */
+/**
+ * The steps of a read lesson. The arguments are the right quiz choices: the second read's cost in messages,
+ * and the partitioned leader's response.
+ */
 function readSteps(messages: string, answer: 'old' | 'nothing'): readonly Step[] {
   return [
     { id: 'clock', when: { kind: 'clock', as: 'leader' }, look: ['leader'], windowMs: [240, 400] },
@@ -284,7 +287,7 @@ const readByLease: RaftExperiment = {
   expect: { is: 'violated', by: 'linearizability' },
 }
 
-/** Experiments with reads that a leader answers from its own state. */
+/** Experiments with reads that a leader serves from its own state. */
 export const readExperiments: readonly RaftExperiment[] = [
   staleRead,
   readByLog,

@@ -100,7 +100,7 @@ const watchAcrossCrash: RaftExperiment = {
   marks: ['became leader'],
 }
 
-/** Two watchers, one of which is told to continue too late. */
+/** Two watchers, one of which is told to resume past revisions that it has not seen. */
 const watchSkips: RaftExperiment = {
   id: 'raft-watch-skips',
   chapter: 'store',

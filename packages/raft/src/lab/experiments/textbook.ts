@@ -1,4 +1,4 @@
-import { calm, writes } from './basics.ts'
+import { faultFree, writes } from './basics.ts'
 import { get, put, type RaftExperiment } from './steady.ts'
 
 const source = (declaration: string): string => `packages/raft/src/lab/textbook/${declaration}`
@@ -30,7 +30,7 @@ export const commitAndApply: RaftExperiment = {
     { id: 'replayed', when: 'nodes.n3.log.applied > 2', look: ['n3'] },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     config: { textbook: { applyMs: 20 } },
     work: writes([200, 'x', 1], [320, 'x', 2]),
     faults: [{ do: 'crash', node: 'n3', at: 440, for: 20 }],
@@ -76,7 +76,7 @@ export const logConflict: RaftExperiment = {
     },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     config: {
       textbook: {
         stepsBack: 'entry',
@@ -138,7 +138,7 @@ export const readByIndex: RaftExperiment = {
     },
   ],
   scenario: {
-    ...calm,
+    ...faultFree,
     config: {
       attemptTimeoutMs: 400,
       heartbeatMs: 100,
@@ -152,7 +152,7 @@ export const readByIndex: RaftExperiment = {
       ],
       timeoutMs: 1000,
     },
-    forced: { ...calm.forced, 'c2/first node#0': 0 },
+    forced: { ...faultFree.forced, 'c2/first node#0': 0 },
   },
   expect: holds,
 }

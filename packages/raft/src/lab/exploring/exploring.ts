@@ -10,8 +10,9 @@ import { look, type RaftLook } from './look.ts'
 import { requests } from './requests.ts'
 
 /**
- * The attempts to bootstrap have bounds of their own, for n1 and for the other initial members. These differ
- * only in their names, and each failed attempt multiplies all later states.
+ * Assigns each timer to a bound of the search. Bootstrap attempts have their own bounds, one for n1 and one
+ * for the other initial members: the nodes are symmetric, and each failed attempt multiplies all later
+ * states.
  */
 function timer(name: string, process: Process): TimerRule {
   const { id, raft, config } = process as StoreNode

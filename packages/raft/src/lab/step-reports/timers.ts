@@ -2,7 +2,7 @@ import { sentFact } from './sent.ts'
 import type { StepFacts, Step } from './step.ts'
 
 /** Describes a node's reaction to a timer or a completed sync. */
-export function wokenFacts(step: Step): StepFacts {
+export function timerFacts(step: Step): StepFacts {
   const { node, first, commit } = step
   if (first.kind === 'sync')
     return commit === undefined ? [sentFact(step)] : [{ say: 'synced', node }, commit]

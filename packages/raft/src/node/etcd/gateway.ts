@@ -93,7 +93,8 @@ export class EtcdServer {
     const { member, calls } = this.#state
     const { isStarting } = member
     member.tick()
-    if (member.isOutside) for (const call of calls) if (call.method.isStream) call.end(notAMember())
+    if (member.isNonMember)
+      for (const call of calls) if (call.method.isStream) call.end(notAMember())
     if (isStarting) for (const call of calls) call.awaitFirstLeader()
     this.#leaderlessTicks = member.hasLeader || isStarting ? 0 : this.#leaderlessTicks + 1
     const timeoutMs = leaderlessTimeouts * member.node.config.electionTimeoutMinMs

@@ -28,6 +28,6 @@ export function bytesOfText(text: string): Uint8Array | undefined {
 }
 
 /** Encodes bytes as a string. Other values pass through to the operation's validation. */
-export function stored<Other>(value: Uint8Array | Other): string | Other {
+export function toStoredValue<Other>(value: Uint8Array | Other): string | Other {
   return value instanceof Uint8Array ? textOfBytes(value) : value
 }

@@ -35,8 +35,8 @@ export class StoreConnection {
     this.port = port
     this.client = new TryRaftClient(port, options, storeFormat)
     const { attemptTimeoutMs = 500, backoffMs = 20, watchWaitMs: waitMs = 5000, signal } = options
-    const { nodes, obstacles } = this.client
-    this.#pollOptions = { nodes, obstacles, attemptTimeoutMs, backoffMs, waitMs }
+    const { nodes, obstacles: stopConditions } = this.client
+    this.#pollOptions = { nodes, stopConditions, attemptTimeoutMs, backoffMs, waitMs }
     this.#ended = {
       get aborted() {
         return signal?.aborted === true || port.isClosed === true
@@ -46,7 +46,7 @@ export class StoreConnection {
   }
 
   /** Runs one operation. With `from` any node may serve a read; without it the leader does. */
-  ask(op: StoreOp, options: ReadOptions | undefined): Promise<Outcome<StoreValue>> {
+  execute(op: StoreOp, options: ReadOptions | undefined): Promise<Outcome<StoreValue>> {
     const mayUseAnyNode = options?.from !== undefined && this.client.refusalOf(op) === undefined
     const read = mayUseAnyNode ? readIn(op) : undefined
     return read === undefined ? this.client.propose(op, options) : this.client.query(read, options)
@@ -83,7 +83,7 @@ export class StoreConnection {
     { fromRevision, signal }: WatchOptions,
   ): Promise<StoreOutcome<Revision>> {
     if (fromRevision === undefined) {
-      const now = await this.ask({ type: 'range', ...range, countOnly: true }, { signal })
+      const now = await this.execute({ type: 'range', ...range, countOnly: true }, { signal })
       return toOutcome('range', now, ({ revision }) => revision + 1)
     }
     // Without the cluster ID, a watcher would trust a node of another cluster.

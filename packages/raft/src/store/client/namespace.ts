@@ -33,9 +33,9 @@ export class Namespace {
   }
 
   /** Strips the prefix from a response. */
-  answer<Value extends StoreValue | TxnStepResult>(value: Value): Value {
+  response<Value extends StoreValue | TxnStepResult>(value: Value): Value {
     if (value.type === 'txn')
-      return { ...value, results: value.results.map((one) => this.answer(one)) }
+      return { ...value, results: value.results.map((one) => this.response(one)) }
     if (value.type === 'range') {
       const next = value.next === undefined ? {} : { next: this.#key(value.next) }
       return { ...value, ...next, kvs: value.kvs.map((kv) => this.#kv(kv)) }

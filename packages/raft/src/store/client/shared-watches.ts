@@ -12,7 +12,7 @@ import {
 } from './watch-poller.ts'
 
 /** The maximum number of watchers per request. */
-export const sharersMax = 100
+export const watchersPerPollMax = 100
 
 /** The approximate size limit of the ranges in one request. A larger range gets its own. */
 const rangesBytesMax = 64 * 1024
@@ -36,8 +36,8 @@ export class SharedWatches {
   /** Creates a multiplexed watcher. The caller must eventually call its `leave`. */
   watcher(range: KeyRange, filter: WatchFilter, from: Revision): SharedWatcher {
     this.#groups = this.#groups.filter(({ members }) => members.size > 0)
-    const { founding } = this.#pollOptions.nodes
-    const known = this.#groups.find((one) => one.founding === founding && one.hasRoomFor(range))
+    const { founding: clusterId } = this.#pollOptions.nodes
+    const known = this.#groups.find((one) => one.clusterId === clusterId && one.hasRoomFor(range))
     const group = known ?? new Group(this.#port, this.#pollOptions, this.#signal)
     if (known === undefined) this.#groups = [...this.#groups, group]
     return new SharedWatcher(group, range, filter, from)
@@ -71,7 +71,7 @@ export class SharedWatcher {
   }
 
   /** Waits for the next response. `undefined` means that the poll brought no information; poll again. */
-  ask(): Promise<WatchAnswer | undefined> {
+  poll(): Promise<WatchAnswer | undefined> {
     if (this.#problem !== undefined)
       return Promise.resolve({ type: 'refused', text: this.#problem })
     return new Promise((settle) => {
@@ -85,7 +85,7 @@ export class SharedWatcher {
   }
 
   /** Receives its part of a response that covers all revisions before `next`. */
-  take(response: WatchAnswer | undefined, next: Revision): void {
+  deliver(response: WatchAnswer | undefined, next: Revision): void {
     const own = response === undefined ? undefined : this.#filterResponse(response, next)
     this.#next = Math.max(this.#next, next)
     this.#resolve?.(own)
@@ -120,7 +120,7 @@ class Group {
   /** The watchers that have not left. */
   readonly members: Set<SharedWatcher> = new Set()
   /** The ID of the watched cluster, if known. */
-  readonly founding: number | undefined
+  readonly clusterId: number | undefined
   readonly #port: Port
   readonly #pollOptions: PollOptions
   readonly #signal: Pick<Signal, 'aborted'>
@@ -130,16 +130,16 @@ class Group {
   #onJoined: () => void = () => {}
 
   constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'>) {
-    this.founding = pollOptions.nodes.founding
+    this.clusterId = pollOptions.nodes.founding
     this.#port = port
-    this.#pollOptions = { ...pollOptions, founding: this.founding }
+    this.#pollOptions = { ...pollOptions, founding: this.clusterId }
     this.#signal = signal
   }
 
   hasRoomFor(range: KeyRange): boolean {
     let bytes = rangeBytes(range)
     for (const member of this.members) bytes += rangeBytes(member.range)
-    return this.members.size < sharersMax && bytes <= rangesBytesMax
+    return this.members.size < watchersPerPollMax && bytes <= rangesBytesMax
   }
 
   wait(watcher: SharedWatcher): void {
@@ -178,7 +178,7 @@ class Group {
       if (response === 'joined') return
       if (response === undefined && !this.#signal.aborted && this.#waiting.size > 0) continue
       for (const member of watchers) {
-        if (this.#waiting.delete(member)) member.take(response, poller.next)
+        if (this.#waiting.delete(member)) member.deliver(response, poller.next)
       }
       return
     }
@@ -203,7 +203,7 @@ function widest(filters: readonly WatchFilter[]): WatchFilter {
  * compacted.
  */
 export async function* responsesOf(
-  poller: SharedWatcher,
+  watcher: SharedWatcher,
   options: WatchOptions,
   client: Pick<Signal, 'aborted'>,
 ): AsyncGenerator<WatchAnswer, void, undefined> {
@@ -211,12 +211,12 @@ export async function* responsesOf(
   const isOver = (): boolean => signal?.aborted === true || client.aborted
   try {
     while (!isOver()) {
-      const response = await unlessAborted(poller.ask(), signal)
+      const response = await unlessAborted(watcher.poll(), signal)
       if (response === undefined || (response.type === 'progress' && progress !== true)) continue
       yield response
       if (response.type === 'compacted' || response.type === 'refused') return
     }
   } finally {
-    poller.leave()
+    watcher.leave()
   }
 }

@@ -29,7 +29,7 @@ import type {
 } from '../operation.ts'
 import { everyKey, type KeyRange } from '../range.ts'
 import { isOperation } from '../well-formed.ts'
-import { bytesOfText, stored, type TextOrBytes } from './bytes.ts'
+import { bytesOfText, type TextOrBytes, toStoredValue } from './bytes.ts'
 import type { StoreConnection } from './connection.ts'
 import { Namespace } from './namespace.ts'
 import { callRules, watchRules } from './option-rules.ts'
@@ -100,12 +100,12 @@ export class TryStoreClient {
       return Promise.resolve(failed('malformed', 'a put needs a value, or ignoreValue'))
     if (options === undefined)
       return this.#execute(
-        { type: 'put', key, value: stored(value as TextOrBytes) },
+        { type: 'put', key, value: toStoredValue(value as TextOrBytes) },
         options,
         nothing,
       )
     const { signal, timeoutMs, ...rest } = options
-    const given = value === undefined ? {} : { value: stored(value) }
+    const given = value === undefined ? {} : { value: toStoredValue(value) }
     return this.#step({ type: 'put', key, ...given, ...rest }, { signal, timeoutMs })
   }
 
@@ -127,7 +127,7 @@ export class TryStoreClient {
     to: TextOrBytes,
     options?: CallOptions,
   ): Promise<StoreOutcome<boolean>> {
-    const op = { type: 'cas', key, from: stored(from), to: stored(to) } as const
+    const op = { type: 'cas', key, from: toStoredValue(from), to: toStoredValue(to) } as const
     return this.#execute(op, options, ({ swapped }) => swapped)
   }
 
@@ -260,10 +260,14 @@ export class TryStoreClient {
     // Prefixing would coerce any key to a string, so a malformed operation is passed on unchanged and
     // rejected.
     if (namespace === undefined || !isOperation(op))
-      return toOutcome<Op['type'], Value>(op.type, await this.#connection.ask(op, options), pick)
-    const outcome = await this.#connection.ask(namespace.operation(op), options)
+      return toOutcome<Op['type'], Value>(
+        op.type,
+        await this.#connection.execute(op, options),
+        pick,
+      )
+    const outcome = await this.#connection.execute(namespace.operation(op), options)
     return toOutcome<Op['type'], Value>(op.type, outcome, (response) =>
-      pick(namespace.answer(response)),
+      pick(namespace.response(response)),
     )
   }
 

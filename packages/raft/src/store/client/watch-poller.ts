@@ -35,7 +35,7 @@ export type WatchAnswer =
 /** The nodes that a watcher polls, and its timeouts. */
 export interface PollOptions {
   readonly nodes: KnownNodes
-  readonly obstacles?: StopConditions
+  readonly stopConditions?: StopConditions
   /** The ID of the watched cluster, if known. */
   readonly founding?: number | undefined
   /** How long a node may hold a long poll without events. */
@@ -90,19 +90,19 @@ export class WatchPoller {
    * tries another node.
    */
   async ask(): Promise<WatchAnswer | undefined> {
-    const { waitMs, founding, nodes, obstacles } = this.#pollOptions
+    const { waitMs, founding: clusterId, nodes, stopConditions } = this.#pollOptions
     for (;;) {
-      if (founding !== undefined && founding !== nodes.founding)
+      if (clusterId !== undefined && clusterId !== nodes.founding)
         return { type: 'refused', text: otherCluster }
-      const obstacle = obstacles?.to(undefined)
-      if (obstacle?.code === 'refused') return { type: 'refused', text: obstacle.text }
+      const stopReason = stopConditions?.to(undefined)
+      if (stopReason?.code === 'refused') return { type: 'refused', text: stopReason.text }
       const request = {
         type: 'Watch',
         range: this.#range,
         filter: this.#filter,
         fromRevision: this.#next,
         waitMs,
-        ...(founding === undefined ? {} : { founding }),
+        ...(clusterId === undefined ? {} : { founding: clusterId }),
         ...(this.#skip === 0 ? {} : { skip: this.#skip }),
         ...(this.#moreRanges.length === 0 ? {} : { more: this.#moreRanges }),
       } as const
@@ -127,6 +127,7 @@ export class WatchPoller {
     const node = inTurn(nodes.members, this.#target)
     const reply = await this.#port.call(node, request, waitMs + attemptTimeoutMs)
     const result = reply === undefined ? undefined : watchResultIn(reply)
+    // The node may have been removed, so refresh the members.
     if (reply === undefined || result?.type === 'other-cluster') nodes.silent()
     return result
   }

@@ -25,7 +25,7 @@ function isStoreOfItsOwn(Kind: typeof Namespace) {
         alone.apply({ type: 'put', key: 'A', value: 'other' }, 1)
       }
       for (const op of ops) {
-        expect(namespace.answer(shared.apply(namespace.operation(op), 900))).toEqual(
+        expect(namespace.response(shared.apply(namespace.operation(op), 900))).toEqual(
           alone.apply(op, 900),
         )
       }

@@ -2,7 +2,11 @@ import type { Context, Message, Port, Reply } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { KnownNodes } from '../../../src/core/client/known-nodes.ts'
-import { responsesOf, SharedWatches, sharersMax } from '../../../src/store/client/shared-watches.ts'
+import {
+  responsesOf,
+  SharedWatches,
+  watchersPerPollMax,
+} from '../../../src/store/client/shared-watches.ts'
 import { storeDefaults } from '../../../src/store/config.ts'
 import type { Watch, WatchReply } from '../../../src/store/messages.ts'
 import type { StoreOp } from '../../../src/store/operation.ts'
@@ -110,7 +114,7 @@ describe('watchers of one client', () => {
 
   it('share their questions, up to a limit', async () => {
     const world = new World(1)
-    for (let i = 0; i < 2 * sharersMax; i++) world.watch({ key: `k${i}` }, {}, 2)
+    for (let i = 0; i < 2 * watchersPerPollMax; i++) world.watch({ key: `k${i}` }, {}, 2)
     for (let i = 0; i < 10; i++) await turn()
     expect(world.questions.map(({ more }) => more?.length)).toEqual([99, 99])
     world.closing.abort()
@@ -120,7 +124,7 @@ describe('watchers of one client', () => {
     const world = new World(1)
     const seen = world.watch({ key: 'a' }, {}, 2)
     const odd = world.shared.watcher({ key: 'a\ud83d' }, {}, 2)
-    expect(await odd.ask()).toMatchObject({ type: 'refused' })
+    expect(await odd.poll()).toMatchObject({ type: 'refused' })
     world.apply({ type: 'put', key: 'a', value: '1' })
     for (let i = 0; i < 10; i++) await turn()
     expect(seen).toHaveLength(1)
@@ -133,7 +137,7 @@ describe('the room in a question', () => {
     const world = new World(1000)
     world.watch({ key: 'first' }, {}, 2)
     const signal = AbortSignal.abort()
-    for (let i = 0; i < sharersMax; i++) {
+    for (let i = 0; i < watchersPerPollMax; i++) {
       await responsesOf(world.shared.watcher({ key: 'a' }, {}, 2), { signal }, undefined).next()
     }
     world.watch({ key: 'last' }, {}, 2)

@@ -14,8 +14,8 @@ export interface Transport {
   readonly input: Readable
   readonly output: Writable
   readonly splitter: Splitter
-  /** The request that an empty body stands for, if there is one. */
-  readonly implied?: Buffer
+  /** The default request for an empty body, if there is one. */
+  readonly defaultRequest?: Buffer
   /** The client's own timeout. */
   readonly timeoutMs: Milliseconds | undefined
   /** Whether the client wants an error from a member without a leader, so that it can fail over. */
@@ -80,7 +80,7 @@ export class Call implements Channel {
     output.on('close', () => this.#closed())
     if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
     const { member } = this.#state
-    if (member.isOutside) return this.end(notAMember())
+    if (member.isNonMember) return this.end(notAMember())
     if (this.timeoutMs === 0)
       return this.end(new StatusError('deadlineExceeded', 'context deadline exceeded'))
     if (!this.requiresLeader || member.hasLeader) return
@@ -162,9 +162,9 @@ export class Call implements Channel {
   }
 
   #inputEnded(): void {
-    const { splitter, implied } = this.#transport
-    if (splitter.heldBytes > 0) throw invalid('the body ends within a message')
-    if (this.#input === 'empty' && implied !== undefined) this.#onData(implied)
+    const { splitter, defaultRequest } = this.#transport
+    if (splitter.bufferedBytes > 0) throw invalid('the body ends within a message')
+    if (this.#input === 'empty' && defaultRequest !== undefined) this.#onData(defaultRequest)
     this.#input = 'ended'
     this.#proceed()
   }
@@ -190,7 +190,7 @@ export class Call implements Channel {
   #receive(message: Buffer): void {
     const { name, isStream } = this.method
     const request = this.#transport.decode(message)
-    const reportOutcome = this.#connection.shown?.asked(requestText(name, request))
+    const reportOutcome = this.#connection.monitor?.asked(requestText(name, request))
     if (isStream) {
       this.#requestBytes -= message.length
       reportOutcome?.('OK')
@@ -200,11 +200,11 @@ export class Call implements Channel {
 
   #updateBufferedBytes(): void {
     const { splitter, output } = this.#transport
-    this.#setBufferedBytes(splitter.heldBytes + this.#requestBytes + output.writableLength)
+    this.#setBufferedBytes(splitter.bufferedBytes + this.#requestBytes + output.writableLength)
   }
 
   #setBufferedBytes(bytes: number): void {
-    this.#connection.heldBytes += bytes - this.#bufferedBytes
+    this.#connection.bufferedBytes += bytes - this.#bufferedBytes
     this.#bufferedBytes = bytes
   }
 

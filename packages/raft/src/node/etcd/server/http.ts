@@ -81,7 +81,7 @@ function transportOf(state: ServerState, method: Method, exchange: Exchange): Tr
     output,
     // base64 takes four characters for three bytes.
     splitter: new JsonSplitter(Math.ceil((state.messageBytesMax * 4) / 3)),
-    ...(!method.isStream && { implied: Buffer.from('{}') }),
+    ...(!method.isStream && { defaultRequest: Buffer.from('{}') }),
     timeoutMs: undefined,
     requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
     decode: (message) => decodeJson(method.request, message),

@@ -11,7 +11,7 @@ import { type GatewayNode, isAdmitted, listeningOptions, type TlsOptions } from 
 import { followRenewals, listenOn } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { ServerState } from './call.ts'
-import { Connection, heldBytesMax } from './connection.ts'
+import { bufferedBytesMax, Connection } from './connection.ts'
 import { withAuthorityFilter } from './filtered-socket.ts'
 import { serveGrpc } from './grpc.ts'
 import { serveHttp } from './http.ts'
@@ -29,7 +29,7 @@ const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: h
 const http2Options = {
   settings: { maxConcurrentStreams: 4096, initialWindowSize: windowBytes },
   // In megabytes. Node's own limit must not end streams before ours does.
-  maxSessionMemory: (4 * heldBytesMax) / 2 ** 20,
+  maxSessionMemory: (4 * bufferedBytesMax) / 2 ** 20,
   // Clients end every watch with a reset, and Node closes a connection after 1,000 of them by default.
   streamResetBurst: 100_000,
   streamResetRate: 10_000,
@@ -40,7 +40,7 @@ const preface = 'PRI '
 /** One port that serves gRPC and JSON. The first bytes of a connection determine the HTTP version. */
 export class Listener {
   readonly #state: ServerState
-  readonly #show: GatewayNode['show']
+  readonly #monitorClient: GatewayNode['show']
   readonly #server: Server
   readonly #http1 = createHttp1(http1Options)
   readonly #sockets = new Set<Socket>()
@@ -49,7 +49,7 @@ export class Listener {
 
   constructor(state: ServerState, tls: TlsOptions | undefined, show: GatewayNode['show']) {
     this.#state = state
-    this.#show = show
+    this.#monitorClient = show
     this.#server =
       tls === undefined
         ? createServer((socket) => this.#detectProtocol(socket))
@@ -126,7 +126,7 @@ export class Listener {
       if (first.length < preface.length) return void socket.destroy()
       clearTimeout(timer)
       socket.off('readable', sniff).unshift(first)
-      const connection = new Connection(socket, this.#show)
+      const connection = new Connection(socket, this.#monitorClient)
       if (first.toString() === preface) return this.#serveHttp2(socket, connection)
       this.#connections.set(socket, connection)
       this.#http1.emit('connection', socket)

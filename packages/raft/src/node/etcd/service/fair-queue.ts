@@ -8,7 +8,7 @@ export class FairQueue {
     this.#free = permits
   }
 
-  waitingOf(client: object): number {
+  queuedCount(client: object): number {
     return this.#waiting.get(client)?.size ?? 0
   }
 

@@ -10,7 +10,7 @@ import { History } from '../../../store/history.ts'
 import type { KeyValue } from '../../../store/key-value.ts'
 import type { RangeOp, RangeResult } from '../../../store/operation.ts'
 import { readRange } from '../../../store/read-range.ts'
-import { heldKvBytes } from '../../../store/size.ts'
+import { kvMemoryBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { invalid } from '../wire/status.ts'
 import type { Channel } from './channel.ts'
@@ -53,10 +53,10 @@ export class LongRanges {
     const semaphore = this.#semaphores.get(channel.client) ?? new Semaphore(perClientMax)
     this.#semaphores.set(channel.client, semaphore)
     await semaphore.run(async () => {
-      const retained = { bytes: 0, compactedBytes: this.#store.history.compactedBytes }
-      this.#inFlight.set(channel, retained)
+      const pinned = { bytes: 0, compactedBytes: this.#store.history.compactedBytes }
+      this.#inFlight.set(channel, pinned)
       try {
-        const { kvs, ...result } = await this.#read(op, channel, retained)
+        const { kvs, ...result } = await this.#read(op, channel, pinned)
         const head = responseOf({ ...result, kvs: [] }, this.#header(result.revision))
         await channel.sendInParts({ head, field: 'kvs', parts: () => partsOf(kvs) })
       } finally {
@@ -69,15 +69,15 @@ export class LongRanges {
   tick(): void {
     const { history, limits } = this.#store
     const { quotaBytes = 0 } = limits
-    let room = Math.max(pinLimits.bytesMin, pinLimits.shareOfQuota * quotaBytes)
+    let budgetBytes = Math.max(pinLimits.bytesMin, pinLimits.shareOfQuota * quotaBytes)
     for (const [channel, { bytes, compactedBytes }] of [...this.#inFlight].toReversed()) {
-      const kept = Math.min(bytes, history.compactedBytes - compactedBytes)
-      if (kept > room || performance.now() > channel.deadline) channel.abort()
-      else room -= kept
+      const pinnedBytes = Math.min(bytes, history.compactedBytes - compactedBytes)
+      if (pinnedBytes > budgetBytes || performance.now() > channel.deadline) channel.abort()
+      else budgetBytes -= pinnedBytes
     }
   }
 
-  async #read(op: RangeOp, channel: Channel, retained: PinnedRange): Promise<RangeResult> {
+  async #read(op: RangeOp, channel: Channel, pinned: PinnedRange): Promise<RangeResult> {
     // This fails if the revision was compacted while the range waited.
     const { key, revision = 0 } = op
     const probe = { type: 'range', key, revision, countOnly: true } as const
@@ -90,8 +90,8 @@ export class LongRanges {
       if (channel.hasEnded) throw invalid('the call has ended')
       const value = await this.#reads.run(channel, () => read(part))
       keys += value.kvs.length
-      for (const kv of value.kvs) retained.bytes += heldKvBytes(kv)
-      if (isSortable(op, keys, retained.bytes)) return { type: 'ok', value }
+      for (const kv of value.kvs) pinned.bytes += kvMemoryBytes(kv)
+      if (isSortable(op, keys, pinned.bytes)) return { type: 'ok', value }
       throw invalid(
         `a sorted range has at most ${sortLimits.keysMax} keys, and one that is sorted by value at most ${sortLimits.valueBytesMax} bytes: read it without sorting`,
       )
@@ -117,7 +117,7 @@ function* partsOf(kvs: readonly KeyValue[]): Generator<readonly object[]> {
   let bytes = 0
   for (const kv of kvs) {
     part.push(kvResponseOf(kv))
-    bytes += heldKvBytes(kv)
+    bytes += kvMemoryBytes(kv)
     if (bytes < partBytes) continue
     yield part
     part = []

@@ -72,7 +72,7 @@ export class Member {
   }
 
   /** Whether the log of this node does not count it among the members: it was removed, or is still joining. */
-  get isOutside(): boolean {
+  get isNonMember(): boolean {
     return !this.isEmpty && !isMember(this.node.raft.log.configuration, this.node.id)
   }
 

@@ -120,16 +120,16 @@ export function isSerializable({ success, failure }: TxnRequest): boolean {
 }
 
 /** Rejects a step that is invalid in every state. etcd reports these errors before others. */
-export function checked<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
+export function validated<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
   const code = validateStep(step)
   if (code !== undefined) throw errorOf({ code, text: code })
   return step
 }
 
 function stepOf(step: RequestOp, max: number): TxnStep {
-  if (step.request_range !== null) return checked(rangeOf(step.request_range))
-  if (step.request_put !== null) return checked(putOf(step.request_put))
-  if (step.request_delete_range !== null) return checked(deleteOf(step.request_delete_range))
+  if (step.request_range !== null) return validated(rangeOf(step.request_range))
+  if (step.request_put !== null) return validated(putOf(step.request_put))
+  if (step.request_delete_range !== null) return validated(deleteOf(step.request_delete_range))
   if (step.request_txn !== null) return txnOf(step.request_txn, max)
   throw etcdError('key-not-found')
 }

@@ -56,7 +56,7 @@ async function check(
 
 /** Why a linearizable read fails; empty if it succeeds. */
 async function whyUnreadable(member: Member): Promise<string> {
-  if (member.isOutside) return 'NOT A MEMBER'
+  if (member.isNonMember) return 'NOT A MEMBER'
   if (!member.hasLeader) return 'RAFT NO LEADER'
   const late = (): Error => etcdError('timeout')
   return await withDeadline(member.barrier.wait(), { timeoutMs, late }).then(

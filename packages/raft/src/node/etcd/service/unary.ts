@@ -18,15 +18,15 @@ import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller, Channel } from './channel.ts'
 import type { Member } from './member.ts'
 import {
-  numberMax,
-  checked,
   countOf,
   deleteOf,
   isSerializable,
   leaseOf,
+  numberMax,
   putOf,
   rangeOf,
   txnOf,
+  validated,
 } from './operations.ts'
 import { valueOf } from './outcomes.ts'
 import { responseOf } from './responses.ts'
@@ -48,7 +48,7 @@ export async function range(
   request: RangeRequest,
   channel: Channel,
 ): Promise<object | undefined> {
-  const op = checked(rangeOf(request))
+  const op = validated(rangeOf(request))
   if (!request.serializable || member.isEmpty) await member.barrier.wait()
   const result = valueOf(await member.reads.query(op, channel))
   if (result.next === undefined) return responseOf(result, member.header(result.revision))
@@ -114,7 +114,7 @@ export const keepAlive: Unary<LeaseRequest> = async (member, { ID }, caller) => 
   return { header: member.header(kept.revision), ID, TTL: Math.ceil(kept.ttlMs / 1000) }
 }
 
-/** Only the leader knows the time of the log. */
+/** Forwarded to the leader, because only it knows the current log time. */
 export const timeToLive: Unary<LeaseRequest & { readonly keys: boolean }> = async (
   member,
   { ID, keys },

@@ -1,6 +1,6 @@
 import type { Revision } from '../../../store/key-value.ts'
 import { everyKey, type KeyRange } from '../../../store/range.ts'
-import { heldKvBytes } from '../../../store/size.ts'
+import { kvMemoryBytes } from '../../../store/size.ts'
 import type { Store } from '../../../store/store.ts'
 import { eventOf, type WatchEvent, type WatchFilter } from '../../../store/watch-event.ts'
 import type { WatchCreateRequest } from '../wire/requests.ts'
@@ -21,8 +21,8 @@ export interface Batch {
 
 /** The approximate size of an event in a response. */
 export function eventBytes(event: WatchEvent): number {
-  const own = event.type === 'put' ? heldKvBytes(event.kv) : event.key.length
-  return own + heldKvBytes(event.prevKv ?? null)
+  const own = event.type === 'put' ? kvMemoryBytes(event.kv) : event.key.length
+  return own + kvMemoryBytes(event.prevKv ?? null)
 }
 
 /**

@@ -33,7 +33,7 @@ interface Lane {
 }
 
 export class WriteForwarder {
-  readonly #short: Lane
+  readonly #small: Lane
   readonly #keepAlives: Lane
   readonly #large: Lane
   readonly #costly: Lane
@@ -51,7 +51,7 @@ export class WriteForwarder {
       return { queue, propose: (op, limits) => session.propose(op, limits) }
     }
     const idle: Session[] = []
-    this.#short = shared()
+    this.#small = shared()
     this.#keepAlives = shared()
     this.#large = {
       queue: new FairQueue(exclusiveMax),
@@ -67,7 +67,7 @@ export class WriteForwarder {
   /** @throws {StatusError} if the write was not sent. */
   async propose(op: StoreOp, { client, timeoutMs }: Caller): Promise<Outcome<StoreValue>> {
     const { queue, propose } = this.#laneOf(op)
-    if (queue.waitingOf(client) >= waitingMax) throw etcdError('overloaded')
+    if (queue.queuedCount(client) >= waitingMax) throw etcdError('overloaded')
     const turn = queue.acquire(client)
     let leftMs = timeoutMs
     if (turn !== undefined) {
@@ -88,7 +88,7 @@ export class WriteForwarder {
     if (op.type === 'txn' && keysScanned(op, this.#store) > cheapKeysMax) return this.#costly
     const mayBeLarge =
       op.type === 'txn' ? returnsValues(op) : op.type === 'time-to-live' && op.keys === true
-    return mayBeLarge ? this.#large : this.#short
+    return mayBeLarge ? this.#large : this.#small
   }
 }
 

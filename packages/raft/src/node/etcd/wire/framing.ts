@@ -4,7 +4,7 @@ import { invalid, StatusError } from './status.ts'
 /** Splits one body into messages. */
 export interface Splitter {
   /** How many bytes of an incomplete message it holds. */
-  readonly heldBytes: number
+  readonly bufferedBytes: number
   /**
    * Returns the messages that a chunk completes.
    *
@@ -83,7 +83,7 @@ export class FrameSplitter implements Splitter {
     this.#bytesMax = bytesMax
   }
 
-  get heldBytes(): number {
+  get bufferedBytes(): number {
     return this.#pending.length
   }
 
@@ -116,7 +116,7 @@ export class JsonSplitter implements Splitter {
     this.#bytesMax = bytesMax
   }
 
-  get heldBytes(): number {
+  get bufferedBytes(): number {
     return this.#pending.length
   }
 
