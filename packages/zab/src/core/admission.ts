@@ -8,7 +8,7 @@ export interface Load {
 }
 
 /** Whether one more request stays within the hard limits of a server. A single request always does. */
-export function mayWait(
+export function isWithinHardLimits(
   load: Load,
   bytes: number,
   { waitingMax, waitingBytesMax }: Pick<ZabConfig, 'waitingMax' | 'waitingBytesMax'>,
@@ -43,7 +43,7 @@ export class Admission {
 
   /** Whether a client with this load may add a request of this size. */
   admits(client: Load, bytes: number): boolean {
-    if (!mayWait(this.#total, bytes, this.#config)) return false
+    if (!isWithinHardLimits(this.#total, bytes, this.#config)) return false
     return this.#isWithin(this.#total, 1) || this.#isWithin(client, this.#clients)
   }
 

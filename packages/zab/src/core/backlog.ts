@@ -1,5 +1,5 @@
 import { assert, type NodeId } from '@lockstep/process'
-import { type Load, mayWait } from './admission.ts'
+import { isWithinHardLimits, type Load } from './admission.ts'
 import type { ZabConfig } from './config.ts'
 import { sizeOf } from './size.ts'
 import type { Origin } from './txn.ts'
@@ -41,7 +41,7 @@ export class Backlog {
   add(op: unknown, origin: Origin, isUrgent: boolean): boolean {
     const load = this.#loadOf(origin)
     const bytes = sizeOf(op)
-    if (!mayWait(load, bytes, this.#limits)) return false
+    if (!isWithinHardLimits(load, bytes, this.#limits)) return false
     load.count++
     load.bytes += bytes
     const lane = isUrgent ? this.#urgent : this.#ordinary

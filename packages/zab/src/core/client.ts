@@ -60,7 +60,7 @@ export interface ZabCallOptions {
 /** One call of a client. */
 interface Call {
   readonly signal: Signal | undefined
-  /** Whether a server may have its operation now. */
+  /** Whether the operation may have reached a server. */
   isInFlight: boolean
 }
 
@@ -76,7 +76,7 @@ export const failureMessages: Readonly<Record<RefusalCode | 'no-answer', string>
 
 type RequestMessage = Message & Readonly<Record<string, unknown>>
 type Result = ClientResult | { readonly type: 'refused'; readonly code: 'no-answer' }
-type Attempt = (left: Milliseconds) => Promise<Result>
+type Attempt = (remainingMs: Milliseconds) => Promise<Result>
 
 const unknown = { type: 'unknown', text: 'the server gave no answer in time' } as const
 
@@ -85,7 +85,7 @@ const aborted = { type: 'failed', code: 'aborted', text: 'the call was aborted' 
 const closed = { type: 'failed', code: 'no-answer', text: 'the client is closed' } as const
 
 /** The mean backoff after all servers have refused. It doubles while they are overloaded. */
-const pauseMs = 20
+const backoffMs = 20
 
 /**
  * A client of a replicated machine. It uses one server, and fails over to the next one when that server is
@@ -125,7 +125,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   /** Broadcasts an operation, which all servers apply. */
   write(op: Operation, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
     const call = { signal, isInFlight: false }
-    return this.#serialized(call, (left) => this.#write(op, left, call))
+    return this.#serialized(call, (remainingMs) => this.#write(op, remainingMs, call))
   }
 
   /**
@@ -133,10 +133,10 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
    * this client has seen.
    */
   read(query: Query, { signal }: ZabCallOptions = {}): Promise<Outcome<Answer>> {
-    return this.#serialized({ signal, isInFlight: false }, async (left) => {
+    return this.#serialized({ signal, isInFlight: false }, async (remainingMs) => {
       if (!fits(query, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
       const read = { type: 'Read', seen: this.#lastZxidSeen, query }
-      return (await this.#request(read, left)) ?? { type: 'refused', code: 'no-answer' }
+      return (await this.#request(read, remainingMs)) ?? { type: 'refused', code: 'no-answer' }
     })
   }
 
@@ -160,7 +160,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
   /** Tries one server after the other, until one does not refuse. */
   async #retry(attempt: Attempt, signal: Signal | undefined): Promise<Outcome<Answer>> {
     const deadline = this.#port.elapsed() + this.#options.timeoutMs
-    const backoff = new Backoff(this.#port, pauseMs)
+    const backoff = new Backoff(this.#port, backoffMs)
     for (let refusals = 1; ; refusals++) {
       if (signal?.aborted === true) return aborted
       if (this.#port.isClosed === true) return closed
@@ -180,20 +180,23 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     }
   }
 
-  async #write(op: Operation, left: Milliseconds, call: Call): Promise<Result> {
+  async #write(op: Operation, remainingMs: Milliseconds, call: Call): Promise<Result> {
     if (!fits(op, operationBytesMax)) return { type: 'refused', code: 'bad-operation' }
     // A write over a connection that the server forgot ends as `unknown`. So an old one is not trusted.
     const isOld = this.#port.elapsed() - this.#confirmedAt > this.#options.attemptTimeoutMs
     if (this.#connection === undefined || isOld) {
-      const connected = await this.#request({ type: 'Connect' }, left)
+      const connected = await this.#request({ type: 'Connect' }, remainingMs)
       if (connected === undefined) return { type: 'refused', code: 'no-answer' }
       if (connected.type !== 'connected') return connected
       this.#connection = connected.connection
     }
     if (call.signal?.aborted === true) return { type: 'refused', code: 'no-answer' }
     call.isInFlight = true
-    const response = await this.#request({ type: 'Write', connection: this.#connection, op }, left)
-    if (response !== undefined && isCertain(response)) {
+    const response = await this.#request(
+      { type: 'Write', connection: this.#connection, op },
+      remainingMs,
+    )
+    if (response !== undefined && isDefinite(response)) {
       call.isInFlight = response.type !== 'refused'
       this.#confirmedAt = this.#port.elapsed()
       return response
@@ -204,13 +207,16 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     return { type: 'unknown' }
   }
 
-  async #request(request: RequestMessage, left: Milliseconds): Promise<ClientResult | undefined> {
+  async #request(
+    request: RequestMessage,
+    remainingMs: Milliseconds,
+  ): Promise<ClientResult | undefined> {
     const { nodes, attemptTimeoutMs } = this.#options
     const node = inTurn(nodes, this.#node)
     const reply = await this.#port.call(
       node,
       request,
-      Math.max(1, Math.min(left, attemptTimeoutMs)),
+      Math.max(1, Math.min(remainingMs, attemptTimeoutMs)),
     )
     return reply === undefined ? undefined : resultIn(reply)
   }
@@ -225,7 +231,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
  *
  * Every other refusal comes from a server that knows the connection, and so accepts no other copy.
  */
-function isCertain(response: ClientResult): boolean {
+function isDefinite(response: ClientResult): boolean {
   return response.type === 'refused'
     ? response.code !== 'not-connected'
     : response.type !== 'unknown'

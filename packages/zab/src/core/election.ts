@@ -90,10 +90,10 @@ export class Election {
   }
 
   /** The leader begins an epoch. LOOKING servers must get the same epoch from all. */
-  enterEpoch(memory: EpochState): void {
-    const { currentEpoch: epoch } = memory
+  enterEpoch(epochState: EpochState): void {
+    const { currentEpoch: epoch } = epochState
     if (this.#vote === null || this.#vote.epoch === epoch) return
-    this.#vote = { ...this.#vote, epoch, founding: clusterIdOf(memory) }
+    this.#vote = { ...this.#vote, epoch, founding: clusterIdOf(epochState) }
   }
 
   /** This server follows a leader that others chose. */
@@ -106,8 +106,8 @@ export class Election {
   receive(from: NodeId, received: Notification): NodeId | undefined {
     const { voters } = this.#config
     if (!voters.includes(from) || received.vote === null) return undefined
-    const { leader, founding } = received.vote
-    const isSameCluster = this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)
+    const { leader, founding: clusterId } = received.vote
+    const isSameCluster = this.#rules.isSameEnsemble(this.#own?.founding ?? null, clusterId)
     if (!isSameCluster || !areSameVoters(voters, received.voters)) {
       if (!this.#foreignVoters.has(from)) this.#context.mark('met another ensemble', { from })
       this.#foreignVoters.add(from)
@@ -126,8 +126,8 @@ export class Election {
   }
 
   /** Sends this server's state and vote to another server. */
-  answer(to: NodeId, standing: Notification['standing']): void {
-    this.#context.send(to, this.#notification(standing))
+  answer(to: NodeId, serverState: Notification['standing']): void {
+    this.#context.send(to, this.#notification(serverState))
   }
 
   get #isAgreed(): boolean {
@@ -206,10 +206,10 @@ export class Election {
     if (this.#isAgreed) this.#context.setTimer(decideTimer, finalizeWaitMs)
   }
 
-  #notification(standing: Notification['standing']): Notification {
+  #notification(serverState: Notification['standing']): Notification {
     return {
       type: 'Notification',
-      standing,
+      standing: serverState,
       round: this.#round,
       vote: this.#vote,
       voters: this.voters,

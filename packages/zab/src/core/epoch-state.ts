@@ -31,14 +31,14 @@ export function clusterIdOf({ currentEpoch, founding }: EpochState): number | nu
 /** Whether a first leader must keep waiting for an observer, which may show that the ensemble exists. */
 export function awaitsObservers(
   { observers = [], bootstrapDelayMs = 0, initLimitMs }: ZabConfig & ZabOptions,
-  received: ReadonlyMap<NodeId, { readonly memory: EpochState | undefined }>,
+  received: ReadonlyMap<NodeId, { readonly epochState: EpochState | undefined }>,
   waitedMs: Milliseconds,
 ): boolean {
-  const isMissing = (id: NodeId): boolean => received.get(id)?.memory === undefined
+  const isMissing = (id: NodeId): boolean => received.get(id)?.epochState === undefined
   return waitedMs < Math.min(bootstrapDelayMs, initLimitMs / 2) && observers.some(isMissing)
 }
 
 /** Why a leader does not bootstrap an ensemble after an observer has shown a history. */
-export function onlyObserverHas(observer: NodeId): string {
+export function observerHistoryReason(observer: NodeId): string {
   return `the voters have empty disks, but the observer ${observer} has a history: recover from it with 'lockstep zk recover', or empty its directory to start anew`
 }

@@ -33,7 +33,7 @@ export class Feed {
   /** The unsent parts of a snapshot transfer. */
   #parts: UnsentParts | undefined
   readonly #form: Pick<MachineState, 'isText'> = {}
-  readonly #begin: Position
+  readonly #startPosition: Position
   /** The index of the last transaction that was sent. */
   #sent: number
   /** The follower enters the epoch with the history up to here. */
@@ -57,15 +57,15 @@ export class Feed {
     if (plan.way === 'snap') {
       const { at, parts, ...form } = state()
       this.#form = form
-      this.#begin = at
+      this.#startPosition = at
       const rest = parts[Symbol.iterator]()
       this.#parts = { next: rest.next(), rest }
     } else {
-      this.#begin = plan.after
+      this.#startPosition = plan.after
       const { zxid } = plan.after
       channel.send({ type: plan.way === 'diff' ? 'Diff' : 'Trunc', after: zxid })
     }
-    this.#sent = this.#begin.index
+    this.#sent = this.#startPosition.index
   }
 
   /** The index of the last transaction that was sent. */
@@ -117,7 +117,10 @@ export class Feed {
     unsent.next = unsent.rest.next()
     const isLast = unsent.next.done === true
     const bytes = sizeOf(parts)
-    this.#channel.send({ type: 'Snap', at: this.#begin, parts, ...this.#form, isLast }, bytes)
+    this.#channel.send(
+      { type: 'Snap', at: this.#startPosition, parts, ...this.#form, isLast },
+      bytes,
+    )
     if (isLast) this.#parts = undefined
   }
 

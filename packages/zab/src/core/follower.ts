@@ -10,12 +10,12 @@ export interface Follower {
   readonly isVoter: boolean
   readonly channel: Channel
   /** The epochs and cluster ID that it reported on connecting. */
-  memory: EpochState | undefined
+  epochState: EpochState | undefined
   /** After disk loss, it may rejoin once this transaction is committed. */
-  returnsAt: number | undefined
+  rejoinIndex: number | undefined
   hasLeaderInfo: boolean
   /** The last index sent to it before an epoch rollover. It served clients in that epoch. */
-  sentBefore: number | undefined
+  sentBeforeRollover: number | undefined
   /** Its response to the new epoch. */
   ackEpoch: AckEpoch | undefined
   /** Its packet stream, once a quorum has accepted the epoch. */
@@ -25,9 +25,9 @@ export interface Follower {
 }
 
 /** Resets a follower for an epoch rollover. Its epoch state then equals the leader's. */
-export function resetForEpoch(follower: Follower, memory: EpochState): void {
-  follower.memory = memory
-  follower.sentBefore = follower.feed?.sent
+export function resetForEpoch(follower: Follower, epochState: EpochState): void {
+  follower.epochState = epochState
+  follower.sentBeforeRollover = follower.feed?.sent
   follower.hasLeaderInfo = false
   follower.ackEpoch = undefined
   follower.feed = undefined

@@ -57,7 +57,7 @@ export class Following {
     context: NodeContext,
     config: ZabConfig,
     rules: Rules,
-    { storage, replica, leaps }: Components,
+    { storage, replica, epochJumps }: Components,
     { channel, needsSnapshot }: { readonly channel: Channel; readonly needsSnapshot: boolean },
   ) {
     this.#context = context
@@ -65,7 +65,7 @@ export class Following {
     this.#rules = rules
     this.#storage = storage
     this.#replica = replica
-    this.#epochJumps = leaps
+    this.#epochJumps = epochJumps
     this.channel = channel
     this.#needsSnapshot = needsSnapshot
     this.#committed = replica.applied.index
@@ -180,17 +180,17 @@ export class Following {
     this.channel.send({ type: 'Ack', zxid: history.place(acked).zxid })
   }
 
-  #onLeaderInfo({ epoch, founding }: LeaderInfo): ExitReason {
+  #onLeaderInfo({ epoch, founding: clusterId }: LeaderInfo): ExitReason {
     const storage = this.#storage
-    const { memory, syncedTo } = storage
-    const { acceptedEpoch, currentEpoch } = memory
-    if (!this.#rules.isSameEnsemble(clusterIdOf(memory), founding)) {
+    const { memory: epochState, syncedTo } = storage
+    const { acceptedEpoch, currentEpoch } = epochState
+    if (!this.#rules.isSameEnsemble(clusterIdOf(epochState), clusterId)) {
       return 'its leader belongs to another ensemble'
     }
     if (!this.#epochJumps.believes(epoch, acceptedEpoch))
       return `it does not believe epoch ${epoch}`
     const isNew = this.#rules.mayAcceptEpoch(epoch, acceptedEpoch)
-    const isAccepted = epoch === acceptedEpoch && founding === memory.founding
+    const isAccepted = epoch === acceptedEpoch && clusterId === epochState.founding
     if (!isNew && !isAccepted) return `epoch ${epoch} is over`
     const response: Packet = {
       type: 'AckEpoch',
@@ -198,7 +198,7 @@ export class Following {
       last: storage.history.last.zxid,
       needsSnapshot: this.#needsSnapshot,
     }
-    const position = isNew ? storage.acceptEpoch(epoch, founding) : syncedTo
+    const position = isNew ? storage.acceptEpoch(epoch, clusterId) : syncedTo
     if (isNew) this.#context.mark('accepted an epoch', { epoch })
     this.#held.push({ position, packet: () => response })
     return undefined

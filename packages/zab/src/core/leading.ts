@@ -1,11 +1,11 @@
-/** The three phases of a leader share its followers and its epoch, so they are in one file. */
+/** Over 450 lines: the three phases of a leader share its followers and its epoch. */
 import { assert, type Milliseconds, type NodeId, unreachable } from '@lockstep/process'
 import { drawFounding, type Leaps, majority, majorityIndex } from '@lockstep/process/replication'
 import type { Channel } from './channel.ts'
 import type { ZabConfig, ZabOptions } from './config.ts'
 import { Feed } from './feed.ts'
 import { resetForEpoch, type Follower, type FollowerView, viewOfFollower } from './follower.ts'
-import { awaitsObservers, clusterIdOf, onlyObserverHas } from './epoch-state.ts'
+import { awaitsObservers, clusterIdOf, observerHistoryReason } from './epoch-state.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import { Proposer } from './proposer.ts'
@@ -29,7 +29,7 @@ export type ExitReason = string | undefined
 export interface Components {
   readonly storage: Storage
   readonly replica: Replica
-  readonly leaps: Leaps
+  readonly epochJumps: Leaps
 }
 
 /** The LEADING state, including discovery and synchronization. */
@@ -65,21 +65,21 @@ export class Leading {
     context: NodeContext,
     config: ZabConfig & ZabOptions,
     rules: Rules,
-    { storage, replica, leaps }: Components,
+    { storage, replica, epochJumps }: Components,
   ) {
     this.#context = context
     this.#config = config
     this.#rules = rules
     this.#storage = storage
     this.#replica = replica
-    this.#epochJumps = leaps
+    this.#epochJumps = epochJumps
     this.#proposer = new Proposer(context, config, rules, { storage, replica })
     this.#isBootstrap = clusterIdOf(storage.memory) === null
     this.#phaseAt = context.elapsed()
     this.#committed = replica.applied.index
   }
 
-  /** The index up to which everything was committed when this leader was established. */
+  /** The commit index when this leader was established. Once that is applied, it may serve clients. */
   get beginning(): number | undefined {
     return this.#servingFrom
   }
@@ -113,7 +113,7 @@ export class Leading {
     return inEpoch - majority(this.#config.voters.length)
   }
 
-  /** How long ago this leader last heard from a majority. */
+  /** The time since this leader last had contact with a majority. */
   get unheardMs(): Milliseconds {
     const silences = this.#config.voters.map((id) =>
       id === this.#context.id ? 0 : (this.channelTo(id)?.silence ?? Number.POSITIVE_INFINITY),
@@ -124,8 +124,8 @@ export class Leading {
   /** The lowest index that was sent to any follower. */
   get sentToAll(): number {
     let sent = Number.POSITIVE_INFINITY
-    for (const { feed, sentBefore } of this.#followers.values()) {
-      sent = Math.min(sent, feed?.sent ?? sentBefore ?? sent)
+    for (const { feed, sentBeforeRollover } of this.#followers.values()) {
+      sent = Math.min(sent, feed?.sent ?? sentBeforeRollover ?? sent)
     }
     return sent
   }
@@ -147,10 +147,10 @@ export class Leading {
       id,
       isVoter: this.#config.voters.includes(id),
       channel,
-      memory: undefined,
-      returnsAt: undefined,
+      epochState: undefined,
+      rejoinIndex: undefined,
       hasLeaderInfo: false,
-      sentBefore: undefined,
+      sentBeforeRollover: undefined,
       ackEpoch: undefined,
       feed: undefined,
       acked: undefined,
@@ -198,7 +198,7 @@ export class Leading {
       case 'CommitOnceSynced':
       case 'Declined':
       case 'Unchanged':
-        // These are for followers, so the sender is confused.
+        // Only a leader sends these, so the sender violates the protocol.
         this.close(from)
         return undefined
       default:
@@ -261,9 +261,9 @@ export class Leading {
 
   /** Delivers the outcomes of requests that did not become transactions. */
   #deliverOutcomes(): void {
-    for (const { server, settlement } of this.#proposer.takeOutcomes()) {
-      if (server === this.#context.id) this.settled.add(settlement)
-      else this.#followers.get(server)?.channel.send(settlement)
+    for (const { server, outcome } of this.#proposer.takeOutcomes()) {
+      if (server === this.#context.id) this.settled.add(outcome)
+      else this.#followers.get(server)?.channel.send(outcome)
     }
   }
 
@@ -272,10 +272,11 @@ export class Leading {
     // A leader proposes nothing in the turn that establishes it, so no transaction precedes its leader.
     const wasEstablished = this.#phase === 'broadcast'
     this.#readmit()
-    if (this.#phase !== 'discovery') this.#count()
+    if (this.#phase !== 'discovery') this.#advanceCommit()
     if (wasEstablished) this.#proposer.advance(this.#committed)
     this.#deliverOutcomes()
-    if (this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)) {
+    const isEpochDurable = this.#rules.mayAnswer(this.#epochAt, this.#storage.syncedTo)
+    if (isEpochDurable) {
       this.#sendLeaderInfo()
       if (this.#phase === 'discovery') this.#synchronize()
     }
@@ -292,7 +293,7 @@ export class Leading {
   // Discovery
 
   #onFollowerInfo(follower: Follower, info: FollowerInfo): ExitReason {
-    const { acceptedEpoch, currentEpoch, founding } = info
+    const { acceptedEpoch, currentEpoch, founding: clusterId } = info
     const own = this.#storage.memory
     const isSame = this.#rules.isSameEnsemble(clusterIdOf(own), clusterIdOf(info))
     if (!isSame || !this.#epochJumps.believes(acceptedEpoch, own.acceptedEpoch)) {
@@ -300,9 +301,11 @@ export class Leading {
       this.close(follower.id)
       return undefined
     }
-    follower.memory = { acceptedEpoch, currentEpoch, founding }
+    follower.epochState = { acceptedEpoch, currentEpoch, founding: clusterId }
     if (this.#isBootstrap && this.#phase === 'discovery' && currentEpoch > 0) {
-      return follower.isVoter ? `${follower.id} has a later history` : onlyObserverHas(follower.id)
+      return follower.isVoter
+        ? `${follower.id} has a later history`
+        : observerHistoryReason(follower.id)
     }
     if (this.#epoch === 0) return this.#chooseEpoch()
     // That voter would reject this epoch, so a new election must choose a later one.
@@ -313,18 +316,18 @@ export class Leading {
   /** Chooses the epoch once enough voters have said which epochs they accepted. */
   #chooseEpoch(): ExitReason {
     const voters = this.#config.voters.map((id) =>
-      id === this.#context.id ? this.#storage.memory : this.#followers.get(id)?.memory,
+      id === this.#context.id ? this.#storage.memory : this.#followers.get(id)?.epochState,
     )
     const present = voters.filter((one) => one !== undefined)
-    const founding = clusterIdOf(this.#storage.memory)
+    const clusterId = clusterIdOf(this.#storage.memory)
     const isEnough =
-      founding === null
+      clusterId === null
         ? this.#rules.mayFound(voters) &&
           !awaitsObservers(this.#config, this.#followers, this.#context.elapsed() - this.#phaseAt)
-        : present.filter((one) => this.#rules.remembers(one, founding)).length >=
+        : present.filter((one) => this.#rules.remembers(one, clusterId)).length >=
           majority(voters.length)
     if (!isEnough) return undefined
-    this.#clusterId = founding ?? drawFounding(this.#context)
+    this.#clusterId = clusterId ?? drawFounding(this.#context)
     return this.#proposeEpochAfter(present.map(({ acceptedEpoch }) => acceptedEpoch))
   }
 
@@ -366,16 +369,16 @@ export class Leading {
   }
 
   #mayJoin(follower: Follower): boolean {
-    const { memory, returnsAt } = follower
-    if (memory === undefined) return false
+    const { epochState, rejoinIndex } = follower
+    if (epochState === undefined) return false
     const isBeginning = this.#isBootstrap && this.#phase === 'discovery'
     if (isBeginning || !this.#isBlank(follower)) return true
-    return returnsAt !== undefined && this.#rules.mayReturn(returnsAt, this.#committed)
+    return rejoinIndex !== undefined && this.#rules.mayReturn(rejoinIndex, this.#committed)
   }
 
   /** Whether a voter has lost its disk, and with it its promises to this ensemble. */
-  readonly #isBlank = ({ isVoter, memory }: Follower): boolean =>
-    isVoter && memory !== undefined && !this.#rules.remembers(memory, this.#clusterId)
+  readonly #isBlank = ({ isVoter, epochState }: Follower): boolean =>
+    isVoter && epochState !== undefined && !this.#rules.remembers(epochState, this.#clusterId)
 
   /** Proposes an empty transaction for voters that lost their disks. They wait until it is committed. */
   #readmit(): void {
@@ -383,14 +386,14 @@ export class Leading {
     const rejoining = [...this.#followers.values()].filter(
       (one) =>
         !one.hasLeaderInfo &&
-        one.memory !== undefined &&
-        one.returnsAt === undefined &&
+        one.epochState !== undefined &&
+        one.rejoinIndex === undefined &&
         !this.#mayJoin(one),
     )
     if (rejoining.length === 0) return
     this.#proposer.proposeEmpty()
     for (const one of rejoining) {
-      one.returnsAt = this.#storage.history.last.index
+      one.rejoinIndex = this.#storage.history.last.index
       this.#context.mark('found a lost disk', { follower: one.id })
     }
   }
@@ -428,7 +431,7 @@ export class Leading {
     const plan = this.#rules.synchronize(history, ackEpoch)
     const { id, channel, isVoter } = follower
     // A snapshot would skip transactions whose clients wait there, so the follower must start over.
-    if (plan.way === 'snap' && follower.sentBefore !== undefined) return this.close(id)
+    if (plan.way === 'snap' && follower.sentBeforeRollover !== undefined) return this.close(id)
     const isEstablished = this.#phase === 'broadcast'
     const target = isVoter || !isEstablished ? history.last.index : this.#committed
     const state = () => this.#replica.stateToSend
@@ -454,7 +457,7 @@ export class Leading {
   }
 
   /** Commits what a majority has on disk. The first time, this establishes the leader. */
-  #count(): void {
+  #advanceCommit(): void {
     const reached = majorityIndex(this.#config.voters.map((id) => this.#ackedBy(id)))
     if (reached < 0) return
     assert(reached <= this.#storage.history.last.index, 'a leader commits only what it has')

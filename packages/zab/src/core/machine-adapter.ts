@@ -15,7 +15,7 @@ const raftHooks = ['refuse', 'advance', 'deadline', 'useLimits']
  *
  * @throws {InvalidOptionError} if the machine relies on a hook of Raft.
  */
-export function adapted<Operation, Answer, Query>(
+export function adaptMachine<Operation, Answer, Query>(
   machine: Machine<Operation, Answer, Query>,
 ): StateMachine<Operation, Answer, Query> {
   if ('snapshot' in machine) return machine

@@ -26,6 +26,7 @@ export type ServerState = 'looking' | 'following' | 'leading' | 'observing'
 /** A vote notification. It may be lost, so a server resends it. */
 export interface Notification {
   readonly type: 'Notification'
+  /** The sender's state. */
   readonly standing: ServerState
   /** The election round (logical clock). Votes of different rounds do not mix. */
   readonly round: number
@@ -222,7 +223,7 @@ export interface Write extends Message {
 export interface Read extends Message {
   readonly type: 'Read'
   readonly id: number
-  /** The last transaction whose effect the client has seen. A server that is behind it must refuse. */
+  /** The last zxid that the client has seen. A server that is behind it must refuse. */
   readonly seen: Zxid
   readonly query: unknown
 }

@@ -9,7 +9,7 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { Admission } from './admission.ts'
 import { completeConfig, isMember, type ZabConfig, type ZabOptions } from './config.ts'
 import type { ServerContext, RequestProcessor } from './request-processor.ts'
-import { adapted, type Machine } from './machine-adapter.ts'
+import { adaptMachine, type Machine } from './machine-adapter.ts'
 import type { NodeContext } from './node-context.ts'
 import { Replica } from './replica.ts'
 import { Requests } from './requests.ts'
@@ -111,9 +111,9 @@ export class ZabNode implements Process<Message, DiskRecord, SavedSnapshot> {
     const delivered = this.zab.takeDelivered()
     const settled = this.zab.takeSettled()
     for (const processor of this.#processors) {
-      processor.answer(delivered)
-      for (const one of settled) processor.settle(one)
-      if (!this.zab.isServing) processor.leave()
+      processor.onDelivered(delivered)
+      for (const one of settled) processor.onOutcome(one)
+      if (!this.zab.isServing) processor.onLeaderLost()
       processor.flush?.()
     }
     assertInvariants(this.zab, this.replica.applied.index)
@@ -157,5 +157,5 @@ export function broadcast<Operation, Answer, Query>(
   options: ZabOptions,
 ): (context: NodeContext) => ZabNode {
   const config = completeConfig(options)
-  return (context) => new ZabNode(context, config, zab, adapted(machine()))
+  return (context) => new ZabNode(context, config, zab, adaptMachine(machine()))
 }

@@ -4,10 +4,10 @@ import type { RefusalCode } from './messages.ts'
 import { sizeOf } from './size.ts'
 
 /** Request IDs start below this, so that they remain safe integers. */
-const numbersMax = 2 ** 51
+const firstIdMax = 2 ** 51
 
 interface OutstandingRequest<Pending> {
-  readonly waiting: Pending
+  readonly pending: Pending
   readonly client: Load
   readonly bytes: number
 }
@@ -24,7 +24,7 @@ export class OutstandingRequests<Pending> {
     this.#admission = serverContext.admission
     // Each incarnation starts at a random ID. Otherwise a server that lost its disk would reuse IDs, and
     // could mistake an old response for a new one.
-    this.#lastId = Math.floor(serverContext.context.random('requests') * numbersMax)
+    this.#lastId = Math.floor(serverContext.context.random('requests') * firstIdMax)
   }
 
   get size(): number {
@@ -37,22 +37,22 @@ export class OutstandingRequests<Pending> {
   }
 
   /** An ID that this server has never used. */
-  nextNumber(): number {
+  nextId(): number {
     return ++this.#lastId
   }
 
   /** Forwards a client's operation to the leader. Returns the reason if this server rejects it. */
-  submit(op: unknown, client: Load, waiting: Pending): RefusalCode | undefined {
+  submit(op: unknown, client: Load, pending: Pending): RefusalCode | undefined {
     const { zab, replica } = this.#serverContext
     if (!zab.isOpen) return 'not-serving'
     if (!replica.isOperation(op)) return 'bad-operation'
     const bytes = sizeOf(op)
     if (!this.#admission.admits(client, bytes)) return 'overloaded'
-    const request = this.nextNumber()
+    const request = this.nextId()
     const code = zab.submit(op, request)
     if (code !== undefined) return code
     this.#admission.open(client, bytes)
-    this.#outstanding.set(request, { waiting, client, bytes })
+    this.#outstanding.set(request, { pending, client, bytes })
     return undefined
   }
 
@@ -62,7 +62,7 @@ export class OutstandingRequests<Pending> {
     if (open === undefined) return undefined
     this.#outstanding.delete(request)
     this.#admission.close(open.client, open.bytes)
-    return open.waiting
+    return open.pending
   }
 
   /** The server lost its leader. Returns the requests whose outcome is now unknown. */

@@ -14,7 +14,7 @@ import type { Zxid } from './zxid.ts'
 /** The outcome of a request that did not become a transaction, and its origin server. */
 export interface AddressedOutcome {
   readonly server: NodeId
-  readonly settlement: NonTxnOutcome
+  readonly outcome: NonTxnOutcome
 }
 
 /**
@@ -110,7 +110,7 @@ export class Proposer {
       const { server, request } = this.#backlog.shift().origin
       this.#outcomes.push({
         server,
-        settlement: { type: 'Declined', request, code: 'not-serving' },
+        outcome: { type: 'Declined', request, code: 'not-serving' },
       })
     }
   }
@@ -138,7 +138,7 @@ export class Proposer {
   }
 
   #proposeDue(): void {
-    for (const op of this.#lead()?.due?.(this.#now) ?? []) {
+    for (const op of this.#ensurePrimary()?.due?.(this.#now) ?? []) {
       if (!this.#hasRoom) return
       this.#propose(op, { server: this.#context.id, request: 0 })
     }
@@ -146,12 +146,12 @@ export class Proposer {
   }
 
   #propose(op: unknown, origin: Origin): void {
-    const primary = this.#lead()
+    const primary = this.#ensurePrimary()
     const change = primary === undefined ? op : primary.prepare(op, this.#zxid, this.#now)
     if (change !== undefined) return this.#append(change, origin)
     const { server, request } = origin
     const after = this.#storage.history.last.zxid
-    this.#outcomes.push({ server, settlement: { type: 'Unchanged', request, after } })
+    this.#outcomes.push({ server, outcome: { type: 'Unchanged', request, after } })
   }
 
   #append(op: unknown, origin: Origin | null): void {
@@ -167,7 +167,7 @@ export class Proposer {
   }
 
   /** The machine's primary. All transactions of earlier leaders must be applied by now. */
-  #lead(): Primary | undefined {
+  #ensurePrimary(): Primary | undefined {
     this.#primary ??= this.#replica.lead(this.#now)
     return this.#primary
   }

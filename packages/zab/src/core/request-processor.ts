@@ -13,12 +13,12 @@ export interface RequestProcessor {
   readonly open: number
   /** Handles a client message. Returns false if it is malformed. */
   receive?(from: NodeId, message: Message): boolean
-  /** Responds to transactions, all of which were applied before this call. */
-  answer(delivered: readonly Delivered[]): void
+  /** Responds to the clients of these transactions, all of which are applied. */
+  onDelivered(delivered: readonly Delivered[]): void
   /** The leader completed a request without a transaction. */
-  settle(one: NonTxnOutcome): void
+  onOutcome(one: NonTxnOutcome): void
   /** The server lost its leader, so the outcome of outstanding requests is unknown. */
-  leave(): void
+  onLeaderLost(): void
   /** Called at the end of a turn. */
   flush?(): void
   /** A timer fired. Timers of the protocol come here too. */

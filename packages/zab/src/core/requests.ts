@@ -39,7 +39,7 @@ export class Requests implements RequestProcessor {
   readonly #replica: Replica
   /** By connection ID, least recently active first. */
   readonly #connections = new Map<number, Connection>()
-  readonly #waiting: OutstandingRequests<Pending>
+  readonly #outstanding: OutstandingRequests<Pending>
 
   constructor(serverContext: ServerContext) {
     const { context, config, rules, zab, replica } = serverContext
@@ -48,10 +48,10 @@ export class Requests implements RequestProcessor {
     this.#rules = rules
     this.#zab = zab
     this.#replica = replica
-    this.#waiting = new OutstandingRequests(serverContext)
+    this.#outstanding = new OutstandingRequests(serverContext)
   }
   get open(): number {
-    return this.#waiting.size
+    return this.#outstanding.size
   }
 
   receive(from: NodeId, message: Message): boolean {
@@ -64,7 +64,7 @@ export class Requests implements RequestProcessor {
   }
 
   /** Responds to the clients whose operations were applied. */
-  answer(delivered: readonly Delivered[]): void {
+  onDelivered(delivered: readonly Delivered[]): void {
     for (const { txn, value } of delivered) {
       const { origin, zxid } = txn
       if (origin?.server !== this.#context.id) continue
@@ -73,17 +73,17 @@ export class Requests implements RequestProcessor {
   }
 
   /** The leader rejected an operation, or it changes nothing. */
-  settle(one: NonTxnOutcome): void {
+  onOutcome(one: NonTxnOutcome): void {
     const { zxid } = this.#replica.applied
     if (one.type === 'Declined') this.#settle(one.request, { type: 'refused', code: one.code })
     else this.#settle(one.request, { type: 'ok', value: null, zxid })
   }
-  leave(): void {
-    for (const request of this.#waiting.abandoned()) this.#settle(request, { type: 'unknown' })
+  onLeaderLost(): void {
+    for (const request of this.#outstanding.abandoned()) this.#settle(request, { type: 'unknown' })
   }
 
   #connect(client: NodeId, id: number): void {
-    const connection = this.#waiting.nextNumber()
+    const connection = this.#outstanding.nextId()
     this.#connections.set(connection, { client, lastId: id, load: { count: 0, bytes: 0 } })
     const [oldest] = this.#connections.keys()
     if (this.#connections.size > this.#config.connectionsMax && oldest !== undefined) {
@@ -107,14 +107,14 @@ export class Requests implements RequestProcessor {
     connection.lastId = id
     this.#connections.delete(number)
     this.#connections.set(number, connection)
-    const code = this.#waiting.submit(op, connection.load, { client: from, id })
+    const code = this.#outstanding.submit(op, connection.load, { client: from, id })
     if (code !== undefined) this.#refuse(from, id, code)
   }
 
   #settle(request: number, result: ClientResult): void {
-    const waiting = this.#waiting.take(request)
-    if (waiting === undefined) return
-    this.#reply(waiting.client, waiting.id, result)
+    const pending = this.#outstanding.take(request)
+    if (pending === undefined) return
+    this.#reply(pending.client, pending.id, result)
   }
 
   #refuse(client: NodeId, id: number, code: RefusalCode): void {

@@ -5,7 +5,7 @@ import type { AckEpoch, Vote } from './messages.ts'
 import type { History, Position } from './history.ts'
 import { compareZxids, isSameZxid, type Zxid } from './zxid.ts'
 
-/** How a follower gets the history of its leader. */
+/** The synchronization mode (`way`) by which a follower gets its leader's history. */
 export type Synchronization =
   /** The follower keeps its history, and gets what comes after it. */
   | { readonly way: 'diff'; readonly after: Position }
@@ -68,7 +68,7 @@ export interface Rules {
    * n3   x = 1          would lead with the help of n2, and lose x = 2
    * ```
    */
-  remembers(voter: EpochState, founding: number): boolean
+  remembers(voter: EpochState, clusterId: number): boolean
 
   /**
    * Beyond the paper: an ensemble is bootstrapped only when all voters are present, and none of them has
@@ -79,12 +79,12 @@ export interface Rules {
 
   /**
    * Beyond the paper: whether a voter that lost its disk may take part again. The others first commit a
-   * transaction, `returnsAt`, that their leader proposed after the voter came back.
+   * transaction, `rejoinIndex`, that their leader proposed after the voter came back.
    *
    * The voter may have accepted a later epoch, and forgotten it. The leader of that epoch still needs one of
    * the others. It would find this transaction there, and give up, because it lacks it.
    */
-  mayReturn(returnsAt: number, committed: number): boolean
+  mayReturn(rejoinIndex: number, committed: number): boolean
 
   /**
    * Paper, step l.1.2: the epoch begins with the latest history of a majority. In ZooKeeper that is
@@ -168,9 +168,9 @@ export const zab: Rules = {
   mayAcceptEpoch: (epoch, accepted) => epoch > accepted,
   mayLeap: (ahead, sinceMs) => ahead <= 2 ** 20 && sinceMs >= 60_000,
   isSameEnsemble: (own, other) => own === null || other === null || own === other,
-  remembers: (voter, founding) => voter.founding === founding,
+  remembers: (voter, clusterId) => voter.founding === clusterId,
   mayFound: (voters) => voters.every((voter) => voter?.currentEpoch === 0),
-  mayReturn: (returnsAt, committed) => committed >= returnsAt,
+  mayReturn: (rejoinIndex, committed) => committed >= rejoinIndex,
   isLater: (theirs, own) => (theirs.epoch - own.epoch || compareZxids(theirs.zxid, own.zxid)) > 0,
   mayAnswer: (position, syncedTo) => position <= syncedTo,
   acknowledged: (durable) => durable,

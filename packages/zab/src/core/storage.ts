@@ -144,11 +144,11 @@ export class Storage {
   }
 
   /** Promises an ensemble to follow no leader of an earlier epoch. Returns the position of the promise. */
-  acceptEpoch(epoch: number, founding: number): number {
+  acceptEpoch(epoch: number, clusterId: number): number {
     assert(epoch >= this.#acceptedEpoch, 'the accepted epoch never goes back')
     this.#acceptedEpoch = epoch
-    this.#clusterId = founding
-    return this.#write({ type: 'accepted-epoch', epoch, founding, voters: this.#voters })
+    this.#clusterId = clusterId
+    return this.#write({ type: 'accepted-epoch', epoch, founding: clusterId, voters: this.#voters })
   }
 
   /** Sets `currentEpoch`. Everything written before is part of that epoch's history. */
@@ -249,11 +249,11 @@ export class Storage {
 
   #snapshotOf(state: OutgoingState): SavedSnapshot {
     const { acceptedEpoch, currentEpoch, voters } = this
-    const founding = this.#knownClusterId
+    const clusterId = this.#knownClusterId
     const { base } = this.history
     // The disk gives an array back.
     const parts = snapshotList(this.#disk, state.parts) as readonly unknown[]
-    return { acceptedEpoch, currentEpoch, founding, voters, base, ...state, parts }
+    return { acceptedEpoch, currentEpoch, founding: clusterId, voters, base, ...state, parts }
   }
 
   #write(record: DiskRecord): number {

@@ -10,6 +10,7 @@ const shownMax = 50
 
 /** The state of a server, for display. */
 export interface ZabView {
+  /** The server's state, as in ZooKeeper's `ServerState`. */
   readonly standing: ServerState
   /** `null` while the server does not lead. */
   readonly phase: Phase | null

@@ -1,14 +1,14 @@
 /**
  * ZAB, the atomic broadcast of ZooKeeper: what a server does with each message, timer and sync. The phases
  * have files of their own: `election.ts`, `leading.ts` and `following.ts`. They return whether the server can
- * continue, and `Zab` acts on it. No part calls back.
+ * continue, and `Zab` acts on it. No component calls back.
  *
  * The problem: a primary turns the operations of clients into transactions, and every backup applies them in
  * the order of the primary, although servers crash and messages get lost. A new primary first has everything
  * that earlier ones committed. So a transaction can build on the one before it.
  *
- * The source: Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup systems',
- * 2011. As in ZooKeeper, the election finds the server with the latest history, so that history is the
+ * The source: Junqueira, Reed and Serafini, 'Zab: High-performance broadcast for primary-backup systems'
+ * (2011). As in ZooKeeper, the election finds the server with the latest history, so that history is the
  * leader's own and travels in one direction only.
  */
 import {
@@ -49,7 +49,7 @@ const applyTimer = 'apply'
 /** The number of channel IDs per incarnation. */
 const channelsMax = 2 ** 32
 
-/** One server of the ensemble: it turns operations into one order that all servers share. */
+/** One server of the ensemble: it puts operations into a total order that all servers share. */
 export class Zab {
   readonly storage: Storage
   readonly election: Election
@@ -88,6 +88,7 @@ export class Zab {
     this.#lastChannelId = context.incarnation * channelsMax + first
   }
 
+  /** The server's state, as in ZooKeeper's `ServerState`. */
   get standing(): ServerState {
     if (this.#role instanceof Leading) return 'leading'
     if (this.#role === undefined) return 'looking'
@@ -138,10 +139,11 @@ export class Zab {
   }
 
   onNotification(from: NodeId, notification: Notification): void {
-    if (this.#role === undefined) this.#decide(this.election.receive(from, notification))
+    if (this.#role === undefined) this.#assumeRole(this.election.receive(from, notification))
     else if (notification.standing === 'looking') this.election.answer(from, this.standing)
   }
 
+  /** Handles a message on a leader-follower channel. */
   onLinked(from: NodeId, message: ChannelMessage): void {
     const channel = this.#channelOf(from, message)
     if (channel === undefined) return
@@ -149,28 +151,29 @@ export class Zab {
     if (message.type === 'Closed') return this.hungUp(from)
     for (const packet of channel.receive(message)) {
       if (role === undefined || this.#role !== role) return
-      this.#end(role instanceof Leading ? role.receive(from, packet) : role.receive(packet))
+      this.#leaveRole(role instanceof Leading ? role.receive(from, packet) : role.receive(packet))
     }
   }
 
   timeout(timer: string): void {
-    if (timer === voteTimer || timer === decideTimer) this.#decide(this.election.timedOut(timer))
+    if (timer === voteTimer || timer === decideTimer)
+      this.#assumeRole(this.election.timedOut(timer))
     if (timer !== tickTimer || this.#role === undefined) return
     this.#context.setTimer(tickTimer, this.#config.tickMs)
-    this.#end(this.#role.tick())
+    this.#leaveRole(this.#role.tick())
   }
 
   /** The connection to a server closed. Without its leader, this server looks for another one. */
   hungUp(peer: NodeId): void {
     if (this.#role instanceof Leading) this.#role.close(peer)
-    else if (this.following === peer) this.#end('its leader hung up')
+    else if (this.following === peer) this.#leaveRole('its leader hung up')
   }
 
   /** Sends what waited, and applies what is committed. */
   flush(): void {
     const role = this.#role
     if (role instanceof Following) role.flush()
-    else this.#end(role?.flush())
+    else this.#leaveRole(role?.flush())
     if (this.#role?.beginning === undefined) return
     this.election.enterEpoch(this.storage.memory)
     const { committed } = this
@@ -193,7 +196,7 @@ export class Zab {
     return this.leading?.isDone ?? true
   }
 
-  // Called for the clients of the server
+  // Called for client requests
 
   /** Whether this server accepts operations. */
   get isOpen(): boolean {
@@ -233,7 +236,7 @@ export class Zab {
   }
 
   get #components(): Components {
-    return { storage: this.storage, replica: this.#replica, leaps: this.#epochJumps }
+    return { storage: this.storage, replica: this.#replica, epochJumps: this.#epochJumps }
   }
 
   #startElection(): void {
@@ -246,7 +249,7 @@ export class Zab {
   }
 
   /** The election is over, and this server leads or follows. */
-  #decide(leader: NodeId | undefined): void {
+  #assumeRole(leader: NodeId | undefined): void {
     if (leader === undefined || this.#role !== undefined) return
     this.election.end()
     this.#context.mark('chose a leader', { leader, round: this.election.round })
@@ -255,7 +258,7 @@ export class Zab {
       this.#role = new Leading(this.#context, this.#config, this.#rules, this.#components)
       if (this.#isRetired) this.#role.retire()
       // A sole voter is a quorum by itself.
-      this.#end(this.#role.begin())
+      this.#leaveRole(this.#role.begin())
       for (const [from, first] of this.#earlyPackets) this.onLinked(from, first)
       return
     }
@@ -265,7 +268,7 @@ export class Zab {
   }
 
   /** Leaves the leader, or stops leading, and looks for a leader again. */
-  #end(reason: ExitReason): void {
+  #leaveRole(reason: ExitReason): void {
     const role = this.#role
     if (reason === undefined || role === undefined) return
     if (role instanceof Following) this.#needsSnapshot = role.needsSnapshot

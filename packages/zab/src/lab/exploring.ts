@@ -60,7 +60,7 @@ function judge(step: Step, past: CheckerState): InvariantViolation | undefined {
   return checkLeadership(step, past) ?? checkDelivery(step, past) ?? checkDurability(step, past)
 }
 
-/** Nothing is guaranteed once half of the voters are without their disks at the same time. */
+/** Nothing is guaranteed once half of the voters have lost their disks at the same time. */
 function isWithinFaultModel({ node, look: now, before }: Step, past: CheckerState): boolean {
   if (past.has('beyond')) return false
   const key = `has its disk ${node}`
@@ -178,7 +178,7 @@ function requests(process: Process): readonly PossibleRequest[] {
   return [{ name: 'write', message, counts: zab.leading === undefined ? 'forwards' : 'writes' }]
 }
 
-/** After one tick that takes so long, a server gives up its leader or its followers. */
+/** A tick of this length makes a server time out its leader or its followers. */
 const silenceMs = 1001
 
 /** One leader, and a stalled disk. */
@@ -221,7 +221,7 @@ const flaws: Readonly<Record<string, SearchSpace<ZabLabConfig>>> = {
 /** How `explore` searches ZAB. The default bounds allow one change of the leader. */
 export const exploring: Exploring<ZabLabConfig, ZabLook> = {
   bounds: { epochs: 2, elections: 2, writes: 1, forwards: 0, timeouts: 0, crashes: 1, hangUps: 1 },
-  // A vote is repeated at a fixed interval, so that the repetition leaves no trace.
+  // Votes are resent at a fixed interval, so that a resend does not create a new state.
   config: { initLimitMs: silenceMs - 1, voteMs: 100, voteMaxMs: 100 },
   look,
   judge,

@@ -4,7 +4,7 @@ import { ZabNode } from '../core/node.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { type Rules, zab } from '../core/rules.ts'
 import { compareZxids, isSameZxid, noZxid } from '../core/zxid.ts'
-import { labServer, type ShownMachine } from './lab-server.ts'
+import { labServer, type ViewableMachine } from './lab-server.ts'
 
 /**
  * A deliberate bug, which proves that the checkers can find it. Nearly all occurred in ZooKeeper; see their
@@ -16,7 +16,7 @@ export interface ZabFlaw extends Flaw {
   readonly patch?: (node: ZabNode, runtime: NodeContext) => void
 }
 
-/** Sends what the leader still has, although the follower lacks more. */
+/** Sends a DIFF from the oldest retained transaction, even if the follower lacks earlier ones. */
 const withGap: Rules['synchronize'] = (history, follower) => {
   const { base } = history
   const isLate = compareZxids(follower.last, base.zxid) < 0 && !follower.needsSnapshot
@@ -202,18 +202,18 @@ export const flaws: readonly ZabFlaw[] = [
  */
 export function serversWith(
   names: readonly string[],
-  machine: () => ShownMachine,
+  machine: () => ViewableMachine,
   options: ZabOptions,
   replaced: Partial<Rules> = {},
 ): (context: NodeContext) => ZabNode {
-  const broken = names.map(flawNamed)
+  const enabled = names.map(flawNamed)
   const config = completeConfig(options)
   let rules = { ...zab, ...replaced }
-  for (const flaw of broken) rules = { ...rules, ...flaw.rules }
+  for (const flaw of enabled) rules = { ...rules, ...flaw.rules }
   return (context) => {
-    const runtime = broken.length === 0 ? context : brokenContext(context, {})
+    const runtime = enabled.length === 0 ? context : brokenContext(context, {})
     const node = new ZabNode(runtime, config, rules, machine())
-    for (const flaw of broken) flaw.patch?.(node, runtime)
+    for (const flaw of enabled) flaw.patch?.(node, runtime)
     return labServer(node)
   }
 }

@@ -114,7 +114,8 @@ export class ZabInvariants implements Invariants {
       return isSame ? undefined : totalOrderViolation(id, before + 1, txn.zxid, first.zxid)
     }
     this.#delivered[before] = txn
-    // A server that delivered and compacted in one step shows only the end. Others show the rest.
+    // A server that delivers and compacts in one step exposes only its last transaction. Other servers expose
+    // the rest.
     const previous = before === 0 ? noZxid : this.#delivered[before - 1]?.zxid
     if (previous !== undefined && !follows(txn.zxid, previous)) {
       return primaryOrderViolation(id, txn.zxid, previous)

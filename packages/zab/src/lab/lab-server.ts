@@ -3,7 +3,7 @@ import type { ServerContext, RequestProcessor } from '../core/request-processor.
 import { ZabNode } from '../core/node.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import type { Zab } from '../core/zab.ts'
-import { type LabView, labViewOf } from './shown-state.ts'
+import { type LabView, labViewOf } from './lab-view.ts'
 
 /** A write of a systematic search. It needs no connection, which would cost the search a round. */
 export interface Submit extends Message {
@@ -11,8 +11,8 @@ export interface Submit extends Message {
   readonly op: unknown
 }
 
-/** A machine that can show a part of its state. */
-export type ShownMachine = StateMachine & { view?(): unknown }
+/** A machine with a bounded view of its state, for the pictures. */
+export type ViewableMachine = StateMachine & { view?(): unknown }
 
 export type LabServer = ZabNode & { readonly search: SearchProcessor }
 
@@ -25,7 +25,7 @@ export function labServer(node: ZabNode): LabServer {
 }
 
 function view(this: ZabNode): LabView {
-  const machine: ShownMachine = this.replica.machine
+  const machine: ViewableMachine = this.replica.machine
   return labViewOf(this, ZabNode.prototype.view.call(this), machine.view?.())
 }
 
@@ -42,7 +42,7 @@ class SearchProcessor implements RequestProcessor {
     this.#zab = zab
   }
 
-  /** How often this incarnation has looked for a leader. Its round does not tell, because it can go back. */
+  /** How many elections this incarnation has started. The round does not show that, because it can decrease. */
   get elections(): number {
     return this.#elections
   }
@@ -59,9 +59,9 @@ class SearchProcessor implements RequestProcessor {
     this.#isLooking = isLooking
   }
 
-  answer(): void {}
+  onDelivered(): void {}
 
-  settle(): void {}
+  onOutcome(): void {}
 
-  leave(): void {}
+  onLeaderLost(): void {}
 }

@@ -32,12 +32,12 @@ import {
 import { words } from './words.ts'
 
 function servers(
-  { nodes, config, flaws: broken }: ResolvedScenario<ZabLabConfig, LabOp>,
+  { nodes, config, flaws: flawNames }: ResolvedScenario<ZabLabConfig, LabOp>,
   own: Partial<Rules> = {},
 ) {
   const { attemptTimeoutMs: _, observers, ...rest } = config
   const members = membersOf({ nodes, config: { observers } })
-  const build = serversWith(broken, () => new LabStore(), { ...rest, ...members }, own)
+  const build = serversWith(flawNames, () => new LabStore(), { ...rest, ...members }, own)
   return [...members.voters, ...members.observers].map((id) => ({ id, build }))
 }
 

@@ -4,20 +4,20 @@ import type { Glyph, Label } from '@lockstep/sim'
 import type { ClientResult, ZabMessage } from '../core/messages.ts'
 import type { Txn } from '../core/txn.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
-import { shortLabel } from './shown-state.ts'
+import { shortLabel } from './lab-view.ts'
 
 type Glyphs = {
   readonly [Type in ZabMessage['type']]: (m: Extract<ZabMessage, { type: Type }>) => Glyph
 }
 
 /** A message without the colour of an epoch. */
-export function drawn(shape: Glyph['shape'], label: Label): Glyph {
+export function plainGlyph(shape: Glyph['shape'], label: Label): Glyph {
   return { shape, label, epoch: undefined }
 }
 
 /** A routine message, which only the ring draws. */
-export function quiet(shape: Glyph['shape'], label: Label): Glyph {
-  return { ...drawn(shape, label), isQuiet: true }
+export function quietGlyph(shape: Glyph['shape'], label: Label): Glyph {
+  return { ...plainGlyph(shape, label), isQuiet: true }
 }
 
 function withZxid(shape: Glyph['shape'], name: string, zxid: Zxid): Glyph {
@@ -32,25 +32,25 @@ function batch(name: string, txns: readonly Txn[]): Glyph {
 
 /** The labels are ZooKeeper's packet types. */
 const glyphs: Glyphs = {
-  Notification: ({ vote, standing }) =>
+  Notification: ({ vote, standing: serverState }) =>
     vote === null
-      ? quiet('triangle', { say: 'who-leads' })
+      ? quietGlyph('triangle', { say: 'who-leads' })
       : {
           shape: 'triangle',
           label: { say: 'vote', leader: vote.leader, zxid: zxidText(vote.zxid) },
           epoch: vote.epoch,
           // A server that has a leader only repeats the ballot that won.
-          isQuiet: standing !== 'looking',
+          isQuiet: serverState !== 'looking',
         },
-  FollowerInfo: () => drawn('disc', 'FOLLOWERINFO'),
+  FollowerInfo: () => plainGlyph('disc', 'FOLLOWERINFO'),
   LeaderInfo: ({ epoch }) => ({ shape: 'disc', label: 'LEADERINFO', epoch }),
   AckEpoch: ({ last }) => withZxid('disc', 'ACKEPOCH', last),
-  Diff: () => drawn('disc', 'DIFF'),
+  Diff: () => plainGlyph('disc', 'DIFF'),
   Trunc: ({ after }) => withZxid('disc', 'TRUNC', after),
   Snap: ({ at }) => withZxid('diamond', 'SNAP', at.zxid),
   NewLeader: ({ epoch }) => ({ shape: 'disc', label: 'NEWLEADER', epoch }),
-  AckNewLeader: () => drawn('disc', 'ACK'),
-  UpToDate: () => drawn('disc', 'UPTODATE'),
+  AckNewLeader: () => plainGlyph('disc', 'ACK'),
+  UpToDate: () => plainGlyph('disc', 'UPTODATE'),
   Proposal: ({ txns }) => batch('PROPOSAL', txns),
   Inform: ({ txns }) => batch('INFORM', txns),
   Ack: ({ zxid }) => withZxid('square', 'ACK', zxid),
@@ -60,14 +60,14 @@ const glyphs: Glyphs = {
     label: { say: 'early-commit', zxid: zxidText(zxid) },
     epoch: zxid.epoch,
   }),
-  Request: () => drawn('square', 'REQUEST'),
-  Declined: () => drawn('square', { say: 'refused' }),
-  Unchanged: () => quiet('square', 'OK'),
-  Ping: () => quiet('dot', 'PING'),
-  Closed: () => quiet('dot', { say: 'closed' }),
-  Connect: () => drawn('chevron', { say: 'connect' }),
-  Write: ({ op }) => drawn('chevron', shortOperation(op)),
-  Read: ({ query }) => drawn('chevron', shortOperation(query)),
+  Request: () => plainGlyph('square', 'REQUEST'),
+  Declined: () => plainGlyph('square', { say: 'refused' }),
+  Unchanged: () => quietGlyph('square', 'OK'),
+  Ping: () => quietGlyph('dot', 'PING'),
+  Closed: () => quietGlyph('dot', { say: 'closed' }),
+  Connect: () => plainGlyph('chevron', { say: 'connect' }),
+  Write: ({ op }) => plainGlyph('chevron', shortOperation(op)),
+  Read: ({ query }) => plainGlyph('chevron', shortOperation(query)),
   ClientReply: ({ result }) => replyGlyph(result),
 }
 
@@ -80,18 +80,21 @@ export function glyph(message: Message): Glyph {
 
 /** Why a server gave no result. */
 export function failureGlyph(code: string): Glyph {
-  return drawn('chevron', {
+  return plainGlyph('chevron', {
     say: code === 'not-serving' || code === 'in-doubt' ? code : 'refused',
   })
 }
 
 function replyGlyph(result: ClientResult): Glyph {
-  if (result.type === 'connected') return drawn('chevron', 'OK')
+  if (result.type === 'connected') return plainGlyph('chevron', 'OK')
   if (result.type !== 'ok')
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
   const response = result.value as KvValue | null
-  if (response?.type !== 'value') return drawn('chevron', 'OK')
-  return drawn('chevron', response.value === null ? { say: 'missing' } : shortLabel(response.value))
+  if (response?.type !== 'value') return plainGlyph('chevron', 'OK')
+  return plainGlyph(
+    'chevron',
+    response.value === null ? { say: 'missing' } : shortLabel(response.value),
+  )
 }
 
 /** An operation in a few characters: `x=2`. A transaction of the leader itself has none. */

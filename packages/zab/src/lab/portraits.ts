@@ -1,6 +1,6 @@
 import type { BitRow, Box, Portrait, Span } from '@lockstep/sim'
 import { type Zxid, zxidHex, zxidText } from '../core/zxid.ts'
-import { shortLabel, type LabView } from './shown-state.ts'
+import { shortLabel, type LabView } from './lab-view.ts'
 import type { Pair } from './store.ts'
 
 /** How many zxids a server shows bit by bit, and in a follower's queue. */
@@ -35,20 +35,20 @@ export function portrait(view: unknown): Portrait {
 
 /** What does not depend on the state machine: the server's state, its zxids, and a leader's window. */
 export function protocolPortrait(server: LabView): Portrait {
-  const { standing, window, compacted, committed, txns } = server
+  const { standing: serverState, window, compacted, committed, txns } = server
   return {
     spans: [spanOf(server)],
     bits: txns.slice(-zxidsMax).map(({ zxid }) => bitsOf(zxid)),
-    ...(standing === 'leading' &&
+    ...(serverState === 'leading' &&
       window !== null && {
         window: { from: compacted + 1, to: committed, label: { say: 'window', ...window } },
       }),
   }
 }
 
-function spanOf({ standing, isServing, currentEpoch: epoch }: LabView): Span {
-  const state = standing.toUpperCase()
-  if (standing === 'looking') return { key: state, label: state }
+function spanOf({ standing: serverState, isServing, currentEpoch: epoch }: LabView): Span {
+  const state = serverState.toUpperCase()
+  if (serverState === 'looking') return { key: state, label: state }
   if (!isServing) return { key: `${state} early`, label: { say: 'synchronizing', state } }
   return { key: `${state} ${epoch}`, label: { say: 'serving', state, epoch }, colour: epoch }
 }
@@ -65,8 +65,8 @@ function bitsOf(zxid: Zxid): BitRow {
   }
 }
 
-function ballotOf({ standing, ballot, supporters, voters }: LabView): readonly Box[] {
-  if (standing !== 'looking' || ballot === null) return []
+function ballotOf({ standing: serverState, ballot, supporters, voters }: LabView): readonly Box[] {
+  if (serverState !== 'looking' || ballot === null) return []
   const rows = [
     { name: { say: 'votes-for' }, value: ballot.leader, colour: voters.indexOf(ballot.leader) + 1 },
     { name: 'epoch', value: `${ballot.epoch}` },

@@ -1,21 +1,21 @@
 import * as v from 'valibot'
 import type { ZabLabConfig } from './work.ts'
 
-const span = v.pipe(v.number(), v.finite(), v.minValue(1))
+const duration = v.pipe(v.number(), v.finite(), v.minValue(1))
 const limit = v.pipe(v.number(), v.integer(), v.minValue(1))
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
-const share = v.pipe(v.number(), v.finite(), v.minValue(0))
+const factor = v.pipe(v.number(), v.finite(), v.minValue(0))
 const text = v.pipe(v.string(), v.maxLength(256))
 
 /** The settings of the servers, each with its schema. */
 export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>> = {
-  tickMs: span,
-  resendMs: span,
-  initLimitMs: span,
-  syncLimitMs: span,
-  finalizeWaitMs: span,
-  voteMs: span,
-  voteMaxMs: span,
+  tickMs: duration,
+  resendMs: duration,
+  initLimitMs: duration,
+  syncLimitMs: duration,
+  finalizeWaitMs: duration,
+  voteMs: duration,
+  voteMaxMs: duration,
   inFlightMax: limit,
   inFlightBytesMax: limit,
   batchTxns: limit,
@@ -29,13 +29,13 @@ export const configEntries: Readonly<Record<keyof ZabLabConfig, v.GenericSchema>
   operationBytesMax: limit,
   connectionsMax: limit,
   snapshotTxns: limit,
-  logSizeFactor: share,
+  logSizeFactor: factor,
   keepTxns: count,
   forgetTxns: limit,
   snapshotBytes: limit,
-  snapshotSizeFactor: share,
+  snapshotSizeFactor: factor,
   counterMax: limit,
-  attemptTimeoutMs: span,
+  attemptTimeoutMs: duration,
   observers: count,
 }
 

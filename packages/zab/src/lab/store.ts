@@ -2,7 +2,7 @@ import type { KvOp, KvValue } from '@lockstep/check'
 import { unreachable } from '@lockstep/process'
 import { oneOfTypes, passes, text, textOrNull } from '@lockstep/process/validation'
 import type { StateMachine } from '../core/state-machine.ts'
-import { firstOf } from './shown-state.ts'
+import { firstOf } from './lab-view.ts'
 
 /** Reads a key from the state of one server. */
 export interface Peek {

@@ -4,7 +4,7 @@ import type { ZabView } from '../core/view.ts'
 import { zxidText } from '../core/zxid.ts'
 import { reportOperation } from './console.ts'
 import { english } from './reports.ts'
-import type { LabView } from './shown-state.ts'
+import type { LabView } from './lab-view.ts'
 import { shortOperation } from './labels.ts'
 import type { LabOp } from './work.ts'
 
@@ -45,14 +45,15 @@ const roles: Readonly<Record<ServerState, string>> = {
 /** The summary of a server on the stage. */
 export function summary(view: unknown): Summary {
   const server = view as LabView
-  const { standing, currentEpoch, last, durable, committed, applied, supporters, needed } = server
+  const { currentEpoch, last, durable, committed, applied, supporters, needed } = server
+  const serverState = server.standing
   return {
-    shape: shapes[standing],
-    role: roles[standing],
+    shape: shapes[serverState],
+    role: roles[serverState],
     epoch: currentEpoch,
     log: { end: last, synced: durable, commit: committed, applied, compacted: server.compacted },
     // An observer that looks for a leader needs no votes.
-    ...(standing === 'looking' && server.vote !== null
+    ...(serverState === 'looking' && server.vote !== null
       ? { votes: { granted: supporters, needed } }
       : {}),
   }

@@ -80,7 +80,7 @@ export function finalReads(work: readonly LabOp[]): readonly LabOp[] {
   return Array.from(new Set(work.map(({ key }) => key)), (key) => ({ type: 'get', key }))
 }
 
-/** The outcome of an operation that the client library gave up. Only a definite failure has a code. */
+/** The outcome of a failed or indeterminate operation. Only a definite failure has a code. */
 export function failureOf({
   code,
   text,

@@ -32,7 +32,7 @@ export class RunningZab {
     this.#tree = tree
     this.#embedded = new EmbeddedNode(embedding, {
       isReady: () => node.zab.isServing,
-      obstacle: () => obstacleOf(node),
+      obstacle: () => whyNotReady(node),
       errorOf: (code, text) => new ZabError(code, text),
     })
     this.ended = this.#embedded.ended
@@ -80,7 +80,9 @@ export class RunningZab {
   }
 }
 
-function obstacleOf({ zab }: ZabNode): string | undefined {
-  if (zab.gaveUp !== undefined) return `it cannot lead, because ${zab.gaveUp}`
-  return zab.storage.memory.founding === null ? emptyDisk : undefined
+function whyNotReady({ zab }: ZabNode): string | undefined {
+  const { gaveUp: exitReason, storage } = zab
+  if (exitReason !== undefined) return `it cannot lead, because ${exitReason}`
+  const { founding: clusterId } = storage.memory
+  return clusterId === null ? emptyDisk : undefined
 }

@@ -4,7 +4,7 @@ import { bootstrapOf } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
 import { checkOptions, InvalidOptionError, option } from '@lockstep/process/async'
 import { clientRules } from '../core/client.ts'
-import { adapted } from '../core/machine-adapter.ts'
+import { adaptMachine } from '../core/machine-adapter.ts'
 import {
   broadcast,
   type Machine,
@@ -64,7 +64,7 @@ export async function startZab(
   const clientOptions = { ...options.client, nodes: [...new Set([id, ...Object.keys(peers)])] }
   if (machine !== undefined) {
     checkOptions<ZabClientOptions>(clientOptions, clientRules)
-    const own = adapted(machine)
+    const own = adaptMachine(machine)
     const started = await embed(
       options,
       { name: 'zab', shapes: [] },

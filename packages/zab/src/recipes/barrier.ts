@@ -2,8 +2,8 @@ import { checkOptions, option } from '@lockstep/process/async'
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { orThrow } from '../tree/client/outcome.ts'
-import { enter, entriesOf, leave } from './entries.ts'
-import { ensure, retry, waitFor } from './steps.ts'
+import { createEntry, deleteEntry, entriesOf } from './entries.ts'
+import { ensurePath, retry, waitFor } from './steps.ts'
 
 /**
  * Waits until `count` callers wait at this path. A caller that gave up, or whose session ended, no longer
@@ -19,10 +19,10 @@ export async function waitAtBarrier(
 ): Promise<void> {
   checkOptions({ count }, { count: option.required(option.count()) })
   const [waiting, open] = [`${path}/waiting`, `${path}/open`]
-  const own = await enter(client, waiting, '', { signal })
+  const own = await createEntry(client, waiting, '', { signal })
   try {
     const names = await entriesOf(client, waiting, { signal })
-    if (names.length >= count) await ensure(client, open, { signal })
+    if (names.length >= count) await ensurePath(client, open, { signal })
     await waitFor(
       client,
       signal,
@@ -30,6 +30,6 @@ export async function waitAtBarrier(
         orThrow(await retry(() => client.exists(open, watch), { signal })) ?? undefined,
     )
   } finally {
-    void leave(client, own)
+    void deleteEntry(client, own)
   }
 }

@@ -4,8 +4,8 @@ import type { Listener } from '../tree/client/listeners.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failedWith, orThrow, TreeError } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
-import { enter, entriesOf, leave } from './entries.ts'
-import { retry, shared, waitFor } from './steps.ts'
+import { createEntry, deleteEntry, entriesOf } from './entries.ts'
+import { mirrorSignal, retry, waitFor } from './steps.ts'
 
 /** The fencing token and abort signal of an elected client. */
 export interface Leadership {
@@ -37,7 +37,7 @@ export async function lead<Value>(
   work: (leadership: Leadership) => Promise<Value>,
   { signal }: TreeCallOptions = {},
 ): Promise<Value> {
-  const own = await enter(client, path, '', { signal })
+  const own = await createEntry(client, path, '', { signal })
   const deposed = new Cancellation()
   const onEvent: Listener = ({ type }) => {
     if (type === 'deleted') deposed.cancel(deletedError(own))
@@ -57,7 +57,7 @@ export async function lead<Value>(
     }
   } finally {
     void client.unwatch(onEvent)
-    void leave(client, own)
+    void deleteEntry(client, own)
   }
 }
 
@@ -75,7 +75,7 @@ async function untilFirst(
     const index = candidates.indexOf(nameOf(own))
     if (index === -1) throw deletedError(own)
     if (index > 0) await untilGone(client, `${path}/${candidates[index - 1]}`, signal)
-    else if (disconnected?.aborted === false) return shared(disconnected)
+    else if (disconnected?.aborted === false) return mirrorSignal(disconnected)
   }
 }
 

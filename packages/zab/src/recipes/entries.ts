@@ -9,7 +9,7 @@ import {
   TreeError,
   type TreeOutcome,
 } from '../tree/client/outcome.ts'
-import { ensure, retry, type RetryLimits, uniqueName } from './steps.ts'
+import { ensurePath, retry, type RetryLimits, uniqueName } from './steps.ts'
 
 /** The number at the end of an entry's name. Other children, such as the path of another recipe, have none. */
 const sequence = /-\d{10,}$/
@@ -49,7 +49,7 @@ async function inPages(
 const parentsMax = 5
 
 /** Creates exactly one entry below a parent. Returns its path. */
-export async function enter(
+export async function createEntry(
   client: TreeClient,
   parent: string,
   data: string,
@@ -57,7 +57,7 @@ export async function enter(
 ): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     try {
-      await ensure(client, parent, limits)
+      await ensurePath(client, parent, limits)
       return await createProtected(client, parent, data, limits)
     } catch (error) {
       const isParentGone = error instanceof TreeError && error.code === 'no-node'
@@ -107,7 +107,7 @@ async function find(
 async function withdraw(client: TreeClient, parent: string, prefix: string): Promise<void> {
   try {
     const own = await find(client, parent, prefix, {})
-    if (own !== undefined) await leave(client, own)
+    if (own !== undefined) await deleteEntry(client, own)
   } catch (error) {
     // The session or the parent is gone, and the node with it.
     if (!(error instanceof TreeError)) throw error
@@ -115,6 +115,6 @@ async function withdraw(client: TreeClient, parent: string, prefix: string): Pro
 }
 
 /** Deletes a znode whose path is never reused, retrying as long as the session lives. */
-export function leave(client: TreeClient, path: string): Promise<TreeOutcome<unknown>> {
+export function deleteEntry(client: TreeClient, path: string): Promise<TreeOutcome<unknown>> {
   return retry(() => client.delete(path))
 }

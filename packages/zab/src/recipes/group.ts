@@ -2,8 +2,8 @@ import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failedWith, isTransient, orThrow } from '../tree/client/outcome.ts'
 import { nameOf } from '../tree/path.ts'
-import { enter, entriesOf, leave } from './entries.ts'
-import { checkRecipe, ensure, retry, waitFor } from './steps.ts'
+import { createEntry, deleteEntry, entriesOf } from './entries.ts'
+import { checkRecipe, ensurePath, retry, waitFor } from './steps.ts'
 
 /** A member of a group, with the data that it registered: an address, for example. */
 export interface GroupMember {
@@ -15,7 +15,7 @@ export interface GroupMember {
  * Group membership: the set of live clients. A member disappears when it leaves, or when its session ends.
  *
  * Methods throw a `TreeError` if the session ends or the tree refuses a step, and the reason of an aborted
- * signal. `join` and `leave` also throw once no server has responded for a session timeout.
+ * signal. `join` and `deleteEntry` also throw once no server has responded for a session timeout.
  */
 export class Group {
   readonly #client: TreeClient
@@ -30,23 +30,26 @@ export class Group {
   /** Adds a member that lives as long as the session. */
   async join(data: string, { signal }: TreeCallOptions = {}): Promise<GroupMember> {
     const client = this.#client
-    return { id: nameOf(await enter(client, this.#path, data, { signal, boundBy: client })), data }
+    return {
+      id: nameOf(await createEntry(client, this.#path, data, { signal, whileSessionOf: client })),
+      data,
+    }
   }
 
   /** Removes a member, if it is still there. */
   async leave({ id }: GroupMember): Promise<void> {
     const client = this.#client
     const path = `${this.#path}/${id}`
-    const outcome = await retry(() => client.delete(path), { boundBy: client })
+    const outcome = await retry(() => client.delete(path), { whileSessionOf: client })
     // The session may live after all, and then the member must still go.
-    if (isTransient(outcome)) void leave(client, path)
+    if (isTransient(outcome)) void deleteEntry(client, path)
     if (!failedWith(outcome, 'no-node')) orThrow(outcome)
   }
 
   /** Yields the members, the oldest first: now, and after changes. A slow reader skips some changes. */
   async *watch({ signal }: TreeCallOptions = {}): AsyncGenerator<readonly GroupMember[], void> {
     const client = this.#client
-    await ensure(client, this.#path, { signal })
+    await ensurePath(client, this.#path, { signal })
     for (let known: string | undefined; ; ) {
       const before = known
       const ids = await waitFor(client, signal, async (watch) => {

@@ -1,7 +1,7 @@
 import type { TreeClient } from '../tree/client/client.ts'
 import type { TreeCallOptions } from '../tree/client/options.ts'
 import { failed, failedWith, orThrow, TreeError } from '../tree/client/outcome.ts'
-import { checkRecipe, ensure, retry, type RetryLimits, waitFor } from './steps.ts'
+import { checkRecipe, ensurePath, retry, type RetryLimits, waitFor } from './steps.ts'
 import { writeOnce } from './write-once.ts'
 
 /** How many of the oldest items a consumer tries before it lists again. Others may take them first. */
@@ -33,7 +33,7 @@ export class Queue {
 
   /** Adds an item at the end. */
   async offer(data: string, { signal }: TreeCallOptions = {}): Promise<void> {
-    await this.#prepare({ signal, boundBy: this.#client })
+    await this.#prepare({ signal, whileSessionOf: this.#client })
     const item = {
       type: 'create',
       path: `${this.#items}/${prefix}`,
@@ -66,7 +66,7 @@ export class Queue {
 
   async #prepare(limits: RetryLimits): Promise<void> {
     await Promise.all(
-      [this.#items, this.#receipts].map((path) => ensure(this.#client, path, limits)),
+      [this.#items, this.#receipts].map((path) => ensurePath(this.#client, path, limits)),
     )
   }
 }

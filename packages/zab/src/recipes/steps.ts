@@ -12,8 +12,8 @@ import { parentOf } from '../tree/path.ts'
 /** When to stop retrying a step. */
 export interface RetryLimits {
   readonly signal?: Signal | undefined
-  /** For a call that waits for no other client. It ends once the session of this client may have expired. */
-  readonly boundBy?: TreeClient
+  /** Stops retrying once this client's session may have expired. For calls that wait for no other client. */
+  readonly whileSessionOf?: TreeClient
 }
 
 /** How many names each client has used. */
@@ -28,8 +28,8 @@ export function uniqueName(client: TreeClient): string {
 
 const sharedSignals = new WeakMap<Signal, Cancellation>()
 
-/** A signal of a client, for any number of listeners. Node 20 warns of more than ten on an `AbortSignal`. */
-export function shared(signal: Signal): Signal {
+/** Mirrors a client's signal for any number of listeners. Node 20 warns of more than ten on an `AbortSignal`. */
+export function mirrorSignal(signal: Signal): Signal {
   const known = sharedSignals.get(signal)
   if (known !== undefined) return known
   const follower = new Cancellation()
@@ -50,19 +50,23 @@ export function checkRecipe(client: TreeClient, path: string): void {
 /** Retries an idempotent operation until its outcome is final. */
 export async function retry<Value>(
   operation: () => Promise<TreeOutcome<Value>>,
-  { signal, boundBy }: RetryLimits = {},
+  { signal, whileSessionOf }: RetryLimits = {},
 ): Promise<TreeOutcome<Value>> {
   for (;;) {
     throwIfAborted(signal)
     const outcome = await orAborted(operation(), signal)
-    if (!isTransient(outcome) || boundBy?.mayHaveExpired === true) return outcome
+    if (!isTransient(outcome) || whileSessionOf?.mayHaveExpired === true) return outcome
   }
 }
 
 /** Creates a node and the nodes above it, unless they exist. */
-export async function ensure(client: TreeClient, path: string, limits: RetryLimits): Promise<void> {
+export async function ensurePath(
+  client: TreeClient,
+  path: string,
+  limits: RetryLimits,
+): Promise<void> {
   if (orThrow(await retry(() => client.exists(path), limits)) !== null) return
-  await ensure(client, parentOf(path), limits)
+  await ensurePath(client, parentOf(path), limits)
   const created = await retry(() => client.create(path), limits)
   if (!failedWith(created, 'node-exists')) orThrow(created)
 }
@@ -76,7 +80,7 @@ export async function waitFor<Value>(
   let wake = (): void => undefined
   const watch = (): void => wake()
   // The next read tells why the session is over.
-  shared(client.ended).addEventListener('abort', watch)
+  mirrorSignal(client.ended).addEventListener('abort', watch)
   try {
     for (;;) {
       const changed = new Promise<void>((resolve) => {
@@ -87,7 +91,7 @@ export async function waitFor<Value>(
       await orAborted(changed, signal)
     }
   } finally {
-    shared(client.ended).removeEventListener('abort', watch)
+    mirrorSignal(client.ended).removeEventListener('abort', watch)
     void client.unwatch(watch)
   }
 }

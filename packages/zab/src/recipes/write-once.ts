@@ -3,7 +3,7 @@ import { Semaphore } from '@lockstep/process/async'
 import type { TreeClient } from '../tree/client/client.ts'
 import { failed, failedWith, isTransient, TreeError } from '../tree/client/outcome.ts'
 import type { Write } from '../tree/operation.ts'
-import { leave } from './entries.ts'
+import { deleteEntry } from './entries.ts'
 import { uniqueName } from './steps.ts'
 
 /** The maximum number of concurrent receipts per client. They count among the ephemeral nodes of its session. */
@@ -49,7 +49,7 @@ async function attempt(
     }
     throw new TreeError(mayExist ? undecided : failed('no-answer'))
   } finally {
-    if (mayExist) void leave(client, path)
+    if (mayExist) void deleteEntry(client, path)
   }
 }
 

@@ -50,7 +50,7 @@ export interface Stamp {
 }
 
 /** A stamp without a time, for deletions and reserved znodes, which store none. */
-export function timeless(zxid: Zxid): Stamp {
+export function stampWithoutTime(zxid: Zxid): Stamp {
   return { zxid, wall: 0 }
 }
 
@@ -79,7 +79,7 @@ export type TreeChange =
   | { readonly type: 'reap'; readonly nodes: readonly NodeChange[] }
 
 /** The record of a node after a change; `undefined` if there is no node. */
-export function changed(
+export function applyChange(
   before: Znode | undefined,
   change: NodeChange,
   { zxid, wall }: Stamp,

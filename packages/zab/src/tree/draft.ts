@@ -1,5 +1,5 @@
 import { assert } from '@lockstep/process'
-import { changed, type NodeChange, type Stamp } from './change.ts'
+import { applyChange, type NodeChange, type Stamp } from './change.ts'
 import { ownerOf, withEphemeral } from './ephemerals.ts'
 import { isWithin } from './path.ts'
 import type { TreeView } from './tree.ts'
@@ -52,7 +52,7 @@ export class Draft {
       (before === undefined) === (change.type === 'create'),
       'a leader creates only missing znodes, and changes only existing ones',
     )
-    const after = changed(before, change, this.stamp)
+    const after = applyChange(before, change, this.stamp)
     this.#nodes.set(path, after)
     this.changes.push(change)
     const owner = ownerOf(before ?? after)

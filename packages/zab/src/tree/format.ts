@@ -33,12 +33,12 @@ export const watchesInMessage = 500
 export const requestsInMessage = 64
 
 const name = shortText(64)
-const span = such(
+const duration = such(
   (value) => typeof value === 'number' && value >= 1 && value <= Number.MAX_SAFE_INTEGER,
   ' must be at least 1 millisecond',
 )
 const version = orNull(count)
-const ttl = record({ ttlMs: span })
+const ttl = record({ ttlMs: duration })
 const plainMode = oneOf('persistent', 'ephemeral', 'container')
 const acl = listOf(
   record({
@@ -103,8 +103,8 @@ const reserved = optional(listOf(record({ path, acl: optional(acl) }), entriesMa
 const ofSession = { session: name, connection: name }
 
 const operation = oneOfTypes({
-  open: { secret: text, timeoutMs: span, who, reserved },
-  attach: { session: name, secret: text, who, timeoutMs: optional(span) },
+  open: { secret: text, timeoutMs: duration, who, reserved },
+  attach: { session: name, secret: text, who, timeoutMs: optional(duration) },
   close: ofSession,
   write: { ...ofSession, writes, who: optional(who) },
   read: { ...ofSession, query },
@@ -135,7 +135,7 @@ export const credentials: Check = listOf(
 )
 
 const request = oneOfTypes({
-  TreeConnect: { id: count, session: orNull(name), secret, timeoutMs: span, credentials },
+  TreeConnect: { id: count, session: orNull(name), secret, timeoutMs: duration, credentials },
   TreeAsk: {
     id: count,
     connection: name,
@@ -143,7 +143,7 @@ const request = oneOfTypes({
     heard: count,
     asks: listOf(sessionRequest, requestsInMessage),
   },
-  TreeListen: { id: count, connection: name, heard: count, waitMs: span, again: flag },
+  TreeListen: { id: count, connection: name, heard: count, waitMs: duration, again: flag },
 } satisfies ChecksOf<TreeRequest>)
 
 /** Whether a value from a server is an operation on the tree, without other fields. */

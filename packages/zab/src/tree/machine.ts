@@ -3,7 +3,13 @@ import { sizeOf } from '../core/size.ts'
 import type { Now, Primary, Restoring, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
-import { timeless, isRequested, type NodeChange, type Stamp, type TreeChange } from './change.ts'
+import {
+  isRequested,
+  type NodeChange,
+  type Stamp,
+  stampWithoutTime,
+  type TreeChange,
+} from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import { withEncoding } from './data.ts'
 import type { GuardedEvent } from './event.ts'
@@ -110,13 +116,13 @@ export class TreeMachine
       case 'session': {
         const { id, session, nodes } = change
         this.#tree.putSession(id, session)
-        this.#redo(nodes, timeless(zxid), events)
+        this.#redo(nodes, stampWithoutTime(zxid), events)
         if (session === null) return { type: 'closed' }
         const { connection, timeoutMs } = session
         return { type: 'session', session: id, connection, timeoutMs }
       }
       case 'reap':
-        this.#redo(change.nodes, timeless(zxid), events)
+        this.#redo(change.nodes, stampWithoutTime(zxid), events)
         return { type: 'closed' }
       case 'read':
         return this.#find(change)

@@ -61,8 +61,9 @@ export interface TreeAsk extends Message {
   readonly connection: string
   /** The first request's sequence number on this connection, from 1. A retransmission keeps it. */
   readonly turn: number
-  /** Acknowledges all stream items up to this number. */
+  /** The cumulative acknowledgement: the client has all stream items up to this sequence number. */
   readonly heard: number
+  /** The requests, in sequence order. */
   readonly asks: readonly SessionRequest[]
 }
 
@@ -71,9 +72,10 @@ export interface TreeListen extends Message {
   readonly type: 'TreeListen'
   readonly id: number
   readonly connection: string
+  /** The cumulative acknowledgement, as in `TreeAsk`. */
   readonly heard: number
   readonly waitMs: Milliseconds
-  /** Items may have been lost. The server immediately resends all unacknowledged ones. */
+  /** Requests a retransmission: the server immediately resends all unacknowledged items. */
   readonly again: boolean
 }
 

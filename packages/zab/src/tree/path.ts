@@ -53,6 +53,6 @@ export function isWithin(path: string, top: string): boolean {
 }
 
 /** The path of a sequential znode: the requested path followed by ten digits. */
-export function numbered(path: string, number: number): string {
+export function sequentialPath(path: string, number: number): string {
   return `${path}${String(number).padStart(10, '0')}`
 }

@@ -3,7 +3,7 @@ import { type Zxid, zxidText } from '../core/zxid.ts'
 import type { Tree } from './tree.ts'
 
 /** A childless TTL node: since when it has been idle, and its last write. */
-interface Unused {
+interface IdleNode {
   readonly since: Milliseconds
   readonly written: string
 }
@@ -17,7 +17,7 @@ interface Unused {
 export class Reaper {
   readonly #everyMs: Milliseconds
   #checkedAt: Milliseconds
-  #unused = new Map<string, Unused>()
+  #idle = new Map<string, IdleNode>()
 
   constructor(everyMs: Milliseconds, now: Milliseconds) {
     this.#everyMs = everyMs
@@ -25,11 +25,11 @@ export class Reaper {
   }
 
   /** The paths whose time is up. */
-  unused(tree: Tree, now: Milliseconds): readonly string[] {
+  reapable(tree: Tree, now: Milliseconds): readonly string[] {
     if (now - this.#checkedAt < this.#everyMs) return []
     this.#checkedAt = now
-    const before = this.#unused
-    this.#unused = new Map()
+    const before = this.#idle
+    this.#idle = new Map()
     return [...tree.reapable].filter((path) => {
       const node = tree.node(path)
       if (node === undefined || node.children > 0) return false
@@ -39,7 +39,7 @@ export class Reaper {
       const written = lastOf(node.mzxid, node.pzxid)
       const known = before.get(path)
       const since = known?.written === written ? known.since : now
-      this.#unused.set(path, { since, written })
+      this.#idle.set(path, { since, written })
       return now - since > lifetime.ms
     })
   }

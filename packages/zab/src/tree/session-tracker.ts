@@ -20,17 +20,17 @@ export class SessionTracker {
     this.#receivedAt.delete(id)
   }
 
-  /** The sessions that were silent for longer than their timeout. Unknown sessions have none. */
-  silent(
+  /** The sessions whose timeout has passed without a heartbeat. Unknown sessions are dropped. */
+  expired(
     now: Milliseconds,
     timeoutOf: (id: SessionId) => Milliseconds | undefined,
   ): readonly SessionId[] {
-    const silent: SessionId[] = []
+    const expired: SessionId[] = []
     for (const [id, receivedAt] of this.#receivedAt) {
       const timeoutMs = timeoutOf(id)
       if (timeoutMs === undefined) this.#receivedAt.delete(id)
-      else if (now - receivedAt > timeoutMs) silent.push(id)
+      else if (now - receivedAt > timeoutMs) expired.push(id)
     }
-    return silent
+    return expired
   }
 }

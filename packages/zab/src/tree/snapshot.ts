@@ -14,23 +14,26 @@ export type Part =
 const partBytes = 16 * 1024
 
 /** The keys and the values of a map. V8 copies them without dereferencing them. */
-type Copied<Key, Value> = readonly [keys: readonly Key[], values: readonly Value[]]
+type MapCopy<Key, Value> = readonly [keys: readonly Key[], values: readonly Value[]]
 
 /** The parts of a tree as it is now. Records never change, so only the references are copied at once. */
 export function partsOf({ sessions, nodes }: Tree): Iterable<Part> {
-  return cut(
+  return split(
     [[...sessions.keys()], [...sessions.values()]],
     [[...nodes.keys()], [...nodes.values()]],
   )
 }
 
-function* cut(sessions: Copied<SessionId, Session>, nodes: Copied<string, Znode>): Generator<Part> {
+function* split(
+  sessions: MapCopy<SessionId, Session>,
+  nodes: MapCopy<string, Znode>,
+): Generator<Part> {
   for (const part of inParts(sessions, (_, session) => sizeOf(session))) yield { sessions: part }
   for (const part of inParts(nodes, sizeOfNode)) yield { nodes: part }
 }
 
 function* inParts<Key, Value>(
-  [keys, values]: Copied<Key, Value>,
+  [keys, values]: MapCopy<Key, Value>,
   bytesOf: (key: Key, value: Value) => number,
 ): Generator<readonly (readonly [Key, Value])[]> {
   for (let at = 0; at < keys.length; ) {
@@ -46,12 +49,12 @@ function* inParts<Key, Value>(
 
 /** Adds the znodes or sessions of a part to a tree. */
 export function addPart(tree: Tree, part: Part): void {
-  if ('nodes' in part) for (const [path, node] of part.nodes) tree.put(path, shared(node))
+  if ('nodes' in part) for (const [path, node] of part.nodes) tree.put(path, deduplicate(node))
   else for (const [id, session] of part.sessions) tree.putSession(id, session)
 }
 
 /** A decoded znode has its own copy of each record. The equal ones are shared again. */
-function shared(node: Znode): Znode {
+function deduplicate(node: Znode): Znode {
   const { lifetime, czxid, mzxid, pzxid } = node
   return {
     ...node,

@@ -1,5 +1,5 @@
 import { noZxid } from '../core/zxid.ts'
-import { changed, type NodeChange, type Session, type Stamp } from './change.ts'
+import { applyChange, type NodeChange, type Session, type Stamp } from './change.ts'
 import { noEphemerals, withEphemeral } from './ephemerals.ts'
 import { changeOf, type GuardedEvent } from './event.ts'
 import { nameOf, parentOf, root } from './path.ts'
@@ -90,7 +90,7 @@ export class Tree implements TreeView {
   redo(change: NodeChange, stamp: Stamp): GuardedEvent | undefined {
     const { path } = change
     const before = this.#nodes.get(path)
-    const after = changed(before, change, stamp)
+    const after = applyChange(before, change, stamp)
     if (after === undefined) this.#delete(path)
     else this.#replace(path, before, after)
     const type = changeOf(before, after)

@@ -8,7 +8,7 @@ import { lengthOf, withEncoding } from './data.ts'
 import type { Draft } from './draft.ts'
 import { isWithinLimits, withEphemeral } from './ephemerals.ts'
 import type { Mode, Reserved, TreeRefusal, Write } from './operation.ts'
-import { numbered, parentOf, problemOfPath, root } from './path.ts'
+import { parentOf, problemOfPath, root, sequentialPath } from './path.ts'
 import { charge, usageOf } from './quota.ts'
 import type { Lifetime, SessionId, Znode } from './znode.ts'
 
@@ -25,7 +25,7 @@ export type WriteRefusal = TreeRefusal | undefined
 export function applyWrite(draft: Draft, write: Write, writer: Writer): WriteRefusal {
   const isSequential = write.type === 'create' && write.sequential
   // The number may be the whole name.
-  const path = isSequential ? numbered(write.path, 0) : write.path
+  const path = isSequential ? sequentialPath(write.path, 0) : write.path
   const isPath = problemOfPath(path) === undefined
   // For its own clients, ZooKeeper looks at the parent before it looks at the name.
   const checksParentFirst =
@@ -66,7 +66,7 @@ function create(
   const parent = checkAcl(draft, parentPath, who, 'create')
   if ('code' in parent) return parent.code
   if (!isPath) return 'bad-arguments'
-  const path = sequential ? numbered(requested, parent.created) : requested
+  const path = sequential ? sequentialPath(requested, parent.created) : requested
   if (draft.node(path) !== undefined) return 'node-exists'
   if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'
   if (
@@ -77,9 +77,9 @@ function create(
   }
   if (!charge(draft, parentPath, { nodes: 1, bytes: lengthOf(write) })) return 'quota-exceeded'
   const creation = withEncoding({ type: 'create', path, data } as const, write.encoding)
-  const reapable =
+  const withLifetime =
     mode === 'persistent' ? creation : { ...creation, lifetime: lifetimeOf(mode, session) }
-  draft.change(acl === null ? reapable : { ...reapable, acl })
+  draft.change(acl === null ? withLifetime : { ...withLifetime, acl })
   const { created, children } = parent
   draft.change({ type: 'children', path: parentPath, created: created + 1, children: children + 1 })
   return undefined

@@ -4,7 +4,7 @@ import { zabDefaults } from '../../src/core/config.ts'
 import { Feed } from '../../src/core/feed.ts'
 import { Following } from '../../src/core/following.ts'
 import { History } from '../../src/core/history.ts'
-import { adapted } from '../../src/core/machine-adapter.ts'
+import { adaptMachine } from '../../src/core/machine-adapter.ts'
 import type { Packet } from '../../src/core/messages.ts'
 import { Replica } from '../../src/core/replica.ts'
 import { zab } from '../../src/core/rules.ts'
@@ -22,7 +22,7 @@ function replicaOf(state: unknown) {
     save: () => state,
     restore: (to: unknown) => void (state = to),
   }
-  return new Replica(adapted(machine), zabDefaults)
+  return new Replica(adaptMachine(machine), zabDefaults)
 }
 
 /** The packets of a snapshot for a follower. */

@@ -34,9 +34,9 @@ function server(settings = clientPortDefaults) {
   }
   node.start({ snapshot: undefined, first: 0, entries: [] })
   pass(500)
-  const facts = { port: 0, directory: '', disk: () => ({ logBytes: 0, snapshotBytes: 0 }) }
+  const hostInfo = { port: 0, directory: '', disk: () => ({ logBytes: 0, snapshotBytes: 0 }) }
   const front = node.addFront(
-    (stage) => new ZooKeeperProcessor(stage, { settings, facts, warn() {} }),
+    (stage) => new ZooKeeperProcessor(stage, { settings, hostInfo, warn() {} }),
   )
   const open = (first: Buffer) => {
     const socket = {

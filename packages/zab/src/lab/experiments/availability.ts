@@ -46,7 +46,7 @@ const partition: ZabExperiment = {
       id: 'majority',
       when: { kind: 'ok', node: 'c2' },
       look: ['c2', 'n3'],
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
     {
       id: 'stale',

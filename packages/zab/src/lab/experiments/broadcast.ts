@@ -7,7 +7,7 @@ const broadcast: ZabExperiment = {
   chapter: 'broadcast',
   pictures: ['lanes', 'logs'],
   windowMs: [198, 254],
-  code: source('core/leading.ts##count'),
+  code: source('core/leading.ts##advanceCommit'),
   minutes: 3,
   expect: { is: 'holds' },
   scenario: {
@@ -115,7 +115,7 @@ const slowFollower: ZabExperiment = {
       look: ['c1', 'n1'],
       pictures: ['lanes'],
       windowMs: [890, 1140],
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
   ],
 }

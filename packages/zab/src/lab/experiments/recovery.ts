@@ -44,7 +44,7 @@ const election: ZabExperiment = {
       when: { mark: 'became up to date', node: 'n2' },
       look: ['n3'],
       pictures: ['lanes'],
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
   ],
 }
@@ -83,7 +83,7 @@ const crashInBroadcast: ZabExperiment = {
       look: ['c1', 'logs'],
       pictures: ['logs', 'lanes'],
       windowMs: [396, 444],
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
     {
       id: 'crash',

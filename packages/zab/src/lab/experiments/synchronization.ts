@@ -3,7 +3,7 @@ import { put, ruleKnob, source, steady, writes, type ZabExperiment } from './ste
 const decision = source('core/rules.ts#chooseSynchronization')
 
 /** A follower misses two writes, and later so many that its leader has compacted the first of them. */
-const away: ZabExperiment = {
+const diffThenSnap: ZabExperiment = {
   id: 'zab-away',
   cast: ['n2', 'n3'],
   chapter: 'synchronization',
@@ -81,7 +81,7 @@ const surplus: ZabExperiment = {
       when: { kind: 'cut' },
       look: ['n3', 'logs'],
       ask: { choices: ['yes', 'no'], right: 'no' },
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
     {
       id: 'stops',
@@ -218,7 +218,7 @@ const epochFirst: ZabExperiment = {
 
 /** A follower gets the log of its leader. */
 export const synchronizationExperiments: readonly ZabExperiment[] = [
-  away,
+  diffThenSnap,
   surplus,
   surplusAndGap,
   epochFirst,

@@ -241,7 +241,7 @@ const sessionMoves: TreeExperiment = {
       when: { kind: 'cut', node: 'c1' },
       look: ['c1'],
       pictures: ['ring'],
-      code: source('tree/session-tracker.ts#silent'),
+      code: source('tree/session-tracker.ts#expired'),
     },
     {
       id: 'gone',

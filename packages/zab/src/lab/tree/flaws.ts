@@ -8,7 +8,7 @@ import type { GuardedEvent } from '../../tree/event.ts'
 import { type Applied, TreeMachine } from '../../tree/machine.ts'
 import type { SessionRequest, TreeAsk } from '../../tree/messages.ts'
 import { TreeProcessor } from '../../tree/serving/processor.ts'
-import { withLabView } from '../shown-state.ts'
+import { withLabView } from '../lab-view.ts'
 import { shownTree } from './shown-tree.ts'
 
 /** Breaks one of the tree's guarantees from outside, so the tree's code is unaware of flaws. */
@@ -98,8 +98,8 @@ export function treeServersWith(
   options: ZabOptions,
   tree: Partial<TreeConfig>,
 ): (context: NodeContext) => ZabNode {
-  const broken = flaws.filter(({ name }) => names.includes(name))
-  const config = completeConfig(Object.assign({}, options, ...broken.map((one) => one.config)))
+  const enabled = flaws.filter(({ name }) => names.includes(name))
+  const config = completeConfig(Object.assign({}, options, ...enabled.map((one) => one.config)))
   const settings = completeTreeConfig(tree)
   return (context) => {
     const machine = new TreeMachine(settings)
@@ -108,7 +108,7 @@ export function treeServersWith(
       processor = new TreeProcessor(server, settings)
       return processor
     })
-    for (const flaw of broken) flaw.patch?.(node, machine)
+    for (const flaw of enabled) flaw.patch?.(node, machine)
     return withLabView(node, () =>
       shownTree(machine.tree, (session) => processor?.connectionOf(session)),
     )

@@ -25,11 +25,11 @@ import {
 } from './work.ts'
 import { words } from './words.ts'
 
-function servers({ nodes, config, flaws: broken }: ResolvedScenario<TreeLabConfig, TreeLabOp>) {
+function servers({ nodes, config, flaws: flawNames }: ResolvedScenario<TreeLabConfig, TreeLabOp>) {
   const { attemptTimeoutMs: _, sessionTimeoutMs, observers, ...rest } = config
   const members = membersOf({ nodes, config: { observers } })
   const tree = { sessionMinMs: Math.min(sessionTimeoutMs, 4000) }
-  const build = treeServersWith(broken, { ...rest, ...members }, tree)
+  const build = treeServersWith(flawNames, { ...rest, ...members }, tree)
   return [...members.voters, ...members.observers].map((id) => ({ id, build }))
 }
 

@@ -1,5 +1,5 @@
 import type { BoxRow, Portrait } from '@lockstep/sim'
-import type { LabView } from '../shown-state.ts'
+import type { LabView } from '../lab-view.ts'
 import { protocolPortrait } from '../portraits.ts'
 import type { ShownTree } from './shown-tree.ts'
 

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { problemOfPath } from '../../tree/path.ts'
 import { configEntries } from '../schemas.ts'
 
-const span = v.pipe(v.number(), v.finite(), v.minValue(1))
+const duration = v.pipe(v.number(), v.finite(), v.minValue(1))
 const text = v.pipe(v.string(), v.maxLength(256))
 const path = v.pipe(
   text,
@@ -11,7 +11,7 @@ const path = v.pipe(
 
 /** Validates untrusted settings. */
 export const configSchema: v.GenericSchema = v.partial(
-  v.strictObject({ ...configEntries, sessionTimeoutMs: span }),
+  v.strictObject({ ...configEntries, sessionTimeoutMs: duration }),
 )
 
 /** Validates an untrusted operation. */

@@ -3,7 +3,7 @@ import { root } from '../../tree/path.ts'
 import type { TreeProcessor } from '../../tree/serving/processor.ts'
 import type { Tree } from '../../tree/tree.ts'
 import type { SessionId } from '../../tree/znode.ts'
-import { shortLabel, firstOf } from '../shown-state.ts'
+import { shortLabel, firstOf } from '../lab-view.ts'
 
 /** The part of a server's tree that the pictures show. Its size does not depend on the tree. */
 export interface ShownTree {
@@ -34,7 +34,7 @@ const shownMax = { znodes: 16, sessions: 8, watches: 4 } as const
 
 /** Reads the first znodes and sessions of a server. */
 export function shownTree(tree: Tree, connectionOf: TreeProcessor['connectionOf']): ShownTree {
-  const znodes = firstOf(below(tree, root, root, 0), shownMax.znodes)
+  const znodes = firstOf(walk(tree, root, root, 0), shownMax.znodes)
   const sessions = firstOf(tree.sessions.keys(), shownMax.sessions).map((id) => {
     const { client = null, watched = [] } = connectionOf(id) ?? {}
     return { id, client, watched: firstOf(watched, shownMax.watches).map(shortLabel) }
@@ -42,13 +42,13 @@ export function shownTree(tree: Tree, connectionOf: TreeProcessor['connectionOf'
   return { znodes, hidden: tree.nodes.size - znodes.length, sessions }
 }
 
-function* below(tree: Tree, path: string, name: string, depth: number): Iterable<ShownZnode> {
+function* walk(tree: Tree, path: string, name: string, depth: number): Iterable<ShownZnode> {
   const node = tree.node(path)
   if (node === undefined) return
   const { data, acl, lifetime } = node
   const owner = lifetime.type === 'ephemeral' ? lifetime.session : null
   yield { name: shortLabel(name), depth, data: acl === null ? shortLabel(data) : '', owner }
   for (const child of firstOf(tree.childrenOf(path), shownMax.znodes)) {
-    yield* below(tree, `${path === root ? '' : path}/${child}`, child, depth + 1)
+    yield* walk(tree, `${path === root ? '' : path}/${child}`, child, depth + 1)
   }
 }

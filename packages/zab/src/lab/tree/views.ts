@@ -4,7 +4,7 @@ import type { ZabView } from '../../core/view.ts'
 import { zxidText } from '../../core/zxid.ts'
 import { isRequested, type NodeChange, type TreeChange } from '../../tree/change.ts'
 import { nameOf } from '../../tree/path.ts'
-import { shortLabel } from '../shown-state.ts'
+import { shortLabel } from '../lab-view.ts'
 import { english } from './english.ts'
 
 /** The rows of a server's history. */

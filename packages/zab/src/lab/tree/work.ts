@@ -39,7 +39,7 @@ export type TreeLabOp =
   | { readonly type: 'watch'; readonly path: string }
   /** Reads the newest state. */
   | { readonly type: 'latest'; readonly path: string }
-  /** Reads after a sync, and takes that for the newest state. No swarm draws this, because it can be wrong. */
+  /** Reads after a sync, and is checked as a linearizable read. Random workloads omit it, because it can be stale. */
   | { readonly type: 'synced'; readonly path: string }
   | { readonly type: 'sync' }
 
@@ -114,7 +114,7 @@ export async function client(context: ClientContext): Promise<void> {
       for (const path of watched) events.push({ type: 'missed', path, zxid: noZxid })
       watched.clear()
     }
-    const result = recorded(outcome, events)
+    const result = toLabOutcome(outcome, events)
     // Only a successful result carries events, so keep them for the next one after a failure.
     if (result.type === 'ok') events = []
     return result
@@ -160,7 +160,7 @@ const znodeErrors: ReadonlySet<string> = new Set<TreeRefusal>([
   'not-empty',
 ])
 
-function recorded(
+function toLabOutcome(
   outcome: TreeOutcome<Content>,
   events: readonly TreeEvent[],
 ): OperationOutcome<TreeLabValue> {

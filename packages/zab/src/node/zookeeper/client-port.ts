@@ -37,10 +37,10 @@ export async function openClientPort(
 ): Promise<OpenGateway> {
   assert(node instanceof ZabNode, "ZooKeeper's clients need a server of ZAB")
   const server = createServer({ allowHalfOpen: true, noDelay: true })
-  const port = await listening(server, listen)
-  const facts = { port, directory, disk: () => host.look().disk }
+  const port = await bindPort(server, listen)
+  const hostInfo = { port, directory, disk: () => host.look().disk }
   const processor = node.addFront(
-    (serverContext) => new ZooKeeperProcessor(serverContext, { settings, facts, show, warn }),
+    (serverContext) => new ZooKeeperProcessor(serverContext, { settings, hostInfo, show, warn }),
   )
   const sockets = new Set<NetSocket>()
   server.on('error', (error) => warn('could not accept a client', { error: error.message }))
@@ -59,7 +59,7 @@ export async function openClientPort(
   }
 }
 
-async function listening(server: Server, { host, port }: GatewayNode['listen']): Promise<number> {
+async function bindPort(server: Server, { host, port }: GatewayNode['listen']): Promise<number> {
   try {
     return await listenOn(server, { host, port, backlog })
   } catch (error) {

@@ -12,10 +12,10 @@ import { withoutPage } from './pages.ts'
 import { asTreeReply } from './reply.ts'
 
 /** The mean backoff between retries. */
-export const pauseMs = 20
+export const backoffMs = 20
 
 /** The maximum number of in-flight requests. Later ones queue in the client. */
-const openMax = 256
+const inFlightMax = 256
 
 /**
  * A response proves that the server saw the session no earlier than the request was sent. The client trusts a
@@ -86,8 +86,8 @@ export class ClientConnection {
   }
 
   /** How many requests may be sent now. A server without a leader gets none, so they can go to the next one. */
-  get room(): number {
-    return this.#isServed && !this.broken.aborted ? openMax - this.#pending.size : 0
+  get freeSlots(): number {
+    return this.#isServed && !this.broken.aborted ? inFlightMax - this.#pending.size : 0
   }
 
   /** Re-registers the watches, and polls for events. Resolves when the connection breaks. */
@@ -115,15 +115,15 @@ export class ClientConnection {
   /** Sends requests in one message, and retransmits it until each has its response. */
   async send(requests: readonly OutgoingRequest[]): Promise<void> {
     const { connection, hasPages } = this.#options
-    const turn = this.#lastSeq + 1
+    const seq = this.#lastSeq + 1
     for (const request of requests) this.#pending.set(++this.#lastSeq, request)
-    const asks = requests.map(({ body }) => (hasPages ? body : withoutPage(body)))
+    const bodies = requests.map(({ body }) => (hasPages ? body : withoutPage(body)))
     const oldest = (): OutgoingRequest | undefined =>
-      requests.find((_, i) => this.#pending.has(turn + i))
-    const backoff = new Backoff(this.#port, pauseMs)
+      requests.find((_, i) => this.#pending.has(seq + i))
+    const backoff = new Backoff(this.#port, backoffMs)
     while (oldest() !== undefined) {
       const reply = await this.#call(
-        { type: 'TreeAsk', connection, turn, heard: this.#delivered, asks },
+        { type: 'TreeAsk', connection, turn: seq, heard: this.#delivered, asks: bodies },
         0,
       )
       const pending = oldest()
@@ -135,16 +135,22 @@ export class ClientConnection {
 
   async #listen(): Promise<void> {
     const { connection, sessionTimeoutMs } = this.#options
-    const backoff = new Backoff(this.#port, pauseMs)
-    for (let again = false; !this.broken.aborted; ) {
+    const backoff = new Backoff(this.#port, backoffMs)
+    for (let resend = false; !this.broken.aborted; ) {
       const spareMs = this.#trustedMs - roundTripShare * sessionTimeoutMs
       const waitMs = Math.ceil(Math.max(1, Math.min(sessionTimeoutMs / 4, spareMs)))
-      const request = { type: 'TreeListen', connection, heard: this.#delivered, waitMs, again }
-      const reply = await this.#call(request, again ? 0 : waitMs, this.#trustedMs)
+      const request = {
+        type: 'TreeListen',
+        connection,
+        heard: this.#delivered,
+        waitMs,
+        again: resend,
+      }
+      const reply = await this.#call(request, resend ? 0 : waitMs, this.#trustedMs)
       this.#isServed = refusalIn(reply) === undefined
-      again = reply?.result !== null || this.#outOfOrder.size > 0
+      resend = reply?.result !== null || this.#outOfOrder.size > 0
       this.#options.onProgress()
-      if (again && !this.broken.aborted) await backoff.after(refusalIn(reply))
+      if (resend && !this.broken.aborted) await backoff.after(refusalIn(reply))
     }
   }
 
@@ -179,8 +185,8 @@ export class ClientConnection {
   }
 
   /** Buffers a reply's items, and delivers those that are next in order. */
-  #accept({ first, news, zxid }: TreeReply): void {
-    for (const [i, one] of news.entries()) {
+  #accept({ first, news: items, zxid }: TreeReply): void {
+    for (const [i, one] of items.entries()) {
       if (first + i > this.#delivered) this.#outOfOrder.set(first + i, one)
     }
     while (!this.broken.aborted) {
@@ -195,7 +201,7 @@ export class ClientConnection {
         if (this.#pendingRewatches === 0) this.#listeners.complete(next.zxid)
       }
     }
-    if (this.#pendingRewatches === 0 && this.#delivered >= first + news.length - 1)
+    if (this.#pendingRewatches === 0 && this.#delivered >= first + items.length - 1)
       this.#listeners.complete(zxid)
   }
 }

@@ -17,7 +17,7 @@ export interface PendingWatch {
 /** How often an event was received. One transaction can cause equal events. */
 interface EventCount {
   readonly zxid: Zxid
-  ever: number
+  total: number
   fromThisServer: number
 }
 
@@ -81,10 +81,10 @@ export class Listeners {
   dispatch(event: TreeEvent): void {
     const { type, path, zxid } = event
     const name = `${zxidText(zxid)} ${type} ${path}`
-    const counts = this.#delivered.get(name) ?? { zxid, ever: 0, fromThisServer: 0 }
+    const counts = this.#delivered.get(name) ?? { zxid, total: 0, fromThisServer: 0 }
     this.#delivered.set(name, counts)
-    if (++counts.fromThisServer <= counts.ever) return
-    counts.ever++
+    if (++counts.fromThisServer <= counts.total) return
+    counts.total++
     for (const listener of this.#watches.fire(event)) {
       try {
         const result: unknown = listener(event)

@@ -13,7 +13,7 @@ import { requestsInMessage } from '../format.ts'
 import type { SessionRequest, SequencedResponse } from '../messages.ts'
 import type { TreeResponse } from '../operation.ts'
 import type { SessionId } from '../znode.ts'
-import { ClientConnection, pauseMs, type OutgoingRequest } from './connection.ts'
+import { backoffMs, ClientConnection, type OutgoingRequest } from './connection.ts'
 import type { Listeners } from './listeners.ts'
 import { validateRequest } from './validate.ts'
 import type { ConnectionState } from './options.ts'
@@ -177,7 +177,7 @@ export class ClientSession {
   async #run(): Promise<void> {
     this.#isRunning = true
     this.#beganAt = this.#port.elapsed()
-    const backoff = new Backoff(this.#port, pauseMs)
+    const backoff = new Backoff(this.#port, backoffMs)
     while (!this.ended.aborted && this.isInUse) {
       const refusal = await this.#runConnection(inTurn(this.#settings.nodes, this.#nextServer++))
       if (refusal === undefined || this.ended.aborted) continue
@@ -271,11 +271,11 @@ export class ClientSession {
     const connection = this.#connection
     if (connection === undefined) return
     while (
-      connection.room > 0 &&
+      connection.freeSlots > 0 &&
       this.#waiting.length > 0 &&
       this.#inFlightBytes < inFlightBytesMax
     ) {
-      const next = this.#waiting.slice(0, Math.min(connection.room, requestsInMessage))
+      const next = this.#waiting.slice(0, Math.min(connection.freeSlots, requestsInMessage))
       const count = countWithin(next, messageBytes, ({ bytes }) => bytes)
       const batch = this.#waiting.splice(0, count).filter(({ state }) => state === 'waiting')
       for (const request of batch) {
@@ -317,7 +317,7 @@ export class ClientSession {
     request.state = 'waiting'
     const before = this.#waiting.findIndex(({ seq }) => seq > request.seq)
     this.#waiting.splice(before === -1 ? this.#waiting.length : before, 0, request)
-    const backoff = (this.#backoff ??= new Backoff(this.#port, pauseMs))
+    const backoff = (this.#backoff ??= new Backoff(this.#port, backoffMs))
     this.#sendSoon(() => backoff.after(code))
   }
 }

@@ -3,7 +3,7 @@ import { mistakeIn, type OptionRules } from '@lockstep/process/async'
 import { problemOfRequest } from '../format.ts'
 import type { SessionRequest } from '../messages.ts'
 import type { Write } from '../operation.ts'
-import { numbered, parentOf, problemOfPath, root } from '../path.ts'
+import { parentOf, problemOfPath, root, sequentialPath } from '../path.ts'
 import { failed, type FailedOutcome, type TreeFailure } from './outcome.ts'
 
 /** The outcome of a call whose arguments are wrong. */
@@ -38,7 +38,7 @@ export function validateRequest(request: SessionRequest): FailedOutcome | undefi
 function problemOfWrite(write: Write): string | undefined {
   if (write.type === 'delete' && write.path === root) return 'nobody may delete the root'
   const isSequential = write.type === 'create' && write.sequential
-  const problem = problemOfPath(isSequential ? numbered(write.path, 0) : write.path)
+  const problem = problemOfPath(isSequential ? sequentialPath(write.path, 0) : write.path)
   return problem && `the path is not valid: ${problem}`
 }
 

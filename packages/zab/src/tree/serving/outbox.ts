@@ -15,16 +15,16 @@ export class Outbox {
   }
 
   /** Whether there is something that was not sent yet. */
-  get isWaiting(): boolean {
+  get hasUnsent(): boolean {
     return this.#sent < this.#items.length
   }
 
-  add(news: StreamItem): void {
-    this.#items.push(news)
+  add(item: StreamItem): void {
+    this.#items.push(item)
   }
 
   /** Drops the items that the client has acknowledged. */
-  confirm(acknowledged: number): void {
+  acknowledge(acknowledged: number): void {
     const count = Math.min(acknowledged + 1 - this.#first, this.#items.length)
     if (count <= 0) return
     this.#first += count
@@ -33,12 +33,12 @@ export class Outbox {
   }
 
   /** The unsent items that fit into one reply, and the sequence number of the first. */
-  take(bytesMax: number): { readonly first: number; readonly news: readonly StreamItem[] } {
+  take(bytesMax: number): { readonly first: number; readonly items: readonly StreamItem[] } {
     const first = this.#first + this.#sent
     const unsent = this.#items.slice(this.#sent)
-    const news = unsent.slice(0, countWithin(unsent, bytesMax, sizeOfItem))
-    this.#sent += news.length
-    return { first, news }
+    const items = unsent.slice(0, countWithin(unsent, bytesMax, sizeOfItem))
+    this.#sent += items.length
+    return { first, items }
   }
 
   /** Marks all unacknowledged items for retransmission, because a reply was lost. */
@@ -50,11 +50,11 @@ export class Outbox {
 /** The approximate size of an item, without its paths and data. */
 const headBytes = 200
 
-function sizeOfItem(news: StreamItem): number {
-  if (news.type === 'event') return headBytes + sizeOf(news.event.path)
-  if (news.result.type !== 'ok') return headBytes
-  const { answer } = news.result
-  if (answer.type !== 'written')
-    return headBytes + sizeOf(answer.type === 'node' ? answer.data : answer)
-  return answer.results.reduce((sum, { path }) => sum + headBytes + sizeOf(path), 0)
+function sizeOfItem(item: StreamItem): number {
+  if (item.type === 'event') return headBytes + sizeOf(item.event.path)
+  if (item.result.type !== 'ok') return headBytes
+  const { answer: response } = item.result
+  if (response.type !== 'written')
+    return headBytes + sizeOf(response.type === 'node' ? response.data : response)
+  return response.results.reduce((sum, { path }) => sum + headBytes + sizeOf(path), 0)
 }

@@ -44,7 +44,7 @@ type Pending =
       readonly id: number
       readonly who: Identity
     }
-  | { readonly type: 'ask'; readonly connection: Connection; readonly turn: number }
+  | { readonly type: 'request'; readonly connection: Connection; readonly seq: number }
 
 /** Serves the tree's clients on one server. */
 export class TreeProcessor implements RequestProcessor {
@@ -53,14 +53,14 @@ export class TreeProcessor implements RequestProcessor {
   readonly #connections = new Map<string, Connection>()
   /** A session has one connection. */
   readonly #bySession = new Map<SessionId, Connection>()
-  readonly #waiting: OutstandingRequests<Pending>
+  readonly #outstanding: OutstandingRequests<Pending>
   #watchers: TreeWatchManager
   /** The connections that got new stream items in this turn. */
   readonly #notified = new Set<Connection>()
   /** The sessions that were active since the last touch. */
   #touched = new Set<SessionId>()
   /** The index up to which clients have the events. */
-  #seen: number
+  #notifiedIndex: number
   /** The last transaction whose events the clients have. */
   #zxid: Zxid
   readonly #scheduler: Scheduler<Connection>
@@ -71,15 +71,15 @@ export class TreeProcessor implements RequestProcessor {
     this.#serverContext = serverContext
     this.#config = config
     const { index, zxid } = serverContext.replica.applied
-    this.#seen = index
+    this.#notifiedIndex = index
     this.#zxid = zxid
     this.#watchers = new TreeWatchManager(config, zxid)
-    this.#waiting = new OutstandingRequests(serverContext)
+    this.#outstanding = new OutstandingRequests(serverContext)
     this.#scheduler = new Scheduler(serverContext.context)
   }
 
   get open(): number {
-    return this.#waiting.size
+    return this.#outstanding.size
   }
 
   /** The client of a session and the nodes that it watches, if it is connected to this server. */
@@ -102,25 +102,25 @@ export class TreeProcessor implements RequestProcessor {
       return true
     }
     this.#touched.add(connection.session)
-    connection.outbox.confirm(message.heard)
+    connection.outbox.acknowledge(message.heard)
     if (message.type === 'TreeListen') this.#listen(connection, message)
-    else this.#take(connection, message)
+    else this.#onRequests(connection, message)
     return true
   }
 
-  answer(delivered: readonly Delivered[]): void {
+  onDelivered(delivered: readonly Delivered[]): void {
     const { index, zxid } = this.#serverContext.replica.applied
-    if (index !== this.#seen + delivered.length) {
+    if (index !== this.#notifiedIndex + delivered.length) {
       // A snapshot replaced some transactions, so their events are unknown.
       for (const connection of this.#connections.values()) this.#close(connection)
       this.#watchers = new TreeWatchManager(this.#config, zxid)
       this.#zxid = zxid
     }
-    this.#seen = index
+    this.#notifiedIndex = index
     for (const one of delivered) this.#onApplied(one)
   }
 
-  settle(one: NonTxnOutcome): void {
+  onOutcome(one: NonTxnOutcome): void {
     this.#settle(one.request, one.type === 'Declined' ? refused(one.code) : done)
   }
 
@@ -128,12 +128,12 @@ export class TreeProcessor implements RequestProcessor {
     this.#watchers.sweep()
     // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
-      const { last } = this.#waiting
+      const { last } = this.#outstanding
       this.#process(connection)
-      return this.#waiting.last > last
+      return this.#outstanding.last > last
     })
     for (const connection of this.#notified)
-      if (connection.outbox.isWaiting) this.#completePoll(connection)
+      if (connection.outbox.hasUnsent) this.#completePoll(connection)
     if (this.#notified.size > 0) this.#notified.clear()
     const { isServing } = this.#serverContext.zab
     if (this.#wasServing && !isServing) {
@@ -145,27 +145,27 @@ export class TreeProcessor implements RequestProcessor {
     assert(holders <= this.#connections.size, 'a closed connection leaves nothing behind')
   }
 
-  leave(): void {
-    for (const request of this.#waiting.abandoned()) this.#settle(request, { type: 'unknown' })
+  onLeaderLost(): void {
+    for (const request of this.#outstanding.abandoned()) this.#settle(request, { type: 'unknown' })
   }
 
   timeout(timer: string): void {
     if (timer !== clientsTimer) return
     this.#isTicking = false
     const now = this.#serverContext.context.elapsed()
-    const { unheardMs } = this.#serverContext.zab
+    const { unheardMs: outOfContactMs } = this.#serverContext.zab
     for (const connection of this.#connections.values()) {
       // The heartbeats of the client do not reach the leader. It must find out before its session expires.
-      if (unheardMs > connection.timeoutMs / 3) this.#close(connection)
+      if (outOfContactMs > connection.timeoutMs / 3) this.#close(connection)
       else if ((connection.poll?.dueAt ?? now + 1) <= now) this.#completePoll(connection)
     }
     if (this.#touched.size > 0) {
       const touch: TreeOperation = { type: 'touch', sessions: [...this.#touched] }
       // A heartbeat bypasses admission control, because it becomes no transaction.
-      const code = this.#serverContext.zab.submit(touch, this.#waiting.nextNumber())
+      const code = this.#serverContext.zab.submit(touch, this.#outstanding.nextId())
       if (code === undefined) this.#touched = new Set()
     }
-    if (this.#connections.size > 0) this.#tick()
+    if (this.#connections.size > 0) this.#scheduleTick()
   }
 
   // Connections
@@ -182,7 +182,7 @@ export class TreeProcessor implements RequestProcessor {
       session === null
         ? { type: 'open', secret, timeoutMs, who }
         : { type: 'attach', session, secret, who }
-    const code = this.#waiting.submit(
+    const code = this.#outstanding.submit(
       op,
       { count: 0, bytes: 0 },
       { type: 'connect', client, id, who },
@@ -190,11 +190,11 @@ export class TreeProcessor implements RequestProcessor {
     if (code !== undefined) this.#reply(client, id, refused(code))
   }
 
-  #listen(connection: Connection, { id, waitMs, again }: TreeListen): void {
+  #listen(connection: Connection, { id, waitMs, again: resend }: TreeListen): void {
     this.#completePoll(connection)
     connection.poll = { id, dueAt: this.#serverContext.context.elapsed() + waitMs }
-    if (again) connection.outbox.rewind()
-    if (again || connection.outbox.isWaiting || !this.#serverContext.zab.isServing)
+    if (resend) connection.outbox.rewind()
+    if (resend || connection.outbox.hasUnsent || !this.#serverContext.zab.isServing)
       this.#completePoll(connection)
   }
 
@@ -218,7 +218,7 @@ export class TreeProcessor implements RequestProcessor {
     for (const id of ids) this.#reply(client, id, refused('not-connected'))
   }
 
-  #tick(): void {
+  #scheduleTick(): void {
     if (this.#isTicking) return
     this.#isTicking = true
     this.#serverContext.context.setTimer(clientsTimer, this.#serverContext.config.tickMs)
@@ -226,7 +226,7 @@ export class TreeProcessor implements RequestProcessor {
 
   // Requests
 
-  #take(connection: Connection, request: TreeAsk): void {
+  #onRequests(connection: Connection, request: TreeAsk): void {
     const { openMax, newsMax } = this.#config
     if (
       !connection.sequencer.hasRoomFor(request.turn, openMax) ||
@@ -244,23 +244,23 @@ export class TreeProcessor implements RequestProcessor {
     const { sequencer } = connection
     for (let { next } = sequencer; next !== undefined; next = sequencer.next) {
       if (!this.#scheduler.admits(connection, this.#serverContext.context.elapsed())) return
-      const { request, turn } = next
+      const { request, seq } = next
       const op = operationOf(request, connection)
       // A client reads its own writes.
-      if (op === undefined && sequencer.begun > 0) return
+      if (op === undefined && sequencer.inProgress > 0) return
       if (isPipelineFull(connection.load)) return
-      const code = this.#begin(op, connection, turn)
+      const code = this.#begin(op, connection, seq)
       // The connection has used up its share. It resumes when one of its requests is done.
-      if (code === 'overloaded' && sequencer.begun > 0) return
+      if (code === 'overloaded' && sequencer.inProgress > 0) return
       if (code !== undefined && code !== 'bad-operation') {
-        for (const id of sequencer.takeIds(turn))
+        for (const id of sequencer.takeIds(seq))
           this.#reply(connection.client, id, refused(code), connection)
         return
       }
       sequencer.begin()
-      if (code !== undefined) this.#finish(connection, turn, refused(code))
+      if (code !== undefined) this.#finish(connection, seq, refused(code))
       else if (op === undefined)
-        this.#finish(connection, turn, this.#serve(connection, request as LocalRequest))
+        this.#finish(connection, seq, this.#serve(connection, request as LocalRequest))
     }
   }
 
@@ -268,10 +268,10 @@ export class TreeProcessor implements RequestProcessor {
   #begin(
     op: TreeOperation | undefined,
     connection: Connection,
-    turn: number,
+    seq: number,
   ): ServerRefusal | undefined {
     if (op === undefined) return this.#serverContext.zab.isServing ? undefined : 'not-serving'
-    return this.#waiting.submit(op, connection.load, { type: 'ask', connection, turn })
+    return this.#outstanding.submit(op, connection.load, { type: 'request', connection, seq })
   }
 
   /** Serves a request locally. */
@@ -279,14 +279,18 @@ export class TreeProcessor implements RequestProcessor {
     switch (request.type) {
       case 'read': {
         const { query, watch } = request
-        const { answer } = this.#serverContext.replica.query({
+        const { answer: response } = this.#serverContext.replica.query({
           query,
           who: connection.who,
         }) as Applied
-        if (watch && answer.type !== 'refused' && !this.#watchers.add(connection, watchOf(query))) {
+        if (
+          watch &&
+          response.type !== 'refused' &&
+          !this.#watchers.add(connection, watchOf(query))
+        ) {
           return refused('too-many-watches')
         }
-        return { type: 'ok', answer }
+        return { type: 'ok', answer: response }
       }
       case 'watch':
         return this.#watchers.add(connection, request.watch) ? done : refused('too-many-watches')
@@ -307,16 +311,16 @@ export class TreeProcessor implements RequestProcessor {
 
   /** Completes a forwarded request, with or without a transaction. */
   #settle(request: number, result: TreeResult): void {
-    const waiting = this.#waiting.take(request)
-    if (waiting === undefined) return
-    if (waiting.type === 'ask') {
-      if (!this.#connections.has(waiting.connection.name)) return
-      this.#scheduler.add(waiting.connection)
-      return this.#finish(waiting.connection, waiting.turn, result)
+    const pending = this.#outstanding.take(request)
+    if (pending === undefined) return
+    if (pending.type === 'request') {
+      if (!this.#connections.has(pending.connection.name)) return
+      this.#scheduler.add(pending.connection)
+      return this.#finish(pending.connection, pending.seq, result)
     }
-    const { client, who } = waiting
+    const { client, who } = pending
     if (result.type !== 'ok' || result.answer.type !== 'session')
-      return this.#reply(client, waiting.id, result)
+      return this.#reply(client, pending.id, result)
     const { session, connection: id, timeoutMs } = result.answer
     const name = request.toString(36)
     const connection = {
@@ -333,15 +337,15 @@ export class TreeProcessor implements RequestProcessor {
     }
     this.#connections.set(name, connection)
     this.#bySession.set(session, connection)
-    this.#tick()
-    const answer = { ...result.answer, connection: name, hasPages: true, zxid: this.#zxid }
-    this.#reply(client, waiting.id, { type: 'ok', answer })
+    this.#scheduleTick()
+    const response = { ...result.answer, connection: name, hasPages: true, zxid: this.#zxid }
+    this.#reply(client, pending.id, { type: 'ok', answer: response })
   }
 
-  #finish(connection: Connection, turn: number, result: TreeResult): void {
-    connection.outbox.add({ type: 'answer', turn, result, zxid: this.#zxid })
+  #finish(connection: Connection, seq: number, result: TreeResult): void {
+    connection.outbox.add({ type: 'answer', turn: seq, result, zxid: this.#zxid })
     this.#notified.add(connection)
-    const id = connection.sequencer.finish(turn)
+    const id = connection.sequencer.finish(seq)
     if (id !== undefined) this.#reply(connection.client, id, null, connection)
   }
 
@@ -352,13 +356,13 @@ export class TreeProcessor implements RequestProcessor {
     this.#zxid = txn.zxid
     if (txn.origin === null) return
     const change = txn.op as TreeChange
-    const { answer, events } = value as Applied
+    const { answer: response, events } = value as Applied
     for (const one of events) {
       for (const connection of this.#watchers.fire(one)) this.#notify(connection, one.event)
     }
     const superseded = change.type === 'session' ? this.#bySession.get(change.id) : undefined
     if (txn.origin.server === this.#serverContext.context.id) {
-      this.#settle(txn.origin.request, { type: 'ok', answer })
+      this.#settle(txn.origin.request, { type: 'ok', answer: response })
     }
     if (superseded !== undefined) this.#close(superseded)
   }
@@ -372,12 +376,12 @@ export class TreeProcessor implements RequestProcessor {
   }
 
   #reply(to: NodeId, re: number, result: TreeResult | null, connection?: Connection): void {
-    const { first, news } = connection?.outbox.take(this.#config.answerMax) ?? {
+    const { first, items } = connection?.outbox.take(this.#config.answerMax) ?? {
       first: 1,
-      news: [],
+      items: [],
     }
-    const zxid = connection?.outbox.isWaiting === false ? this.#zxid : noZxid
-    const reply: TreeReply = { type: 'TreeReply', re, result, first, news, zxid }
+    const zxid = connection?.outbox.hasUnsent === false ? this.#zxid : noZxid
+    const reply: TreeReply = { type: 'TreeReply', re, result, first, news: items, zxid }
     this.#serverContext.context.send(to, reply)
   }
 }

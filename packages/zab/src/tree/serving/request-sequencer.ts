@@ -10,28 +10,28 @@ export class RequestSequencer {
   readonly #ids = new Map<number, number>()
   #next = 1
 
-  /** How many requests have begun and are not done. They wait for the leader. */
-  get begun(): number {
+  /** The number of requests that are waiting for the leader. */
+  get inProgress(): number {
     return this.#inProgress.size
   }
 
   /** The next request in sequence; `undefined` if it has not arrived. */
-  get next(): { readonly turn: number; readonly request: SessionRequest } | undefined {
+  get next(): { readonly seq: number; readonly request: SessionRequest } | undefined {
     const request = this.#buffered.get(this.#next)
-    return request && { turn: this.#next, request }
+    return request && { seq: this.#next, request }
   }
 
   /** Whether a message that starts at this sequence number is within the window. The oldest pending one always is. */
-  hasRoomFor(turn: number, max: number): boolean {
-    return turn < this.#next - this.#inProgress.size + max
+  hasRoomFor(seq: number, max: number): boolean {
+    return seq < this.#next - this.#inProgress.size + max
   }
 
-  /** Buffers the requests of a message. Returns false if the last one was done before. */
-  take({ id, turn, asks }: TreeAsk): boolean {
-    const last = turn + asks.length - 1
+  /** Buffers the requests of a message. Returns false if the last one has already completed. */
+  take({ id, turn: seq, asks: bodies }: TreeAsk): boolean {
+    const last = seq + bodies.length - 1
     if (last < this.#next && !this.#inProgress.has(last)) return false
-    for (const [i, request] of asks.entries())
-      if (turn + i >= this.#next) this.#buffered.set(turn + i, request)
+    for (const [i, request] of bodies.entries())
+      if (seq + i >= this.#next) this.#buffered.set(seq + i, request)
     this.#ids.set(last, id)
     return true
   }
@@ -44,10 +44,10 @@ export class RequestSequencer {
   }
 
   /** A request is done. Returns the message that now gets its reply, if there is one. */
-  finish(turn: number): number | undefined {
-    const id = this.#ids.get(turn)
-    this.#ids.delete(turn)
-    const hadBegun = this.#inProgress.delete(turn)
+  finish(seq: number): number | undefined {
+    const id = this.#ids.get(seq)
+    this.#ids.delete(seq)
+    const hadBegun = this.#inProgress.delete(seq)
     assert(hadBegun, 'a request is answered once, after it has begun')
     return id
   }

@@ -8,7 +8,7 @@ import { WatchTable, weightOf } from '../watch-table.ts'
 import type { Connection } from './connection.ts'
 import { RecentEvents } from './recent-events.ts'
 
-/** A node can have a watch of each kind. */
+/** The number of watch kinds. A znode can have one watch of each. */
 const kinds = 4
 
 /** The watches of a server's `TreeClient` connections. */

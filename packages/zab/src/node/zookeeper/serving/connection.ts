@@ -36,7 +36,7 @@ export interface ParsedRequest<Body = Request | Connect> {
   readonly request: Body
   readonly at: Milliseconds
   /** Reports the outcome to the monitor, if there is one. */
-  readonly show?: ((outcome: string) => void) | undefined
+  readonly reportOutcome?: ((outcome: string) => void) | undefined
 }
 
 /** The session that uses a connection. */
@@ -78,7 +78,7 @@ export class Connection {
   readonly load: Load = { count: 0, bytes: 0 }
   readonly openedAt: Milliseconds
   attached: AttachedSession | undefined
-  shown: ShownClient | undefined
+  monitor: ShownClient | undefined
   /** The next request, if it was parsed but could not start yet. */
   next: ParsedRequest | undefined
   /** Whether a request is in flight that no other may follow before its reply. */
@@ -87,7 +87,7 @@ export class Connection {
   isActive = false
   /** Whether the client has sent its last byte. It may still wait for replies. */
   hasEnded = false
-  /** The last request that was answered, for `cons`. */
+  /** The last request that got a reply, for `cons`. */
   last: LastReply = { type: 'NA', xid: 0, zxid: noZxid, at: 0, latency: 0 }
   readonly #shared: SharedState
   readonly #out = new JuteWriter()
@@ -128,18 +128,19 @@ export class Connection {
     this.#countReceived()
     if (this.attached === undefined) return { xid: 0, request: connectOf(frame), at }
     const { xid, request } = requestOf(frame)
-    const show = request.type === 'ping' ? undefined : this.shown?.asked(requestText(request))
-    return { xid, request, at, show }
+    const reportOutcome =
+      request.type === 'ping' ? undefined : this.monitor?.asked(requestText(request))
+    return { xid, request, at, reportOutcome }
   }
 
   /** `zxid` is the last transaction that the reply reflects, and `isTxn` says that it is the request's own. */
   reply(parsed: ParsedRequest, reply: Reply, { zxid, now, isTxn }: ReplyStamp): void {
-    const { xid, request, at, show } = parsed
+    const { xid, request, at, reportOutcome } = parsed
     writeReply(this.#writer, xid, zxid, reply)
-    this.traffic.answered(now - at)
-    this.#shared.traffic.answered(now - at)
+    this.traffic.recordResponse(now - at)
+    this.#shared.traffic.recordResponse(now - at)
     this.last = { type: request.type, xid, zxid, at: now, latency: now - at }
-    show?.(outcomeText(reply, isTxn ? zxid : undefined))
+    reportOutcome?.(outcomeText(reply, isTxn ? zxid : undefined))
   }
 
   grant(granted: ConnectResponse, { hasReadOnly }: Connect): void {

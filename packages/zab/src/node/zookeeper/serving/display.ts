@@ -1,12 +1,12 @@
 /** Formats requests and replies for the playground. */
 import { type Zxid, zxidHex, zxidText } from '../../../core/zxid.ts'
 import type { SessionId } from '../../../tree/znode.ts'
-import { bitsOf, type Reply } from '../wire/replies.ts'
+import { parseZxid, type Reply } from '../wire/replies.ts'
 import type { Request } from '../wire/requests.ts'
 
 /** The id of a session as ZooKeeper's clients print it. */
 export function sessionHex(session: SessionId): string {
-  return zxidHex(bitsOf(session))
+  return zxidHex(parseZxid(session))
 }
 
 /** Data and credentials are left out, because an ACL may protect them. */

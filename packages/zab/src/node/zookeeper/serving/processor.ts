@@ -37,7 +37,7 @@ import { Scheduler } from '../../../tree/serving/scheduler.ts'
 import type { SessionId } from '../../../tree/znode.ts'
 import type { ClientPortSettings } from '../settings.ts'
 import { MalformedError } from '../wire/jute.ts'
-import { bitsOf, expired, passwordBytes } from '../wire/replies.ts'
+import { expired, parseZxid, passwordBytes } from '../wire/replies.ts'
 import type { Connect } from '../wire/requests.ts'
 import {
   type ParsedRequest,
@@ -84,7 +84,7 @@ interface Pending {
 }
 export interface ProcessorOptions extends Pick<GatewayNode, 'show' | 'warn'> {
   readonly settings: ClientPortSettings
-  readonly facts: HostInfo
+  readonly hostInfo: HostInfo
 }
 
 /** Serves ZooKeeper's clients. Every method is a step of the server's process, or a part of one. */
@@ -92,7 +92,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
   readonly #serverContext: ServerContext
   readonly #options: ProcessorOptions
   readonly #local: LocalState
-  readonly #waiting: OutstandingRequests<Pending>
+  readonly #outstanding: OutstandingRequests<Pending>
   readonly #shared: SharedState = { traffic: new Traffic(), writing: new Set() }
   readonly #connections = new Set<Connection>()
   readonly #bySession = new Map<SessionId, Connection>()
@@ -110,17 +110,17 @@ export class ZooKeeperProcessor implements RequestProcessor {
     this.#serverContext = serverContext
     this.#options = options
     this.#local = { machine, settings, watches: new ZooKeeperWatchManager(settings.watchesMax) }
-    this.#waiting = new OutstandingRequests(serverContext)
+    this.#outstanding = new OutstandingRequests(serverContext)
     this.#scheduler = new Scheduler(serverContext.context)
     this.#quotas = new HardQuotas(serverContext, options, (op) => this.#submitOwn(op))
     this.#notifiedIndex = applied.index
   }
 
   get open(): number {
-    return this.#waiting.size
+    return this.#outstanding.size
   }
 
-  // Called for the sockets
+  // Called on socket events
 
   /** Accepts a new socket; `undefined` if there are too many. */
   accept(socket: Socket): Connection | undefined {
@@ -138,7 +138,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     const connection = new Connection(socket, this.#shared, this.#serverContext.context.elapsed())
     this.#connections.add(connection)
     this.#countByAddress.set(address, count + 1)
-    this.#tick()
+    this.#scheduleTick()
     return connection
   }
 
@@ -178,15 +178,15 @@ export class ZooKeeperProcessor implements RequestProcessor {
     }
     this.#local.watches.forget(connection)
     this.#scheduler.delete(connection)
-    connection.next?.show?.('ConnectionLoss')
-    connection.shown?.left()
+    connection.next?.reportOutcome?.('ConnectionLoss')
+    connection.monitor?.left()
     connection.flush()
     socket.end()
   }
 
   // Called by the server
 
-  answer(delivered: readonly Delivered[]): void {
+  onDelivered(delivered: readonly Delivered[]): void {
     const { index } = this.#serverContext.replica.applied
     // A snapshot replaced some transactions, so their events are unknown.
     if (index !== this.#notifiedIndex + delivered.length) this.#closeSessions()
@@ -197,13 +197,13 @@ export class ZooKeeperProcessor implements RequestProcessor {
     for (const one of delivered) this.#onApplied(one, now)
   }
 
-  settle(one: NonTxnOutcome): void {
-    const waiting = this.#take(one.request)
-    if (waiting === undefined) return
-    const { connection, parsed } = waiting
+  onOutcome(one: NonTxnOutcome): void {
+    const pending = this.#take(one.request)
+    if (pending === undefined) return
+    const { connection, parsed } = pending
     if (one.type === 'Declined') {
       if (one.code !== 'not-serving') this.#warn(connection, `the leader said ${one.code}`)
-      return this.#dropConnection(waiting)
+      return this.#dropConnection(pending)
     }
     assert(parsed.request.type === 'sync', 'every other request becomes a transaction')
     const { replica, context } = this.#serverContext
@@ -211,10 +211,10 @@ export class ZooKeeperProcessor implements RequestProcessor {
     connection.reply(parsed, { path: parsed.request.path }, stamp)
   }
 
-  leave(): void {
-    for (const request of this.#waiting.abandoned()) {
-      const waiting = this.#waiting.take(request)
-      if (waiting !== undefined) this.#dropConnection(waiting)
+  onLeaderLost(): void {
+    for (const request of this.#outstanding.abandoned()) {
+      const pending = this.#outstanding.take(request)
+      if (pending !== undefined) this.#dropConnection(pending)
     }
     this.#closeSessions()
   }
@@ -223,9 +223,9 @@ export class ZooKeeperProcessor implements RequestProcessor {
     this.#quotas.align(this.#local.machine.tree)
     // Reads resume only now, after the events of all applied transactions are queued.
     this.#scheduler.flush((connection) => {
-      const { last } = this.#waiting
+      const { last } = this.#outstanding
       this.#process(connection)
-      return this.#waiting.last > last
+      return this.#outstanding.last > last
     })
     if (this.#local.watches.sweep()) this.#scheduler.requestTurn()
     const { writing } = this.#shared
@@ -237,7 +237,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     if (timer !== clientsTimer) return
     this.#isTicking = false
     const { zab, context } = this.#serverContext
-    const { unheardMs } = zab
+    const { unheardMs: outOfContactMs } = zab
     const now = context.elapsed()
     const sessions: SessionId[] = []
     for (const connection of this.#connections) {
@@ -246,14 +246,14 @@ export class ZooKeeperProcessor implements RequestProcessor {
       const isWaiting = load.count > 0 || this.#scheduler.has(connection)
       if (attached === undefined) {
         if (!isWaiting && now - openedAt > handshakeMs) this.close(connection)
-      } else if (unheardMs > attached.timeoutMs / 3) {
+      } else if (outOfContactMs > attached.timeoutMs / 3) {
         // Its pings do not reach the leader. It must try another server before its session expires.
         this.close(connection)
       } else if (connection.isActive || isWaiting) sessions.push(attached.session)
       connection.isActive = false
     }
     if (sessions.length > 0) this.#submitOwn({ type: 'touch', sessions })
-    if (this.#connections.size > 0) this.#tick()
+    if (this.#connections.size > 0) this.#scheduleTick()
   }
 
   // Requests
@@ -287,7 +287,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     const server = {
       ...this.#local,
       ...this.#serverContext,
-      ...this.#options.facts,
+      ...this.#options.hostInfo,
       traffic: this.#shared.traffic,
       connections: this.#connections,
     }
@@ -336,8 +336,8 @@ export class ZooKeeperProcessor implements RequestProcessor {
     }
     const { machine, settings } = this.#local
     const { credentials } = connection
-    const author = { credentials, tree: machine.tree, enforceQuota: settings.enforceQuota }
-    return this.#write(connection, parsed, planOf(request as WriteRequest, author))
+    const sender = { credentials, tree: machine.tree, enforceQuota: settings.enforceQuota }
+    return this.#write(connection, parsed, planOf(request as WriteRequest, sender))
   }
 
   #write(connection: Connection, parsed: ParsedRequest, plan: Plan): boolean {
@@ -373,9 +373,9 @@ export class ZooKeeperProcessor implements RequestProcessor {
     return this.#submit(op, { connection, parsed, password })
   }
 
-  #submit(op: TreeOperation, waiting: Pending): boolean {
-    const { connection, parsed, plan } = waiting
-    const code = this.#waiting.submit(op, connection.load, waiting)
+  #submit(op: TreeOperation, pending: Pending): boolean {
+    const { connection, parsed, plan } = pending
+    const code = this.#outstanding.submit(op, connection.load, pending)
     if (code === undefined) connection.isBlocked = plan === undefined
     else if (code === 'bad-operation' && plan !== undefined) {
       return this.#write(connection, parsed, beyondLimit('the request is too large for the log'))
@@ -383,13 +383,13 @@ export class ZooKeeperProcessor implements RequestProcessor {
     else if (code === 'overloaded') {
       this.#scheduler.add(connection)
       return false
-    } else this.#dropConnection(waiting)
+    } else this.#dropConnection(pending)
     return true
   }
 
   /** Submits the server's own operation, bypassing admission control. Returns the request ID. */
   #submitOwn(op: TreeOperation | DueOperation): number {
-    const request = this.#waiting.nextNumber()
+    const request = this.#outstanding.nextId()
     this.#serverContext.zab.submit(op, request)
     return request
   }
@@ -399,73 +399,73 @@ export class ZooKeeperProcessor implements RequestProcessor {
   /** Notifies a change's watchers, and then responds to its client. */
   #onApplied({ txn: { origin, op, zxid }, value }: Delivered, now: Milliseconds): void {
     if (origin === null) return
-    const { answer, events } = value as Applied
+    const { answer: response, events } = value as Applied
     for (const event of events) {
       for (const connection of this.#local.watches.fire(event)) {
         if (connection.unsentBytes <= unreadBytesMax) connection.sendEvent(event.event)
-        else this.#overrun(connection)
+        else this.#closeSlowClient(connection)
       }
     }
     const change = op as TreeChange
     const superseded = change.type === 'session' ? this.#bySession.get(change.id) : undefined
-    const waiting =
+    const pending =
       origin.server === this.#serverContext.context.id ? this.#take(origin.request) : undefined
-    if (waiting !== undefined) this.#finish(waiting, answer, zxid, now)
+    if (pending !== undefined) this.#finish(pending, response, zxid, now)
     // The session has ended, or has moved to another connection.
     if (superseded !== undefined) this.close(superseded)
   }
 
   /** Ends the wait for a request. Returns it if its connection is still open. */
   #take(request: number): Pending | undefined {
-    const waiting = this.#waiting.take(request)
-    if (waiting === undefined) return undefined
-    const { connection, parsed, plan } = waiting
+    const pending = this.#outstanding.take(request)
+    if (pending === undefined) return undefined
+    const { connection, parsed, plan } = pending
     if (!this.#connections.has(connection)) {
-      parsed.show?.('ConnectionLoss')
+      parsed.reportOutcome?.('ConnectionLoss')
       return undefined
     }
     if (plan === undefined) connection.isBlocked = false
     this.#scheduler.add(connection)
-    return waiting
+    return pending
   }
 
-  #finish(waiting: Pending, answer: TreeResponse, zxid: Zxid, now: Milliseconds): void {
-    const { connection, parsed, plan, password = '' } = waiting
+  #finish(pending: Pending, response: TreeResponse, zxid: Zxid, now: Milliseconds): void {
+    const { connection, parsed, plan, password = '' } = pending
     const { request } = parsed
-    if (request.type === 'connect') return this.#grant(connection, request, answer, password)
-    const isOver = answer.type === 'refused' && answer.code.startsWith('session-')
-    if (isOver) return this.#dropConnection(waiting)
-    const { reply, why } = plan ? replyOf(request as WriteRequest, plan, answer) : { reply: {} }
+    if (request.type === 'connect') return this.#grant(connection, request, response, password)
+    const isOver = response.type === 'refused' && response.code.startsWith('session-')
+    if (isOver) return this.#dropConnection(pending)
+    const { reply, why } = plan ? replyOf(request as WriteRequest, plan, response) : { reply: {} }
     connection.reply(parsed, reply, { zxid, now, isTxn: true })
     if (why !== undefined) this.#warn(connection, why)
   }
 
-  #grant(connection: Connection, connect: Connect, answer: TreeResponse, password: string): void {
-    if (answer.type !== 'session') {
+  #grant(connection: Connection, connect: Connect, response: TreeResponse, password: string): void {
+    if (response.type !== 'session') {
       if (isSameZxid(connect.session, noZxid)) this.#warn(connection, 'there are too many sessions')
       else connection.grant(expired, connect)
       return this.close(connection)
     }
-    const { session, timeoutMs } = answer
+    const { session, timeoutMs } = response
     if (
       !isSameZxid(connect.session, noZxid) &&
       isLost(
         connect.lastZxidSeen,
-        bitsOf(answer.connection),
+        parseZxid(response.connection),
         this.#serverContext.zab.storage.history,
       )
     ) {
       const seen = zxidHex(connect.lastZxidSeen)
       this.#warn(connection, `its session has seen the zxid ${seen}, which the ensemble has lost`)
-      this.#submitOwn({ type: 'close', session, connection: answer.connection })
+      this.#submitOwn({ type: 'close', session, connection: response.connection })
       connection.grant(expired, connect)
       return this.close(connection)
     }
-    connection.attached = answer
+    connection.attached = response
     connection.grant({ session, timeoutMs, password }, connect)
     this.#bySession.set(session, connection)
-    connection.shown = this.#options.show?.(connection.name)
-    connection.shown?.holds(() => ({
+    connection.monitor = this.#options.show?.(connection.name)
+    connection.monitor?.holds(() => ({
       sessions: [sessionHex(session)],
       watches: this.#local.watches.table.pathsOf(connection),
     }))
@@ -473,11 +473,11 @@ export class ZooKeeperProcessor implements RequestProcessor {
 
   /** Closes the connection: if one request gets no reply, no later one can. */
   #dropConnection({ connection, parsed }: Pending): void {
-    parsed.show?.('ConnectionLoss')
+    parsed.reportOutcome?.('ConnectionLoss')
     this.close(connection)
   }
 
-  #overrun(connection: Connection): void {
+  #closeSlowClient(connection: Connection): void {
     this.#warn(connection, 'it does not read its events')
     this.close(connection)
   }
@@ -491,7 +491,7 @@ export class ZooKeeperProcessor implements RequestProcessor {
     this.#options.warn('refused what a client sent', { client: connection.name, why })
   }
 
-  #tick(): void {
+  #scheduleTick(): void {
     if (this.#isTicking) return
     this.#isTicking = true
     this.#serverContext.context.setTimer(clientsTimer, this.#serverContext.config.tickMs)

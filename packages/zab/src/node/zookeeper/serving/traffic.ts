@@ -14,7 +14,7 @@ export class Traffic {
     return { min: this.#latencyMin, avg, max: this.#latencyMax }
   }
 
-  answered(latency: Milliseconds): void {
+  recordResponse(latency: Milliseconds): void {
     this.sent++
     this.#latencyMin = this.#responses++ === 0 ? latency : Math.min(this.#latencyMin, latency)
     this.#latencyMax = Math.max(this.#latencyMax, latency)

@@ -44,23 +44,23 @@ export function beyondLimit(why: string): Plan {
   return { writes: [refused], rejected: { error: 'BadArguments', why } }
 }
 
-export function planOf(request: WriteRequest, author: Sender): Plan {
+export function planOf(request: WriteRequest, sender: Sender): Plan {
   const ops = request.type === 'multi' ? request.ops : [request]
   if (ops.length > writesMax) return beyondLimit(`a multi has at most ${writesMax} operations`)
   const writes: Write[] = []
   for (const op of ops) {
-    const write = writeOf(op, author)
+    const write = writeOf(op, sender)
     if ('error' in write) return { writes: [...writes, refused], rejected: write }
     writes.push(write)
   }
   const [only] = writes
-  const mayBeQuota = author.enforceQuota && request.type !== 'multi' && only !== undefined
-  const quota = mayBeQuota ? quotaWriteOf(author.tree, only) : undefined
+  const mayBeQuota = sender.enforceQuota && request.type !== 'multi' && only !== undefined
+  const quota = mayBeQuota ? quotaWriteOf(sender.tree, only) : undefined
   return { writes: quota === undefined ? writes : [...writes, quota] }
 }
 
-function writeOf(op: WireWrite, author: Sender): Write | Failure {
-  if ('flags' in op) return createOf(op, author)
+function writeOf(op: WireWrite, sender: Sender): Write | Failure {
+  if ('flags' in op) return createOf(op, sender)
   const { path } = op
   // A version has wrapped around if it is negative. The tree's versions do not wrap.
   const version = op.version === -1 ? null : op.version >>> 0
@@ -69,7 +69,7 @@ function writeOf(op: WireWrite, author: Sender): Write | Failure {
     return withEncoding({ type: 'set', path, data, version } as const, encoding)
   }
   if (op.type === 'setACL') {
-    const acl = aclForTree(op.acl, author.credentials.digests)
+    const acl = aclForTree(op.acl, sender.credentials.digests)
     if (acl === undefined)
       return { error: problemOfPath(path) === undefined ? 'InvalidACL' : 'BadArguments' }
     return { type: 'set-acl', path, acl, version }
@@ -81,11 +81,11 @@ function writeOf(op: WireWrite, author: Sender): Write | Failure {
 }
 
 /** The checks have the order of ZooKeeper's `PrepRequestProcessor`. */
-function createOf(op: Create, author: Sender): Write | Failure {
+function createOf(op: Create, sender: Sender): Write | Failure {
   const { path, content, flags } = op
   const mode = modeOf(op)
   if (mode === undefined || !hasParent(path)) return { error: 'BadArguments' }
-  const acl = isOpen(op.acl) ? null : aclForTree(op.acl, author.credentials.digests)
+  const acl = isOpen(op.acl) ? null : aclForTree(op.acl, sender.credentials.digests)
   if (acl === undefined) return { error: 'InvalidACL' }
   const sequential = flags === 2 || flags === 3 || flags === 6
   const write = { type: 'create', path, data: content.data, mode, sequential } as const

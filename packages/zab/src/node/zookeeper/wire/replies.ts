@@ -43,7 +43,7 @@ export const expired: ConnectResponse = {
 }
 
 /** The 64 bits of a session's id. They are those of the transaction that opened it. */
-export function bitsOf(session: SessionId): Zxid {
+export function parseZxid(session: SessionId): Zxid {
   const [epoch = 0, counter = 0] = session.split(':').map(Number)
   return { epoch, counter }
 }
@@ -54,7 +54,7 @@ export function writeConnectResponse(
   hasReadOnly: boolean,
 ): void {
   const { timeoutMs, session, password } = granted
-  to.begin().int(0).int(timeoutMs).zxid(bitsOf(session)).text(password, 'hex')
+  to.begin().int(0).int(timeoutMs).zxid(parseZxid(session)).text(password, 'hex')
   if (hasReadOnly) to.flag(false)
   to.end()
 }
@@ -103,6 +103,6 @@ function writeStat(to: JuteWriter, stat: Stat): void {
   to.zxid(stat.czxid).zxid(stat.mzxid).long(stat.ctime).long(stat.mtime)
   to.int(stat.version).int(stat.cversion).int(stat.aversion)
   if (stat.ephemeralOwner === null) to.long(0)
-  else to.zxid(bitsOf(stat.ephemeralOwner))
+  else to.zxid(parseZxid(stat.ephemeralOwner))
   to.int(stat.dataLength).int(stat.numChildren).zxid(stat.pzxid)
 }
