@@ -108,7 +108,9 @@ export class Administrator {
     }
     return this.#changes.run(() => {
       if (this.#isClosing)
-        throw withFact(new Refusal('ending', 'The cluster ends.', 'closed'), { say: 'ending' })
+        throw withFact(new Refusal('ending', 'The cluster is shutting down.', 'closed'), {
+          say: 'ending',
+        })
       return change(administration)
     })
   }

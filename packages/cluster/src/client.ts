@@ -27,7 +27,7 @@ export function outcomeText(
 ): string {
   if (outcome.type === 'ok') return views.operation(op, outcome.value)
   if (outcome.type === 'fail') return `Not done: ${outcome.why}.`
-  return `Nobody knows whether it was done: ${outcome.why}.`
+  return `The outcome is unknown: ${outcome.why}.`
 }
 
 /** Options of a `ClusterClient`: the cluster, and the client identity to use. */
@@ -161,7 +161,7 @@ export class ClusterClient {
     const { id } = this.#options
     const isPaused = this.#port.isPaused
     if (fault.do === 'restart') {
-      if (!this.#isDown) throw refusal('client.up', '{id} runs. Crash it first.', { id })
+      if (!this.#isDown) throw refusal('client.up', '{id} is running. Crash it first.', { id })
       this.#restart()
     } else if (this.#isDown) throw refusal('client.down', '{id} is down. Restart it first.', { id })
     else if (fault.do === 'crash' || fault.do === 'stop') this.#crash()

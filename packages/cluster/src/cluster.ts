@@ -249,7 +249,7 @@ export class Cluster {
   async remove(id: NodeId): Promise<void> {
     const node = this.#node(id)
     if (node.state === 'starting')
-      throw refusal('cluster.starting', '{id} starts just now.', { id })
+      throw refusal('cluster.starting', '{id} is still starting.', { id })
     node.isStopping = true
     await node.running?.stop()
     this.#nodes.delete(id)
@@ -296,14 +296,14 @@ export class Cluster {
   /** Shuts a node down gracefully, as in an upgrade: it transfers leadership first. */
   async #stop(id: NodeId): Promise<void> {
     const node = this.#node(id)
-    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
+    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} is not running.', { id })
     node.isStopping = true
     await node.running?.stop()
   }
 
   async #restart(id: NodeId, wipe: boolean): Promise<void> {
     if (this.#node(id).state !== 'down') {
-      throw refusal('cluster.up', '{id} runs. Kill it first, and then restart it.', { id })
+      throw refusal('cluster.up', '{id} is running. Kill it first, and then restart it.', { id })
     }
     if (wipe) await this.#wipe(id)
     await this.#start(id)
@@ -312,7 +312,7 @@ export class Cluster {
 
   #pause(id: NodeId): void {
     const node = this.#node(id)
-    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} does not run now.', { id })
+    if (node.state !== 'up') throw refusal('cluster.not-up', '{id} is not running.', { id })
     if (!hasSignals())
       throw refusal(
         'cluster.windows',
@@ -334,7 +334,7 @@ export class Cluster {
   /** Affects only the current connections, so it is not reapplied after a restart. */
   async #silence(id: NodeId): Promise<void> {
     const control = this.control(id)
-    if (control === undefined) throw refusal('cluster.not-up', '{id} does not run now.', { id })
+    if (control === undefined) throw refusal('cluster.not-up', '{id} is not running.', { id })
     await control.fault({ do: 'silence', node: id })
   }
 

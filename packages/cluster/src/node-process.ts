@@ -170,7 +170,7 @@ function untilListening(
     return new Error(`${id} did not start within ${startWithinMs / 1000} seconds.`)
   }
   const early = ended.then(({ code, signal, said: stderr }): never => {
-    throw new Error(`${id} ended before it listened (${signal ?? `exit code ${code}`}). ${stderr}`)
+    throw new Error(`${id} exited before it listened (${signal ?? `exit code ${code}`}). ${stderr}`)
   })
   return withDeadline(Promise.race([listening, early]), { timeoutMs: startWithinMs, late })
 }

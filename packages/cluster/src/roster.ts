@@ -71,6 +71,6 @@ export async function writeRoster(directory: string, roster: Roster): Promise<vo
 
 /** The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is corrupt. */
 export async function readRoster(directory: string): Promise<Roster | undefined> {
-  const remedy = 'Write into it which nodes there are, or choose another directory.'
+  const remedy = 'Correct its list of nodes, or choose another directory.'
   return readJsonFile(pathOf(directory), schema, remedy)
 }

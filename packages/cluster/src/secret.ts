@@ -29,7 +29,7 @@ export async function readSecret(name: string | undefined): Promise<Secret | und
     if ((mode & groupAndOtherBits) !== 0 && process.platform !== 'win32') {
       throw new OptionError(
         'secretFile',
-        `Other users may read ${file}, so it cannot hold a secret. Say: chmod 600 ${file}`,
+        `Other users may read ${file}, so it cannot hold a secret. Run: chmod 600 ${file}`,
       )
     }
     if (size > bytesMax) {

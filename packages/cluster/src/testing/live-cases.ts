@@ -94,7 +94,7 @@ async function checkExamples(lab: Lab, { client }: LiveCluster): Promise<void> {
     const op = lab.views.console.parse(line, user.nodes)
     const deadline = performance.now() + timeoutMs
     while ((await user.operate(op)).type === 'info') {
-      if (performance.now() > deadline) throw new Error(`nobody answered '${line}'`)
+      if (performance.now() > deadline) throw new Error(`no node responded to '${line}'`)
       await sleep(retryAfterMs)
     }
   }
@@ -154,7 +154,7 @@ async function checkHistory(
   await client(finalReaderId).run(reads, history.recorder(finalReaderId))
   const succeeded = successCount(history.events, finalReaderId)
   if (succeeded < reads.length) {
-    throw new Error(`${reads.length - succeeded} of ${reads.length} final reads had no answer`)
+    throw new Error(`${reads.length - succeeded} of ${reads.length} final reads had no response`)
   }
   for (const verdict of judgeHistory(lab, history.events)) {
     if (verdict.is !== 'holds') throw new Error(`${verdict.by}: ${verdict.text}`)

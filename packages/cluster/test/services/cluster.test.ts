@@ -58,7 +58,7 @@ test('a node that cannot start says why, and so do a flaw and a setting that the
     const options = { program, lab, cluster: 'test', nodes: 2, directory }
     const missing = { ...program, file: join(directory, 'missing.ts') }
     await expect(Cluster.start({ ...options, program: missing })).rejects.toThrow(
-      /^n\d ended before it listened \(exit code 1\)\. [^]*missing\.ts/,
+      /^n\d exited before it listened \(exit code 1\)\. [^]*missing\.ts/,
     )
     await expect(Cluster.start({ ...options, flaws: ['answer-late'] })).rejects.toThrow(
       "The lab 'counter' has no flaw called 'answer-late'. Choose one of: answer-early.",
@@ -75,7 +75,7 @@ test('a node whose log is damaged is not waited for', async () => {
     await writeFile(join(directory, 'n1', '0000000001.log'), 'This is not a log. '.repeat(9))
     const options = { program, lab, cluster: 'test', nodes: 2, directory }
     await expect(Cluster.start(options)).rejects.toThrow(
-      /^n1 ended before it listened \(exit code 1\)\. 0000000001\.log is damaged/,
+      /^n1 exited before it listened \(exit code 1\)\. 0000000001\.log is damaged/,
     )
   })
 })

@@ -114,14 +114,14 @@ function failureOf(url: string, cause: Error): HostError {
     : tlsFailureOf(cause)
   if (why !== undefined)
     return new HostError('refused', `${url} refused the connection: ${why}`, { cause })
-  return new HostError('unreachable', `no node answers at ${url}: ${cause.message}`, { cause })
+  return new HostError('unreachable', `no node responds at ${url}: ${cause.message}`, { cause })
 }
 
 function refusalReasonOf(frame: unknown): string {
   if (v.is(RefusedSchema, frame)) return frame.text
   return v.is(WelcomeSchema, frame)
     ? unprovenWelcome
-    : 'the answer does not come from a Lockstep node'
+    : 'the response does not come from a Lockstep node'
 }
 
 class ControlLink implements Control {

@@ -118,7 +118,7 @@ export class ForwardedReads {
   #send(): void {
     const { leader, term } = this.#state
     this.#leader = leader
-    assert(leader !== undefined, 'a question about reads has a leader to go to')
+    assert(leader !== undefined, 'a ReadIndex request has a leader to go to')
     const { incarnation } = this.#context
     this.#context.setTimer(readIndexTimer, this.#retryMs)
     this.#context.send(leader, { type: 'ReadIndex', term, incarnation, batch: this.#batch })

@@ -255,7 +255,7 @@ function isPlainFor(format: Format, value: unknown): boolean {
   return format.isStrict || isPlain(value)
 }
 
-const notPlain = ` must be plain data that JSON can say, in well-formed Unicode, at most ${depthMax} levels deep`
+const notPlain = ` must be plain data that JSON can represent, in well-formed Unicode, at most ${depthMax} levels deep`
 
 /** Extracts a reply's result; `undefined` if it is malformed. */
 export function resultIn(reply: Reply, format: Format): ClientResult | undefined {

@@ -76,7 +76,7 @@ class Members {
 
   async demote(id: NodeId): Promise<string> {
     await this.#step({ type: 'demote', id }, 'admin-unchanged')
-    return `${id} learns, and has no vote.`
+    return `${id} is a learner, and has no vote.`
   }
 
   async transfer(id: NodeId): Promise<string> {

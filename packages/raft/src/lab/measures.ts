@@ -37,7 +37,7 @@ export function measuresOf(untyped: unknown): Measures {
       ),
       gauge('raft_log_bytes', 'About how many bytes the log takes in memory.', view.bytes.log),
       gauge('raft_sessions', 'Sessions of clients.', view.sessions),
-      gauge('raft_open_requests', 'Requests that wait for their answer.', view.openRequests),
+      gauge('raft_open_requests', 'Requests that wait for their response.', view.openRequests),
       ...Object.entries(view.refused).map(
         ([reason, value]): Measure => ({
           name: 'raft_refused_messages_total',

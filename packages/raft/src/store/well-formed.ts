@@ -84,7 +84,7 @@ function txnOf(levels: number): KnownFields {
 const lease: KnownFields = { lease: count }
 
 const short: Check = (value) =>
-  isText(value) && value.length <= 256 ? undefined : ' must be a text of at most 256 characters'
+  isText(value) && value.length <= 256 ? undefined : ' must be a string of at most 256 characters'
 
 /** The URLs of a member. */
 export const memberUrls: Check = record({

@@ -22,7 +22,7 @@ describe('a command that no node could send on', () => {
     for (const command of odd) {
       expect(cluster.apply('n1', command)).toEqual({
         type: 'malformed',
-        text: 'the request must be plain data that JSON can say, in well-formed Unicode, at most 100 levels deep',
+        text: 'the request must be plain data that JSON can represent, in well-formed Unicode, at most 100 levels deep',
       })
     }
     // Each of them opened a session first.

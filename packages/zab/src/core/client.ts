@@ -153,7 +153,7 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     const outcome = await unlessAborted(pending, call.signal)
     if (outcome !== undefined) return outcome
     return call.isInFlight
-      ? { type: 'unknown', text: 'the call was aborted after the write had left' }
+      ? { type: 'unknown', text: 'the call was aborted after the write was sent' }
       : aborted
   }
 

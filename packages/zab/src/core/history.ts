@@ -42,7 +42,7 @@ export class History {
   place(index: number): Position {
     if (index === this.#base.index) return this.#base
     const txn = this.#txns[index - this.#base.index - 1]
-    assert(txn !== undefined, 'the history has the transaction whose place is needed')
+    assert(txn !== undefined, 'the history has the transaction whose position is needed')
     return { index, zxid: txn.zxid }
   }
 

@@ -162,7 +162,7 @@ export class Proposer {
   }
 
   get #zxid(): Zxid {
-    assert(this.#next !== undefined, 'only a leader with a number proposes')
+    assert(this.#next !== undefined, 'only a leader with a free zxid proposes')
     return this.#next
   }
 

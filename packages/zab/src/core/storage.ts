@@ -226,7 +226,7 @@ export class Storage {
       const at = this.history.placeOf(record.after)
       if (at === undefined)
         throw new Error(
-          `the disk cuts after ${zxidText(record.after)}, which it lacks: ${lostRecordsAdvice}`,
+          `the log is truncated after ${zxidText(record.after)}, which it lacks: ${lostRecordsAdvice}`,
         )
       this.#cut(at.index)
     }

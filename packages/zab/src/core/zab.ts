@@ -284,7 +284,7 @@ export class Zab {
 
   #open(peer: NodeId, theirs: number): Channel {
     const own = ++this.#lastChannelId
-    assert(own < (this.#context.incarnation + 1) * channelsMax, 'a server has numbers for channels')
+    assert(own < (this.#context.incarnation + 1) * channelsMax, 'a server has channel IDs left')
     return new Channel(this.#context, this.#config, peer, { own, theirs })
   }
 

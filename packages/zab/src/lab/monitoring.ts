@@ -24,12 +24,12 @@ export function measuresOf(untyped: unknown): Measures {
       gauge('zab_durable_index', 'Transactions on disk.', view.durable),
       gauge('zab_committed_index', 'Transactions known to be committed.', view.committed),
       gauge('zab_applied_index', 'Transactions that the machine has applied.', view.applied),
-      gauge('zab_open_requests', 'Operations that wait for their answer.', view.openRequests),
+      gauge('zab_open_requests', 'Operations that wait for their response.', view.openRequests),
       // Only a leader knows its followers' progress.
       ...(view.phase === null ? [] : leaderMeasures(view)),
       {
         name: 'zab_refused_messages_total',
-        text: 'Messages that were refused, because they had a wrong form.',
+        text: 'Messages that were refused, because they were malformed.',
         type: 'counter',
         value: view.refused,
       },
@@ -66,7 +66,7 @@ function leaderMeasures({ followers, voters, leader, last, spare }: ZabView): re
       ),
       gauge(
         'zab_follower_silence_seconds',
-        'How long ago a follower said something.',
+        'Time since the last message from a follower.',
         silenceMs / 1000,
         { follower: id },
       ),

@@ -55,5 +55,5 @@ async function attempt(
 
 const undecided = {
   type: 'unknown',
-  text: 'the answer to a write got lost, and no server has told its outcome within the session',
+  text: 'the response to a write was lost, and no server has reported its outcome within the session',
 } as const

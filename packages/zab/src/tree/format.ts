@@ -45,7 +45,7 @@ const acl = listOf(
     scheme: oneOf('world', 'digest', 'auth', 'ip'),
     id: such(
       (id) => isText(id) && id.length <= idLengthMax,
-      ` must be a text of at most ${idLengthMax} characters`,
+      ` must be a string of at most ${idLengthMax} characters`,
     ),
     permissions: listOf(oneOf(...allPermissions), allPermissions.length),
   }),
@@ -86,7 +86,7 @@ const allEncoded = such(
 const writes: Check = (value) => anyWrites(value) ?? oneQuota(value) ?? allEncoded(value)
 
 const path: Check = (value) => {
-  const problem = typeof value === 'string' ? problemOfPath(value) : 'a path is a text'
+  const problem = typeof value === 'string' ? problemOfPath(value) : 'a path is a string'
   return problem && ` is not valid: ${problem}`
 }
 const page = optional(record({ after: text, limit: positive }))

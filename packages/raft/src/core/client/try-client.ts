@@ -213,7 +213,7 @@ export class TryRaftClient<Command = unknown, Result = unknown, Query = unknown>
   /** Runs a read-only query on any node. */
   async query(query: Query, options?: ReadOptions): Promise<Outcome<Result>> {
     const problem = validateQuery(query, this.#format)
-    if (problem !== undefined) return malformed(wrongIn('the question', problem))
+    if (problem !== undefined) return malformed(wrongIn('the query', problem))
     const request = { type: 'ClientRead', op: query, from: options?.from ?? 'any' }
     const response = await this.#any.send(request, this.#deadlineOf(options), options?.signal)
     return (valueIn(response) ?? this.#failureOf(response, options)) as Outcome<Result>

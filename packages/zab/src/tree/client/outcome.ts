@@ -52,7 +52,7 @@ const texts: Readonly<Record<TreeFailure, string>> = {
     'the names of the children exceed the setting answerMax, so read them with childrenPage',
   closed: 'the port of the client is closed',
   refused: 'every server refuses this client',
-  aborted: 'the client was told to stop',
+  aborted: 'the call was aborted',
 }
 
 const kinds: Readonly<Record<TreeFailure | 'unknown', ErrorKind>> = {

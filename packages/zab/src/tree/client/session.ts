@@ -134,7 +134,7 @@ export class ClientSession {
     const abort = (): void =>
       request.end(
         body.type === 'write' && request.state === 'sent'
-          ? { ...unknown, text: 'the call was aborted after the write had left' }
+          ? { ...unknown, text: 'the call was aborted after the write was sent' }
           : failed('aborted'),
       )
     const request: Request = {
