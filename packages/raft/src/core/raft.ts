@@ -339,11 +339,8 @@ export class Raft implements NodeState {
     if (granted === undefined) return
     const votedFor = granted ? from : undefined
     if (isNewTerm || (granted && this.votedFor !== from)) {
-      this.#adopt(
-        request.term,
-        votedFor,
-        granted ? this.#identity.bootstrapIdOf(request) : undefined,
-      )
+      const clusterId = granted ? this.#identity.bootstrapIdOf(request) : undefined
+      this.#adopt(request.term, votedFor, clusterId)
     }
     const isOver = isNewTerm || (granted && this.#role === 'pre-candidate')
     if (isOver) this.#become('follower', undefined)

@@ -174,13 +174,9 @@ export class Reads {
   #sendRound(targets: readonly NodeId[]): void {
     const { term, log } = this.#state
     const { founding: clusterId } = log.configuration
+    const round = this.#round
     for (const id of targets) {
-      this.#context.send(id, {
-        type: 'ConfirmLeader',
-        term,
-        round: this.#round,
-        founding: clusterId,
-      })
+      this.#context.send(id, { type: 'ConfirmLeader', term, round, founding: clusterId })
     }
   }
 

@@ -327,13 +327,8 @@ function isAppendEntries(m: Fields, format: Format): boolean {
   for (const entry of entries as readonly unknown[]) {
     if (!isRecord(entry) || entry['type'] !== 'entry' || entry['index'] !== ++index) return false
     const entryTerm = entry['term']
-    if (
-      !isPositive(entryTerm) ||
-      entryTerm < before ||
-      entryTerm > term ||
-      !isEntryCommand(entry['command'], format)
-    )
-      return false
+    if (!isPositive(entryTerm) || entryTerm < before || entryTerm > term) return false
+    if (!isEntryCommand(entry['command'], format)) return false
     const time = entry['time']
     if (!isCount(time) || time < timeBefore || !hasFields(entry, 5)) return false
     before = entryTerm

@@ -32,7 +32,7 @@ import { toMemoryForm } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
 import { kvMemoryBytes } from './size.ts'
-import { evaluateUpFront, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
+import { evaluate, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -388,7 +388,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     const tooCostly = checkCompareCost(op, this.#keys.table, this.#limits)
     if (tooCostly !== undefined) return this.#refused(tooCostly)
     // All conditions see the state before the transaction, so they are decided before it begins.
-    const succeeds = evaluateUpFront(op, (txn) => this.succeeds(txn))
+    const succeeds = evaluate(op, (txn) => this.succeeds(txn))
     const steps = [...stepsTaken([op], succeeds)]
     const { removedKeysMax } = this.#limits
     const context = { revisions: this, keys: this.#keys, leases: this.#leases, removedKeysMax }

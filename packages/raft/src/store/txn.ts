@@ -97,10 +97,7 @@ function holdsFor({ is, than }: Compare, found: string | number): boolean {
 }
 
 /** Evaluates the comparisons of a transaction and its nested ones up front, and returns a lookup of the results. */
-export function evaluateUpFront(
-  op: TxnOp,
-  succeeds: (txn: TxnOp) => boolean,
-): (txn: TxnOp) => boolean {
+export function evaluate(op: TxnOp, succeeds: (txn: TxnOp) => boolean): (txn: TxnOp) => boolean {
   const decisions = new Map<TxnOp, boolean>()
   const decide = (txn: TxnOp): void => {
     decisions.set(txn, succeeds(txn))

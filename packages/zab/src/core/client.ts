@@ -192,10 +192,8 @@ export class ZabClient<Operation = unknown, Answer = unknown, Query = unknown> {
     }
     if (call.signal?.aborted === true) return { type: 'refused', code: 'no-answer' }
     call.isInFlight = true
-    const response = await this.#request(
-      { type: 'Write', connection: this.#connection, op },
-      remainingMs,
-    )
+    const write = { type: 'Write', connection: this.#connection, op }
+    const response = await this.#request(write, remainingMs)
     if (response !== undefined && isDefinite(response)) {
       call.isInFlight = response.type !== 'refused'
       this.#confirmedAt = this.#port.elapsed()

@@ -33,7 +33,7 @@ export class Feed {
   /** The unsent parts of a snapshot transfer. */
   #parts: UnsentParts | undefined
   readonly #form: Pick<MachineState, 'isText'> = {}
-  readonly #startPosition: Position
+  readonly #start: Position
   /** The index of the last transaction that was sent. */
   #sent: number
   /** The follower enters the epoch with the history up to here. */
@@ -57,15 +57,15 @@ export class Feed {
     if (plan.way === 'snap') {
       const { at, parts, ...form } = state()
       this.#form = form
-      this.#startPosition = at
+      this.#start = at
       const rest = parts[Symbol.iterator]()
       this.#parts = { next: rest.next(), rest }
     } else {
-      this.#startPosition = plan.after
+      this.#start = plan.after
       const { zxid } = plan.after
       channel.send({ type: plan.way === 'diff' ? 'Diff' : 'Trunc', after: zxid })
     }
-    this.#sent = this.#startPosition.index
+    this.#sent = this.#start.index
   }
 
   /** The index of the last transaction that was sent. */
@@ -117,10 +117,7 @@ export class Feed {
     unsent.next = unsent.rest.next()
     const isLast = unsent.next.done === true
     const bytes = sizeOf(parts)
-    this.#channel.send(
-      { type: 'Snap', at: this.#startPosition, parts, ...this.#form, isLast },
-      bytes,
-    )
+    this.#channel.send({ type: 'Snap', at: this.#start, parts, ...this.#form, isLast }, bytes)
     if (isLast) this.#parts = undefined
   }
 

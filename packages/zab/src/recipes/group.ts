@@ -30,10 +30,8 @@ export class Group {
   /** Adds a member that lives as long as the session. */
   async join(data: string, { signal }: TreeCallOptions = {}): Promise<GroupMember> {
     const client = this.#client
-    return {
-      id: nameOf(await createEntry(client, this.#path, data, { signal, whileSessionOf: client })),
-      data,
-    }
+    const path = await createEntry(client, this.#path, data, { signal, whileSessionOf: client })
+    return { id: nameOf(path), data }
   }
 
   /** Removes a member, if it is still there. */

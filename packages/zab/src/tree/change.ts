@@ -50,7 +50,7 @@ export interface Stamp {
 }
 
 /** A stamp without a time, for deletions and reserved znodes, which store none. */
-export function stampWithoutTime(zxid: Zxid): Stamp {
+export function zxidStamp(zxid: Zxid): Stamp {
   return { zxid, wall: 0 }
 }
 

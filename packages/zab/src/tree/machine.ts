@@ -3,13 +3,7 @@ import { sizeOf } from '../core/size.ts'
 import type { Now, Primary, Restoring, StateMachine } from '../core/state-machine.ts'
 import { noZxid, type Zxid } from '../core/zxid.ts'
 import { aclSeenBy, allows } from './acl.ts'
-import {
-  isRequested,
-  type NodeChange,
-  type Stamp,
-  stampWithoutTime,
-  type TreeChange,
-} from './change.ts'
+import { isRequested, type NodeChange, type Stamp, zxidStamp, type TreeChange } from './change.ts'
 import { completeTreeConfig, type TreeConfig } from './config.ts'
 import { withEncoding } from './data.ts'
 import type { GuardedEvent } from './event.ts'
@@ -116,13 +110,13 @@ export class TreeMachine
       case 'session': {
         const { id, session, nodes } = change
         this.#tree.putSession(id, session)
-        this.#redo(nodes, stampWithoutTime(zxid), events)
+        this.#redo(nodes, zxidStamp(zxid), events)
         if (session === null) return { type: 'closed' }
         const { connection, timeoutMs } = session
         return { type: 'session', session: id, connection, timeoutMs }
       }
       case 'reap':
-        this.#redo(change.nodes, stampWithoutTime(zxid), events)
+        this.#redo(change.nodes, zxidStamp(zxid), events)
         return { type: 'closed' }
       case 'read':
         return this.#find(change)

@@ -2,7 +2,7 @@ import { type Milliseconds, unreachable } from '@lockstep/process'
 import type { Now, Primary } from '../core/state-machine.ts'
 import { type Zxid, zxidText } from '../core/zxid.ts'
 import type { Identity } from './acl.ts'
-import { type Session, stampWithoutTime, type TreeChange } from './change.ts'
+import { type Session, zxidStamp, type TreeChange } from './change.ts'
 import type { TreeConfig } from './config.ts'
 import { Draft } from './draft.ts'
 import type { DueOperation, Reserved, TreeOperation, TreeRefusal, Write } from './operation.ts'
@@ -114,7 +114,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
     zxid: Zxid,
     reserved: readonly Reserved[] = [],
   ): TreeChange {
-    const draft = new Draft(this.#outstanding, stampWithoutTime(zxid))
+    const draft = new Draft(this.#outstanding, zxidStamp(zxid))
     for (const one of reserved) reserve(draft, one)
     this.#outstanding.add(zxid, draft, new Map([[id, session]]))
     return { type: 'session', id, session, nodes: draft.changes }
@@ -122,7 +122,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
 
   /** Ends a session, and deletes its ephemeral nodes. */
   #end(id: SessionId, zxid: Zxid): TreeChange {
-    const draft = new Draft(this.#outstanding, stampWithoutTime(zxid))
+    const draft = new Draft(this.#outstanding, zxidStamp(zxid))
     for (const path of this.#outstanding.ephemeralsOf(id)) removeFrom(draft, path)
     this.#sessionTracker.forget(id)
     this.#outstanding.add(zxid, draft, new Map([[id, undefined]]))
@@ -173,7 +173,7 @@ export class TreePrimary implements Primary<TreeOperation | DueOperation, TreeCh
   #reap(path: string, zxid: Zxid): TreeChange | undefined {
     const node = this.#outstanding.node(path)
     if (node === undefined || node.children > 0 || node !== this.#tree.node(path)) return undefined
-    const draft = new Draft(this.#outstanding, stampWithoutTime(zxid))
+    const draft = new Draft(this.#outstanding, zxidStamp(zxid))
     removeFrom(draft, path)
     this.#outstanding.add(zxid, draft)
     return { type: 'reap', nodes: draft.changes }

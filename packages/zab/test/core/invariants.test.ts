@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { assertInvariants } from '../../src/core/invariants.ts'
 import { Storage } from '../../src/core/storage.ts'
-import { stampWithoutTime } from '../../src/tree/change.ts'
+import { zxidStamp } from '../../src/tree/change.ts'
 import { Draft } from '../../src/tree/draft.ts'
 import { OutstandingChanges } from '../../src/tree/outstanding.ts'
 import { RequestSequencer } from '../../src/tree/serving/request-sequencer.ts'
@@ -47,7 +47,7 @@ test('epochs never go back, and are accepted before they are entered', () => {
 })
 
 test('the tree refuses impossible steps of its own code', () => {
-  const draft = new Draft(new Tree(), stampWithoutTime(zxid))
+  const draft = new Draft(new Tree(), zxidStamp(zxid))
   expect(() => draft.change({ type: 'create', path: '/', data: '' })).toThrow(broken)
   expect(() => draft.change({ type: 'delete', path: '/a' })).toThrow(broken)
   const outstanding = new OutstandingChanges(new Tree())
