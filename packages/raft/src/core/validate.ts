@@ -92,7 +92,7 @@ const session = such(
   ' must have client, seq and received, all whole numbers, with received below seq',
 )
 
-const uses = where(
+const sessionState = where(
   record({
     received: count,
     results: listOf(record({ seq: count, value: opaque, bytes: optional(count) })),
@@ -140,7 +140,7 @@ const chunk = record({
   limits: optional(replicaLimits),
   offset: count,
   pieces: listOf(opaque),
-  sessions: listOf(record({ session: positive, uses })),
+  sessions: listOf(record({ session: positive, uses: sessionState })),
   text: optional(count),
   done: flag,
   checksum: count,
@@ -255,7 +255,7 @@ function isPlainFor(format: Format, value: unknown): boolean {
   return format.isStrict || isPlain(value)
 }
 
-const notPlain = ` must be plain data that JSON can say, in well-formed Unicode, at most ${depthMax} levels deep`
+const notPlain = ` must be plain data that JSON can represent, in well-formed Unicode, at most ${depthMax} levels deep`
 
 /** Extracts a reply's result; `undefined` if it is malformed. */
 export function resultIn(reply: Reply, format: Format): ClientResult | undefined {
@@ -290,8 +290,8 @@ function hasPieces({ pieces, sessions, text: hash }: Fields, format: Format): bo
 
 /** A fast path for the most frequent client request. */
 function isOperation(m: Fields, format: Format): boolean {
-  const { type, id, session: of, op, founding } = m
-  if (type !== 'ClientRequest' || !isCount(id) || !isSession(of)) return false
+  const { type, id, session: given, op, founding } = m
+  if (type !== 'ClientRequest' || !isCount(id) || !isSession(given)) return false
   return hasFields(m, isPositive(founding) ? 5 : 4) && validateCommand(op, format) === undefined
 }
 
@@ -326,12 +326,12 @@ function isAppendEntries(m: Fields, format: Format): boolean {
   let timeBefore = 0
   for (const entry of entries as readonly unknown[]) {
     if (!isRecord(entry) || entry['type'] !== 'entry' || entry['index'] !== ++index) return false
-    const of = entry['term']
-    if (!isPositive(of) || of < before || of > term || !isEntryCommand(entry['command'], format))
-      return false
+    const entryTerm = entry['term']
+    if (!isPositive(entryTerm) || entryTerm < before || entryTerm > term) return false
+    if (!isEntryCommand(entry['command'], format)) return false
     const time = entry['time']
     if (!isCount(time) || time < timeBefore || !hasFields(entry, 5)) return false
-    before = of
+    before = entryTerm
     timeBefore = time
   }
   return true

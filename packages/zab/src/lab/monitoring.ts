@@ -11,26 +11,25 @@ export function measuresOf(untyped: unknown): Measures {
   return {
     isReady: view.isServing,
     values: [
-      ...serverStates.map(
-        (standing): Measure => ({
-          name: 'zab_standing',
-          text: '1 for what the server does now, 0 for the others.',
-          type: 'gauge',
-          value: view.standing === standing ? 1 : 0,
-          labels: { standing },
-        }),
+      ...serverStates.map((standing) =>
+        gauge(
+          'zab_standing',
+          '1 for what the server does now, 0 for the others.',
+          Number(view.standing === standing),
+          { standing },
+        ),
       ),
       gauge('zab_epoch', 'The epoch to which the server belongs.', view.currentEpoch),
       gauge('zab_last_index', 'Transactions in the history.', view.last),
       gauge('zab_durable_index', 'Transactions on disk.', view.durable),
       gauge('zab_committed_index', 'Transactions known to be committed.', view.committed),
       gauge('zab_applied_index', 'Transactions that the machine has applied.', view.applied),
-      gauge('zab_open_requests', 'Operations that wait for their answer.', view.openRequests),
+      gauge('zab_open_requests', 'Operations that wait for their response.', view.openRequests),
       // Only a leader knows its followers' progress.
       ...(view.phase === null ? [] : leaderMeasures(view)),
       {
         name: 'zab_refused_messages_total',
-        text: 'Messages that were refused, because they had a wrong form.',
+        text: 'Messages that were refused, because they were malformed.',
         type: 'counter',
         value: view.refused,
       },
@@ -50,37 +49,33 @@ function leaderMeasures({ followers, voters, leader, last, spare }: ZabView): re
       'How many more voters may fail before the leader has no majority.',
       spare,
     ),
-    ...Array.from(others, (follower) => ({
-      ...gauge(
+    ...Array.from(others, (follower) =>
+      gauge(
         'zab_follower_synchronized',
         '1 for a server that is connected and belongs to the epoch, 0 for the others.',
         Number(followers.some(({ id, isInEpoch }) => id === follower && isInEpoch)),
+        { follower },
       ),
-      labels: { follower },
-    })),
+    ),
     ...followers.flatMap(({ id, acked, silenceMs }) => [
-      {
-        ...gauge(
-          'zab_follower_lag',
-          'Transactions that a follower does not have on disk yet.',
-          last - acked,
-        ),
-        labels: { follower: id },
-      },
-      {
-        ...gauge(
-          'zab_follower_silence_seconds',
-          'How long ago a follower said something.',
-          silenceMs / 1000,
-        ),
-        labels: { follower: id },
-      },
+      gauge(
+        'zab_follower_lag',
+        'Transactions that a follower does not have on disk yet.',
+        last - acked,
+        { follower: id },
+      ),
+      gauge(
+        'zab_follower_silence_seconds',
+        'Time since the last message from a follower.',
+        silenceMs / 1000,
+        { follower: id },
+      ),
     ]),
   ]
 }
 
-function gauge(name: string, text: string, value: number): Measure {
-  return { name, text, type: 'gauge', value }
+function gauge(name: string, text: string, value: number, labels?: Measure['labels']): Measure {
+  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
 }
 
 /** The marks that the log of a live server shows. Marks of single votes are left out. */

@@ -2,16 +2,13 @@ import type { KvOp, KvValue } from '@lockstep/check'
 import { unreachable } from '@lockstep/process'
 import { oneOfTypes, passes, text, textOrNull } from '@lockstep/process/validation'
 import type { StateMachine } from '../core/state-machine.ts'
-import { firstOf } from './shown-state.ts'
+import { firstOf } from './lab-view.ts'
 
 /** Reads a key from the state of one server. */
 export interface Peek {
   readonly type: 'peek'
   readonly key: string
 }
-
-/** The maximum number of keys in one part of a snapshot. */
-const partKeys = 1
 
 const operation = oneOfTypes({
   get: { key: text },
@@ -66,10 +63,10 @@ export class LabStore implements StateMachine<KvOp, KvValue, Peek> {
     return firstOf(this.#values, shownMax).toSorted(([a], [b]) => (a < b ? -1 : 1))
   }
 
+  /** One key per part. */
   snapshot(): readonly (readonly Pair[])[] {
     const pairs = [...this.#values].toSorted(([a], [b]) => (a < b ? -1 : 1))
-    const count = Math.ceil(pairs.length / partKeys)
-    return Array.from({ length: count }, (_, i) => pairs.slice(i * partKeys, (i + 1) * partKeys))
+    return pairs.map((pair) => [pair])
   }
 
   restore(parts: readonly unknown[]): void {

@@ -12,7 +12,7 @@ import {
 } from './watch-poller.ts'
 
 /** The maximum number of watchers per request. */
-export const sharersMax = 100
+export const watchersPerPollMax = 100
 
 /** The approximate size limit of the ranges in one request. A larger range gets its own. */
 const rangesBytesMax = 64 * 1024
@@ -24,10 +24,10 @@ const lingerMs: Milliseconds = 1
 export class SharedWatches {
   readonly #port: Port
   readonly #pollOptions: PollOptions
-  readonly #signal: Pick<Signal, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'>
   #groups: readonly Group[] = []
 
-  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'>) {
     this.#port = port
     this.#pollOptions = pollOptions
     this.#signal = signal
@@ -36,8 +36,8 @@ export class SharedWatches {
   /** Creates a multiplexed watcher. The caller must eventually call its `leave`. */
   watcher(range: KeyRange, filter: WatchFilter, from: Revision): SharedWatcher {
     this.#groups = this.#groups.filter(({ members }) => members.size > 0)
-    const { founding } = this.#pollOptions.nodes
-    const known = this.#groups.find((one) => one.founding === founding && one.hasRoomFor(range))
+    const { founding: clusterId } = this.#pollOptions.nodes
+    const known = this.#groups.find((one) => one.clusterId === clusterId && one.hasRoomFor(range))
     const group = known ?? new Group(this.#port, this.#pollOptions, this.#signal)
     if (known === undefined) this.#groups = [...this.#groups, group]
     return new SharedWatcher(group, range, filter, from)
@@ -71,7 +71,7 @@ export class SharedWatcher {
   }
 
   /** Waits for the next response. `undefined` means that the poll brought no information; poll again. */
-  ask(): Promise<WatchAnswer | undefined> {
+  poll(): Promise<WatchAnswer | undefined> {
     if (this.#problem !== undefined)
       return Promise.resolve({ type: 'refused', text: this.#problem })
     return new Promise((settle) => {
@@ -85,7 +85,7 @@ export class SharedWatcher {
   }
 
   /** Receives its part of a response that covers all revisions before `next`. */
-  take(response: WatchAnswer | undefined, next: Revision): void {
+  deliver(response: WatchAnswer | undefined, next: Revision): void {
     const own = response === undefined ? undefined : this.#filterResponse(response, next)
     this.#next = Math.max(this.#next, next)
     this.#resolve?.(own)
@@ -120,26 +120,26 @@ class Group {
   /** The watchers that have not left. */
   readonly members: Set<SharedWatcher> = new Set()
   /** The ID of the watched cluster, if known. */
-  readonly founding: number | undefined
+  readonly clusterId: number | undefined
   readonly #port: Port
   readonly #pollOptions: PollOptions
-  readonly #signal: Pick<Signal, 'aborted'> | undefined
+  readonly #signal: Pick<Signal, 'aborted'>
   readonly #waiting = new Set<SharedWatcher>()
   #isPolling = false
   /** Abandons the current poll, because it does not include a new watcher. */
   #onJoined: () => void = () => {}
 
-  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'> | undefined) {
-    this.founding = pollOptions.nodes.founding
+  constructor(port: Port, pollOptions: PollOptions, signal: Pick<Signal, 'aborted'>) {
+    this.clusterId = pollOptions.nodes.founding
     this.#port = port
-    this.#pollOptions = { ...pollOptions, founding: this.founding }
+    this.#pollOptions = { ...pollOptions, founding: this.clusterId }
     this.#signal = signal
   }
 
   hasRoomFor(range: KeyRange): boolean {
     let bytes = rangeBytes(range)
     for (const member of this.members) bytes += rangeBytes(member.range)
-    return this.members.size < sharersMax && bytes <= rangesBytesMax
+    return this.members.size < watchersPerPollMax && bytes <= rangesBytesMax
   }
 
   wait(watcher: SharedWatcher): void {
@@ -176,10 +176,9 @@ class Group {
     for (;;) {
       const response = await Promise.race([poller.ask(), joined])
       if (response === 'joined') return
-      if (response === undefined && this.#signal?.aborted !== true && this.#waiting.size > 0)
-        continue
+      if (response === undefined && !this.#signal.aborted && this.#waiting.size > 0) continue
       for (const member of watchers) {
-        if (this.#waiting.delete(member)) member.take(response, poller.next)
+        if (this.#waiting.delete(member)) member.deliver(response, poller.next)
       }
       return
     }
@@ -204,20 +203,20 @@ function widest(filters: readonly WatchFilter[]): WatchFilter {
  * compacted.
  */
 export async function* responsesOf(
-  poller: SharedWatcher,
+  watcher: SharedWatcher,
   options: WatchOptions,
-  client: Pick<Signal, 'aborted'> | undefined,
+  client: Pick<Signal, 'aborted'>,
 ): AsyncGenerator<WatchAnswer, void, undefined> {
   const { progress, signal } = options
-  const isOver = (): boolean => signal?.aborted === true || client?.aborted === true
+  const isOver = (): boolean => signal?.aborted === true || client.aborted
   try {
     while (!isOver()) {
-      const response = await unlessAborted(poller.ask(), signal)
+      const response = await unlessAborted(watcher.poll(), signal)
       if (response === undefined || (response.type === 'progress' && progress !== true)) continue
       yield response
       if (response.type === 'compacted' || response.type === 'refused') return
     }
   } finally {
-    poller.leave()
+    watcher.leave()
   }
 }
