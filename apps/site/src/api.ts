@@ -1,9 +1,9 @@
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { type ModuleDocs, ModuleReader } from './declarations.ts'
+import { type Declaration, type Member, type ModuleDocs, ModuleReader } from './declarations.ts'
 import { holdsDeprecated, isInternal, type Package, packagesOf } from './entry-points.ts'
-import { guidesOf } from './guides.ts'
-import { type DocumentedPackage, pagesOf } from './pages.ts'
+import { type FindEntry, guidesOf } from './guides.ts'
+import { type DocumentedPackage, pageOf, pagesOf } from './pages.ts'
 import { passagesOf } from './passages.ts'
 
 /** A reader that follows exports and imports from one of these packages into another. */
@@ -25,28 +25,60 @@ export function documentedPackages(root: string): readonly DocumentedPackage[] {
       ({ specifier, file }) => !holdsDeprecated(file) && !isInternal(specifier),
     )
     const modules = entryPoints.map(
-      ({ specifier, file }) => [specifier, current(reader.docsOf(file))] as const,
+      ({ specifier, file }) => [specifier, current(reader.docsOf(file), reader)] as const,
     )
     return { ...one, entryPoints, modules: new Map(modules) }
   })
 }
 
-function current(module: ModuleDocs): ModuleDocs {
+function current(module: ModuleDocs, reader: ModuleReader): ModuleDocs {
   const declarations = module.declarations
     .filter(({ isHidden }) => !isHidden)
-    .map((one) => ({
-      ...one,
-      // The signature of a type already shows its members.
-      members: one.members.filter(
-        ({ comment }) => one.kind !== 'type' && comment?.isHidden !== true,
-      ),
-    }))
+    .map(withNamesake)
+    .map((one) => ({ ...one, members: shownMembers(one, reader) }))
   return { ...module, declarations }
+}
+
+/** One entry for a type and a value of the same name, such as an interface and its injection token. */
+function withNamesake(value: Declaration): Declaration {
+  const { namesake } = value
+  if (namesake === undefined) return value
+  const text = [namesake, value].map(({ comment }) => comment?.text ?? '').join('\n\n')
+  return {
+    ...namesake,
+    name: value.name,
+    signature: `${namesake.signature}\n${value.signature}`,
+    comment: namesake.comment && { ...namesake.comment, text },
+  }
+}
+
+/** Inherited members are shown too, because a parent need not be exported. A type's signature has its own. */
+function shownMembers(declaration: Declaration, reader: ModuleReader): readonly Member[] {
+  const { kind, members } = declaration
+  const inherited = reader
+    .membersOf(declaration)
+    .filter(({ name }) => !members.some((own) => own.name === name))
+  return [...(kind === 'type' ? [] : members), ...inherited].filter(
+    ({ comment }) => comment?.isHidden !== true,
+  )
+}
+
+/** Finds the API entry of a name that a source file declares. */
+export function entriesOf(packages: readonly DocumentedPackage[]): FindEntry {
+  const entries = new Map<string, string>()
+  for (const [specifier, { declarations }] of packages.flatMap(({ modules }) => [...modules])) {
+    for (const { file, name } of declarations) {
+      const key = `${file}#${name}`
+      if (!entries.has(key)) entries.set(key, `${pageOf(specifier)}#${name}`)
+    }
+  }
+  return (file, name) => entries.get(`${file}#${name}`)
 }
 
 /** Replaces the content of a folder with the guides, the API pages and their search. Returns the number of pages. */
 export function writeApi(root: string, folder: string, isInPlayground = false): number {
-  const [packages, guides] = [documentedPackages(root), guidesOf(root)]
+  const packages = documentedPackages(root)
+  const guides = guidesOf(root, entriesOf(packages))
   const pages = pagesOf(packages, guides, isInPlayground)
   const pictures = globSync('docs/*.png', { cwd: root })
   const files: readonly (readonly [path: string, content: string | Buffer])[] = [

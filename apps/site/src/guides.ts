@@ -14,6 +14,9 @@ export interface Guide {
   readonly sections: readonly { readonly heading: string; readonly text: string }[]
 }
 
+/** The address of an export's API entry, relative to the site root. `file` is the path of its source. */
+export type FindEntry = (file: string, name: string) => string | undefined
+
 /** The Markdown documents of a repository, as paths from its root. */
 export function documentsOf(root: string): readonly string[] {
   const patterns = ['README*.md', 'docs/*.md', '{packages,apps}/*/README*.md', '*.md']
@@ -29,13 +32,11 @@ export function anchorOf(heading: string): string {
 }
 
 /** All documents as pages. They keep their folders, so their links to each other stay right. */
-export function guidesOf(root: string): readonly Guide[] {
+export function guidesOf(root: string, findEntry: FindEntry): readonly Guide[] {
   const documents = documentsOf(root)
   return documents.map((document) => {
     const markdown = readFileSync(join(root, document), 'utf8')
-    const marked = renderer(
-      documents.map((other) => posix.relative(posix.dirname(document), other)),
-    )
+    const marked = renderer(posix.dirname(document), documents, findEntry)
     const sections: { heading: string; text: string }[] = []
     for (const { type, raw } of marked.lexer(markdown)) {
       const last = sections.at(-1)
@@ -54,20 +55,23 @@ export function guidesOf(root: string): readonly Guide[] {
   })
 }
 
-/** A link to a file that is not among the documents becomes plain text. */
-function renderer(documents: readonly string[]): Marked {
+/** A link from an export's name to its source leads to its API entry. Other links to source files become plain text. */
+function renderer(folder: string, documents: readonly string[], findEntry: FindEntry): Marked {
   return new Marked({
     renderer: {
       html: ({ text }) => escaped(text),
       heading({ depth, text, tokens }) {
         return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`
       },
-      link({ href, tokens }) {
+      link({ href, text: label, tokens }) {
         const [file = ''] = href.split('#')
         if (file === '' || href.includes('://')) return false
         const text = this.parser.parseInline(tokens)
-        if (!documents.includes(file)) return text
-        return `<a href="${href.replace('.md', '.html')}">${text}</a>`
+        const path = posix.join(folder, file)
+        if (documents.includes(path)) return `<a href="${href.replace('.md', '.html')}">${text}</a>`
+        const entry = findEntry(path, label.replaceAll('`', ''))
+        if (entry === undefined) return text
+        return `<a href="${posix.relative(posix.join('/guides', folder), `/${entry}`)}">${text}</a>`
       },
     },
   })

@@ -1,15 +1,17 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { documentedPackages } from '../src/api.ts'
+import { documentedPackages, entriesOf } from '../src/api.ts'
 import { type Declaration, ModuleReader } from '../src/declarations.ts'
 import { firstSentence } from '../src/doc-comment.ts'
-import { guidesOf } from '../src/guides.ts'
+import { documentsOf, guidesOf } from '../src/guides.ts'
 import { escaped, linkedCode } from '../src/markdown.ts'
 import { pageOf, pagesOf } from '../src/pages.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 const packages = documentedPackages(root)
-const pages = pagesOf(packages, guidesOf(root))
+const pages = pagesOf(packages, guidesOf(root, entriesOf(packages)))
 
 /** The kinds of declarations that can run, and so can be shown at work. */
 const runnable: ReadonlySet<Declaration['kind']> = new Set(['class', 'function', 'constant'])
@@ -57,6 +59,34 @@ describe.each(packages.map((one) => [one.name, one] as const))('%s', (_, { modul
       }
     }
   })
+})
+
+test('each export that a guide links to its source leads to its API entry', () => {
+  const links = documentsOf(root).flatMap((document) => {
+    const found = readFileSync(join(root, document), 'utf8').matchAll(/\[`(\w+)`\]\([^)]+\.ts\)/g)
+    return Array.from(found, ([, name]) => [`guides/${document.replace(/md$/, 'html')}`, name])
+  })
+  expect(links.length).toBeGreaterThan(100)
+  const unlinked = links.filter(([page = '', name]) => !pages.get(page)?.includes(`.html#${name}"`))
+  expect(unlinked.map(String)).toEqual([])
+})
+
+test.each([
+  ['a parent that is not exported', 'idgen/index.html', 'UlidOptions', 'randomness'],
+  ['a parent in another package', 'raft/node.html', 'StartRaftOptions', 'bootstrapDelayMs'],
+  ['an interface that shares its name with a token', 'framework/aop.html', 'Aspect', 'pointcut?'],
+])('an entry shows the members of %s', (_, page, name, member) => {
+  const section = new RegExp(`<section id="${name}">[^]*?</section>`).exec(pages.get(page) ?? '')
+  expect(section?.[0]).toContain(member)
+})
+
+test('every example parses', () => {
+  const examples = packages
+    .flatMap(({ modules }) => [...modules.values()])
+    .flatMap(({ declarations }) => declarations.flatMap(({ comment }) => comment?.examples ?? []))
+  const isBroken = (code: string) =>
+    parseSync('example.mts', code.replaceAll('…', 'rest')).errors.length > 0
+  expect(examples.filter(isBroken)).toEqual([])
 })
 
 test('the patterns show everything at work that can run', () => {

@@ -66,8 +66,10 @@ export async function createSqlFence(database: SqlClient): Promise<void> {
  * @throws {LockError} `lost` if a higher token was seen, and `unavailable` if the database fails or there is
  * no transaction. Then roll the transaction back.
  * @example
- * await client.query('begin') await passSqlFence(client, lock) await client.query('update stock set amount =
- * amount - 1 where id = 7') await client.query('commit')
+ * await client.query('begin')
+ * await passSqlFence(client, lock)
+ * await client.query('update stock set amount = amount - 1 where id = 7')
+ * await client.query('commit')
  */
 export async function passSqlFence(
   connection: SqlClient | TransactionSession,
