@@ -81,7 +81,13 @@ export interface NodeOptions {
   readonly messageBytesMax?: number
   /** New messages to a receiver are dropped while more than this is queued for it. Default: 32 MiB. */
   readonly queueBytesMax?: number
-  /** The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024. */
+  /**
+   * The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024.
+   *
+   * Further clients get `too-many-links`, as do control links and unknown nodes beyond 64 each. A known peer's
+   * fifth link closes its oldest. Pending handshakes have this limit too, but at least 64; beyond it, the oldest
+   * one of the busiest IP address is closed.
+   */
   readonly linksMax?: number
   /** The handshake timeout of a new connection. Default: 5,000. */
   readonly handshakeMs?: Milliseconds

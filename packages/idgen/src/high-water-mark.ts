@@ -25,7 +25,8 @@ export interface HighWaterMark {
  * The layouts with which ids were generated. A store of worker ids keeps one history for all its marks,
  * because ids of different workers can collide if their layouts differ.
  *
- * A layout is a string of at most 64 letters, digits, `_` and `-`.
+ * A layout is a string of at most 64 letters, digits, `_` and `-`. A mark of an earlier release takes the first
+ * layout whose epoch is not after it. The SQL stores keep layouts in rows with a negative `worker_id`.
  */
 export interface LayoutHistory {
   /** Returns all layouts that were added, in any order. */

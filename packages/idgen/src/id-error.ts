@@ -50,8 +50,9 @@ export interface IdErrorDetails {
 }
 
 /**
- * A generator failed to issue an id. `code` says why, and the message says how to fix it. No id was used
- * twice. With `maybeApplied`, the store may have allocated ids or granted a lease, which nobody then uses.
+ * A generator failed to issue an id. `code` says why, and the message says how to fix it. No id was used twice.
+ * With `maybeApplied`, the store may have allocated ids or granted a lease, which nobody then uses. A closed
+ * generator has the code `unavailable` and the kind `closed`.
  */
 export class IdError extends LockstepError<IdErrorCode> {
   override readonly name = 'IdError'

@@ -49,6 +49,9 @@ const failedWatchMs: Milliseconds = 1_000
  * The driver for etcd at one or more client addresses, such as `http://127.0.0.1:2379`. It uses the JSON gateway, so it
  * needs no client library. A driver is returned as it is.
  *
+ * A request may take 5 s. A read moves to the next member after a failure or 500 ms of silence, and a write only if
+ * it was certainly not sent. An expired token is renewed. Through an `EtcdCall`, watches poll once a second.
+ *
  * @throws {DriverError} `unsupported-client`.
  */
 export function etcdDriver(client: EtcdClient, options: EtcdOptions = {}): EtcdDriver {

@@ -22,7 +22,10 @@ export interface SqlResult<Values extends Row = Row> {
   readonly changed: number
 }
 
-/** The minimal database interface, enough for IDs and fences. Implement it for a client without an adapter. */
+/**
+ * The minimal database interface, enough for IDs and fences. Implement it for a client without an adapter. It must
+ * commit durably before it resolves.
+ */
 export interface SqlStatements {
   readonly dialect: SqlDialect
   /** Runs one statement, with the dialect's own placeholders. If it rejects, it may or may not have taken effect. */
@@ -60,8 +63,9 @@ export interface SqlDefaults {
 /**
  * The port to a SQL database. `sqlDriver` creates one from a client.
  *
- * Its own `query` and `execute` run outside the transactions of `connect`. With a pool, `query` resolves once
- * the changes are committed and durable, and retries a statement that the server aborted for a conflict.
+ * Its own `query` and `execute` run outside the transactions of `connect`. With a pool, `query` resolves once the
+ * changes are committed and durable, and retries a statement that the server aborted for a conflict. Overriding
+ * `synchronous_commit = off` or `autocommit = 0` costs two more round trips.
  */
 export interface SqlDriver<Client = unknown> extends SqlRunner {
   /** The pool size, if known. 1 for a single connection. */

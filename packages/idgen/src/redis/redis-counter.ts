@@ -22,7 +22,10 @@ export interface RedisCounterOptions {
   readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
-  /** Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true. */
+  /**
+   * Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true.
+   * `no-appendfsync-on-rewrite yes` is rejected too.
+   */
   readonly checksServer?: boolean
 }
 

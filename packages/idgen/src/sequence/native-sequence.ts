@@ -53,6 +53,9 @@ const isMonotonic = `select (cache_size = 1 and increment > 0)::int::text as val
  * Other databases are refused. MariaDB has sequences too, but it does not wait until they are on the disk.
  * After a `kill -9`, MariaDB 10.11 reissued ids, even with NOCACHE, or it had lost the sequence. SQLite and
  * MySQL have no sequences.
+ *
+ * It flushes the WAL with an empty `pg_logical_emit_message`, which logical decoding shows with the prefix
+ * `lockstep`. Without that right it creates and removes a large object. A role that may do neither is refused.
  */
 export class NativeSequence implements IdGenerator<bigint> {
   readonly #database: DurableSql

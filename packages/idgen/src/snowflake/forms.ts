@@ -58,7 +58,11 @@ const bytes: SnowflakeForm<Uint8Array> = {
   },
 }
 
-/** All forms by name. `read` reverses `write`. */
+/**
+ * All forms by name. `read` reverses `write`. The base 62 and byte forms sort like the numbers. A `bigint`, a
+ * decimal string and a safe integer are interchangeable as input. A larger number is refused, because it may have
+ * been rounded.
+ */
 export const snowflakeForms: {
   readonly [Name in keyof SnowflakeForms]: SnowflakeForm<SnowflakeForms[Name]>
 } = { bigint, decimal, base62, bytes }

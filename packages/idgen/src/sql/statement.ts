@@ -4,12 +4,20 @@ import { type Milliseconds, systemClock } from '@lockstep/process'
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
 
-/** Options shared by the SQL stores. */
+/**
+ * Options shared by the SQL stores. In MariaDB and from MySQL 8, their updates use a strict `sql_mode`, so an
+ * overflow is an error.
+ */
 export interface SqlStoreOptions {
   readonly database: SqlClient
   /**
    * Whether to reject a database in which a crash or rollback could lose a write and cause duplicate ids.
    * Default: true.
+   *
+   * That includes unlogged and temporary tables and sequences, `CYCLE`, engines without transactions, SQLite's
+   * `journal_mode = off`, and `sync_binlog = 0` with a binary log. Partitions, attached SQLite files and a view's
+   * tables are checked too, so the role must see those. SQLite is in a transaction while you iterate over a write's
+   * result.
    */
   readonly checksServer?: boolean
 }

@@ -12,7 +12,10 @@ export interface ZooKeeperWorkerLeasesOptions {
   readonly zooKeeper: ZooKeeperClient
   /** The number of worker ids, counted from 0. Default: 1,024. */
   readonly workers?: number
-  /** The root znode. Default: `/lockstep/workers`. */
+  /**
+   * The root znode. Default: `/lockstep/workers`. The client needs all rights below its `leases` and `marks`, and
+   * none on it.
+   */
   readonly path?: string
 }
 

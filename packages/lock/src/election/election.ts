@@ -42,6 +42,9 @@ const waitMs: Milliseconds = 3_600_000
 /**
  * Elects one leader among the processes that campaign. The leader is the holder of a lock.
  *
+ * PostgreSQL reports only the first 46 characters of the URL-encoded name. With Redlock, an observer may see a
+ * different token from the leader's, and may be told about the same leader twice.
+ *
  * @example
  * const election = new Election({ locks, name: 'scheduler' })
  * const leadership = await election.campaign()

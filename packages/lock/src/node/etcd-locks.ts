@@ -34,6 +34,9 @@ export interface EtcdLocksOptions extends ClientOptions, LeaseSettings {
 /**
  * Locks in etcd, version 3.4 or later. They use its JSON gateway, so they need no client library.
  *
+ * The user needs `readwrite` on `prefix`. With authentication, etcd's gateway refuses a client certificate that has
+ * a common name (CN).
+ *
  * @example
  * const locks = etcdLocks({ etcd: 'http://127.0.0.1:2379' })
  * await locks.using('orders', {}, async (lock) => book(lock.token))

@@ -28,6 +28,8 @@ export interface ZooKeeperLocksOptions extends ClientOptions, TreeSettings {
  * All locks of the returned object end with its session, and the session is as long as
  * `sessionTimeout` says. After the end of a session, the next call opens a new one.
  *
+ * The client must be allowed to read, write, create and delete at `path` and below, and a chroot must exist.
+ *
  * @example
  * import { createClient } from 'node-zookeeper-client'
  *

@@ -12,7 +12,13 @@ import {
 import type { TreeSession } from './tree-session.ts'
 import { TreeWatches } from './tree-watches.ts'
 
-/** The location of the locks in a znode tree. */
+/**
+ * The location of the locks in a znode tree.
+ *
+ * Each resource has a parent znode, marked `lockstep lock`. A session deletes empty ones after 64 other names and
+ * when it closes, so a crash leaves at most 64 unused ones. Your own znodes and data at `path` stay. A foreign
+ * sequential znode in a queue counts as a holder only if it is ephemeral.
+ */
 export interface TreeSettings {
   /** The root znode of the locks. `/lockstep/locks` by default. */
   readonly path?: string

@@ -3,7 +3,10 @@ import { asciiJson, asStored } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import type { SqlDialect } from '../local/port.ts'
 
-/** A message in the outbox. */
+/**
+ * A message in the outbox. In MariaDB and MySQL, `id` and `topic` can each have 191 ASCII characters, or 29 others.
+ * An `id` that goes to several topics shares that room with the topic.
+ */
 export interface OutgoingMessage {
   /** Identifies the event, such as `order 17 paid`. With the topic, it is the deduplication key. */
   readonly id: string

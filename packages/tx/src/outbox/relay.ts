@@ -25,7 +25,10 @@ export interface RelayOptions {
   readonly deadLettered?: (error: unknown, message: OutgoingMessage) => void
   /** The timeout of one `publish` call. Default: 30 s. */
   readonly publishTimeoutMs?: Milliseconds
-  /** The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. */
+  /**
+   * The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. They end
+   * at 30 s.
+   */
   readonly pauseMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }

@@ -1,7 +1,10 @@
 import { LockstepError } from '@lockstep/process/async'
 import { platform } from '@lockstep/process/internal'
 
-/** Why a message between a caller and a service was refused. It had no effect. */
+/**
+ * Why a message between a caller and a service was refused. It had no effect. The statuses are 400 (`malformed`),
+ * 401, 403, and 413 beyond 8,000 characters in a header or 65,536 in a body.
+ */
 export type ServiceErrorCode =
   /** The token is missing, or was not signed for this service with one of its secrets. */
   | 'unauthenticated'

@@ -60,7 +60,10 @@ import {
 
 /** Options of a `Service`. */
 export interface ServiceOptions<All extends Resources> extends WithLabRules<ServiceRules> {
-  /** The same in all replicas, and different from that of every other service. It must never change. */
+  /**
+   * The same in all replicas, and different from that of every other service. It must never change. Up to 24
+   * letters, digits, `_` and `-`, and 42 together with a resource's name.
+   */
   readonly name: string
   /** Its databases, and the services that it calls, by names that never change. */
   readonly resources: All

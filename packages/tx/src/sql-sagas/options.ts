@@ -28,9 +28,16 @@ export interface SqlSagasOptions {
   readonly leaseMs?: Milliseconds
   /** The polling interval for work, for signals and for results of other processes. Default: 500 ms. */
   readonly pollMs?: Milliseconds
-  /** How long an ended saga keeps its id and its result. Default: 7 days. */
+  /**
+   * How long an ended saga keeps its id and its result. Default: 7 days. The shortest value of all processes
+   * counts.
+   */
   readonly keepMs?: Milliseconds
-  /** The maximum number of sagas that run in this process. Further ones wait in the database. Default: 1,000. */
+  /**
+   * The maximum number of sagas that run in this process. Further ones wait in the database. Default: 1,000. They
+   * start in arrival order, and with 0 this process runs none. When it is full, a saga that retries without limit
+   * gives up its slot during backoff.
+   */
   readonly runningMax?: number
   readonly clock?: InterruptibleClock
   readonly observer?: SqlSagaObserver
@@ -54,7 +61,10 @@ export const sqlSagasRules: OptionRules<SqlSagasOptions> = {
 
 /** Options of one saga. */
 export interface StartOptions {
-  /** Such as `order 17`. A second start with the same id and input joins the first one. Default: a new id. */
+  /**
+   * Such as `order 17`. A second start with the same id and input joins the first one. Default: a new id. Up to 191
+   * ASCII characters; each other character counts as 5.
+   */
   readonly id?: string
   /** The saga compensates unless its steps are done after this time, across restarts. Default: no limit. */
   readonly timeoutMs?: Milliseconds

@@ -39,6 +39,9 @@ export function fencingHeaders({ token }: Pick<Lock, 'token'>): Readonly<Record<
  * A request needs the token of its lock in the header `Fencing-Token`. It waits for the requests of
  * earlier holders, and is refused if a later holder was here before.
  *
+ * A stale token gets status 412, and a missing or invalid one 428. Beyond `waitMs` or `resourcesMax`, the status is
+ * 503.
+ *
  * @example
  * const fence = await HttpFence.open({ directory: 'data/fence' })
  * const server = createServer(fence.guard(({ url }) => url ?? '', async (request, response) => {

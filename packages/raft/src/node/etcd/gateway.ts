@@ -105,7 +105,17 @@ export class EtcdServer {
   }
 }
 
-/** Serves etcd's protocol from a node of the store, for `runNode` of `@lockstep/cluster`. */
+/**
+ * Serves etcd's protocol from a node of the store, for `runNode` of `@lockstep/cluster`.
+ *
+ * A serializable read needs no leader, unless the disk is empty. A member without a leader refuses calls with the
+ * header `hasleader`, and ends such streams after three election timeouts; just after its start, they first wait
+ * for one. A removed member refuses everything.
+ *
+ * Reads and writes that have to wait are served in turn by connection. Keep-alives wait behind no other write.
+ * Transactions that write and look at more than 1,000 keys go one at a time. A watcher has no buffer, only a
+ * position in the history. Node 20 closes a connection that cancels over 1,000 streams in a burst.
+ */
 export const etcdGateway: Gateway = {
   protocol: 'etcd',
   command: 'etcdctl --endpoints=ENDPOINTS put greeting hello',

@@ -37,6 +37,10 @@ const isolation = 'read committed' as const
  *
  * The database needs no prepared transactions, and keeps no locks for a coordinator that is down. In return,
  * others can read a change that is undone later. `enable` sets up tables.
+ *
+ * Another mode above `READ COMMITTED` misses the lock of a row that AT deleted after its snapshot, so inserting
+ * that key again is a dirty write. If a dirty child row is hidden from the role, `resolve(branch, 'keep')` keeps
+ * all the branch's new rows of the parent table.
  */
 export class PostgresAtResource<Connection extends PostgresConnection = PostgresConnection>
   implements Resource<PostgresSession<Connection>>

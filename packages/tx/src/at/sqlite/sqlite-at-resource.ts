@@ -11,7 +11,9 @@ import { sqliteEngine } from './sqlite-engine.ts'
  * An SQLite database that commits each statement immediately, and can undo it later (AT). `enable` sets up
  * the database, and `resolve` completes a rollback that found a dirty write.
  *
- * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not.
+ * Its sessions understand `SELECT … FOR UPDATE` on one table, although SQLite itself does not. A row's image takes
+ * twice its size, and at most 32 MiB. The database must have no virtual, temporary or attached tables. Its
+ * connection gets `recursive_triggers`.
  */
 export function sqliteAtResource(
   database: SqliteClient | SqlDriver | SqlDatabase<SqliteSession>,

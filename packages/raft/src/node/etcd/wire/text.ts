@@ -19,7 +19,12 @@ const escape = '\uffff'
 /** Sorts after all of Latin-1. */
 const afterLatin1 = '\u0100'
 
-/** Converts an etcd client's bytes to the store's string. Valid UTF-8 is simply decoded. */
+/**
+ * Converts an etcd client's bytes to the store's string. Valid UTF-8 is simply decoded.
+ *
+ * `StoreClient.put(key, bytes)` and `getBytes` use Latin-1 instead, which an etcd client sees encoded as UTF-8. A
+ * `StoreClient`'s key with U+FFFF is listed to etcd's clients, but they cannot name it.
+ */
 export function textOfEtcdBytes(given: Uint8Array): string {
   if (given.length === 0) return ''
   const bytes = Buffer.isBuffer(given) ? given : Buffer.from(given)
