@@ -1,8 +1,9 @@
-import { readdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { lockDirectory } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
 import * as v from 'valibot'
+import { readJsonFile, writeJsonFile } from './json-file.ts'
 
 const schema = v.strictObject({
   v: v.literal(1),
@@ -13,7 +14,7 @@ const schema = v.strictObject({
 /** The persisted member list of a cluster whose membership has changed. */
 export interface Roster {
   readonly v: 1
-  /** The number of initial members. */
+  /** The number of initial members, which bootstrapped the cluster. */
   readonly founders: number
   /** `joins` is true for a node that was added later. The others start with the initial configuration. */
   readonly nodes: readonly { readonly id: NodeId; readonly joins: boolean }[]
@@ -31,9 +32,9 @@ const pathOf = (directory: string): string => join(directory, 'roster.json')
 export async function keepOnly(directory: string, id: NodeId): Promise<readonly string[]> {
   const lock = await lockDirectory(directory)
   try {
-    const aside = await setOthersAside(directory, id)
+    const newNames = await setOthersAside(directory, id)
     await writeRoster(directory, { v: 1, founders: 1, nodes: [{ id, joins: true }] })
-    return aside
+    return newNames
   } finally {
     await lock.release()
   }
@@ -49,13 +50,13 @@ export async function setOthersAside(directory: string, id: NodeId): Promise<rea
   const others = folders.filter(
     (one) => one.isDirectory() && isNodeName(one.name) && one.name !== id,
   )
-  const aside: string[] = []
+  const newNames: string[] = []
   for (const { name } of others) {
     const to = `${name}.${Date.now()}.old`
     await rename(join(directory, name), join(directory, to))
-    aside.push(to)
+    newNames.push(to)
   }
-  return aside
+  return newNames
 }
 
 /** Whether a name is valid for a node. It must be a valid folder name on every OS. */
@@ -65,26 +66,11 @@ export function isNodeName(name: string): boolean {
 
 /** Replaces the roster atomically. */
 export async function writeRoster(directory: string, roster: Roster): Promise<void> {
-  const aside = `${pathOf(directory)}.${process.pid}.new`
-  await writeFile(aside, `${JSON.stringify(roster, null, 2)}\n`)
-  await rename(aside, pathOf(directory))
+  await writeJsonFile(pathOf(directory), roster)
 }
 
 /** The roster of a directory, or `undefined` if no node ever joined or left. Throws if it is corrupt. */
 export async function readRoster(directory: string): Promise<Roster | undefined> {
-  let text: string
-  try {
-    text = await readFile(pathOf(directory), 'utf8')
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
-    throw error
-  }
-  const damaged = `${pathOf(directory)} is damaged. Write into it which nodes there are, or choose another directory.`
-  try {
-    const result = v.safeParse(schema, JSON.parse(text))
-    if (result.success) return result.output
-  } catch {
-    throw new Error(damaged)
-  }
-  throw new Error(damaged)
+  const remedy = 'Correct its list of nodes, or choose another directory.'
+  return readJsonFile(pathOf(directory), schema, remedy)
 }

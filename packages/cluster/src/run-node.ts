@@ -1,8 +1,15 @@
 /** The lifecycle of one node's OS process. */
 import { resolve } from 'node:path'
 import { HostError, type NodeOptions, type HostedNode, refusalIn, startNode } from '@lockstep/host'
+import { hasCode } from '@lockstep/host/internal'
 import type { NodeId } from '@lockstep/process'
-import { checkOptions, messageOf, option, type OptionRules } from '@lockstep/process/async'
+import {
+  checkOptions,
+  messageOf,
+  option,
+  type OptionRule,
+  type OptionRules,
+} from '@lockstep/process/async'
 import type { Lab } from '@lockstep/sim'
 import { buildOf } from './bootstrap.ts'
 import { liveScenario } from './live-scenario.ts'
@@ -17,12 +24,12 @@ import { readSecret } from './secret.ts'
 import { exitCodeOfRefusal } from './refusal.ts'
 import { type EndingSignal, endingSignal, exitCodeOfSignal } from './signals.ts'
 import {
-  endNow,
-  fromArgument,
+  clusterStopMessage,
   type ListeningMessage,
   type LiveNodeOptions,
+  parseNodeOptions,
   type ReportMessage,
-  stopNow,
+  stopMessage,
 } from './supervision.ts'
 
 /** The controller of a node process: a user at a terminal, or a supervisor. */
@@ -34,10 +41,13 @@ interface Operator {
   /** Receives a copy of each log line. */
   readonly write: (line: string) => void
   /** Resolves on a shutdown request. The node may transfer leadership first. */
-  readonly ending: Promise<EndingSignal>
+  readonly shutdownSignal: Promise<EndingSignal>
   /** Resolves when the whole cluster stops, so that no node is left to take over. */
   readonly clusterStopping: Promise<void>
 }
+
+const addressRule: OptionRule = (given) =>
+  typeof (given ?? {}) === 'object' ? undefined : 'an object with host and port'
 
 /** `liveScenario` and `startNode` check the values that they get. */
 const rules: OptionRules<LiveNodeOptions> = {
@@ -48,8 +58,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   joins: option.flag,
   bootstrap: option.flag,
   bootstrapDelayMs: option.duration({ min: 0 }),
-  listen: (listen) =>
-    typeof (listen ?? {}) === 'object' ? undefined : 'an object with host and port',
+  listen: addressRule,
   peers: option.any,
   secretFile: option.text,
   tls: option.any,
@@ -59,8 +68,7 @@ const rules: OptionRules<LiveNodeOptions> = {
   metricsHost: option.text,
   logLevel: option.oneOf(...logLevels),
   silenceMs: option.any,
-  gateway: (gateway) =>
-    typeof (gateway ?? {}) === 'object' ? undefined : 'an object with host and port',
+  gateway: addressRule,
 }
 
 /**
@@ -83,7 +91,7 @@ export async function runNode(
   }
   const supervisorPid = process.ppid
   try {
-    await run(lab, fromArgument(process.argv.at(-1)), supervisor(), gateway)
+    await run(lab, parseNodeOptions(process.argv.at(-1)), supervisor(), gateway)
   } catch (error) {
     // The supervisor shows the last lines of stderr when a node dies.
     console.error(messageOf(error))
@@ -112,7 +120,7 @@ function terminalUser(): Operator {
         console.log(`${id} serves ${gateway.protocol} clients at ${gateway.endpoint}`)
     },
     write: (line) => console.error(line),
-    ending: endingSignal(),
+    shutdownSignal: endingSignal(),
     clusterStopping: new Promise(() => {}),
   }
 }
@@ -130,13 +138,13 @@ function supervisor(): Operator {
     },
     // The supervisor shows stderr as the cause of a crash, so the log stays out of it.
     write: () => {},
-    ending: Promise.race([
+    shutdownSignal: Promise.race([
       endingSignal(['SIGTERM']),
-      untilMessage(stopNow).then(() => 'SIGTERM' as const),
+      untilMessage(stopMessage).then(() => 'SIGTERM' as const),
     ]),
     clusterStopping: Promise.race([
       new Promise<void>((done) => process.once('disconnect', done)),
-      untilMessage(endNow),
+      untilMessage(clusterStopMessage),
     ]),
   }
 }
@@ -199,7 +207,7 @@ async function run(
     ...(gateway && { gateway: gateway.info }),
   }
   operator.listening(id, metrics === undefined ? message : { ...message, metrics: metrics.url })
-  void operator.ending.then((signal) => {
+  void operator.shutdownSignal.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
     void node.stop()
   })
@@ -245,7 +253,7 @@ async function startMonitored(
     return { ...started, metrics: await serveMetrics(metrics, node, metricsPort, metricsHost) }
   } catch (error) {
     await node.stop(0)
-    if (!(error instanceof Error && 'code' in error && error.code === 'EADDRINUSE')) throw error
+    if (!hasCode(error, 'EADDRINUSE')) throw error
     throw portTaken('metricsPort', metricsPort)
   }
 }

@@ -3,7 +3,7 @@ import { put, ruleKnob, source, steady, writes, type ZabExperiment } from './ste
 const decision = source('core/rules.ts#chooseSynchronization')
 
 /** A follower misses two writes, and later so many that its leader has compacted the first of them. */
-const away: ZabExperiment = {
+const diffThenSnap: ZabExperiment = {
   id: 'zab-away',
   cast: ['n2', 'n3'],
   chapter: 'synchronization',
@@ -52,6 +52,8 @@ const away: ZabExperiment = {
   ],
 }
 
+const twoWrites = writes(200, 202, 1, 2)
+
 /** The old leader is back. */
 const rejoining = { pictures: ['logs', 'lanes'], windowMs: [1446, 1498] } as const
 
@@ -68,13 +70,7 @@ const surplus: ZabExperiment = {
   marks: ['truncated its history'],
   scenario: {
     ...steady,
-    work: {
-      script: [
-        [0, 200, put('x', '1')],
-        [0, 402, put('x', '2')],
-      ],
-      timeoutMs: 2000,
-    },
+    work: { script: twoWrites, timeoutMs: 2000 },
     // The second write has just left the leader.
     faults: [{ do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 900 }],
     healMs: 2000,
@@ -85,7 +81,7 @@ const surplus: ZabExperiment = {
       when: { kind: 'cut' },
       look: ['n3', 'logs'],
       ask: { choices: ['yes', 'no'], right: 'no' },
-      code: source('core/leading.ts##count'),
+      code: source('core/leading.ts##advanceCommit'),
     },
     {
       id: 'stops',
@@ -117,18 +113,8 @@ const surplusAndGap: ZabExperiment = {
   expect: { is: 'holds' },
   marks: ['truncated its history'],
   scenario: {
-    ...steady,
-    work: {
-      script: [
-        [0, 200, put('x', '1')],
-        [0, 402, put('x', '2')],
-        [1, 1000, put('x', '3')],
-      ],
-      timeoutMs: 2000,
-    },
-    // The second write has just left the leader.
-    faults: [{ do: 'partition', groups: [['n3'], ['n1', 'n2']], at: 414, for: 900 }],
-    healMs: 2000,
+    ...surplus.scenario,
+    work: { script: [...twoWrites, [1, 1000, put('x', '3')]], timeoutMs: 2000 },
   },
   steps: [
     { id: 'cut', when: { kind: 'cut' }, look: ['n3', 'logs'] },
@@ -232,7 +218,7 @@ const epochFirst: ZabExperiment = {
 
 /** A follower gets the log of its leader. */
 export const synchronizationExperiments: readonly ZabExperiment[] = [
-  away,
+  diffThenSnap,
   surplus,
   surplusAndGap,
   epochFirst,

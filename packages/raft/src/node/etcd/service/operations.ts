@@ -1,4 +1,5 @@
 /** Turns etcd's requests into operations of the store. */
+import type { Mutable } from '../../../core/mutable.ts'
 import type {
   Compare,
   DeleteRangeStep,
@@ -45,7 +46,7 @@ export function keyRangeOf({ key, range_end: end }: KeyRangeRequest): KeyRange {
 const sortTargets = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const
 
 export function rangeOf(request: RangeRequest): RangeOp {
-  const op: { -readonly [Name in keyof RangeOp]: RangeOp[Name] } = {
+  const op: Mutable<RangeOp> = {
     type: 'range',
     ...keyRangeOf(request),
   }
@@ -79,7 +80,7 @@ function sortOf({ sort_order: order, sort_target: target }: RangeRequest): Sort 
 }
 
 export function putOf(request: PutRequest): PutStep {
-  const step: { -readonly [Name in keyof PutStep]: PutStep[Name] } = {
+  const step: Mutable<PutStep> = {
     type: 'put',
     key: textOfEtcdBytes(request.key),
   }
@@ -119,16 +120,16 @@ export function isSerializable({ success, failure }: TxnRequest): boolean {
 }
 
 /** Rejects a step that is invalid in every state. etcd reports these errors before others. */
-export function checked<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
+export function validated<Step extends Exclude<TxnStep, TxnOp>>(step: Step): Step {
   const code = validateStep(step)
   if (code !== undefined) throw errorOf({ code, text: code })
   return step
 }
 
 function stepOf(step: RequestOp, max: number): TxnStep {
-  if (step.request_range !== null) return checked(rangeOf(step.request_range))
-  if (step.request_put !== null) return checked(putOf(step.request_put))
-  if (step.request_delete_range !== null) return checked(deleteOf(step.request_delete_range))
+  if (step.request_range !== null) return validated(rangeOf(step.request_range))
+  if (step.request_put !== null) return validated(putOf(step.request_put))
+  if (step.request_delete_range !== null) return validated(deleteOf(step.request_delete_range))
   if (step.request_txn !== null) return txnOf(step.request_txn, max)
   throw etcdError('key-not-found')
 }
