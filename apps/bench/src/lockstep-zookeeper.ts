@@ -16,9 +16,7 @@ export function launchZooKeeper(...args: readonly string[]): ServerProcess {
 }
 
 /** Three processes of `lockstep zookeeper`, with the timeouts of ZooKeeper's own example. */
-export async function startLockstepEnsemble(): Promise<
-  Pick<ZooKeeperStore, 'pids' | 'open' | 'stop'>
-> {
+export async function startEnsemble(): Promise<Pick<ZooKeeperStore, 'pids' | 'open' | 'stop'>> {
   const directory = await temporaryDirectory('lockstep-bench-')
   const ports = await freePorts(6)
   const members = [0, 1, 2].map((at) => `server.${at}=127.0.0.1:${ports[3 + at]}:0;${ports[at]}`)

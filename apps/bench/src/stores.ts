@@ -3,7 +3,7 @@ import { labNamed } from '@lockstep/playground/areas'
 import type { Port } from '@lockstep/process'
 import { inTurn } from '@lockstep/process/replication'
 import { orThrow, TreeClient, treeShapes } from '@lockstep/zab'
-import { startLockstepEnsemble } from './lockstep-zookeeper.ts'
+import { startEnsemble } from './lockstep-zookeeper.ts'
 import { EtcdStore } from './etcd-store.ts'
 import { type LiveProgram, LiveStore } from './live-store.ts'
 import type { Caller } from './load.ts'
@@ -79,7 +79,7 @@ export const stores = {
   etcd: () => EtcdStore.start(),
   gateway: () => EtcdStore.start('lockstep'),
   zab: () => LiveStore.start(treeProgram()),
-  'client-port': () => startLockstepEnsemble(),
+  'client-port': () => startEnsemble(),
   zookeeper: () => ZooKeeperStore.start(),
 } as const satisfies Readonly<Record<string, () => Promise<Store>>>
 

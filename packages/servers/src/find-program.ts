@@ -2,12 +2,9 @@ import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /** Finds a program by name, first on the PATH and then in the other given directories. */
-export function findProgram(
-  name: string,
-  extraDirectories: readonly string[] = [],
-): string | undefined {
+export function findProgram(name: string, fallbacks: readonly string[] = []): string | undefined {
   const onPath = (process.env['PATH'] ?? '').split(delimiter)
-  return findProgramIn(name, [...onPath, ...extraDirectories])
+  return findProgramIn(name, [...onPath, ...fallbacks])
 }
 
 /** Finds a program in these directories only. */

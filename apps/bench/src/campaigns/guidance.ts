@@ -2,10 +2,7 @@
 import { labNamed } from '@lockstep/playground/areas'
 import { type Lab, swarm } from '@lockstep/sim'
 
-/**
- * The flaws to search for. In a trial with other seeds, guidance helped most on the first four and hurt on
- * the last.
- */
+/** In a trial with other seeds, guidance helped most on the first four flaws, and hurt on the last. */
 const flaws = [
   ['tx', 'log-without-fence'],
   ['raft', 'one-majority-of-two'],

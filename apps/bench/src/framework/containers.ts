@@ -10,10 +10,7 @@ import type { Contest } from '../patterns/contest.ts'
 import { chainOf, graph, type ServiceClass, top } from './graph.ts'
 
 type Dependencies = ReadonlyMap<ServiceClass, readonly ServiceClass[]>
-/**
- * `post-processed` is a prototype that post-processors see, and `advised` one that also gets a proxy. The
- * peers create a plain prototype for both.
- */
+/** Prototypes can be `post-processed`, or also `advised` by a proxy. The peers create plain ones for both. */
 type Scope = 'singleton' | 'prototype' | 'post-processed' | 'advised'
 
 /** Builds a container with some classes, and returns its resolve function. */

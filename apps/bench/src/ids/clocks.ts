@@ -89,9 +89,9 @@ class ScenarioClock implements InterruptibleClock {
 type Id = bigint | string
 
 /** Creates a synchronous or asynchronous generator on a clock. */
-type GeneratorFactory = (clock: InterruptibleClock) => () => Id | Promise<Id>
+type Factory = (clock: InterruptibleClock) => () => Id | Promise<Id>
 
-function ours(options: Partial<SnowflakeOptions>, method: 'next' | 'nextSync'): GeneratorFactory {
+function ours(options: Partial<SnowflakeOptions>, method: 'next' | 'nextSync'): Factory {
   return (clock) => {
     const ids = new Snowflake({ worker: 1, clock, ...options })
     return () => ids[method]()
@@ -100,7 +100,7 @@ function ours(options: Partial<SnowflakeOptions>, method: 'next' | 'nextSync'): 
 
 const reserveLayout = { timeBits: 39, turnBits: 2, epochMs: Date.UTC(2025, 0) }
 
-const generators: readonly (readonly [name: string, make: GeneratorFactory])[] = [
+const generators: readonly (readonly [name: string, make: Factory])[] = [
   ['Snowflake of ours, wait, next()', ours({}, 'next')],
   ['Snowflake of ours, wait, nextSync()', ours({}, 'nextSync')],
   ['Snowflake of ours, throw, nextSync()', ours({ clockBack: { policy: 'throw' } }, 'nextSync')],
@@ -174,7 +174,7 @@ export async function benchClocks(): Promise<readonly ClockRow[]> {
  */
 async function runScenario(
   scenario: ClockScenario,
-  make: GeneratorFactory,
+  make: Factory,
   fromMs: number,
 ): Promise<string> {
   const clock = new ScenarioClock(fromMs, scenario.readsPerMs)

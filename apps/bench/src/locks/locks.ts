@@ -73,13 +73,7 @@ async function afterLoss(name: string, url: string, ttlMs: number): Promise<read
   admin.disconnect()
   return lostAt === undefined
     ? []
-    : [
-        row(
-          'a loss is reported after this fraction of the ttl',
-          name,
-          (notifiedAt - lostAt) / ttlMs,
-        ),
-      ]
+    : [row('time to detect a loss, as a share of the ttl', name, (notifiedAt - lostAt) / ttlMs)]
 }
 
 /** Measures an uncontended lock. */

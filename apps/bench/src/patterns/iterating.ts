@@ -13,15 +13,15 @@ import type { Contest } from './contest.ts'
 import type { Contender } from '../rounds.ts'
 
 const numbers: readonly number[] = Array.from({ length: 1000 }, (_, at) => at)
-const isMultipleOf3 = (n: number): boolean => n % 3 === 0
+const keep = (n: number): boolean => n % 3 === 0
 const double = (n: number): number => n * 2
 
 /** Yields the numbers asynchronously. */
-async function* asyncNumbers(): AsyncGenerator<number> {
+async function* source(): AsyncGenerator<number> {
   for (const number of numbers) yield number
 }
 
-function syncContender(name: string, drain: () => unknown): Contender {
+function syncCase(name: string, drain: () => unknown): Contender {
   return {
     name,
     run: (times) => {
@@ -32,7 +32,7 @@ function syncContender(name: string, drain: () => unknown): Contender {
   }
 }
 
-function asyncContender(name: string, drain: () => Promise<unknown>): Contender {
+function asyncCase(name: string, drain: () => Promise<unknown>): Contender {
   return {
     name,
     run: async (times) => {
@@ -56,47 +56,37 @@ export const iteratingContests: readonly Contest[] = [
   {
     component: 'Sequence',
     work: 'filter, map and take 300 of 1000',
-    ours: syncContender('Sequence', () => [
-      ...Sequence.from(numbers).filter(isMultipleOf3).map(double).take(300),
+    ours: syncCase('Sequence', () => [
+      ...Sequence.from(numbers).filter(keep).map(double).take(300),
     ]),
     peers: [
-      syncContender('ix', () => [
-        ...from(numbers).pipe(filter(isMultipleOf3), map(double), take(300)),
-      ]),
-      syncContender('Iterator of the language', () =>
-        numbers.values().filter(isMultipleOf3).map(double).take(300).toArray(),
+      syncCase('ix', () => [...from(numbers).pipe(filter(keep), map(double), take(300))]),
+      syncCase('Iterator of the language', () =>
+        numbers.values().filter(keep).map(double).take(300).toArray(),
       ),
     ],
   },
   {
     component: 'AsyncSequence',
     work: 'filter, map and take 300 of 1000 that arrive',
-    ours: asyncContender('AsyncSequence', () =>
-      listOf(AsyncSequence.from(asyncNumbers()).filter(isMultipleOf3).map(double).take(300)),
+    ours: asyncCase('AsyncSequence', () =>
+      listOf(AsyncSequence.from(source()).filter(keep).map(double).take(300)),
     ),
     peers: [
-      asyncContender('ix', () =>
-        listOf(
-          asyncFrom(asyncNumbers()).pipe(
-            asyncFilter(isMultipleOf3),
-            asyncMap(double),
-            asyncTake(300),
-          ),
-        ),
+      asyncCase('ix', () =>
+        listOf(asyncFrom(source()).pipe(asyncFilter(keep), asyncMap(double), asyncTake(300))),
       ),
     ],
   },
   {
     component: 'AsyncSequence',
     work: 'do 200 pieces of work, eight at a time',
-    ours: asyncContender('mapConcurrent', () =>
+    ours: asyncCase('mapConcurrent', () =>
       AsyncSequence.from(few).mapConcurrent(work, 8).toArray(),
     ),
     peers: [
-      asyncContender('p-map, as an iterator', () =>
-        listOf(pMapIterable(few, work, { concurrency: 8 })),
-      ),
-      asyncContender('p-map, all at the end', () => pMap(few, work, { concurrency: 8 })),
+      asyncCase('p-map, as an iterator', () => listOf(pMapIterable(few, work, { concurrency: 8 }))),
+      asyncCase('p-map, all at the end', () => pMap(few, work, { concurrency: 8 })),
     ],
   },
 ]

@@ -86,7 +86,7 @@ async function warmUp(transfer: Transfer, outstanding: number, count: number): P
 }
 
 /** Warms the contenders up and measures them alternately. CPU time covers this process and `pids`. */
-export async function measureAlternately(
+export async function measureRates(
   contenders: readonly Transfer[],
   outstanding: number,
   pids: readonly number[],

@@ -8,7 +8,7 @@ import { Pool } from 'pg'
 import { median, medianRatio } from '../rounds.ts'
 import type { Transfer } from './baselines.ts'
 import {
-  measureAlternately,
+  measureRates,
   row,
   type TransactionBenchOptions,
   type TransactionRow,
@@ -52,7 +52,7 @@ export async function sagaRates(
       (input) => sagas.run(saga, input, { id: randomUUID() }),
       (input) => DBOS.withNextWorkflowID(randomUUID(), () => workflow(input)),
     ]
-    const [ours, theirs] = await measureAlternately(contenders, outstanding, [server.pid], options)
+    const [ours, theirs] = await measureRates(contenders, outstanding, [server.pid], options)
     if (ours === undefined || theirs === undefined) return []
     return [
       row('sagas in SQL: a second', outstanding, median(ours.perSecond)),

@@ -9,7 +9,7 @@ import { remoteService, type ServiceSession } from '@lockstep/tx/services'
 import { median, medianRatio } from '../rounds.ts'
 import type { Transfer } from './baselines.ts'
 import {
-  measureAlternately,
+  measureRates,
   type Rates,
   row,
   type TransactionBenchOptions,
@@ -68,7 +68,7 @@ export async function serviceRates(
             for (const [side, url] of urls.entries()) await post(fetch, url + path, account, side)
           },
       )
-      const [ours, ...others] = await measureAlternately(
+      const [ours, ...others] = await measureRates(
         [coordinated, ...uncoordinated],
         outstanding,
         pids,

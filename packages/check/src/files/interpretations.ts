@@ -35,10 +35,7 @@ function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly 
   return rows
 }
 
-/**
- * Treats reads without a value as indeterminate. Many JSON writers omit null, but a client may also have
- * failed to record its result.
- */
+/** Treats reads without a value as indeterminate: the value may be an omitted null, or never recorded. */
 function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const reads = [tape.wordOf('read'), tape.wordOf('r')]
@@ -65,10 +62,7 @@ function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
   }
 }
 
-/**
- * Takes an `info`'s value for its argument. It is often a reason, such as `:timed-out`, but may be what the
- * client really sent.
- */
+/** Takes an `info`'s value for what the client really sent, although it is often a reason such as `:timed-out`. */
 function withInfoValues({
   calls,
   infoValues = new Map<number, number>(),
@@ -91,10 +85,7 @@ function withInfoValues({
   }
 }
 
-/**
- * Takes an update's response for the written value if no invocation names it. It may instead be a revision or
- * a total.
- */
+/** Takes an update's response for the written value, not a revision or a total, if no invocation names it. */
 function withResponseValues({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
   const updates = ['write', 'add', 'broadcast'].map((name) => tape.wordOf(name))
@@ -120,10 +111,7 @@ function withResponseValues({ calls }: Recording): Interpretation | undefined {
   }
 }
 
-/**
- * Treats each client's last read as final. Maelstrom ends a test with such reads, but `history.txt` does not
- * mark them.
- */
+/** Treats each client's last read as final. Maelstrom ends with such reads, but `history.txt` does not mark them. */
 function withFinalReads({ calls, isTable = false }: Recording): Interpretation | undefined {
   if (!isTable) return undefined
   const [add, read] = [calls.tape.wordOf('add'), calls.tape.wordOf('read')]

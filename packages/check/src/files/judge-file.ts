@@ -91,10 +91,7 @@ function withoutFields(recording: Recording, ignored: readonly string[]): Record
   return { ...rest, calls: cleared(calls), otherTimes: { ...otherTimes, calls: timed } }
 }
 
-/**
- * Rejects fields that could change an event's meaning. A custom model gets the whole `op`, so any field of
- * that is allowed.
- */
+/** Rejects fields that could change an event's meaning. A custom model gets the whole `op`, with any fields. */
 function rejectUnknownFields(
   { unknownFields }: Recording,
   { ignoreFields = [] }: ModelOptions,

@@ -38,13 +38,9 @@ export function unwrittenGuard(
   let byUntypedValue: ReadonlyMap<string, Value> | undefined
   return (read, value) => {
     byUntypedValue ??= new Map(Array.from(written(), (one) => [ednOf(untyped(one)), one]))
-    const counterpart = byUntypedValue.get(ednOf(untyped(value)))
-    if (counterpart !== undefined && (typeof counterpart !== 'string' || typeof value !== 'string'))
-      throw new MalformedHistory(
-        'bad-operation',
-        read.endIndex,
-        typeMismatchText(value, counterpart),
-      )
+    const match = byUntypedValue.get(ednOf(untyped(value)))
+    if (match !== undefined && (typeof match !== 'string' || typeof value !== 'string'))
+      throw new MalformedHistory('bad-operation', read.endIndex, typeMismatchText(value, match))
   }
 }
 

@@ -41,10 +41,7 @@ export class RecentTokens {
   }
 }
 
-/**
- * Hashes four bytes, which distinguish the common tokens. A shorter token can take several slots, depending
- * on what follows.
- */
+/** Hashes four bytes, which tell common tokens apart. A shorter token takes a few slots, by what follows it. */
 function slotOf(bytes: Uint8Array, at: number): number {
   return (
     (7 * bytes[at]! + 961 * bytes[at + 1]! + 31 * bytes[at + 2]! + bytes[at + 3]!) & (slots - 1)

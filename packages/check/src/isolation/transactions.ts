@@ -64,15 +64,11 @@ export class Transactions {
   #rejectMixedKeyTypes(keys: ReadonlyMap<number, number>): void {
     for (const [word, number] of keys) {
       const key = this.tape.valueOfWord(word)
-      const counterpart = typeof key === 'string' ? retyped(key) : undefined
-      if (
-        counterpart === undefined ||
-        ednOf(counterpart) !== key ||
-        !keys.has(this.tape.wordOf(counterpart))
-      )
+      const match = typeof key === 'string' ? retyped(key) : undefined
+      if (match === undefined || ednOf(match) !== key || !keys.has(this.tape.wordOf(match)))
         continue
       const index = this.calls.index[this.owner[this.key.indexOf(number)]!]!
-      throw new MalformedHistory('bad-operation', index, mixedText(key, counterpart))
+      throw new MalformedHistory('bad-operation', index, mixedText(key, match))
     }
   }
 
@@ -148,10 +144,10 @@ export class Transactions {
   /** @throws `MalformedHistory` if a value that nobody wrote was written as a number and read as a string, or the reverse. */
   rejectMixedTypes(writes: ReadonlyMap<number, number>, word: number, read: number): void {
     const value = this.tape.valueOfWord(word)
-    const counterpart = retyped(value)
-    if (counterpart === undefined || !writes.has(this.tape.wordOf(counterpart))) return
+    const match = retyped(value)
+    if (match === undefined || !writes.has(this.tape.wordOf(match))) return
     const index = this.calls.endIndex[this.owner[read]!]!
-    throw new MalformedHistory('bad-operation', index, typeMismatchText(value, counterpart))
+    throw new MalformedHistory('bad-operation', index, typeMismatchText(value, match))
   }
 }
 
@@ -220,13 +216,9 @@ class StepReader {
     response.forEach((word, i) => {
       const isScalar = i % 3 === 1 || (i % 3 === 2 && response[i - 2] === 1)
       const value = isScalar ? this.#tape.valueOfWord(word) : null
-      const counterpart = retyped(value)
-      if (counterpart !== undefined && this.#tape.wordOf(counterpart) === request[i])
-        throw new MalformedHistory(
-          'bad-operation',
-          this.#index,
-          typeMismatchText(value, counterpart),
-        )
+      const match = retyped(value)
+      if (match !== undefined && this.#tape.wordOf(match) === request[i])
+        throw new MalformedHistory('bad-operation', this.#index, typeMismatchText(value, match))
     })
   }
 

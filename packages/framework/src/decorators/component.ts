@@ -2,7 +2,7 @@ import {
   type BeanDefinition,
   type BeanOptions,
   component,
-  type DependenciesAndOptions,
+  type BeanArgs,
 } from '../ioc/definition.ts'
 
 const definitions = new WeakMap<object, BeanDefinition>()
@@ -13,7 +13,7 @@ const definitions = new WeakMap<object, BeanDefinition>()
  * `beanOf(Class)` gives the definition to a context, and a component scan finds the class.
  */
 export function Component<P extends readonly unknown[], T>(
-  ...rest: DependenciesAndOptions<P, BeanOptions<T, readonly []>>
+  ...rest: BeanArgs<P, BeanOptions<T, readonly []>>
 ): (type: new (...dependencies: P) => T, context?: ClassDecoratorContext) => void {
   return (type) => {
     definitions.set(type, component(type, ...rest))

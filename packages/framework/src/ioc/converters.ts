@@ -8,27 +8,23 @@ const truePattern = /^(?:true|1|yes|on)$/i
 const falsePattern = /^(?:false|0|no|off)$/i
 
 /** Whether this converter treats a value as missing, so that a fallback applies. */
-export function isMissing(value: unknown, converter: unknown): boolean {
+export function isMissing(value: unknown, read: unknown): boolean {
   if (value === undefined) return true
-  return (
-    (converter === Number || converter === Boolean) &&
-    typeof value === 'string' &&
-    value.trim() === ''
-  )
+  return (read === Number || read === Boolean) && typeof value === 'string' && value.trim() === ''
 }
 
 /** Applies a converter. Returns `NaN` for a string that is not a valid number or boolean. */
-export function readStrictly<V, T>(value: V, converter: (value: V) => T): T | number | boolean {
-  if (typeof value !== 'string') return converter(value)
+export function readStrictly<V, T>(value: V, read: (value: V) => T): T | number | boolean {
+  if (typeof value !== 'string') return read(value)
   const text = value.trim()
-  if ((converter as unknown) === Boolean)
+  if ((read as unknown) === Boolean)
     return truePattern.test(text) || (falsePattern.test(text) ? false : Number.NaN)
-  if ((converter as unknown) !== Number) return converter(value)
+  if ((read as unknown) !== Number) return read(value)
   const number = Number(text)
   return decimal.test(text) && Number.isFinite(number) ? number : Number.NaN
 }
 
 /** The expected input of a converter, for error messages. */
-export function expectedBy(converter: unknown): string {
-  return converter === Boolean ? 'true or false' : 'a number'
+export function expectedBy(read: unknown): string {
+  return read === Boolean ? 'true or false' : 'a number'
 }

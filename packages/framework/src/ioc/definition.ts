@@ -95,7 +95,7 @@ interface CheckedOptions extends BeanSettings {
 }
 
 /** The dependencies of a class and its options. A constructor without parameters needs neither. */
-export type DependenciesAndOptions<P extends readonly unknown[], O> = [] extends P
+export type BeanArgs<P extends readonly unknown[], O> = [] extends P
   ? readonly [dependencies?: DependenciesFor<P>, options?: O]
   : readonly [dependencies: DependenciesFor<P>, options?: O]
 
@@ -110,7 +110,7 @@ export function component<
   const Q extends readonly BeanType<unknown>[] = readonly [],
 >(
   type: new (...dependencies: P) => T,
-  ...[dependencies, options]: DependenciesAndOptions<P, BeanOptions<T, Q>>
+  ...[dependencies, options]: BeanArgs<P, BeanOptions<T, Q>>
 ): BeanDefinition {
   const create = (...args: readonly unknown[]): T => new type(...(args as unknown as P))
   const descriptors = (dependencies ?? []) as readonly Wanted<unknown>[]
@@ -159,7 +159,7 @@ export interface FactoryBean<T> {
 export function factoryBean<T, P extends readonly unknown[]>(
   type: BeanType<T>,
   factory: new (...dependencies: P) => FactoryBean<T>,
-  ...[dependencies, options]: DependenciesAndOptions<P, BeanSettings>
+  ...[dependencies, options]: BeanArgs<P, BeanSettings>
 ): readonly [factory: BeanDefinition, product: BeanDefinition] {
   const name = options?.name ?? nameOf(type)
   const factoryType = factory as unknown as BeanType<FactoryBean<T>>

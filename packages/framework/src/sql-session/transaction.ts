@@ -25,10 +25,7 @@ export class Transaction {
   readonly #source: DataSource
   readonly #isAutoCommit: boolean
   readonly #beginStatements: readonly string[]
-  /**
-   * For a branch of a global transaction, which is shared and so cannot be read-only. The session still
-   * rejects writes.
-   */
+  /** A global transaction's branch is shared, so it cannot be read-only. The session still rejects writes. */
   readonly #branchBeginStatements: readonly string[]
   #connection: SqlConnection | undefined
   #rollbackOnly: SqlSessionError | undefined

@@ -179,7 +179,7 @@ export class Transactions<T> {
       return this.#begin(work, attributes, shouldRollBack)
     }
     if (outer.state !== 'open' && inside !== 'begin' && inside !== 'leave') throw endedError(outer)
-    if (inside === 'join' || inside === 'nest') refuseWeakerIsolation(outer, attributes.isolation)
+    if (inside === 'join' || inside === 'nest') checkIsolation(outer, attributes.isolation)
     switch (inside) {
       case 'join':
         // Work that only supports a transaction may continue without it.
@@ -343,10 +343,7 @@ export class Transactions<T> {
   }
 }
 
-function refuseWeakerIsolation(
-  { isolation }: Unit<unknown>,
-  requested: Isolation | undefined,
-): void {
+function checkIsolation({ isolation }: Unit<unknown>, requested: Isolation | undefined): void {
   if (requested === undefined) return
   if (isolation !== undefined && isolations.indexOf(isolation) >= isolations.indexOf(requested))
     return

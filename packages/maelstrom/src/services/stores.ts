@@ -79,10 +79,7 @@ export function lastWriteWinsStore(random: () => number): Service {
   }
 }
 
-/**
- * Applies a request to a key's value. Programs may omit a null value, and the `from` of a compare-and-set
- * that only creates.
- */
+/** Applies a request. Programs may omit a null value, and the `from` of a compare-and-set that only creates. */
 function effectOf(request: JsonObject, current: Json | undefined): Effect {
   const { type, from, to = null, value = null } = request
   const refused = (code: number, text: string): Effect => ({ reply: errorReply(code, text) })

@@ -223,14 +223,11 @@ export class Chart<const C extends Region> {
         const from = this.#node(state)
         const [source, target] = selectTransition(from, event)
         const targetAncestors = new Set(withAncestors(target).slice(1))
-        const commonAncestor = withAncestors(source)
+        const common = withAncestors(source)
           .slice(1)
           .find((node) => targetAncestors.has(node))
         const leaving = withAncestors(from)
-        const exits = leaving.slice(
-          0,
-          commonAncestor === undefined ? undefined : leaving.indexOf(commonAncestor),
-        )
+        const exits = leaving.slice(0, common === undefined ? undefined : leaving.indexOf(common))
         for (const { path } of exits) exit.get(path)?.(context)
         action(source.path, event)?.(context)
         const remembering = exits.filter(({ remembers }) => remembers)
@@ -241,10 +238,7 @@ export class Chart<const C extends Region> {
         const leaf = this.#innermost(target, new Map(Object.entries(remembered)))
         commit({ state: leaf.path, history: remembered })
         const within = withAncestors(leaf)
-        const entries = within.slice(
-          0,
-          commonAncestor === undefined ? undefined : within.indexOf(commonAncestor),
-        )
+        const entries = within.slice(0, common === undefined ? undefined : within.indexOf(common))
         for (const { path } of entries.toReversed()) entry.get(path)?.(context)
       },
     }

@@ -124,9 +124,9 @@ function picturesOf(
     const active = new Set(
       shown.flatMap((one) => ('method' in one ? [one.caller, one.callee] : [])),
     )
-    const sceneParticipants = Object.entries(participants).filter(([name]) => active.has(name))
+    const inScene = Object.entries(participants).filter(([name]) => active.has(name))
     const picture = classPictureOf(
-      Object.fromEntries(sceneParticipants),
+      Object.fromEntries(inScene),
       i === 0 ? before : types,
       shown,
       title,

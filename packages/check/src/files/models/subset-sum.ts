@@ -10,12 +10,12 @@ export interface Budget {
 interface Level {
   readonly amount: bigint
   readonly count: bigint
-  readonly sumMin: bigint
-  readonly sumMax: bigint
+  readonly min: bigint
+  readonly max: bigint
   readonly divisor: bigint
 }
 
-const baseLevel: Level = { amount: 0n, count: 0n, sumMin: 0n, sumMax: 0n, divisor: 0n }
+const baseLevel: Level = { amount: 0n, count: 0n, min: 0n, max: 0n, divisor: 0n }
 
 /**
  * Whether some of the amounts add up to a sum; `undefined` if the budget ends first. `counts` says how often each
@@ -32,25 +32,19 @@ export function hasSubsetSum(
   const levels = [baseLevel]
   for (const amount of [...counts.keys()].sort((a, b) => (abs(a) < abs(b) ? -1 : 1))) {
     const [below, count] = [levels.at(-1)!, BigInt(counts.get(amount)!)]
-    const [sumMin, sumMax] = amount < 0n ? [amount * count, 0n] : [0n, amount * count]
+    const [min, max] = amount < 0n ? [amount * count, 0n] : [0n, amount * count]
     const divisor = gcdOf(abs(amount), below.divisor)
-    levels.push({
-      amount,
-      count,
-      sumMin: below.sumMin + sumMin,
-      sumMax: below.sumMax + sumMax,
-      divisor,
-    })
+    levels.push({ amount, count, min: below.min + min, max: below.max + max, divisor })
   }
   const failed = new Set<bigint>()
   const reaches = (depth: number, rest: bigint): boolean => {
-    const [{ amount, count, sumMin, sumMax, divisor }, below] = [levels[depth]!, levels[depth - 1]]
+    const [{ amount, count, min, max, divisor }, below] = [levels[depth]!, levels[depth - 1]]
     budget.stepsLeft -= stepsPerTry
     if (rest === 0n) return true
-    if (below === undefined || rest < sumMin || rest > sumMax || rest % divisor !== 0n) return false
+    if (below === undefined || rest < min || rest > max || rest % divisor !== 0n) return false
     const state = rest * BigInt(levels.length) + BigInt(depth)
     if (failed.has(state)) return false
-    const [low, high] = amount > 0n ? [below.sumMax, below.sumMin] : [below.sumMin, below.sumMax]
+    const [low, high] = amount > 0n ? [below.max, below.min] : [below.min, below.max]
     const [timesMin, timesMax] = [(rest - low) / amount, (rest - high) / amount]
     for (
       let times = timesMax < count ? timesMax : count;

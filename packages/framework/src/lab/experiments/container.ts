@@ -116,7 +116,7 @@ const refresh: TracedExperiment = {
   `,
 }
 
-const factoryAndCreator: Pick<TracedExperiment, 'participants' | 'types'> = {
+const common: Pick<TracedExperiment, 'participants' | 'types'> = {
   participants: { program: 'Program', factory: 'DefaultBeanFactory', creator: 'BeanCreator' },
   types: {
     DefaultBeanFactory: { kind: 'class', has: ['BeanCreator'] },
@@ -143,9 +143,9 @@ const getBean: TracedExperiment = {
     },
     { id: 'found', when: "factory -> factory.getSingleton('stock'): stock" },
   ],
-  participants: { ...factoryAndCreator.participants, bean: 'Bean' },
+  participants: { ...common.participants, bean: 'Bean' },
   labels: springNames,
-  types: { ...factoryAndCreator.types, Bean: { kind: 'object' } },
+  types: { ...common.types, Bean: { kind: 'object' } },
   run(trace) {
     const probe = new Probe(trace)
     const factory = new DefaultBeanFactory()
@@ -228,7 +228,7 @@ const circularDependency: TracedExperiment = {
     },
     { id: 'refused', when: 'program <- factory !' },
   ],
-  ...factoryAndCreator,
+  ...common,
   async run(trace) {
     const probe = new Probe(trace)
     const [shop, stock] = [() => probe.called('shop', {}), () => probe.called('stock', {})]
@@ -298,13 +298,9 @@ const lifecycle: TracedExperiment = {
     { id: 'after', when: 'creator -> processor.postProcessAfterInitialization' },
     { id: 'end', when: 'factory -> pool.close' },
   ],
-  participants: { ...factoryAndCreator.participants, processor: 'BeanPostProcessor', pool: 'Pool' },
+  participants: { ...common.participants, processor: 'BeanPostProcessor', pool: 'Pool' },
   labels: springNames,
-  types: {
-    ...factoryAndCreator.types,
-    BeanPostProcessor: { kind: 'interface' },
-    Pool: { kind: 'object' },
-  },
+  types: { ...common.types, BeanPostProcessor: { kind: 'interface' }, Pool: { kind: 'object' } },
   async run(trace) {
     const probe = new Probe(trace)
     const callbacks = {

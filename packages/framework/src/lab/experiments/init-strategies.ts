@@ -25,10 +25,7 @@ const components = [
 
 type Row = TracedBox['rows'][number]
 
-/**
- * A model of how Spring's servlet starts. Lockstep's dispatcher has no servlet container, and only four of
- * the nine components.
- */
+/** Models the start of Spring's servlet. Our dispatcher has no servlet container, and four of the nine components. */
 class Servlet {
   readonly found: Row[] = []
   readonly #beans: DefaultBeanFactory

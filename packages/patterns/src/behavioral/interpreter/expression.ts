@@ -159,12 +159,7 @@ export class Template {
       if (typeof part === 'string') return part
       const value = evaluateTree(part, this.text, scope) ?? ''
       if (isPlain(value)) return this.#chargeOutput(String(value), part, scope)
-      throw new ExpressionError(
-        'type',
-        'an object cannot be converted to a string',
-        this.text,
-        part.column,
-      )
+      throw new ExpressionError('type', 'an object cannot be rendered', this.text, part.column)
     })
     return texts.join('')
   }

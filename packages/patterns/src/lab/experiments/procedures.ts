@@ -123,14 +123,10 @@ const strategy: TracedExperiment = {
   },
   run(trace) {
     type Pack = (bytes: number) => string
-    const candidate = (
-      name: string,
-      priority: number,
-      bytesMin: number,
-    ): Candidate<number, Pack> => ({
+    const candidate = (name: string, priority: number, min: number): Candidate<number, Pack> => ({
       name,
       priority,
-      supports: trace.calling('selector', name, (bytes: number) => bytes >= bytesMin, 'supports'),
+      supports: trace.calling('selector', name, (bytes: number) => bytes >= min, 'supports'),
       way: trace.calling('client', name, (bytes: number) => `${bytes} by ${name}`, 'pack'),
     })
     const candidates = [candidate('store', 0, 0), candidate('deflate', 1, 1_000)]
