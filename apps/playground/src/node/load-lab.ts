@@ -46,8 +46,8 @@ export async function loadLab(nameOrFile: string): Promise<Lab> {
 export async function reloadLab(nameOrFile: string): Promise<Lab> {
   try {
     if (isLabFile(nameOrFile)) return labIn(await importFile(nameOrFile))
-    const lazy = lazyLabs.find(({ name }) => name === nameOrFile)
-    return (await lazy?.load()) ?? (await import('../areas.ts')).labNamed(nameOrFile)
+    const load = lazyLabs.get(nameOrFile)
+    return (await load?.()) ?? (await import('../areas.ts')).labNamed(nameOrFile)
   } catch (error) {
     throw refusalOf(nameOrFile, error)
   }

@@ -2,32 +2,9 @@
  * Prints, as JSON, the virtual modules through which the worker loads one area at a time. They are derived
  * from the imports of `areas.ts`.
  */
-import { readFileSync } from 'node:fs'
 import { labs, tracedAreas, ways } from '../../areas.ts'
 import { libraryOf } from '../../session/library.ts'
-
-const registry = readFileSync(new URL('../../areas.ts', import.meta.url), 'utf8')
-const specifiers = Array.from(
-  registry.matchAll(/^import (?!type)[^']*'([^']+)'/gm),
-  ([, name = '']) => name,
-)
-const modules = await Promise.all(
-  specifiers.map(async (specifier) => ({
-    specifier,
-    exports: (await import(specifier)) as object,
-  })),
-)
-
-/** An expression that loads a value which one of the imports exports. */
-function loading(value: unknown): string {
-  for (const { specifier, exports } of modules) {
-    const [name] = Object.entries(exports).find(([, exported]) => exported === value) ?? []
-    if (name !== undefined) return `(await import('${specifier}')).${name}`
-  }
-  throw new Error(
-    'areas.ts must import each lab, and the experiments and words of each traced area, from a package.',
-  )
-}
+import { lazyImportOf } from './lazy-import.ts'
 
 /** Parsing JSON is faster than parsing the same data as code. */
 function data(value: unknown): string {
@@ -46,10 +23,10 @@ async function overview(language: 'en' | 'zh'): Promise<string> {
 const library = libraryOf({ labs, tracedAreas }, ways)
 const loaders = [
   ...labs.map(
-    (lab) => `['${lab.name}', async () => ({ labs: [${loading(lab)}], tracedAreas: [] })]`,
+    (lab) => `['${lab.name}', async () => ({ labs: [${lazyImportOf(lab)}], tracedAreas: [] })]`,
   ),
   ...tracedAreas.map(({ experiments, words, ...rest }) => {
-    const area = `{ ...${JSON.stringify(rest)}, experiments: ${loading(experiments)}, words: ${loading(words)} }`
+    const area = `{ ...${JSON.stringify(rest)}, experiments: ${lazyImportOf(experiments)}, words: ${lazyImportOf(words)} }`
     return `['${rest.name}', async () => ({ labs: [], tracedAreas: [${area}] })]`
   }),
 ]

@@ -63,4 +63,7 @@ export function standing(clockTick: number, lastTick: number): 'later' | 'same' 
   },
 }
 
-export const idCards: readonly ChallengeCard[] = [idsClock]
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 2
+
+export const cards: readonly ChallengeCard[] = [idsClock]

@@ -6,7 +6,7 @@ import { resultTypes } from '../../kinds/result-type.ts'
 import { combinations, ruleChallenge } from '../../kinds/rule-challenge.ts'
 import { whyClock } from './reasons.ts'
 
-export const idChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ruleChallenge<readonly [clockTick: number, lastTick: number], ClockPosition>(idsClock, {
     rule: 'standing',
     returns: resultTypes.oneOf('later', 'same', 'earlier'),

@@ -124,4 +124,7 @@ export function heldUntil(askedAt: number, answeredAt: number, ttl: number): num
   },
 }
 
-export const lockCards: readonly ChallengeCard[] = [lockFence, lockLease]
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 1
+
+export const cards: readonly ChallengeCard[] = [lockFence, lockLease]

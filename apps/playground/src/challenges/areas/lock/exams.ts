@@ -56,7 +56,7 @@ function fastRedis(): Trial {
   }
 }
 
-export const lockChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ruleChallenge<readonly [highest: number, token: number], boolean>(lockFence, {
     rule: 'mayPass',
     returns: resultTypes.boolean,

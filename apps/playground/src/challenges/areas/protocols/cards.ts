@@ -4,7 +4,10 @@ import { causalDelivery, growOnlyCounter, reliableBroadcast } from './cards/goss
 import { abd, paxos, primaryBackup } from './cards/replication.ts'
 import { atMostOnce, uniqueIds } from './cards/retries.ts'
 
-export const protocolCards: readonly ChallengeCard[] = [
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 6
+
+export const cards: readonly ChallengeCard[] = [
   atMostOnce,
   uniqueIds,
   reliableBroadcast,

@@ -7,7 +7,7 @@ import { paxosChallenge } from './exams/paxos.ts'
 import { primaryBackupChallenge } from './exams/primary-backup.ts'
 import { retryChallenges } from './exams/retries.ts'
 
-export const protocolChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ...retryChallenges,
   ...gossipChallenges,
   primaryBackupChallenge,

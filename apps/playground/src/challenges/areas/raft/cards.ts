@@ -249,9 +249,7 @@ export function mayCommit(entry: Entry, leader: Leader, copies: number): boolean
   },
 }
 
-export const raftCards: readonly ChallengeCard[] = [
-  raftVote,
-  raftUpToDate,
-  raftTruncate,
-  raftCommit,
-]
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 4
+
+export const cards: readonly ChallengeCard[] = [raftVote, raftUpToDate, raftTruncate, raftCommit]

@@ -194,7 +194,7 @@ function whyCommit(
   return (isFraction ? whyDivision : whyMajority)(copies, voters)
 }
 
-export const raftChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ruleChallenge<readonly [candidate: string, votedFor: string | undefined], boolean>(raftVote, {
     rule: 'mayVoteFor',
     returns: resultTypes.boolean,

@@ -255,4 +255,7 @@ export function undo(before: Row, after: Row, now: Row): 'restore' | 'keep' | 'r
   },
 }
 
-export const txCards: readonly ChallengeCard[] = [txSaga, txTcc, txRecovery, txAt]
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 3
+
+export const cards: readonly ChallengeCard[] = [txSaga, txTcc, txRecovery, txAt]

@@ -98,7 +98,7 @@ const missedByTry: Readonly<Record<FenceState, Partial<Record<Handling, keyof ty
   cancelled: { run: 'released', repeat: 'honest' },
 }
 
-export const txChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ruleChallenge<readonly [steps: readonly SagaStep[]], readonly string[]>(txSaga, {
     rule: 'toCompensate',
     returns: resultTypes.strings,

@@ -65,4 +65,7 @@ export function isBetterVote(vote: Vote, than: Vote): boolean {
   },
 }
 
-export const zabCards: readonly ChallengeCard[] = [zabVote]
+/** @public Read by the generator of `challenges/cards.ts`, which lists easier areas first. */
+export const difficulty = 5
+
+export const cards: readonly ChallengeCard[] = [zabVote]

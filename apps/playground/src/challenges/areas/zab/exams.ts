@@ -102,7 +102,7 @@ const chaotic: Scenario = {
   quietMs: 500,
 }
 
-export const zabChallenges: readonly Challenge[] = [
+export const challenges: readonly Challenge[] = [
   ruleChallenge<readonly [vote: Vote, than: Vote], boolean>(zabVote, {
     rule: 'isBetterVote',
     returns: resultTypes.boolean,
