@@ -6,11 +6,19 @@ import {
   type Lab,
   parseScenario,
   type Run,
+  run,
   type Scenario,
   shrink,
   swarm,
   type SwarmReport,
 } from '@lockstep/sim'
+import {
+  type Cause,
+  causeOfViolation,
+  isSameCause,
+  messageOfViolation,
+  type ViolationMessage,
+} from './violation.ts'
 
 /** Run a range of seeds. */
 export interface RangeTask {
@@ -32,15 +40,13 @@ export interface ShrinkTask {
 export type Task = RangeTask | ShrinkTask
 
 /** A violating run: the checker's message, and the fragment of its link. */
-export interface Example {
-  readonly text: string
+export interface Example extends ViolationMessage {
   readonly link: string
 }
 
 /** All violations of one checker that have one cause. */
-export interface Failure extends Example {
+export interface Failure extends Example, Cause {
   readonly by: string
-  readonly cause: string
   readonly firstSeed: number
   readonly count: number
   readonly isShrunk: boolean
@@ -61,23 +67,15 @@ export interface TaskExecutor {
 
 /** A checker's messages are arbitrary. Causes beyond this number count as one. */
 export const causesMax = 32
-export const textLengthMax = 1000
-const others = { by: 'any checker', cause: 'other causes' }
-
-/** A violation's message without the parts that differ from run to run. */
-export function causeOfViolation(verdict: Verdict): string {
-  const { text } = verdict
-  // After the colon, a history checker lists the operations involved.
-  const [claim = ''] = 'operations' in verdict ? text.split(': ') : [text]
-  return claim
-    .slice(0, textLengthMax)
-    .replaceAll(/"[^"]*"|[\w.-]*\d\w*/g, '…')
-    .replaceAll(/…(?:(?:, |:| and )…)+/g, '…')
-}
+const others = { by: 'any checker', cause: 'other causes', code: undefined }
 
 /** Merges a later failure into the one with the same checker and cause, or appends it. */
-export function withFailure(failures: readonly Failure[], later: Failure): readonly Failure[] {
-  const index = failures.findIndex(({ by, cause }) => by === later.by && cause === later.cause)
+export function withFailure(
+  failures: readonly Failure[],
+  later: Failure,
+  isSame = isSameCause,
+): readonly Failure[] {
+  const index = failures.findIndex((one) => one.by === later.by && isSame(one, later))
   const known = failures[index] ?? failures[causesMax]
   if (known === undefined) {
     return [...failures, failures.length < causesMax ? later : { ...later, ...others }]
@@ -85,31 +83,41 @@ export function withFailure(failures: readonly Failure[], later: Failure): reado
   return failures.map((one) => (one === known ? { ...one, count: one.count + later.count } : one))
 }
 
+/** A range keeps different messages apart, because a campaign from an earlier release groups by them. */
+const isIdentical = (a: Cause, b: Cause): boolean => a.code === b.code && a.cause === b.cause
+
 /** Executes the tasks of a scenario in this thread. */
 export function inlineExecutor(lab: Lab, scenario: Scenario): TaskExecutor {
   return {
     async range({ firstSeed, runs, guided, goesOn }) {
       let failures: readonly Failure[] = []
-      const onViolation = (run: Run, by: string): void => {
-        const cause = causeOfViolation(run.verdict)
-        const first = { by, cause, firstSeed: run.scenario.seed, count: 1, isShrunk: false }
-        failures = withFailure(failures, { ...first, ...exampleOf(run) })
+      const onViolation = (failed: Run, by: string): void => {
+        const cause = causeOfViolation(failed.verdict, lab.words)
+        const first = { by, ...cause, firstSeed: failed.scenario.seed, count: 1, isShrunk: false }
+        failures = withFailure(failures, { ...first, ...exampleOf(lab, failed) }, isIdentical)
       }
       const options = { firstSeed, runs, guided, ...(goesOn && { onViolation }) }
       const report = await swarm(lab, scenario, options)
       return { report, failures }
     },
     async shrink({ link, cause }) {
-      const shrunk = await shrink(lab, parseScenario(decodeLink(link), [lab]), {
-        isSame: (verdict) => cause === others.cause || causeOfViolation(verdict) === cause,
+      const failing = parseScenario(decodeLink(link), [lab])
+      // The task has no code, because workers of earlier releases refuse unknown fields.
+      const original = causeOfViolation((await run(lab, failing)).verdict, lab.words)
+      const shrunk = await shrink(lab, failing, {
+        isSame: (verdict) =>
+          cause === others.cause || isSameCause(causeOfViolation(verdict, lab.words), original),
       })
-      return shrunk === undefined ? null : exampleOf(shrunk)
+      return shrunk === undefined ? null : exampleOf(lab, shrunk)
     },
   }
 }
 
-function exampleOf({ verdict, scenario }: { verdict: Verdict; scenario: Scenario }): Example {
-  return { text: verdict.text.slice(0, textLengthMax), link: encodeLink(scenario) }
+function exampleOf(
+  { words }: Lab,
+  { verdict, scenario }: { verdict: Verdict; scenario: Scenario },
+): Example {
+  return { ...messageOfViolation(verdict, words), link: encodeLink(scenario) }
 }
 
 /** Dispatches a task by its type. */

@@ -38,7 +38,7 @@ export class Coordinator {
       this.#campaign = {
         ...before,
         report: { ...mergeSwarms(before.report, report), violation: undefined },
-        failures: failures.reduce(withFailure, before.failures),
+        failures: failures.reduce((all, one) => withFailure(all, one), before.failures),
       }
       this.#shrinkNew()
     }
@@ -61,7 +61,7 @@ export class Coordinator {
     const shrunk = await this.#executor.shrink({ type: 'shrink', link, cause })
     if (shrunk === null) return
     const failures = this.#campaign.failures.map((one, at) =>
-      at === index ? { ...one, ...shrunk, isShrunk: true } : one,
+      at === index ? { ...one, ...shrunk, zh: shrunk.zh, isShrunk: true } : one,
     )
     this.#campaign = { ...this.#campaign, failures }
   }

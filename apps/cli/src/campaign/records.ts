@@ -1,13 +1,8 @@
 /** The schemas of the data that a campaign stores and sends. */
 import { Hash, type Lab, run, type Scenario } from '@lockstep/sim'
 import * as v from 'valibot'
-import {
-  causesMax,
-  type Example,
-  type RangeReport,
-  type Task,
-  textLengthMax,
-} from '../swarm-task.ts'
+import { causesMax, type Example, type RangeReport, type Task } from '../swarm-task.ts'
+import { textLengthMax } from '../violation.ts'
 
 /** A name is a part of file names and of keys in Redis. */
 export const namePattern = /^\w[\w-]{0,63}$/
@@ -21,11 +16,13 @@ const text = v.pipe(v.string(), v.maxLength(textLengthMax))
 const link = v.pipe(v.string(), v.maxLength(1 << 20), v.regex(/^[\w.-]+$/))
 const id = v.pipe(v.string(), v.uuid())
 
+const example = { text, zh: v.optional(text), link }
+
 const failure = v.strictObject({
   by: text,
   cause: text,
-  text,
-  link,
+  code: v.optional(text),
+  ...example,
   firstSeed: count,
   count,
   isShrunk: v.boolean(),
@@ -119,7 +116,7 @@ export const taskSchema: v.GenericSchema<unknown, Task> = v.variant('type', [
 ])
 export const rangeSchema: v.GenericSchema<unknown, RangeReport> = v.strictObject(findings)
 export const shrunkSchema: v.GenericSchema<unknown, Example | null> = v.nullable(
-  v.strictObject({ text, link }),
+  v.strictObject(example),
 )
 
 /** Validates untrusted data. Throws an `Error` that begins with `what` and names the field. */

@@ -5,13 +5,8 @@ import { expect, test } from 'vitest'
 import { Coordinator } from '../../src/campaign/coordinator.ts'
 import { type Campaign, campaignSchema, readJson } from '../../src/campaign/records.ts'
 import { newCampaign } from '../../src/campaign/start.ts'
-import {
-  causeOfViolation,
-  causesMax,
-  type TaskExecutor,
-  inlineExecutor,
-  withFailure,
-} from '../../src/swarm-task.ts'
+import { causesMax, type TaskExecutor, inlineExecutor, withFailure } from '../../src/swarm-task.ts'
+import { causeOfViolation } from '../../src/violation.ts'
 import { cheapLab, failuresAmong } from './cheap-lab.ts'
 
 const lab = cheapLab()
@@ -73,7 +68,7 @@ test('a shrunk failure replays, and keeps its cause', async () => {
   const operations: number[] = []
   for (const { link, cause, text } of coordinator.campaign.failures) {
     const { verdict, scenario } = await run(lab, parseScenario(decodeLink(link), [lab]))
-    expect([verdict.text, causeOfViolation(verdict)]).toEqual([text, cause])
+    expect([verdict.text, causeOfViolation(verdict, lab.words).cause]).toEqual([text, cause])
     operations.push(scenario.work.script.length)
   }
   expect(operations).toEqual([1, 0])
@@ -85,7 +80,9 @@ test.for([
   ['Not live: c1, c2.2 got no answer', 'Not live: … got no answer', {}],
   ['Not linearizable: key x: get by c1', 'Not linearizable', { operations: [1] }],
 ] as const)('the cause of "%s" is "%s"', ([text, cause, more]) => {
-  expect(causeOfViolation({ is: 'violated', by: 'a judge', text, ...more })).toBe(cause)
+  expect(causeOfViolation({ is: 'violated', by: 'a judge', text, ...more }, lab.words)).toEqual({
+    cause,
+  })
 })
 
 test('any number of causes takes bounded room, and no violation is lost', () => {
@@ -94,7 +91,7 @@ test('any number of causes takes bounded room, and no violation is lost', () => 
     fc.property(fc.array(fc.nat(80), { maxLength: 200, size: 'max' }), (causes) => {
       const failures = causes
         .map((cause, firstSeed) => ({ ...example, cause: String(cause), firstSeed }))
-        .reduce(withFailure, [])
+        .reduce((all, one) => withFailure(all, one), [])
       expect(failures).toHaveLength(Math.min(new Set(causes).size, causesMax + 1))
       expect(failures.reduce((sum, { count }) => sum + count, 0)).toBe(causes.length)
     }),

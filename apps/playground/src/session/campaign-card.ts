@@ -22,6 +22,8 @@ export interface FailureCard {
   readonly count: number
   readonly firstSeed: number
   readonly text: string
+  /** `text` in Chinese. Without it the page tries the phrasebook. */
+  readonly zh?: string | undefined
   readonly link: string
   readonly isShrunk: boolean
 }

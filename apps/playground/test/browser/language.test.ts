@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { builtPage, startServer } from '../../src/server/server.ts'
 import { findChromium, Playground } from './browser.ts'
 
 const english = '[lang=en][aria-pressed]'
@@ -34,6 +35,30 @@ describe.skipIf(!findChromium())('the language of the page', () => {
     await page.reload()
     await page.getByText('Holds', { exact: true }).waitFor()
     expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test("applies to a campaign's failures, also to those that an earlier release stored", async () => {
+    const failure = { by: 'seats', cause: '', count: 1, firstSeed: 0, link: 'x', isShrunk: true }
+    const failures = [
+      { ...failure, text: 'Oversold', zh: '座位超卖' },
+      { ...failure, text: 'Not linearizable: x' },
+    ]
+    const counts = { runs: 2, runsPlanned: 2, runsUnknown: 0, runsPerSecond: 1 }
+    const server = await startServer({
+      host: '127.0.0.1',
+      port: 0,
+      page: builtPage,
+      live: false,
+      campaigns: async () => [
+        { name: 'a', lab: 'b', flaws: [], state: 'done', ...counts, marks: [], failures },
+      ],
+    })
+    onTestFinished(() => server.close())
+    const page = await playground.newPage()
+    await page.goto(`${server.url}?lang=zh`)
+    await page.getByText('不满足线性一致：x').waitFor()
+    expect(await page.getByTestId('campaigns').textContent()).toContain('座位超卖')
     await page.close()
   })
 

@@ -1,6 +1,6 @@
 import { createSignal, Index, type JSX, onCleanup, Show } from 'solid-js'
 import type { CampaignCard, FailureCard } from '../../session/campaign-card.ts'
-import { translate, translateName, texts } from '../texts.ts'
+import { translate, translateMessage, translateName, texts } from '../texts.ts'
 
 const pollEveryMs = 2000
 
@@ -70,7 +70,7 @@ function Failure(failure: FailureCard): JSX.Element {
   return (
     <a href={`#${failure.link}`}>
       <strong>{translateName('checker', failure.by)}</strong>
-      <span>{translate(failure.text)}</span>
+      <span>{translateMessage(failure)}</span>
       <span class="meta">
         {texts.campaigns.seen(failure.count, failure.firstSeed, failure.isShrunk)}
       </span>
