@@ -1,5 +1,5 @@
 /** Diagnoses common errors: full-width punctuation, Java idioms, and handlers registered too late. */
-import type { Fact } from '@lockstep/process'
+import { type Fact, factOf } from '@lockstep/process'
 import { SubmissionError } from './submission-error.ts'
 
 const literal = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g
@@ -130,8 +130,9 @@ export function javaCallHintFor(
 }
 
 /** Explains an unhandled message whose handler an async `node` registered too late. */
-export function lateHandlerHintFor(source: string, message: string): SubmissionError | undefined {
-  const [, type] = /^No handler takes the message '(.*?)'\./.exec(message) ?? []
+export function lateHandlerHintFor(source: string, error: unknown): SubmissionError | undefined {
+  const fact = factOf(error)
+  const type = fact?.say === 'sim.no-handler' ? fact['type'] : undefined
   const isAsync = /\basync\s+function\s+node\b|\bnode\b[^=\n]*=\s*async\b/
   if (type === undefined || !isAsync.test(bareLines(source).join('\n'))) return undefined
   const at = source

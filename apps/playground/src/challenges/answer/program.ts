@@ -110,7 +110,7 @@ export class Program {
       error instanceof SubmissionError
         ? error
         : (javaCallHintFor(this.#source, lineOf(error) ?? 0, messageOf(error)) ??
-          lateHandlerHintFor(this.#source, messageOf(error)))
+          lateHandlerHintFor(this.#source, error))
     const line = known?.line ?? lineOf(error)
     const fact = known?.fact ?? { say: 'threw', message: clippedToFit(messageOf(error), 500) }
     this.mistake = { fact, ...(line !== undefined && { line }) }

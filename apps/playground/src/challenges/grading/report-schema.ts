@@ -22,21 +22,21 @@ const time = between(0, 86_400e6)
 const number = v.number()
 const flag = maybe(v.boolean())
 
-const factValue: v.GenericSchema = v.lazy(() => v.union([text, number, fact]))
-const fact = v.objectWithRest(
+const factValue: v.GenericSchema = v.lazy(() => v.union([text, number, factSchema]))
+export const factSchema = v.objectWithRest(
   { say: name },
   v.union([listOf(factValue, 200), factValue]),
 ) as v.GenericSchema<unknown, Fact>
-const label = v.union([text, fact])
+const label = v.union([text, factSchema])
 const coloured = { colour: maybe(number), isWrong: flag, unique: maybe(text) }
 
 const verdict = v.variant('is', [
-  v.object({ is: v.literal('holds'), text, fact: maybe(fact) }),
+  v.object({ is: v.literal('holds'), text, fact: maybe(factSchema) }),
   v.object({
     is: v.picklist(['violated', 'unknown']),
     by: name,
     text,
-    fact: maybe(fact),
+    fact: maybe(factSchema),
     step: maybe(count),
     operations: maybe(listOf(count, 10_000)),
   }),
@@ -94,8 +94,8 @@ const summary = v.object({
   epoch: number,
   colour: maybe(number),
   note: text,
-  roleFact: maybe(fact),
-  noteFact: maybe(fact),
+  roleFact: maybe(factSchema),
+  noteFact: maybe(factSchema),
   log: maybe(
     v.object({ end: count, synced: count, commit: count, applied: count, compacted: maybe(count) }),
   ),
@@ -110,8 +110,8 @@ const logRow = v.object({
   label: maybe(text),
   text,
   short: maybe(label),
-  fact: maybe(fact),
-  labelFact: maybe(fact),
+  fact: maybe(factSchema),
+  labelFact: maybe(factSchema),
   isRoutine: flag,
 })
 const change = v.object({
@@ -144,7 +144,7 @@ const rows = v.pipe(
     ids: listOf(name, 600),
     names: listOf(text, chunkMax),
     glyphs: listOf(v.tuple([index, glyph]), chunkMax),
-    sentences: listOf(v.tuple([index, text, v.optional(fact)]), chunkMax),
+    sentences: listOf(v.tuple([index, text, v.optional(factSchema)]), chunkMax),
   }),
   // The page follows causes backwards, so they must not form a cycle.
   v.check(({ from, cause }) => cause.every((row, at) => row < from + at)),
@@ -180,7 +180,10 @@ export const recordingSchema = v.pipe(
     ),
     verdicts: listOf(verdict, 64),
     steps: count,
-    told: listOf(v.tuple([index, v.object({ text, facts: maybe(listOf(fact, 20)) })]), rowsMax),
+    told: listOf(
+      v.tuple([index, v.object({ text, facts: maybe(listOf(factSchema, 20)) })]),
+      rowsMax,
+    ),
     cast: maybe(listOf(name, 64)),
     windowMs: maybe(v.tuple([time, time])),
   }),
@@ -201,7 +204,7 @@ export const reportSchema = v.object({
     firstSeed: number,
   }),
   goal: maybe(name),
-  note: maybe(v.object({ fact, line: maybe(count), step: maybe(count) })),
+  note: maybe(v.object({ fact: factSchema, line: maybe(count), step: maybe(count) })),
   why: maybe(v.object({ en: text, zh: maybe(text) })),
   verdict: maybe(verdict),
   isFoundBySearch: flag,

@@ -2,12 +2,14 @@ import type { TestResult } from '@lockstep/maelstrom'
 import type { NodeId, TraceEvent, Verdict } from '@lockstep/process'
 import { clippedToFit } from '@lockstep/process/internal'
 import type { Lab } from '@lockstep/sim'
+import * as v from 'valibot'
 import { historyCards } from '../../session/history-cards.ts'
 import type { OperationCard, Rows } from '../../session/protocol.ts'
 import { RowsBuilder } from '../../session/rows.ts'
 import { vocabularyOf, describeStep } from '../../session/vocabulary.ts'
 import { SummaryTracker } from '../../session/summary-tracker.ts'
 import type { Recording } from '../grading/recording.ts'
+import { factSchema } from '../grading/report-schema.ts'
 import { excerptOf } from './excerpt.ts'
 import type { SavedRun } from './saved-run.ts'
 
@@ -56,18 +58,17 @@ export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): 
   return { title: lab.title, verdict, recording, output: [], isExcerpt: !isWhole }
 }
 
-/**
- * Trims evidence to its first and last operations. Drops the step, which is the checker's, and the fact,
- * which may be huge.
- */
-function shortened(verdict: Verdict): Verdict {
+/** Trims evidence to its first and last operations. Drops the step, which is the checker's, and an oversized fact. */
+function shortened({ fact, ...verdict }: Verdict): Verdict {
   const text = clippedToFit(verdict.text, 2_000)
-  if (verdict.is !== 'violated') return { ...verdict, text }
+  const fits = fact !== undefined && text === verdict.text && v.is(factSchema, fact)
+  const message = { text, ...(fits && { fact }) }
+  if (verdict.is !== 'violated') return { ...verdict, ...message }
   const { is, by, operations: all = [] } = verdict
   const operations = [
     ...new Set([...all.slice(0, evidenceMax / 2), ...all.slice(-evidenceMax / 2)]),
   ]
-  return { is, by, text, operations }
+  return { is, by, ...message, operations }
 }
 
 function chunksOf({ views }: Lab, events: readonly TraceEvent[]): readonly Rows[] {

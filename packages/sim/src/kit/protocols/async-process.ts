@@ -1,4 +1,11 @@
-import type { Context, NodeId, Process, RecoveredState } from '@lockstep/process'
+import {
+  type Context,
+  type NodeId,
+  type Process,
+  type RecoveredState,
+  withFact,
+  worded,
+} from '@lockstep/process'
 import type { AsyncNode, AsyncNodeView, NodeProgram } from './async-node.ts'
 import { DurableValues, type Write } from './durable-values.ts'
 import type { Envelope } from './envelope.ts'
@@ -54,7 +61,9 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
     void this.#run(async () => {
       const handler = this.#handlers.get(type)
       if (handler === undefined) {
-        throw new Error(`No handler takes the message '${type}'. Add self.on('${type}', …)`)
+        const english = "No handler takes the message '{type}'. Add self.on('{type}', …)"
+        const fact = worded('sim.no-handler', english, { type })
+        throw withFact(new Error(fact.text), fact)
       }
       const reply = await handler(plainCopy(body, 'A message') as never, from)
       if (id !== undefined) this.#requests.send(from, { type: `${type}Reply`, re: id, body: reply })
