@@ -2,7 +2,7 @@ import { availableParallelism, cpus } from 'node:os'
 import { benches } from '@lockstep/bench'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { Argument, type Command } from 'commander'
-import { document, say, table } from './terminal/output.ts'
+import { printJson, printLine, table } from './terminal/output.ts'
 
 type Row = Readonly<Record<string, unknown>>
 
@@ -25,10 +25,10 @@ async function benchCommand(what: string, { json = false }: { json?: boolean }):
     cores: availableParallelism(),
   }
   if (json) {
-    document({ bench: what, machine, rows })
+    printJson({ bench: what, machine, rows })
     return
   }
-  for (const line of tableOf(rows)) say(line)
+  for (const line of tableOf(rows)) printLine(line)
 }
 
 /** Formats rows as a table with a column for each of their fields. */

@@ -21,9 +21,9 @@ import {
   readSecret,
 } from '@lockstep/cluster'
 import { ClusterConsole } from './console.ts'
-import { wholeNumber } from './terminal/arguments.ts'
+import { integerBetween } from './terminal/arguments.ts'
 import { type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
-import { note, say, table } from './terminal/output.ts'
+import { printDiagnostic, printLine, table } from './terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { messageOf } from '@lockstep/process/async'
 import { UsageError } from './terminal/usage.ts'
@@ -44,11 +44,11 @@ export function addCluster(program: Command): void {
       'Runs a live cluster with one OS process per node, and a prompt for operations and faults.',
     )
     .argument('<lab>', 'a lab that runs live, such as raft, or its file')
-    .option('--nodes <number>', 'how many nodes', wholeNumber(1, 9), 3)
+    .option('--nodes <number>', 'how many nodes', integerBetween(1, 9), 3)
     .option(
       '--observers <number>',
       'how many non-voting nodes to add, if the lab supports them',
-      wholeNumber(1, 6),
+      integerBetween(1, 6),
     )
     .option(
       '--dir <directory>',
@@ -58,7 +58,7 @@ export function addCluster(program: Command): void {
     .option(
       '--gateway <port>',
       'the first port for outside clients, if the lab serves them; by default any free ones, and none with a secret',
-      wholeNumber(0, 65_000),
+      integerBetween(0, 65_000),
     )
     .option('--no-gateway', 'serve no outside clients')
   withLiveFlags(cluster)
@@ -95,7 +95,7 @@ async function runCluster(
   const settings = { ...options.set, ...(observers !== undefined && { observers }) }
   const scenario = liveScenario(lab, { nodes, flaws, settings })
   const secret = await readSecret(options.secretFile)
-  const ending = endingSignal()
+  const shutdownSignal = endingSignal()
   const monitor = new NodeMonitor(options.restart === true)
   const cluster = await Cluster.start({
     program: nodeProgram(source),
@@ -133,18 +133,18 @@ async function runCluster(
   try {
     const console = new ClusterConsole({ cluster, lab, client, administrator })
     const leader = await firstLeader(cluster, lab)
-    for (const line of table(await console.status())) say(line)
-    sayAddresses(cluster)
-    if (leader !== undefined) say(`The cluster is ready, and ${leader} leads.`)
-    say(
+    for (const line of table(await console.status())) printLine(line)
+    printAddresses(cluster)
+    if (leader !== undefined) printLine(`The cluster is ready, and ${leader} leads.`)
+    printLine(
       `${counted(cluster.nodes.length, 'node')} in ${directory}. Type 'help' for what can be done.`,
     )
-    const leave = new AbortController()
-    void ending.then((signal) => {
+    const shutdown = new AbortController()
+    void shutdownSignal.then((signal) => {
       process.exitCode = exitCodeOfSignal(signal)
-      leave.abort()
+      shutdown.abort()
     })
-    await prompt(console, leave.signal)
+    await prompt(console, shutdown.signal)
   } finally {
     await client.close()
     await administrator.close()
@@ -163,15 +163,15 @@ function gatewayPortOf(
   throw new UsageError(`The lab '${lab.name}' has no gateway for outside clients.`)
 }
 
-function sayAddresses(cluster: Cluster): void {
-  for (const { id, metrics } of cluster.status()) say(`${id} has its metrics at ${metrics}`)
-  say(
+function printAddresses(cluster: Cluster): void {
+  for (const { id, metrics } of cluster.status()) printLine(`${id} has its metrics at ${metrics}`)
+  printLine(
     `Each node writes what happens to it into its folder's node.log; 'log n1' shows the end of it.`,
   )
   const { gateway } = cluster
   if (gateway === undefined) return
-  say(`${gateway.protocol} clients connect to ${gateway.endpoints}`)
-  say(`Try: ${gateway.command}`)
+  printLine(`${gateway.protocol} clients connect to ${gateway.endpoints}`)
+  printLine(`Try: ${gateway.command}`)
 }
 
 /** Waits a few seconds for the first election, so that the first table does not show a leaderless cluster. */
@@ -208,18 +208,19 @@ class NodeMonitor {
     if (change.type !== 'down' || change.asked) return
     const { id, ended } = change
     const how = ended.signal ?? `exit code ${ended.code}`
-    note(`${id} died (${how})${ended.said === '' ? '' : `: ${ended.said}`}`)
-    if (ended.hasRefused === true) note(`${id} stays down, because a restart would not help.`)
+    printDiagnostic(`${id} died (${how})${ended.said === '' ? '' : `: ${ended.said}`}`)
+    if (ended.hasRefused === true)
+      printDiagnostic(`${id} stays down, because a restart would not help.`)
     else if (this.#restart) void this.#restartNode(cluster, id)
-    else note(`'restart ${id}' brings it back.`)
+    else printDiagnostic(`'restart ${id}' brings it back.`)
   }
 
   async #restartNode(cluster: Cluster, id: NodeId): Promise<void> {
     try {
       await cluster.apply({ do: 'restart', node: id })
-      note(`${id} is back.`)
+      printDiagnostic(`${id} is back.`)
     } catch (error) {
-      note(`${id} did not come back: ${messageOf(error)}`)
+      printDiagnostic(`${id} did not come back: ${messageOf(error)}`)
     }
   }
 }
@@ -228,30 +229,30 @@ class NodeMonitor {
  * Reads commands until the user quits. With piped commands, EOF stops the cluster. Empty input, as under a
  * service manager, leaves it running.
  */
-async function prompt(console: ClusterConsole, leave: AbortSignal): Promise<void> {
+async function prompt(console: ClusterConsole, shutdown: AbortSignal): Promise<void> {
   const lines = createInterface({
     input: process.stdin,
     ...(process.stdin.isTTY ? { output: process.stdout } : {}),
     prompt: '> ',
-    signal: leave,
+    signal: shutdown,
   })
   let hasInput = false
   lines.on('SIGINT', () => process.kill(process.pid, 'SIGINT'))
   try {
-    show(lines)
+    showPrompt(lines)
     for await (const line of lines) {
       hasInput ||= line.trim() !== ''
       const { rows, quit = false } = await console.execute(line)
-      for (const row of table(rows)) say(row)
+      for (const row of table(rows)) printLine(row)
       if (quit) return
-      show(lines)
+      showPrompt(lines)
     }
-    if (!hasInput && !leave.aborted) await once(leave, 'abort')
+    if (!hasInput && !shutdown.aborted) await once(shutdown, 'abort')
   } finally {
     lines.close()
   }
 }
 
-function show(lines: Interface): void {
+function showPrompt(lines: Interface): void {
   if (process.stdin.isTTY) lines.prompt()
 }

@@ -24,7 +24,7 @@ interface Command {
   readonly usage: string
   readonly text: string
   /** The minimum and maximum number of arguments. */
-  readonly arity: readonly [least: number, most: number]
+  readonly arity: readonly [min: number, max: number]
 }
 
 /** The commands of every cluster. `A` and `B` stand for names of nodes. */
@@ -90,8 +90,8 @@ export class ClusterConsole {
     try {
       const command = Object.hasOwn(this.#commands, name) ? this.#commands[name] : undefined
       if (command === undefined) return { rows: [[await this.#operate(line.trim())]] }
-      const [least, most] = command.arity
-      if (rest.length < least || rest.length > most) {
+      const [min, max] = command.arity
+      if (rest.length < min || rest.length > max) {
         return { rows: [[`Write it as: ${command.usage}`]] }
       }
       return await this.#command(name, await this.#namesOf(rest.map(plainWord)))

@@ -1,4 +1,4 @@
-/** Names of earlier releases. Their tags say what to use instead. */
+/** Output fields of earlier releases. */
 
 /** An experiment of `list --json`, with `summary` and `steps` under their earlier names too. */
 export function withDeprecatedFields<Experiment extends { summary: unknown; steps: unknown }>(

@@ -11,10 +11,10 @@ import {
 import { type Command, InvalidArgumentError } from 'commander'
 import { checkFlaws } from './flaws.ts'
 import { replayRows, type Replay, writeReplay } from './replay.ts'
-import { repeated, wholeNumber } from './terminal/arguments.ts'
+import { repeated, integerBetween } from './terminal/arguments.ts'
 import { expectationOf } from './terminal/expectation.ts'
 import { setOption } from './terminal/live-options.ts'
-import { document, note, say, table } from './terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
 /** The bounds that have flags of their own. */
@@ -38,7 +38,7 @@ interface ExploreFlags extends Partial<Record<keyof typeof boundFlags, number>> 
 }
 
 const progressEveryMs = 5000
-const count = wholeNumber(0, 255)
+const count = integerBetween(0, 255)
 
 export function addExplore(program: Command): void {
   const command = program
@@ -52,9 +52,9 @@ export function addExplore(program: Command): void {
   command
     .option('--bound <name=number>', 'any other bound; may be given more than once', bound)
     .addOption(setOption())
-    .option('--depth <number>', 'the most rounds of a run', wholeNumber(1, 10_000))
-    .option('--seconds <number>', 'the limit of time', wholeNumber(1, 1_000_000), 60)
-    .option('--memory <MiB>', 'the limit of memory', wholeNumber(64, 1_000_000), 2048)
+    .option('--depth <number>', 'the most rounds of a run', integerBetween(1, 10_000))
+    .option('--seconds <number>', 'the limit of time', integerBetween(1, 1_000_000), 60)
+    .option('--memory <MiB>', 'the limit of memory', integerBetween(64, 1_000_000), 2048)
     .option('--out <file>', 'where to write a counterexample')
     .option('--json', 'print one JSON document')
     .addHelpText('after', '\nExample:\n  lockstep explore raft --flaw vote-twice')
@@ -86,11 +86,11 @@ async function exploreCommand(source: string, flags: ExploreFlags): Promise<void
   if (flags.json === true) {
     const speed = { seconds, statesPerSecond: Math.round(result.states / seconds) }
     const found = replay && { verdict, rounds: counterexample.rounds, ...replay }
-    document({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
+    printJson({ lab: lab.name, flaws, ...search, verdict, expected, asExpected, speed, found })
   } else {
     const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
     const assessment = asExpected ? met : `but it should be: ${expected.is}`
-    for (const line of table(rowsOf(result, assessment, seconds, replay))) say(line)
+    for (const line of table(rowsOf(result, assessment, seconds, replay))) printLine(line)
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
@@ -109,7 +109,9 @@ function optionsOf(flags: ExploreFlags, began: number): ExploreOptions {
       const now = performance.now()
       if (now < noteAt) return
       noteAt = now + progressEveryMs
-      note(`${Math.round((now - began) / 1000)} s: complete up to depth ${depth}, ${states} states`)
+      printDiagnostic(
+        `${Math.round((now - began) / 1000)} s: complete up to depth ${depth}, ${states} states`,
+      )
     },
   }
 }

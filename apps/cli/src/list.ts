@@ -3,7 +3,7 @@ import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { experimentCards, wordsIn } from '@lockstep/playground/experiments'
 import { LessonSearch } from '@lockstep/playground/search'
 import { withDeprecatedFields } from './deprecated.ts'
-import { document, note, say, table } from './terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
 
 export function addList(program: Command): void {
   program
@@ -21,8 +21,8 @@ const hitsMax = 10
 
 function list(term: readonly string[], { json = false }: { readonly json?: boolean }): void {
   if (term.length > 0) search(term.join(' '), json)
-  else if (json) document(catalogue())
-  else for (const line of lines()) say(line)
+  else if (json) printJson(catalogue())
+  else for (const line of lines()) printLine(line)
 }
 
 /** Prints the best lessons for a term, in Chinese if the term is. Steps count from 1, as on the page. */
@@ -33,12 +33,12 @@ function search(term: string, isJson: boolean): void {
     .slice(0, hitsMax)
     .map(({ experiment: id, step }) => ({ id, step: step + 1, title: words[id]?.title ?? id }))
   if (lessons.length === 0) process.exitCode = 1
-  if (isJson) document({ lessons })
+  if (isJson) printJson({ lessons })
   else if (lessons.length === 0)
-    note(`No lesson mentions '${term}'. 'lockstep list' shows all of them.`)
+    printDiagnostic(`No lesson mentions '${term}'. 'lockstep list' shows all of them.`)
   else
     for (const line of table(lessons.map(({ id, step, title }) => [id, `step ${step}`, title])))
-      say(line)
+      printLine(line)
 }
 
 function catalogue(): unknown {

@@ -8,8 +8,8 @@
 import { messageOf } from '@lockstep/process/async'
 import { CommanderError } from 'commander'
 import { program } from './program.ts'
-import { endOnBrokenPipe, note } from './terminal/output.ts'
-import { exit, misuseOf } from './terminal/usage.ts'
+import { endOnBrokenPipe, printDiagnostic } from './terminal/output.ts'
+import { exit, usageMessageOf } from './terminal/usage.ts'
 
 async function main(): Promise<void> {
   endOnBrokenPipe()
@@ -23,8 +23,8 @@ async function main(): Promise<void> {
 
 function exitCodeOf(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exit.usage
-  const misuse = misuseOf(error)
-  note(`lockstep: ${misuse ?? messageOf(error)}`)
+  const misuse = usageMessageOf(error)
+  printDiagnostic(`lockstep: ${misuse ?? messageOf(error)}`)
   if (process.env['LOCKSTEP_DEBUG'] !== undefined) console.error(error)
   return misuse === undefined ? exit.unexpected : exit.usage
 }

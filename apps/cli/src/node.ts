@@ -4,7 +4,7 @@ import { gateways } from '@lockstep/playground/gateways'
 import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
-import { port, wholeNumber } from './terminal/arguments.ts'
+import { port, integerBetween } from './terminal/arguments.ts'
 import { bootstrapDelayOption, type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
 import { type Peers, peersOption } from './terminal/peers.ts'
 import { untilNodeEnds } from './terminal/refused-node.ts'
@@ -46,7 +46,7 @@ export function addNode(program: Command): void {
     .option(
       '--nodes <number>',
       'how many nodes bootstrap the cluster; by default this one and its peers',
-      wholeNumber(1, 25),
+      integerBetween(1, 25),
     )
     .option('--join', 'join a running cluster: the node waits until the cluster adds it')
     .option(

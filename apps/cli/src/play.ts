@@ -5,7 +5,7 @@ import { resultsOption, withResults } from './campaign/open-results.ts'
 import type { Results } from './campaign/results.ts'
 import { campaignCards } from './campaign/status.ts'
 import { address, port } from './terminal/arguments.ts'
-import { say } from './terminal/output.ts'
+import { printLine } from './terminal/output.ts'
 import { experimentUrl, playPort } from './page-url.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { readText } from './terminal/text-file.ts'
@@ -42,7 +42,7 @@ async function play(
   const runFile = source?.endsWith('.json') === true ? await checkedRun(source) : undefined
   const lab = runFile === undefined ? source : undefined
   const [first] = lab === undefined ? [] : (await loadLab(lab)).experiments
-  const ending = endingSignal()
+  const shutdownSignal = endingSignal()
   const server = await startServer({
     ...options,
     labFile: isLabFile(lab ?? '') ? lab : undefined,
@@ -54,8 +54,8 @@ async function play(
     throw error instanceof ServerError ? new UsageError(error.message) : error
   })
   const start = runFile === undefined ? server.url : `${server.url}?view=run`
-  say(`Lockstep is at ${first === undefined ? start : experimentUrl(first.id, server.url)}`)
-  process.exitCode = exitCodeOfSignal(await ending)
+  printLine(`Lockstep is at ${first === undefined ? start : experimentUrl(first.id, server.url)}`)
+  process.exitCode = exitCodeOfSignal(await shutdownSignal)
   await server.close()
 }
 

@@ -5,7 +5,7 @@ import { wordsIn } from '@lockstep/playground/experiments'
 import { verdictOf } from '@lockstep/playground/traced'
 import { mismatchOf } from './terminal/expectation.ts'
 import { experimentIdOf } from './target.ts'
-import { document, say, table } from './terminal/output.ts'
+import { printJson, printLine, table } from './terminal/output.ts'
 import { experimentUrl } from './page-url.ts'
 import { exit, UsageError } from './terminal/usage.ts'
 
@@ -33,8 +33,8 @@ export async function runTraced(
   const run = await trace(experiment)
   const verdict = verdictOf(run)
   const mismatch = mismatchOf(verdict, { is: 'holds' }, new Map(), undefined)
-  if (json === true) document(report(experiment, run, verdict))
-  else for (const line of lines(experiment, run, verdict, mismatch)) say(line)
+  if (json === true) printJson(report(experiment, run, verdict))
+  else for (const line of lines(experiment, run, verdict, mismatch)) printLine(line)
   process.exitCode = mismatch === undefined ? exit.expected : exit.unexpected
 }
 

@@ -18,7 +18,7 @@ import type { Command } from 'commander'
 import { type FirstHold, runUntil } from '@lockstep/playground/conditions'
 import { condition, repeated, seed } from './terminal/arguments.ts'
 import { type Expectation, expectationOf, mismatchOf } from './terminal/expectation.ts'
-import { document, note, say, table } from './terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { runTraced, tracedTarget } from './run-traced.ts'
 import { checkFlaws } from './flaws.ts'
@@ -75,10 +75,10 @@ async function runCommand(name: string, options: RunOptions): Promise<void> {
   const caveat = isReplay && unexpected !== undefined ? otherVersion : undefined
   const until = options.until && { condition: options.until.text, first }
   if (options.json === true) {
-    document({ ...report(name, scenario, result, expected, mismatch, until), note: caveat })
+    printJson({ ...report(name, scenario, result, expected, mismatch, until), note: caveat })
   } else {
-    for (const line of lines(titleOf(lab, name), scenario, result, mismatch, until)) say(line)
-    if (caveat !== undefined) say(`\n${caveat}`)
+    for (const line of lines(titleOf(lab, name), scenario, result, mismatch, until)) printLine(line)
+    if (caveat !== undefined) printLine(`\n${caveat}`)
   }
   process.exitCode = mismatch === undefined ? exit.expected : exit.unexpected
 }
@@ -112,7 +112,7 @@ function warnOfUnknownTargets(lab: Lab, scenario: Scenario): void {
   if (scenario.guide === undefined) return
   const participants = lab.processes(writeOut(lab, scenario)).map(({ id }) => id)
   for (const target of unknownTargets(scenario.guide, participants)) {
-    note(
+    printDiagnostic(
       `The guide points at '${target}'. Use logs, verdict, or one of: ${participants.join(', ')}.`,
     )
   }

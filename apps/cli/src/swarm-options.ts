@@ -12,9 +12,9 @@ import {
 } from '@lockstep/sim'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { checkFlaws } from './flaws.ts'
-import { repeated, seed, wholeNumber } from './terminal/arguments.ts'
+import { repeated, seed, integerBetween } from './terminal/arguments.ts'
 import { setOption } from './terminal/live-options.ts'
-import { note } from './terminal/output.ts'
+import { printDiagnostic } from './terminal/output.ts'
 import { UsageError } from './terminal/usage.ts'
 
 export interface SwarmFlags {
@@ -32,14 +32,14 @@ export interface SwarmFlags {
 export function withSwarmFlags(command: Command, runs: number): Command {
   return command
     .argument('<lab>', "a lab that 'lockstep list' shows, or a file such as ./my-lab.ts")
-    .option('--runs <number>', 'how many runs', wholeNumber(1, 2 ** 32), runs)
+    .option('--runs <number>', 'how many runs', integerBetween(1, 2 ** 32), runs)
     .option('--seed <number>', 'the first seed', seed, 0)
     .option('--flaw <name>', 'break a rule on purpose; may be given more than once', repeated)
     .option('--fault <kind>', 'add a kind of fault; may be given more than once', faultKind)
     .option(
       '--nodes <number>',
       'how many nodes; by default as many as the lab has',
-      wholeNumber(1, 25),
+      integerBetween(1, 25),
     )
     .addOption(setOption())
     .addOption(workersOption())
@@ -48,7 +48,7 @@ export function withSwarmFlags(command: Command, runs: number): Command {
 
 export function workersOption(): Option {
   return new Option('--workers <number>', 'threads')
-    .argParser(wholeNumber(1, 256))
+    .argParser(integerBetween(1, 256))
     .default(availableParallelism())
 }
 
@@ -62,7 +62,7 @@ function faultKind(text: string, before: readonly FaultKind[] | undefined): read
 }
 
 /** The lab and the scenario to search. Throws a `UsageError` for invalid options. */
-export async function chosenSwarm(
+export async function resolveSwarm(
   source: string,
   options: SwarmFlags,
 ): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
@@ -74,7 +74,7 @@ export async function chosenSwarm(
   }
   const defaults = swarmScenario(lab, flaws, options.fault)
   if (options.fault !== undefined && !('kinds' in defaults.faults)) {
-    note('--fault has no effect: this scenario lists its faults, and draws none.')
+    printDiagnostic('--fault has no effect: this scenario lists its faults, and draws none.')
   }
   const { nodes, set } = options
   if (nodes === undefined && set === undefined) return { lab, scenario: defaults }

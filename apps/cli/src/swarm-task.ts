@@ -65,7 +65,7 @@ export interface TaskExecutor {
   shrink(task: ShrinkTask): Promise<Example | null>
 }
 
-/** A checker's messages are arbitrary. Causes beyond this number count as one. */
+/** Bounds the stored failures, because a checker's messages are arbitrary. Further causes are counted together. */
 export const causesMax = 32
 const others = { by: 'any checker', cause: 'other causes', code: undefined }
 

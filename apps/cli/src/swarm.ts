@@ -11,11 +11,11 @@ import {
 import type { Command } from 'commander'
 import { faultRows } from './fault-rows.ts'
 import { expectationOf } from './terminal/expectation.ts'
-import { document, say, table } from './terminal/output.ts'
+import { printJson, printLine, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
-import { chosenSwarm, type SwarmFlags, withSwarmFlags } from './swarm-options.ts'
+import { resolveSwarm, type SwarmFlags, withSwarmFlags } from './swarm-options.ts'
 import { exit } from './terminal/usage.ts'
 
 interface SwarmCommandOptions extends SwarmFlags {
@@ -41,7 +41,7 @@ export function addSwarm(program: Command): void {
 
 async function swarmCommand(source: string, options: SwarmCommandOptions): Promise<void> {
   const { runs, workers, flaw: flaws = [] } = options
-  const { lab, scenario } = await chosenSwarm(source, options)
+  const { lab, scenario } = await resolveSwarm(source, options)
   const began = performance.now()
   const bar = progressBar('runs', runs)
   const report = await swarmInPool({
@@ -60,7 +60,7 @@ async function swarmCommand(source: string, options: SwarmCommandOptions): Promi
   const speed = { seconds, workers, stepsPerSecond: Math.round(report.steps / seconds) }
   if (options.json === true) {
     const events = { ...speed, eventsPerSecond: Math.round(report.rows / seconds) }
-    document({
+    printJson({
       ...summary(lab, options, report),
       verdict,
       expected,
@@ -69,7 +69,7 @@ async function swarmCommand(source: string, options: SwarmCommandOptions): Promi
       found,
     })
   } else {
-    for (const line of lines(lab, report, verdict, expected.is, seconds, found)) say(line)
+    for (const line of lines(lab, report, verdict, expected.is, seconds, found)) printLine(line)
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }

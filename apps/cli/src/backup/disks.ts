@@ -9,9 +9,9 @@ import type { Build, NodeId } from '@lockstep/process'
 import { UsageError } from '../terminal/usage.ts'
 
 /** The node to restore, when each node is restored separately. */
-interface OwnDisk {
+interface SingleNode {
   readonly id: NodeId
-  /** The same on all nodes, and new for each restore. */
+  /** A restore token: identical on all nodes, and different for each restore. */
   readonly token: string
 }
 
@@ -21,7 +21,7 @@ export interface Destination {
   /** The voters of the new cluster. */
   readonly members: readonly NodeId[]
   /** With this, `directory` becomes the disk of one node. Otherwise it gets a folder for each member. */
-  readonly own?: OwnDisk | undefined
+  readonly own?: SingleNode | undefined
 }
 
 /** Throws a `UsageError` if a backup cannot be restored there. */

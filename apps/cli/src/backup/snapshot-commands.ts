@@ -3,11 +3,11 @@ import { resolve } from 'node:path'
 import { counted } from '@lockstep/process/internal'
 import { nodeIds } from '@lockstep/sim'
 import type { Command } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { document, say } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printJson, printLine } from '../terminal/output.ts'
 import { type Peers, withPeers } from '../terminal/peers.ts'
 import { shellWord } from '../terminal/shell-word.ts'
-import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
+import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
 import { UsageError } from '../terminal/usage.ts'
 import type { BackupHead } from './backup-file.ts'
 import type { Destination } from './disks.ts'
@@ -35,16 +35,16 @@ export interface BackupAdapter<Options, Backup extends Summary> {
   readonly command: string
   readonly lab: string
   /** Adds a subcommand with the options that reach a cluster. */
-  connected(parent: Command, usage: string, text: string, example: string): Command
+  clusterCommand(parent: Command, usage: string, text: string, example: string): Command
   save(path: string, options: Options): Promise<void>
   read(path: string): Promise<Backup>
   restore(path: string, destination: Destination): Promise<{ readonly backup: Backup }>
   /** Such as '2 keys and 1 lease'. */
-  content(backup: Backup): string
+  describeContent(backup: Backup): string
   /** Such as 'revision 7'. */
-  moment(backup: Backup): string
+  describePosition(backup: Backup): string
   /** The effect of a restore on the old cluster's clients. */
-  readonly aftermath: string
+  readonly restoreNotice: string
 }
 
 /** Adds `snapshot save`, `snapshot status` and `snapshot restore`. */
@@ -58,7 +58,7 @@ export function addSnapshotCommands<Options extends OutputOptions, Backup extend
     .description('Backs up a running cluster, and restores a backup as a new cluster.')
   const saves = 'Saves the whole state of one moment. Other clients are not blocked.'
   backups
-    .connected(snapshot, 'save <file>', saves, 'snapshot save monday.backup')
+    .clusterCommand(snapshot, 'save <file>', saves, 'snapshot save monday.backup')
     .action((file: string, options: Options) => withFileErrors(save(backups, file, options)))
   snapshot
     .command('status <file>')
@@ -72,7 +72,7 @@ export function addSnapshotCommands<Options extends OutputOptions, Backup extend
       'Creates the disks of a new cluster from a backup. Stop the old cluster first, or clients cannot tell which one is authoritative.',
     )
     .requiredOption('--directory <directory>', 'where the disks of the new cluster go')
-    .option('--nodes <number>', 'how many voters it has: n1, n2, …', wholeNumber(1, 9), 3)
+    .option('--nodes <number>', 'how many voters it has: n1, n2, …', integerBetween(1, 9), 3)
   const start = `lockstep ${command} snapshot restore monday.backup`
   withPeers(restoring, 'its voters, as the nodes will be started', 'nodes')
     .option('--id <id>', "restore this node alone; --directory is then the node's own")
@@ -107,11 +107,11 @@ async function show<Options, Backup extends Summary>(
   { json }: OutputOptions,
 ): Promise<void> {
   const backup = await backups.read(resolve(file))
-  if (json === true) return document(backup)
+  if (json === true) return printJson(backup)
   const { cluster, savedAt, bytes, version, sha256 } = backup
-  say(`${file} is a whole backup of the cluster '${cluster}', made at ${savedAt}.`)
-  say(`${backups.content(backup)} at ${backups.moment(backup)}`)
-  say(`${counted(bytes, 'byte')} in format ${version}, SHA-256 ${sha256}`)
+  printLine(`${file} is a whole backup of the cluster '${cluster}', made at ${savedAt}.`)
+  printLine(`${backups.describeContent(backup)} at ${backups.describePosition(backup)}`)
+  printLine(`${counted(bytes, 'byte')} in format ${version}, SHA-256 ${sha256}`)
 }
 
 /** A restore holds the whole state in memory. */
@@ -125,20 +125,22 @@ async function restore<Options, Backup extends Summary>(
   const destination = destinationOf(options)
   const { directory, members, own } = destination
   enlargeHeap(heapPerBackup * statSync(file).size)
-  boundGarbage()
+  limitHeapGrowth()
   const restored = await backups.restore(resolve(file), destination)
   if (options.json === true) {
-    return document({ directory, nodes: members.length, members, ...restored })
+    return printJson({ directory, nodes: members.length, members, ...restored })
   }
-  say(`${backups.content(restored.backup)} are in ${options.directory}.`)
-  say(backups.aftermath)
+  printLine(`${backups.describeContent(restored.backup)} are in ${options.directory}.`)
+  printLine(backups.restoreNotice)
   if (own !== undefined) {
-    say(`Restore each of ${members.join(', ')} with this file and token, then start the nodes.`)
+    printLine(
+      `Restore each of ${members.join(', ')} with this file and token, then start the nodes.`,
+    )
   } else if (options.peers !== undefined) {
-    say('Move each folder to the machine of its node, then start the nodes.')
+    printLine('Move each folder to the machine of its node, then start the nodes.')
   } else {
     const start = `lockstep cluster ${backups.lab} --dir ${shellWord(options.directory)}`
-    say(`Start the new cluster with: ${start} --nodes ${members.length}`)
+    printLine(`Start the new cluster with: ${start} --nodes ${members.length}`)
   }
 }
 

@@ -6,7 +6,7 @@ import { redisAddressOf } from './redis-address.ts'
 import { permanentErrorOf, throttledNotes } from './redis-errors.ts'
 
 /** The TTL of the end notice, so that a late worker still learns that its campaign has ended. */
-const endedKeptSeconds = 86_400
+const endNoticeTtlSeconds = 86_400
 const shutdownTimeoutMs = 20_000
 
 /**
@@ -40,8 +40,8 @@ export class NoticeBoard {
       await new Promise((resolve, reject) => {
         redis.once('ready', resolve).on('error', (error) => reject(new Error(describe(error))))
       })
-      const note = throttledNotes()
-      redis.on('error', (error) => note(`${describe(error)}. Trying again.`))
+      const logThrottled = throttledNotes()
+      redis.on('error', (error) => logThrottled(`${describe(error)}. Trying again.`))
       return await work(new NoticeBoard(redis, name, await prefixFor(redis)))
     } catch (error) {
       throw error instanceof ReplyError ? (permanentErrorOf(error) ?? error) : error
@@ -51,13 +51,13 @@ export class NoticeBoard {
   }
 
   /** BullMQ's connection options. */
-  get access(): Pick<QueueOptions, 'connection' | 'prefix'> {
+  get queueOptions(): Pick<QueueOptions, 'connection' | 'prefix'> {
     return { connection: this.#redis, prefix: this.#prefix }
   }
 
   queueOf({ id }: Notice): Queue<unknown, unknown> {
     // The connection reports its own errors.
-    return new Queue<unknown, unknown>(id, this.access).on('error', () => {})
+    return new Queue<unknown, unknown>(id, this.queueOptions).on('error', () => {})
   }
 
   async read(): Promise<Notice | undefined> {
@@ -74,7 +74,7 @@ export class NoticeBoard {
     const posted = (await this.read()) ?? notice
     if (posted.id === notice.id) {
       const ended = JSON.stringify({ ...notice, hasEnded: true })
-      await this.#redis.set(this.#key, ended, 'EX', endedKeptSeconds)
+      await this.#redis.set(this.#key, ended, 'EX', endNoticeTtlSeconds)
     }
     const queue = this.queueOf(notice)
     await queue.obliterate({ force: true })

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { withSwarmFlags, workersOption } from '../swarm-options.ts'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { say } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printLine } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { namePattern, rangeRunsMax } from './records.ts'
 import { resultsOption, withResults } from './open-results.ts'
@@ -17,44 +17,49 @@ export function addCampaign(program: Command): void {
     .command('campaign')
     .description('Searches a lab on many machines, and reports each failure once.')
     .addHelpText('after', '\nExample:\n  lockstep campaign start raft --runs 1000000')
-  const verb = (name: string, text: string): Command =>
+  const subcommand = (name: string, text: string): Command =>
     campaign
       .command(name)
       .description(text)
       .option('--name <name>', 'the name of the campaign', campaignName, 'default')
-  withSwarmFlags(verb('start', 'Starts or resumes a campaign, and runs until it ends.'), 100_000)
+  withSwarmFlags(
+    subcommand('start', 'Starts or resumes a campaign, and runs until it ends.'),
+    100_000,
+  )
     .option(
       '--range <runs>',
       'the runs of one job; 1000 in a large campaign',
-      wholeNumber(1, rangeRunsMax),
+      integerBetween(1, rangeRunsMax),
     )
     .option('--plain', 'let each seed alone decide its run, as in a swarm')
     .option('--replace', 'drop an earlier campaign of this name')
     .addOption(resultsOption())
     .addOption(redisOption())
     .action(start)
-  verb('work', 'Runs the jobs of a campaign until it ends.')
+  subcommand('work', 'Runs the jobs of a campaign until it ends.')
     .argument('[lab]', 'the file of your own lab, if the campaign runs it')
     .addOption(redisOption().makeOptionMandatory())
     .addOption(workersOption())
     .option(
       '--lease <ms>',
       'how long a silent worker keeps its jobs',
-      wholeNumber(1000, 3_600_000),
+      integerBetween(1000, 3_600_000),
       30_000,
     )
     .option('--next', 'if the last campaign of this name has ended, wait for a new one')
     .action(async (file: string | undefined, options: WorkOptions) =>
       (await import('./work.ts')).work(file, options),
     )
-  verb('status', 'Prints the failures, coverage marks and throughput of a campaign.')
+  subcommand('status', 'Prints the failures, coverage marks and throughput of a campaign.')
     .addOption(resultsOption())
     .option('--json', 'print one JSON document')
-    .action((options: Options) => withResults(options.results, (kept) => status(kept, options)))
-  verb('stop', 'Ends a campaign and its workers. The results stay.')
+    .action((options: Options) =>
+      withResults(options.results, (results) => status(results, options)),
+    )
+  subcommand('stop', 'Ends a campaign and its workers. The results stay.')
     .addOption(resultsOption())
     .addOption(redisOption())
-    .action((options: Options) => withResults(options.results, (kept) => stop(kept, options)))
+    .action((options: Options) => withResults(options.results, (results) => stop(results, options)))
 }
 
 function redisOption(): Option {
@@ -73,11 +78,11 @@ async function status(results: Results, options: Options): Promise<void> {
 }
 
 async function stop(results: Results, { name, redis }: Options): Promise<void> {
-  const isKept = (await results.names()).includes(name)
-  if (isKept) await results.setStop(name, true)
+  const isStored = (await results.names()).includes(name)
+  if (isStored) await results.setStop(name, true)
   const isPosted = redis !== undefined && (await endWorkers(redis, name))
-  if (!isKept && !isPosted) throw await notFound(results, name)
-  say(`The campaign '${name}' was told to stop.`)
+  if (!isStored && !isPosted) throw await notFound(results, name)
+  printLine(`The campaign '${name}' was told to stop.`)
 }
 
 /** Needs no coordinator. Returns whether Redis knows the campaign. */

@@ -3,7 +3,7 @@ import { rangesInOrder } from '../swarm-pool.ts'
 import { type TaskExecutor, withFailure } from '../swarm-task.ts'
 import type { Campaign } from './records.ts'
 
-/** The maximum number of ranges in flight, and so of threads that one campaign can keep busy. */
+/** The maximum number of ranges in flight, which also limits the threads that one campaign can keep busy. */
 const rangesAhead = 1024
 
 /**
@@ -15,7 +15,7 @@ const rangesAhead = 1024
 export class Coordinator {
   readonly #executor: TaskExecutor
   /** One for each failure, in their order. */
-  readonly #shrinkings: Promise<void>[] = []
+  readonly #shrinkTasks: Promise<void>[] = []
   #campaign: Campaign
 
   constructor(campaign: Campaign, executor: TaskExecutor) {
@@ -30,9 +30,14 @@ export class Coordinator {
   /** Resolves when nothing is left to do. Rejects with the error of a task. */
   async run(): Promise<void> {
     const { plan, report: done } = this.#campaign
-    const left = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
+    const remaining = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
     this.#shrinkNew()
-    const ranges = rangesInOrder(this.#executor, { ...plan, ...left, goesOn: true, rangesAhead })
+    const ranges = rangesInOrder(this.#executor, {
+      ...plan,
+      ...remaining,
+      goesOn: true,
+      rangesAhead,
+    })
     for await (const { report, failures } of ranges) {
       const before = this.#campaign
       this.#campaign = {
@@ -42,15 +47,15 @@ export class Coordinator {
       }
       this.#shrinkNew()
     }
-    await Promise.all(this.#shrinkings)
+    await Promise.all(this.#shrinkTasks)
   }
 
   #shrinkNew(): void {
-    while (this.#shrinkings.length < this.#campaign.failures.length) {
-      const shrinking = this.#shrink(this.#shrinkings.length)
+    while (this.#shrinkTasks.length < this.#campaign.failures.length) {
+      const task = this.#shrink(this.#shrinkTasks.length)
       // The search continues, and `run` throws this error at its end.
-      shrinking.catch(() => {})
-      this.#shrinkings.push(shrinking)
+      task.catch(() => {})
+      this.#shrinkTasks.push(task)
     }
   }
 

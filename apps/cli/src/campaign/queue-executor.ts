@@ -17,7 +17,7 @@ const pollMs = 250
 /** A task that throws gets this many attempts. The death of a worker does not count as one. */
 const attempts = 3
 
-interface OpenJob {
+interface PendingJob {
   readonly task: Task
   readonly resolve: (result: unknown) => void
   readonly reject: (error: Error) => void
@@ -34,7 +34,7 @@ export class QueueExecutor implements TaskExecutor {
   readonly #board: NoticeBoard
   readonly #notice: Notice
   readonly #queue: Queue<unknown, unknown>
-  readonly #open = new Map<string, OpenJob>()
+  readonly #pending = new Map<string, PendingJob>()
 
   constructor(board: NoticeBoard, notice: Notice) {
     this.#board = board
@@ -59,7 +59,7 @@ export class QueueExecutor implements TaskExecutor {
    * `UsageError` for a permanent Redis error.
    */
   async serve(signal: AbortSignal): Promise<void> {
-    const note = throttledNotes()
+    const logThrottled = throttledNotes()
     while (!signal.aborted) {
       const posted = await this.#board.read()
       if (posted === undefined) await this.#board.post(this.#notice)
@@ -71,7 +71,7 @@ export class QueueExecutor implements TaskExecutor {
         const refusal = permanentErrorOf(error)
         if (refusal !== undefined) throw refusal
         // The client repeats single commands after a lost connection, but not the rest of a batch.
-        note(`Redis did not take all commands (${String(error)}). Trying again.`)
+        logThrottled(`Redis did not take all commands (${String(error)}). Trying again.`)
       }
       await sleep(pollMs)
     }
@@ -80,7 +80,7 @@ export class QueueExecutor implements TaskExecutor {
 
   #submit(id: string, task: Task): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.#open.set(id, { task, resolve, reject, isAdded: false })
+      this.#pending.set(id, { task, resolve, reject, isAdded: false })
     })
   }
 
@@ -89,20 +89,25 @@ export class QueueExecutor implements TaskExecutor {
       // A job that is removed during the call leaves a gap in the list.
       const jobs = (await this.#queue.getJobs(state)).filter(Boolean)
       for (const { id = '', returnvalue, failedReason } of jobs) {
-        const open = this.#open.get(id)
-        this.#open.delete(id)
-        if (state === 'completed') open?.resolve(returnvalue)
-        else open?.reject(new Error(`The job ${id} failed: ${failedReason}`))
+        const pending = this.#pending.get(id)
+        this.#pending.delete(id)
+        if (state === 'completed') pending?.resolve(returnvalue)
+        else pending?.reject(new Error(`The job ${id} failed: ${failedReason}`))
       }
       await Promise.all(jobs.map(({ id = '' }) => this.#queue.remove(id)))
     }
   }
 
   async #add(): Promise<void> {
-    const kept = await this.#queue.getJobCountByTypes('waiting', 'active', 'completed', 'failed')
-    const open = [...this.#open]
-    const fresh = open.filter(([, { isAdded }]) => !isAdded)
-    const missing = kept < open.length - fresh.length ? open : fresh
+    const jobCount = await this.#queue.getJobCountByTypes(
+      'waiting',
+      'active',
+      'completed',
+      'failed',
+    )
+    const pending = [...this.#pending]
+    const fresh = pending.filter(([, { isAdded }]) => !isAdded)
+    const missing = jobCount < pending.length - fresh.length ? pending : fresh
     if (missing.length === 0) return
     for (const [, job] of fresh) job.isAdded = true
     await this.#queue.addBulk(

@@ -143,7 +143,7 @@ export function readJson<Value>(
   return read(v.pipe(v.string(), v.trim(), v.parseJson(), schema), json, what)
 }
 
-/** A hash of a few runs. Two versions of a lab differ in it, unless they differ only in rare cases. */
+/** A hash of a few runs, which detects most differences between two versions of a lab. */
 export async function fingerprintOf(lab: Lab, scenario: Scenario): Promise<string> {
   const hash = new Hash()
   for (const seed of [0, 1, 2]) {

@@ -1,4 +1,4 @@
-import { note } from '../terminal/output.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 
 const oneShard = 'A campaign needs a single Redis, or a cluster with one shard.'
@@ -30,6 +30,6 @@ export function throttledNotes(): (line: string) => void {
     const at = performance.now()
     if (line === last.line && at - last.at < repeatAfterMs) return
     last = { line, at }
-    note(line)
+    printDiagnostic(line)
   }
 }

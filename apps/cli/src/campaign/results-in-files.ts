@@ -6,7 +6,8 @@ import type { Claim, Results } from './results.ts'
 
 /** Keeps each campaign as a JSON file in a directory. */
 export function inFiles(directory: string): Results {
-  const fileOf = (name: string, ending = 'json'): string => join(directory, `${name}.${ending}`)
+  const fileOf = (name: string, extension = 'json'): string =>
+    join(directory, `${name}.${extension}`)
   return {
     async names() {
       const files = existsSync(directory) ? await readdir(directory) : []

@@ -4,7 +4,7 @@ import { Pool } from 'pg'
 import { campaignSchema, readJson } from './records.ts'
 import type { Claim, Results } from './results.ts'
 
-/** Without the lock, one of two commands that both create the tables fails. */
+/** The advisory lock serializes concurrent `CREATE TABLE` statements, one of which would otherwise fail. */
 const createTables = `
   SELECT pg_advisory_xact_lock(hashtext('lockstep_campaigns'));
   CREATE TABLE IF NOT EXISTS lockstep_campaigns (
@@ -28,7 +28,7 @@ const saveUnderLease = `
 
 const pollMs = 250
 
-type Column = (text: string, ...values: unknown[]) => Promise<readonly unknown[]>
+type QueryColumn = (text: string, ...values: unknown[]) => Promise<readonly unknown[]>
 
 /** Keeps each campaign as a row in PostgreSQL. */
 export async function inPostgres(url: string): Promise<Results> {
@@ -41,34 +41,36 @@ export async function inPostgres(url: string): Promise<Results> {
   // The pool replaces a broken connection, and the next query reports what is wrong.
   pool.on('error', () => {})
   await pool.query(createTables)
-  const column: Column = async (text, ...values) =>
+  const queryColumn: QueryColumn = async (text, ...values) =>
     (await pool.query<unknown[]>({ text, values, rowMode: 'array' })).rows.flat()
   return {
     names: async () =>
-      (await column('SELECT name FROM lockstep_campaigns ORDER BY name')).map(String),
+      (await queryColumn('SELECT name FROM lockstep_campaigns ORDER BY name')).map(String),
     async load(name) {
-      const [json] = await column(
+      const [json] = await queryColumn(
         'SELECT campaign::text FROM lockstep_campaigns WHERE name = $1',
         name,
       )
       return json === undefined ? undefined : readJson(campaignSchema, json, `The row '${name}'`)
     },
-    claim: (name) => claimRow(column, name),
+    claim: (name) => claimRow(queryColumn, name),
     async setStop(name, isWanted) {
       await pool.query('UPDATE lockstep_campaigns SET stop = $2 WHERE name = $1', [name, isWanted])
     },
     isStopWanted: async (name) =>
-      (await column('SELECT stop FROM lockstep_campaigns WHERE name = $1', name)).includes(true),
+      (await queryColumn('SELECT stop FROM lockstep_campaigns WHERE name = $1', name)).includes(
+        true,
+      ),
     close: () => pool.end(),
   }
 }
 
 /** Waits until a dead coordinator's lease expires, or until a renewal shows that its holder is alive. */
-async function claimRow(column: Column, name: string): Promise<Claim | undefined> {
+async function claimRow(queryColumn: QueryColumn, name: string): Promise<Claim | undefined> {
   const holder = randomUUID()
   let firstSeen: unknown
-  while ((await column(takeLease, name, holder)).length === 0) {
-    const [seen] = await column(
+  while ((await queryColumn(takeLease, name, holder)).length === 0) {
+    const [seen] = await queryColumn(
       'SELECT seen::text FROM lockstep_coordinators WHERE name = $1',
       name,
     )
@@ -78,11 +80,11 @@ async function claimRow(column: Column, name: string): Promise<Claim | undefined
   }
   return {
     save: async (campaign) =>
-      (await column(saveUnderLease, name, holder, JSON.stringify(campaign))).length > 0,
+      (await queryColumn(saveUnderLease, name, holder, JSON.stringify(campaign))).length > 0,
     async release() {
       const text = 'DELETE FROM lockstep_coordinators WHERE name = $1 AND holder = $2'
       // Without the database, the lease expires.
-      await column(text, name, holder).catch(() => {})
+      await queryColumn(text, name, holder).catch(() => {})
     },
   }
 }

@@ -4,7 +4,7 @@ import type { Campaign } from './records.ts'
 export interface Results {
   names(): Promise<readonly string[]>
   load(name: string): Promise<Campaign | undefined>
-  /** Makes this process the only coordinator of a campaign. Returns `undefined` while another one lives. */
+  /** Makes this process the only coordinator of a campaign. Returns `undefined` while another one is alive. */
   claim(name: string): Promise<Claim | undefined>
   /** The stop flag is stored apart from the campaign, so that `save` cannot overwrite it. */
   setStop(name: string, isWanted: boolean): Promise<void>

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { emptySwarm, encodeLink, type Lab } from '@lockstep/sim'
-import { chosenSwarm, type SwarmFlags } from '../swarm-options.ts'
+import { resolveSwarm, type SwarmFlags } from '../swarm-options.ts'
 import { type SwarmTarget, SwarmPool } from '../swarm-pool.ts'
-import { note } from '../terminal/output.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import { progressBar } from '../terminal/progress-bar.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { Coordinator } from './coordinator.ts'
@@ -29,13 +29,13 @@ interface ClaimedStore {
   readonly claim: Claim
 }
 
-class TakenOver extends Error {}
+class TakeoverError extends Error {}
 
 const saveEveryMs = 1000
 
 /** Starts or resumes a campaign, and coordinates it until it ends. */
 export async function start(source: string, options: StartOptions): Promise<void> {
-  const { lab, scenario } = await chosenSwarm(source, options)
+  const { lab, scenario } = await resolveSwarm(source, options)
   const { runs, redis, flaw: flaws = [] } = options
   const plan: Plan = {
     lab: lab.name,
@@ -87,7 +87,7 @@ function resumed(saved: Campaign, plan: Plan): Campaign {
       `The campaign '${name}' ${reason}. Choose another --name, or drop its results with --replace.`,
     )
   }
-  note(`The campaign '${name}' resumes after ${report.runs} runs.`)
+  printDiagnostic(`The campaign '${name}' resumes after ${report.runs} runs.`)
   return saved
 }
 
@@ -126,21 +126,21 @@ async function onWorkers(
     }
     let notice: Notice = { id, plan, hasEnded: false }
     const executor = new QueueExecutor(board, notice)
-    const ending = new AbortController()
+    const shutdown = new AbortController()
     let serving = Promise.resolve()
     let hasSuccessor = false
-    note(`Start workers with: lockstep campaign work [lab] --name ${name} --redis URL`)
+    printDiagnostic(`Start workers with: lockstep campaign work [lab] --name ${name} --redis URL`)
     try {
       return await coordinate(new Coordinator(campaign, executor), store, () => {
-        serving = board.post(notice).then(() => executor.serve(ending.signal))
+        serving = board.post(notice).then(() => executor.serve(shutdown.signal))
         return [serving, interruption().finally(() => (hasSuccessor = true))]
       })
     } catch (error) {
-      hasSuccessor ||= error instanceof TakenOver
+      hasSuccessor ||= error instanceof TakeoverError
       notice = { ...notice, hasFailed: true }
       throw error
     } finally {
-      ending.abort()
+      shutdown.abort()
       // After a signal or a takeover the workers stay, for the coordinator that comes next.
       if (!hasSuccessor)
         await waitWithTimeout(Promise.allSettled([serving]).then(() => board.end(notice)))
@@ -167,20 +167,20 @@ async function coordinate(
     const elapsedMs = before + Math.round(performance.now() - began)
     const campaign = { ...coordinator.campaign, state, elapsedMs, savedAt: Date.now() }
     if (await claim.save(campaign)) return campaign
-    throw new TakenOver(`Another coordinator took '${name}' over while this one was silent.`)
+    throw new TakeoverError(`Another coordinator took '${name}' over while this one was silent.`)
   }
   await results.setStop(name, false)
   await save('running')
   const bar = progressBar('runs', plan.runs)
-  const ending = new AbortController()
-  const saving = repeat(ending.signal, async () => {
+  const shutdown = new AbortController()
+  const saving = repeat(shutdown.signal, async () => {
     bar.update((await save('running')).report.runs)
     return results.isStopWanted(name)
   })
   const done = coordinator.run().then(() => 'done' as const)
   const stopped = Promise.race([saving, ...begin()]).then(() => 'stopped' as const)
   const [end] = await Promise.allSettled([Promise.race([done, stopped])])
-  ending.abort()
+  shutdown.abort()
   await saving.finally(() => bar.stop())
   if (end.status === 'fulfilled') return save(end.value)
   await save('failed')
@@ -193,8 +193,8 @@ async function repeat(signal: AbortSignal, save: () => Promise<boolean>): Promis
     try {
       if (await save()) return
     } catch (error) {
-      if (error instanceof TakenOver) throw error
-      note(`The results were not saved (${String(error)}). Trying again.`)
+      if (error instanceof TakeoverError) throw error
+      printDiagnostic(`The results were not saved (${String(error)}). Trying again.`)
     }
   }
 }

@@ -4,7 +4,7 @@ import { counted } from '@lockstep/process/internal'
 import { decodeLink, swarmVerdict } from '@lockstep/sim'
 import { faultRows } from '../fault-rows.ts'
 import { pageUrl } from '../page-url.ts'
-import { document, say, table } from '../terminal/output.ts'
+import { printJson, printLine, table } from '../terminal/output.ts'
 import type { Campaign } from './records.ts'
 import type { Results } from './results.ts'
 
@@ -75,7 +75,7 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
   if (json === true) {
     const failures = card.failures.map((one) => ({ ...one, scenario: decodeLink(one.link) }))
     const seconds = campaign.elapsedMs / 1000
-    document({ ...card, verdict, steps, operations, seconds, faults, failures })
+    printJson({ ...card, verdict, steps, operations, seconds, faults, failures })
     return
   }
   const rows = [
@@ -99,5 +99,5 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       ['', pageUrl(link)],
     ]),
   ]
-  for (const line of table(rows)) say(line)
+  for (const line of table(rows)) printLine(line)
 }

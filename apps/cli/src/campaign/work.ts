@@ -6,7 +6,7 @@ import { decodeLink, parseScenario } from '@lockstep/sim'
 import { Worker } from 'bullmq'
 import { type SwarmTarget, SwarmPool } from '../swarm-pool.ts'
 import { perform } from '../swarm-task.ts'
-import { note, say } from '../terminal/output.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { NoticeBoard, waitWithTimeout } from './board.ts'
 import { fingerprintOf, type Notice, type Plan, read, taskSchema } from './records.ts'
@@ -21,7 +21,7 @@ export interface WorkOptions {
 }
 
 const pollMs = 500
-/** A job fails after it has lost this many workers. Probably the job kills them. */
+/** A job fails after this many workers have died while running it, because it probably kills them. */
 const stallsMax = 100
 
 /** Waits for a campaign, and works for it until it ends. */
@@ -30,16 +30,17 @@ export async function work(file: string | undefined, options: WorkOptions): Prom
   // Jobs survive a worker's crash, so no graceful shutdown is needed.
   void endingSignal().then((signal) => process.exit(exitCodeOfSignal(signal)))
   await NoticeBoard.use(options.redis, name, async (board) => {
-    say(`Looking for the campaign '${name}'.`)
+    printLine(`Looking for the campaign '${name}'.`)
     const first = await until(board, ({ hasEnded }) => !hasEnded || options.next !== true)
-    if (first.hasEnded) note('It had ended before this worker began. --next waits for a new one.')
+    if (first.hasEnded)
+      printDiagnostic('It had ended before this worker began. --next waits for a new one.')
     const last = first.hasEnded
       ? first
       : await takeJobs(board, first, await targetOf(first.plan, file), options)
     if (last.id === first.id && last.hasFailed === true) {
       throw new UsageError(`The campaign '${name}' has failed. Its coordinator has said why.`)
     }
-    say(`The campaign '${name}' has ended.`)
+    printLine(`The campaign '${name}' has ended.`)
   })
 }
 
@@ -90,7 +91,7 @@ async function takeJobs(
     notice.id,
     async ({ data }) => perform(pool, read(taskSchema, data, 'The job')),
     {
-      ...board.access,
+      ...board.queueOptions,
       concurrency: workers,
       lockDuration: lease,
       stalledInterval: lease,
@@ -104,9 +105,11 @@ async function takeJobs(
     if (refusal === undefined) noteThrottled(error.message)
     else refused.abort(refusal)
   })
-  worker.on('failed', (job, error) => note(`The job ${job?.id} failed: ${error.message}`))
-  worker.on('stalled', (id) => say(`The job ${id} lost its worker, and runs again.`))
-  say(`Working on ${notice.plan.lab} with ${counted(workers, 'thread')}.`)
+  worker.on('failed', (job, error) =>
+    printDiagnostic(`The job ${job?.id} failed: ${error.message}`),
+  )
+  worker.on('stalled', (id) => printLine(`The job ${id} lost its worker, and runs again.`))
+  printLine(`Working on ${notice.plan.lab} with ${counted(workers, 'thread')}.`)
   try {
     return await until(board, ({ id, hasEnded }) => hasEnded || id !== notice.id, refused.signal)
   } catch (error) {

@@ -17,8 +17,8 @@ import { messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
 import { seed } from '../terminal/arguments.ts'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
-import { document, say, table } from '../terminal/output.ts'
-import { keepRun } from '../terminal/saved-run.ts'
+import { printJson, printLine, table } from '../terminal/output.ts'
+import { saveRunFile } from '../terminal/saved-run.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
@@ -90,8 +90,8 @@ async function challengeCommand(
     )
   }
   const words = challenge.words[lang] ?? challenge.words.en
-  if (hints) for (const hint of words.hints) say(`- ${hint}`)
-  else if (solution) say(await solutionOf(challenge, options))
+  if (hints) for (const hint of words.hints) printLine(`- ${hint}`)
+  else if (solution) printLine(await solutionOf(challenge, options))
   else if (bin !== undefined)
     await withForeignProgram(() => gradeCommand(challenge, commandOf(bin), options))
   else if (file === undefined) await writeStarter(challenge, options)
@@ -140,9 +140,9 @@ function list(all: readonly Challenge[], { json = false, lang }: Options): void 
     const { title, summary, goals } = words[lang] ?? words.en
     return { id, area, title, summary, goals, lessons }
   })
-  if (json) return document({ challenges })
-  for (const line of table(challenges.map(({ id, title }) => [id, title]))) say(line)
-  say('\nBegin one with: lockstep challenge ID')
+  if (json) return printJson({ challenges })
+  for (const line of table(challenges.map(({ id, title }) => [id, title]))) printLine(line)
+  printLine('\nBegin one with: lockstep challenge ID')
 }
 
 async function writeStarter(challenge: Challenge, options: Options): Promise<void> {
@@ -162,8 +162,8 @@ async function writeStarter(challenge: Challenge, options: Options): Promise<voi
     )
   }
   const { title, task, goals } = challenge.words[lang] ?? challenge.words.en
-  if (json) return document({ id, file, title, task, goals })
-  say(
+  if (json) return printJson({ id, file, title, task, goals })
+  printLine(
     [
       title,
       ...task,
@@ -172,7 +172,7 @@ async function writeStarter(challenge: Challenge, options: Options): Promise<voi
         .join('\n'),
     ].join('\n\n'),
   )
-  say(`\nWrote ${file}. Grade it with: ${command}`)
+  printLine(`\nWrote ${file}. Grade it with: ${command}`)
 }
 
 async function gradeFile(challenge: Challenge, file: string, options: Options): Promise<void> {
@@ -194,7 +194,7 @@ async function gradeCommand(
   const { title } = challenge.words[options.lang] ?? challenge.words.en
   const { result, recording } = report
   const saved = result === 'passed' ? undefined : recording && { ...report, title, recording }
-  const run = await keepRun(join('.lockstep', 'challenge'), saved)
+  const run = await saveRunFile(join('.lockstep', 'challenge'), saved)
   print(challenge, report, { file: command.at(-1) ?? '', run }, options)
 }
 
@@ -210,6 +210,6 @@ function print(
 ): void {
   const { json = false, lang } = options
   if (report.result !== 'passed') process.exitCode = exit.unexpected
-  if (json) document(reportDocument(challenge, report, submission, lang))
-  else for (const line of reportLines(challenge, report, submission, lang)) say(line)
+  if (json) printJson(reportDocument(challenge, report, submission, lang))
+  else for (const line of reportLines(challenge, report, submission, lang)) printLine(line)
 }

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander'
 import { type CheckReport, checkIds } from './checking/check.ts'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { expectationOf } from '../terminal/expectation.ts'
-import { document, say } from '../terminal/output.ts'
+import { printJson, printLine } from '../terminal/output.ts'
 import { progressBar } from '../terminal/progress-bar.ts'
 import { exit } from '../terminal/usage.ts'
 
@@ -17,8 +17,18 @@ interface CheckCommandOptions {
 export function addCheck(id: Command): void {
   id.command('check')
     .description('Generates many Snowflake ids with the real clock, and checks all of them.')
-    .option('-n, --number <number>', 'how many in all', wholeNumber(1, 1_000_000_000), 10_000_000)
-    .option('--processes <number>', 'OS processes, each with a worker id', wholeNumber(1, 256), 1)
+    .option(
+      '-n, --number <number>',
+      'how many in all',
+      integerBetween(1, 1_000_000_000),
+      10_000_000,
+    )
+    .option(
+      '--processes <number>',
+      'OS processes, each with a worker id',
+      integerBetween(1, 256),
+      1,
+    )
     .addOption(
       new Option(
         '--flaw <name>',
@@ -45,8 +55,8 @@ async function check(options: CheckCommandOptions): Promise<void> {
   const verdicts = [report.unique, report.ordered, report.true]
   const is = verdicts.some((verdict) => verdict.is !== 'holds') ? 'violated' : 'holds'
   const asExpected = is === expected.is && report.ids === count
-  if (json) document({ ...report, processes, seconds, expected, asExpected })
-  else for (const line of lines(report, seconds)) say(line)
+  if (json) printJson({ ...report, processes, seconds, expected, asExpected })
+  else for (const line of lines(report, seconds)) printLine(line)
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
 

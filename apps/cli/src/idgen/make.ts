@@ -10,8 +10,8 @@ import {
   uuidBytes,
 } from '@lockstep/idgen'
 import { type Command, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { document } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printJson } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { epoch } from './epoch.ts'
 
@@ -32,7 +32,7 @@ type Format<Id> = (id: Id) => string | Uint8Array
 type Formats<Id> = Readonly<Record<string, Format<Id>>>
 
 /** How many ids are made and written at once. */
-const idsAtOnce = 10_000
+const batchSize = 10_000
 
 const countMax = 100_000_000
 
@@ -51,7 +51,7 @@ export function addKinds(id: Command): void {
     .option(
       '--worker <number>',
       'a number that no other generator uses now',
-      wholeNumber(0, 1023),
+      integerBetween(0, 1023),
       0,
     )
     .option('--epoch <ms>', 'when the time of the ids begins, in milliseconds of Unix time', epoch)
@@ -70,7 +70,7 @@ function kind<Id>(id: Command, name: string, description: string, formats: Forma
   return id
     .command(name)
     .description(description)
-    .option('-n, --number <number>', 'how many', wholeNumber(1, countMax), 1)
+    .option('-n, --number <number>', 'how many', integerBetween(1, countMax), 1)
     .addOption(format)
     .option('--json', 'print one JSON document')
     .addHelpText('after', `\nExample:\n  lockstep id ${name} -n 3 --format hex`)
@@ -103,12 +103,12 @@ async function make<Id>(
     throw new UsageError("JSON has no bytes. Leave out --json, or choose '--format hex'.")
   }
   const ids: (string | Uint8Array)[] = []
-  for (let left = number; left > 0; left -= idsAtOnce) {
-    const batch = await generator.nextBatch(Math.min(left, idsAtOnce))
+  for (let left = number; left > 0; left -= batchSize) {
+    const batch = await generator.nextBatch(Math.min(left, batchSize))
     if (json) ids.push(...batch.map(write))
     else await print(batch.map(write))
   }
-  if (json) document({ kind: kindName, ids })
+  if (json) printJson({ kind: kindName, ids })
 }
 
 /** Writes ids to stdout, respecting backpressure. */

@@ -11,7 +11,7 @@ import {
   uuidFields,
   uuidText,
 } from '@lockstep/idgen'
-import { document, say, table } from '../terminal/output.ts'
+import { printJson, printLine, table } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { layoutText } from './layout.ts'
 
@@ -42,8 +42,8 @@ export function parse(kind: string | undefined, options: ParseOptions): void {
       `'${text.slice(0, 60)}' is not an id that this command knows. Give a UUID, a ULID, or a Snowflake id as decimal number, eleven digits of base 62, or 16 hexadecimal ones. The 32 hexadecimal digits of a UUID or ULID are fine too.`,
     )
   }
-  if (json) document({ id: text, readings })
-  else for (const line of linesOf(readings)) say(line)
+  if (json) printJson({ id: text, readings })
+  else for (const line of linesOf(readings)) printLine(line)
 }
 
 function linesOf(readings: readonly Interpretation[]): string[] {

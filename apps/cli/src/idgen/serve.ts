@@ -10,8 +10,8 @@ import { type Command, InvalidArgumentError } from 'commander'
 import { type IdDatabase, openIdDatabase } from './service/id-database.ts'
 import { IdMetrics } from './service/id-metrics.ts'
 import { serveIds } from './service/id-service.ts'
-import { address, port, wholeNumber } from '../terminal/arguments.ts'
-import { say } from '../terminal/output.ts'
+import { address, port, integerBetween } from '../terminal/arguments.ts'
+import { printLine } from '../terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { UsageError } from '../terminal/usage.ts'
 
@@ -50,7 +50,7 @@ export function addServe(id: Command): void {
     .option(
       '--worker <number>',
       'the worker id to lease from the database for Snowflake ids; by default any free one',
-      wholeNumber(0, 1023),
+      integerBetween(0, 1023),
     )
     .option(
       '--no-lease',
@@ -62,13 +62,13 @@ export function addServe(id: Command): void {
     .option(
       '--rate <ids>',
       'the rate limit in ids per second: for each tag, and for all Snowflake ids together',
-      wholeNumber(1, 1_000_000_000),
+      integerBetween(1, 1_000_000_000),
       1_000_000,
     )
     .option(
       '--random-start-max <number>',
       'Snowflake ids of a millisecond begin at a random number up to this, so that they spread over shards',
-      wholeNumber(0, 4095),
+      integerBetween(0, 4095),
       0,
     )
     .addHelpText(
@@ -81,12 +81,12 @@ export function addServe(id: Command): void {
 async function serve(options: ServeOptions): Promise<void> {
   if (!options.lease && options.worker === undefined)
     throw new UsageError('--no-lease needs a fixed worker id, such as --worker 7.')
-  const ending = endingSignal()
+  const shutdownSignal = endingSignal()
   const opened = await openIdDatabase(options.database)
   const cleanups: (() => Promise<void>)[] = [() => opened.close()]
   try {
     await start(options, opened, cleanups)
-    process.exitCode = exitCodeOfSignal(await ending)
+    process.exitCode = exitCodeOfSignal(await shutdownSignal)
   } finally {
     // Shut down the service first, then its generators, then their database.
     for (const end of cleanups.toReversed()) await end()
@@ -120,7 +120,7 @@ async function start(
   })
   cleanups.push(() => service.close())
   const worker = snowflake instanceof Snowflake ? options.worker : snowflake.workerId
-  say(`ids are at ${service.url}/v1/ (worker ${worker})`)
+  printLine(`ids are at ${service.url}/v1/ (worker ${worker})`)
 }
 
 async function openSnowflake(

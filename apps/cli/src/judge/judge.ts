@@ -11,8 +11,8 @@ import {
 import { isolationLevels } from '@lockstep/check/isolation'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { say } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printLine } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import type { Job, Outcome } from './judge-worker.ts'
 
@@ -63,7 +63,7 @@ export function addJudge(program: Command): void {
     .option(
       '--steps-max <steps>',
       'how long to search; by default 10000000, and 1000 more for each operation',
-      wholeNumber(1, 1e12),
+      integerBetween(1, 1e12),
     )
     .option(
       '--ignore-fields <names>',
@@ -101,7 +101,7 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
     wantsPage: html !== undefined,
   })
   if (outcome.is === 'refused') throw new UsageError(outcome.text, { cause: outcome.stack })
-  say(outcome.text)
+  printLine(outcome.text)
   if (html !== undefined) await writePage(html, outcome.page)
   const codes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
   process.exitCode = codes[outcome.is]

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { runningProcesses } from './processes.ts'
 
-/** The processes of a command. */
+/** A command's processes, like a shell's job. */
 export interface Job {
   /** Whether one of them still runs. */
   isRunning(): boolean

@@ -3,8 +3,8 @@ import { type Lock, LockError, storeFailure } from '@lockstep/lock'
 import { orAborted } from '@lockstep/process'
 import { backoffMs, messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { note } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { type Address, addressOf, type TlsFiles } from './address.ts'
 import { Interruptions } from './interruptions.ts'
@@ -44,19 +44,19 @@ export function addLock(program: Command): void {
     .option(
       '--wait <seconds>',
       'how long to wait for the lock; 0 does not wait',
-      wholeNumber(0, daySeconds),
+      integerBetween(0, daySeconds),
       daySeconds,
     )
     .option(
       '--ttl <seconds>',
       'how long the lock lasts if this machine stops renewing it',
-      wholeNumber(1, daySeconds),
+      integerBetween(1, daySeconds),
       10,
     )
     .option(
       '--kill-after <seconds>',
       'how long the command may take to end after the loss of the lock',
-      wholeNumber(0, daySeconds),
+      integerBetween(0, daySeconds),
       10,
     )
     .option('--cacert <file>', 'the CA to trust, for etcds:// and rediss://')
@@ -84,14 +84,14 @@ async function lock(
 ): Promise<void> {
   const address = addressOf(options.at, options)
   const [ttlMs, killAfterMs] = [options.ttl * 1000, options.killAfter * 1000]
-  const dueMs = performance.now() + options.wait * 1000
+  const deadlineMs = performance.now() + options.wait * 1000
   const interruptions = new Interruptions()
   const { signal } = interruptions
   let opened: OpenedLocks | undefined
   try {
     const connectOptions = { sessionMs: ttlMs, checksServer: options.serverCheck }
-    opened = await orAborted(openWithRetry(address, connectOptions, dueMs), signal)
-    const waitMs = Math.max(0, Math.round(dueMs - performance.now()))
+    opened = await orAborted(openWithRetry(address, connectOptions, deadlineMs), signal)
+    const waitMs = Math.max(0, Math.round(deadlineMs - performance.now()))
     await opened.locks.using(resource, { ttlMs, waitMs, signal }, async (held) => {
       signal.throwIfAborted()
       held.signal.throwIfAborted()
@@ -101,7 +101,7 @@ async function lock(
   } catch (error) {
     if (error instanceof LockError && error.code === 'invalid-option')
       throw new UsageError(error.message)
-    if (!signal.aborted) note(`lockstep: ${messageOf(error)}`)
+    if (!signal.aborted) printDiagnostic(`lockstep: ${messageOf(error)}`)
     process.exitCode = exit.noLock
   } finally {
     await opened?.close()
@@ -113,15 +113,15 @@ async function lock(
 async function openWithRetry(
   address: Address,
   connectOptions: ConnectOptions,
-  dueMs: number,
+  deadlineMs: number,
 ): Promise<OpenedLocks> {
-  const untilMs = Math.min(dueMs, performance.now() + connectMsMax)
-  for (let pauses = 0; ; pauses++) {
+  const untilMs = Math.min(deadlineMs, performance.now() + connectMsMax)
+  for (let retries = 0; ; retries++) {
     try {
       return await openLocks(address, connectOptions)
     } catch (cause) {
       const error = storeFailure('the store of the locks cannot be used', cause)
-      const pauseMs = backoffMs({ firstMs: 100, longestMs: 1_000 }, pauses, Math.random())
+      const pauseMs = backoffMs({ firstMs: 100, longestMs: 1_000 }, retries, Math.random())
       if (error.kind !== 'unavailable' || performance.now() + pauseMs > untilMs) throw error
       await sleep(pauseMs)
     }
@@ -137,6 +137,8 @@ async function confirm(held: Lock): Promise<void> {
   await held.extend().catch((error: unknown) => {
     const isLost = error instanceof LockError && error.code === 'lost'
     if (isLost || !wasHeld) throw error
-    note(`lockstep: the command has ended within the time of its lock, but ${messageOf(error)}`)
+    printDiagnostic(
+      `lockstep: the command has ended within the time of its lock, but ${messageOf(error)}`,
+    )
   })
 }

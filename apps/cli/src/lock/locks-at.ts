@@ -5,7 +5,7 @@ import { withDeadline } from '@lockstep/process/async'
 import type { Address } from './address.ts'
 
 /** The response timeout. It is generous, because the first request also waits for a connection and a session. */
-const answerMs = 10_000
+const responseTimeoutMs = 10_000
 
 /** Locks with their connections. */
 export interface OpenedLocks {
@@ -51,7 +51,7 @@ async function openRedis(
     throw error
   })
   wasConnected = true
-  const locks = redisLocks({ redis: client, answerMs, checksServer })
+  const locks = redisLocks({ redis: client, answerMs: responseTimeoutMs, checksServer })
   return { locks, close: () => locks.close().finally(disconnect) }
 }
 
@@ -62,7 +62,9 @@ async function openEtcd(
   const { etcdLocks } = await import('@lockstep/lock/node')
   const start = `${isTls ? 'https' : 'http'}://${userInfo === undefined ? '' : `${userInfo}@`}`
   const etcd = hosts.split(',').map((host) => start + host.trim().replace(/^etcds?:\/\//, ''))
-  return connectNow(etcdLocks({ etcd, sessionMs, answerMs, ...(tls && { tls }) }))
+  return connectNow(
+    etcdLocks({ etcd, sessionMs, answerMs: responseTimeoutMs, ...(tls && { tls }) }),
+  )
 }
 
 /** With a user, only that user may touch the new znodes. */
@@ -79,7 +81,11 @@ async function openZooKeeper(
   }
   const creator = new zooKeeper.ACL(zooKeeper.Permission.ALL, new zooKeeper.Id('auth', ''))
   return connectNow(
-    zooKeeperLocks({ connect, answerMs, ...(userInfo !== undefined && { acl: [creator] }) }),
+    zooKeeperLocks({
+      connect,
+      answerMs: responseTimeoutMs,
+      ...(userInfo !== undefined && { acl: [creator] }),
+    }),
   )
 }
 
@@ -89,7 +95,7 @@ async function openPostgres(
 ): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
-    new Client({ connectionString: url, connectionTimeoutMillis: answerMs })
+    new Client({ connectionString: url, connectionTimeoutMillis: responseTimeoutMs })
   // The query reports a broken connection too.
   const client = connect().on('error', () => {})
   try {
@@ -97,7 +103,7 @@ async function openPostgres(
   } finally {
     client.end().catch(() => undefined)
   }
-  const locks = postgresLocks({ connect, answerMs, checksServer })
+  const locks = postgresLocks({ connect, answerMs: responseTimeoutMs, checksServer })
   return { locks, close: () => locks.close() }
 }
 
@@ -111,6 +117,6 @@ async function connectNow(locks: Locks): Promise<OpenedLocks> {
 }
 
 function withConnectTimeout<Result>(connecting: Promise<Result>): Promise<Result> {
-  const late = (): Error => new Error(`no answer came within ${answerMs} ms`)
-  return withDeadline(connecting, { timeoutMs: answerMs, late })
+  const late = (): Error => new Error(`no answer came within ${responseTimeoutMs} ms`)
+  return withDeadline(connecting, { timeoutMs: responseTimeoutMs, late })
 }

@@ -4,7 +4,7 @@ import { constants } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lock } from '@lockstep/lock'
 import { messageOf } from '@lockstep/process/async'
-import { note } from '../terminal/output.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import type { Interruptions } from './interruptions.ts'
 import { getsOwnGroup, groupOf, type Job, killWithThisProgram, treeOf } from './job.ts'
 
@@ -40,7 +40,7 @@ export async function runCommand(
   const { pid } = child
   if (pid === undefined) {
     const [error]: unknown[] = await once(child, 'error')
-    note(`lockstep: ${file} cannot be run: ${messageOf(error)}`)
+    printDiagnostic(`lockstep: ${file} cannot be run: ${messageOf(error)}`)
     return notFound
   }
   const dismissGuard = killWithThisProgram(detached ? -pid : pid)
@@ -76,7 +76,9 @@ function exitCodeOf(child: ChildProcess): Promise<number> {
 async function untilEnded(job: Job, file: string): Promise<void> {
   for (let polls = 0; job.isRunning(); polls++) {
     if (polls === quietPolls)
-      note(`lockstep: ${file} has ended, and the lock waits for the processes that it started`)
+      printDiagnostic(
+        `lockstep: ${file} has ended, and the lock waits for the processes that it started`,
+      )
     await sleep(pollMs)
   }
 }

@@ -8,7 +8,7 @@ import {
   workloadNames,
 } from '@lockstep/maelstrom/internal'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { seed, wholeNumber } from '../terminal/arguments.ts'
+import { seed, integerBetween } from '../terminal/arguments.ts'
 
 export interface TestFlags {
   readonly workload: TestSettings['workload']
@@ -46,7 +46,7 @@ export function addTestFlags(command: Command): Command {
       '--bin <command>',
       'your program: a file, or a command such as "java Main.java"',
     )
-    .option('--node-count <number>', 'how many nodes run it', wholeNumber(1, 100), 5)
+    .option('--node-count <number>', 'how many nodes run it', integerBetween(1, 100), 5)
     .option(
       '--concurrency <number>',
       'how many clients; 2n is two for each node (default: 1n)',
@@ -69,9 +69,9 @@ export function addTestFlags(command: Command): Command {
       'the isolation levels of transactions (default: strict-serializable)',
       listOf(isolationLevels),
     )
-    .option('--key-count <number>', 'how many keys are in use at a time', wholeNumber(1, 1_000))
-    .option('--max-txn-length <number>', 'the most steps of a transaction', wholeNumber(1, 100))
-    .option('--max-writes-per-key <number>', 'when a key is retired', wholeNumber(1, 1e9))
+    .option('--key-count <number>', 'how many keys are in use at a time', integerBetween(1, 1_000))
+    .option('--max-txn-length <number>', 'the most steps of a transaction', integerBetween(1, 100))
+    .option('--max-writes-per-key <number>', 'when a key is retired', integerBetween(1, 1e9))
     .option('--recovery-time <seconds>', 'the pause before the final reads', decimal(0, 3_600), 10)
     .option('--init-timeout <seconds>', 'how long a node may take to start', decimal(0.1, 3_600))
     .option('--seed <number>', 'decides requests, faults and delays; random by default', seed)
@@ -102,11 +102,11 @@ export function testOptionsOf(flags: TestFlags): TestOptions {
   }
 }
 
-function decimal(least: number, most: number): (text: string) => number {
+function decimal(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text)
-    if (/^\d*\.?\d+$/.test(text) && value >= least && value <= most) return value
-    throw new InvalidArgumentError(`Give a number from ${least} to ${most}.`)
+    if (/^\d*\.?\d+$/.test(text) && value >= min && value <= max) return value
+    throw new InvalidArgumentError(`Give a number from ${min} to ${max}.`)
   }
 }
 
@@ -115,7 +115,7 @@ function share(text: string): number {
 }
 
 function clients(text: string): TestFlags['concurrency'] {
-  return { count: wholeNumber(1, 1_000)(text.replace(/n$/, '')), isPerNode: text.endsWith('n') }
+  return { count: integerBetween(1, 1_000)(text.replace(/n$/, '')), isPerNode: text.endsWith('n') }
 }
 
 function listOf(names: readonly string[]): (text: string) => readonly string[] {

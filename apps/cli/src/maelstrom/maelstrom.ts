@@ -3,8 +3,8 @@ import { testProgram } from '@lockstep/maelstrom'
 import { commandOf } from '@lockstep/maelstrom/internal'
 import type { Command } from 'commander'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
-import { document, say } from '../terminal/output.ts'
-import { keepRun } from '../terminal/saved-run.ts'
+import { printJson, printLine } from '../terminal/output.ts'
+import { saveRunFile } from '../terminal/saved-run.ts'
 import { exit } from '../terminal/usage.ts'
 import { addTestFlags, type TestFlags, testOptionsOf } from './flags.ts'
 import { NodeLogs } from './node-logs.ts'
@@ -49,10 +49,10 @@ async function runTest(args: readonly string[], flags: TestFlags): Promise<void>
       : undefined
   const artifacts = {
     seed,
-    run: await keepRun(store, saved),
+    run: await saveRunFile(store, saved),
     logs: logs.isEmpty ? undefined : store,
   }
   process.exitCode = exitCodes[result.verdict.is]
-  if (json) document({ workload: flags.workload, ...found, ...artifacts })
-  else for (const line of reportLines(result, artifacts)) say(line)
+  if (json) printJson({ workload: flags.workload, ...found, ...artifacts })
+  else for (const line of reportLines(result, artifacts)) printLine(line)
 }

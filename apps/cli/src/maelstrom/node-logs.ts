@@ -1,7 +1,7 @@
 import { closeSync, mkdirSync, openSync, readdirSync, rmSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf } from '@lockstep/process/async'
-import { note } from '../terminal/output.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 
 const logBytesMax = 10_000_000
@@ -41,7 +41,7 @@ export class NodeLogs {
     if (log.bytes > logBytesMax) return
     log.bytes += Buffer.byteLength(line) + 1
     const text = log.bytes > logBytesMax ? `(The log ends here, at ${logBytesMax / 1e6} MB.)` : line
-    if (this.#isEchoed) note(`${node}: ${text}`)
+    if (this.#isEchoed) printDiagnostic(`${node}: ${text}`)
     log.unwritten += `${text}\n`
     if (log.unwritten.length > bufferLengthMax) flush(log)
   }

@@ -7,7 +7,7 @@ import {
   type TryStoreClient,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { document, say } from '../terminal/output.ts'
+import { printJson, printLine } from '../terminal/output.ts'
 import {
   type ClusterOptions,
   type RunningCluster,
@@ -60,11 +60,11 @@ export async function operate(
 ): Promise<void> {
   await withStore(options, async (store) => {
     const outcome: StoreOutcome<StoreValue> = await store.operate(op)
-    if (options.json === true) document({ op, ...outcome })
-    else if (outcome.type !== 'ok') say(outcome.text)
+    if (options.json === true) printJson({ op, ...outcome })
+    else if (outcome.type !== 'ok') printLine(outcome.text)
     else {
       const shown = lines?.(outcome.value) ?? [raftLab.views.operation(op, outcome.value)]
-      for (const line of shown) say(line)
+      for (const line of shown) printLine(line)
     }
     process.exitCode = exitCodeOf(outcome)
   })

@@ -3,7 +3,7 @@ import { type LogLevel, logLevels } from '@lockstep/cluster'
 import type { TlsOptions } from '@lockstep/host'
 import type { StartEtcdOptions } from '@lockstep/raft/etcd'
 import { InvalidArgumentError, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { bootstrapDelayOption, secretFileOption } from '../terminal/live-options.ts'
 import { pemFile, type TlsFiles, tlsOf } from '../terminal/tls-files.ts'
 import { UsageError } from '../terminal/usage.ts'
@@ -101,7 +101,7 @@ export function etcdFlags(): readonly Option[] {
     flag(
       '--quota-backend-bytes <bytes>',
       'the quota of keys and history (default: 256 MiB)',
-      wholeNumber(0, 2 ** 40),
+      integerBetween(0, 2 ** 40),
     ),
     flag('--auto-compaction-mode <mode>', "only 'revision' is supported").choices([
       'periodic',
@@ -111,17 +111,17 @@ export function etcdFlags(): readonly Option[] {
     flag(
       '--heartbeat-interval <ms>',
       'the time between heartbeats (default: 100)',
-      wholeNumber(1, 50_000),
+      integerBetween(1, 50_000),
     ),
     flag(
       '--election-timeout <ms>',
       'the shortest election timeout (default: 1000)',
-      wholeNumber(2, 50_000),
+      integerBetween(2, 50_000),
     ),
     flag(
       '--snapshot-count <entries>',
       'the entries between two snapshots',
-      wholeNumber(0, 2 ** 31),
+      integerBetween(0, 2 ** 31),
     ),
     flag(
       '--experimental-watch-progress-notify-interval <duration>',

@@ -8,7 +8,7 @@ type Variables = Readonly<Record<string, string | undefined>>
  * The flags of etcd 3.3 to 3.6 that Lockstep lacks, and without which a member would admit other clients, have other
  * limits, or use other data or another cluster. Each has the values under which it makes no difference.
  */
-const essential: Readonly<Record<string, readonly string[]>> = {
+const unsupportedFlags: Readonly<Record<string, readonly string[]>> = {
   'auto-tls': ['false', '0'],
   'ca-file': [],
   'cipher-suites': [],
@@ -57,7 +57,7 @@ export function withVariable(option: Option): Option {
  * @throws {UsageError} if the member must not run without one of them.
  */
 export function ignoredVariables(options: readonly Option[], variables: Variables): string[] {
-  for (const [flag, harmless] of Object.entries(essential)) {
+  for (const [flag, harmless] of Object.entries(unsupportedFlags)) {
     const name = variableOf(flag)
     const value = variables[name]?.toLowerCase() ?? ''
     if (value !== '' && !harmless.includes(value))

@@ -8,8 +8,8 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/raft/etcd'
 import { raftLab } from '@lockstep/raft/lab'
 import type { Command } from 'commander'
-import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
-import { note, say } from '../terminal/output.ts'
+import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { untilNodeEnds } from '../terminal/refused-node.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { type EtcdFlags, etcdFlags, etcdOptionsOf } from './etcd-flags.ts'
@@ -35,7 +35,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   const ignored = ignoredVariables(etcdFlags(), process.env)
   const options = etcdOptionsOf(flags)
   enlargeHeap(heapPerQuota * (flags.quotaBackendBytes ?? 0))
-  boundGarbage()
+  limitHeapGrowth()
   if (existsSync(join(options.directory, 'member', 'wal'))) {
     throw new UsageError(
       `${options.directory} holds the data of a real etcd, which Lockstep cannot read. Choose another --data-dir, and copy the keys with 'etcdctl make-mirror'.`,
@@ -43,10 +43,16 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
   }
   const { name: id, logLevel: level } = flags
   const bootstrap = options.join !== true
-  const log = new NodeLog({ id, level, bootstrap, journal: raftLab.views.journal, write: note })
+  const log = new NodeLog({
+    id,
+    level,
+    bootstrap,
+    journal: raftLab.views.journal,
+    write: printDiagnostic,
+  })
   if (ignored.length > 0) log.warn('ignores these variables', { ignored })
   const secret = (await readSecret(flags.secretFile))?.text
-  const ending = endingSignal()
+  const shutdownSignal = endingSignal()
   const member = await startMember({
     ...options,
     secret,
@@ -54,9 +60,9 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
     onWarning: log.warn,
   })
   warnOfMisconfiguration(member, options, log)
-  say(`${id} is at ${member.address}`)
-  say(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
-  void ending.then(() => member.stop())
+  printLine(`${id} is at ${member.address}`)
+  printLine(`${id} serves etcd clients at ${member.endpoints.join(',')}`)
+  void shutdownSignal.then(() => member.stop())
   const failure = await member.ended
   log.end(failure)
   if (failure !== undefined) throw failure

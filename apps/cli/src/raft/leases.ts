@@ -1,9 +1,9 @@
 import type { StoreOp } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { type KvOptions, kvCommand, operate } from './connection.ts'
 
-const leaseId = wholeNumber(1, Number.MAX_SAFE_INTEGER)
+const leaseId = integerBetween(1, Number.MAX_SAFE_INTEGER)
 
 /** Grants and ends leases. */
 export function addLeases(kv: Command): void {

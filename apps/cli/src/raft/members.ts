@@ -6,7 +6,7 @@ import {
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { memberRows } from '@lockstep/raft/lab'
-import { document, note, say, table } from '../terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
 import { nodeUrl, type Peers } from '../terminal/peers.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { type KvOptions, kvCommand, withStore } from './connection.ts'
@@ -44,9 +44,9 @@ async function list(options: KvOptions): Promise<void> {
   await withStore(options, async (store, { urls }) => {
     const outcome = await store.members()
     const members = outcome.type === 'ok' ? outcome.value : undefined
-    if (options.json === true) document(members ?? null)
-    else if (members === undefined) say('No leader answered in time.')
-    else sayMembers(members, urls)
+    if (options.json === true) printJson(members ?? null)
+    else if (members === undefined) printLine('No leader answered in time.')
+    else printMembers(members, urls)
     process.exitCode = members === undefined ? exit.unexpected : exit.expected
   })
 }
@@ -68,7 +68,9 @@ async function add(id: string, address: string, options: AddOptions): Promise<vo
     const promoted = await take({ type: 'promote', id })
     report(promoted, urls, options)
     if (promoted.type === 'ok') return
-    note(`${id} is a learner. Check that it runs at ${address} with --join, and add it again.`)
+    printDiagnostic(
+      `${id} is a learner. Check that it runs at ${address} with --join, and add it again.`,
+    )
   })
 }
 
@@ -82,17 +84,17 @@ async function changeBy(step: MembershipStep, options: KvOptions): Promise<void>
 function report(outcome: MembershipOutcome, urls: Peers, { json }: KvOptions): void {
   process.exitCode = outcome.type === 'ok' ? exit.expected : exit.unexpected
   if (outcome.type === 'ok') {
-    if (json === true) document({ type: 'ok', members: outcome.value })
-    else sayMembers(outcome.value, urls)
+    if (json === true) printJson({ type: 'ok', members: outcome.value })
+    else printMembers(outcome.value, urls)
     return
   }
   const code = outcome.type === 'failed' ? outcome.code : 'unknown'
-  if (json === true) document({ type: 'failed', code, text: outcome.text })
-  else say(outcome.text)
+  if (json === true) printJson({ type: 'failed', code, text: outcome.text })
+  else printLine(outcome.text)
 }
 
-function sayMembers(members: Configuration, urls: Peers): void {
-  for (const line of table(memberRows(members, addressesOf(members, urls)))) say(line)
+function printMembers(members: Configuration, urls: Peers): void {
+  for (const line of table(memberRows(members, addressesOf(members, urls)))) printLine(line)
 }
 
 /** The log has the addresses of the members that joined later, and these take precedence. */
@@ -103,10 +105,10 @@ function addressesOf({ addresses }: Configuration, urls: Peers): Peers {
 async function transfer(to: string, options: KvOptions): Promise<void> {
   await withStore(options, async (store) => {
     const began = (await store.transferLeadership(to)).type === 'ok'
-    if (options.json === true) document({ type: began ? 'ok' : 'failed', to })
-    else if (began) say(`The leader transfers leadership to ${to}.`)
+    if (options.json === true) printJson({ type: began ? 'ok' : 'failed', to })
+    else if (began) printLine(`The leader transfers leadership to ${to}.`)
     else
-      say(
+      printLine(
         `No leader answered in time, or ${to} is not a voter, or leads already. See 'member list'.`,
       )
     process.exitCode = began ? exit.expected : exit.unexpected

@@ -9,11 +9,11 @@ import {
   type StoreValue,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { table } from '../terminal/output.ts'
 import { type KvOptions, kvCommand, operate } from './connection.ts'
 
-const revision = wholeNumber(1, Number.MAX_SAFE_INTEGER)
+const revision = integerBetween(1, Number.MAX_SAFE_INTEGER)
 
 interface GetOptions extends KvOptions {
   readonly prefix?: boolean
@@ -36,9 +36,11 @@ interface DeleteCommandOptions extends KvOptions {
 
 /** Reads, writes and removes keys. */
 export function addOperations(kv: Command): void {
-  ranged(kvCommand(kv, 'get <key>', 'Reads a key, or a range of keys.', 'get config/ --prefix'))
+  withRangeOptions(
+    kvCommand(kv, 'get <key>', 'Reads a key, or a range of keys.', 'get config/ --prefix'),
+  )
     .option('--rev <revision>', 'read the keys as they were at a past revision', revision)
-    .option('--limit <number>', 'the maximum number of keys', wholeNumber(1, 1_000_000))
+    .option('--limit <number>', 'the maximum number of keys', integerBetween(1, 1_000_000))
     .option('--keys-only', 'no values')
     .option('--count-only', 'only say how many keys there are')
     .action((key: string, options: GetOptions) => operate(getOf(key, options), options, rangeLines))
@@ -46,13 +48,13 @@ export function addOperations(kv: Command): void {
     .option(
       '--lease <id>',
       'a lease; the key disappears with it',
-      wholeNumber(1, Number.MAX_SAFE_INTEGER),
+      integerBetween(1, Number.MAX_SAFE_INTEGER),
     )
     .option('--prev-kv', 'also print the old value')
     .action((key: string, value: string, options: WriteOptions) =>
       operate(putOf(key, value, options), options),
     )
-  ranged(
+  withRangeOptions(
     kvCommand(kv, 'del <key>', 'Removes a key, or a range of keys.', 'del config/ --prefix').alias(
       'delete',
     ),
@@ -71,7 +73,7 @@ export function addOperations(kv: Command): void {
 }
 
 /** Adds the options that turn a key into a range of keys. */
-export function ranged(command: Command): Command {
+export function withRangeOptions(command: Command): Command {
   return command
     .option('--prefix', 'all keys with this prefix')
     .option('--to <key>', 'all keys from the first one up to, not including, this one')

@@ -1,7 +1,7 @@
 import { tryLinkUrl } from '@lockstep/host'
 import type { StoreView } from '@lockstep/raft'
 import { type NodeReport, NodeStates } from '../terminal/node-states.ts'
-import { note } from '../terminal/output.ts'
+import { printDiagnostic } from '../terminal/output.ts'
 import type { RunningCluster } from '../terminal/running-cluster.ts'
 import { whyNoLeader } from './no-leader.ts'
 
@@ -22,6 +22,6 @@ export async function queryMembers(
   const nodes = [...given, ...(await states.of(Object.fromEntries(urls)))]
   const seen = nodes.flatMap(({ id, state }) => (state ? [[id, state.view] as const] : []))
   const why = whyNoLeader(new Map(seen))
-  if (why !== undefined) note(why)
+  if (why !== undefined) printDiagnostic(why)
   return nodes
 }

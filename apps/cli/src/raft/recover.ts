@@ -10,7 +10,7 @@ import {
   type WalEntry,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { say } from '../terminal/output.ts'
+import { printLine } from '../terminal/output.ts'
 import {
   type RecoverOptions,
   survivingDisk,
@@ -35,22 +35,26 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
     const plan = planOf(log.saved, id)
     if (plan === undefined) throw new UsageError(`The disk of ${id} has no log of a store.`)
     const { last, lastTerm, configuration } = plan
-    say(`The log of ${id} ends with entry ${last} of term ${lastTerm}.`)
-    say(`Its cluster had the members ${membersOf(configuration).join(', ')}.`)
+    printLine(`The log of ${id} ends with entry ${last} of term ${lastTerm}.`)
+    printLine(`Its cluster had the members ${membersOf(configuration).join(', ')}.`)
     if (options.acceptLoss !== true) {
-      say(
+      printLine(
         'If several disks are left, take the one with the highest term, and then the highest entry.',
       )
-      say('Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.')
+      printLine(
+        'Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.',
+      )
       return
     }
     const aside = cluster === undefined ? [] : await keepOnly(cluster, id)
     for (const record of plan.records) await log.append(record)
-    say(`${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`)
+    printLine(
+      `${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`,
+    )
     if (cluster === undefined)
-      say('They need empty disks, and --no-bootstrap or --join. No old disk may start again.')
+      printLine('They need empty disks, and --no-bootstrap or --join. No old disk may start again.')
     if (aside.length > 0)
-      say(`The old disks are in ${aside.join(', ')}. No node may start from them.`)
+      printLine(`The old disks are in ${aside.join(', ')}. No node may start from them.`)
   } finally {
     await log.close()
   }

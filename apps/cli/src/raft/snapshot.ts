@@ -12,13 +12,14 @@ export function addSnapshot(kv: Command): void {
   addSnapshotCommands<KvOptions, StoreBackup>(kv, {
     command: 'kv',
     lab: 'raft',
-    connected: kvCommand,
+    clusterCommand: kvCommand,
     save: (path, options) =>
       withStore(options, (store, cluster) => saveBackup(store, cluster, path)),
     read: (path) => readBackup(path, storeFormat),
     restore: restoreStore,
-    content: ({ keys, leases }) => `${counted(keys, 'key')} and ${counted(leases, 'lease')}`,
-    moment: ({ revision }) => `revision ${revision}`,
-    aftermath: 'Revisions leap ahead, so that watchers of the old cluster read the keys again.',
+    describeContent: ({ keys, leases }) =>
+      `${counted(keys, 'key')} and ${counted(leases, 'lease')}`,
+    describePosition: ({ revision }) => `revision ${revision}`,
+    restoreNotice: 'Revisions leap ahead, so that watchers of the old cluster read the keys again.',
   })
 }

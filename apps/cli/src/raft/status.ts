@@ -1,7 +1,7 @@
 import type { StoreView } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { type NodeReport, requireResponse } from '../terminal/node-states.ts'
-import { document, say, table } from '../terminal/output.ts'
+import { printJson, printLine, table } from '../terminal/output.ts'
 import { runningCluster } from '../terminal/running-cluster.ts'
 import { queryMembers } from './query-members.ts'
 import { type KvOptions, kvCommand } from './connection.ts'
@@ -23,10 +23,13 @@ async function status(options: KvOptions): Promise<void> {
   const nodes = await queryMembers(cluster, options.timeout)
   requireResponse(nodes)
   const ends = nodes.map(({ state }) => (state?.view.role === 'leader' ? state.view.last : 0))
-  const end = Math.max(0, ...ends)
+  const leaderLastIndex = Math.max(0, ...ends)
   if (options.json === true) {
-    const shown = nodes.map(({ state, ...node }) => ({ ...node, ...figuresOf(state, end) }))
-    document({ cluster: cluster.name, lab: cluster.lab, nodes: shown })
+    const shown = nodes.map(({ state, ...node }) => ({
+      ...node,
+      ...statusOf(state, leaderLastIndex),
+    }))
+    printJson({ cluster: cluster.name, lab: cluster.lab, nodes: shown })
     return
   }
   const identity = ['node', 'process', 'address', 'role']
@@ -36,31 +39,49 @@ async function status(options: KvOptions): Promise<void> {
     id,
     String(pid ?? '-'),
     url,
-    ...cells(state, end),
+    ...cells(state, leaderLastIndex),
   ])
-  for (const line of table([[...identity, ...log, ...store], ...rows])) say(line)
+  for (const line of table([[...identity, ...log, ...store], ...rows])) printLine(line)
 }
 
-function figuresOf(
+function statusOf(
   state: ReportedState | undefined,
-  end: number,
+  leaderLastIndex: number,
 ): Readonly<Record<string, unknown>> {
   if (state === undefined) return { answers: false }
   const { view, disk } = state
   const { role, term, membership, commit, applied, durable, last, base, snapshot } = view
   const { keys, bytes, sessions, openRequests, leader } = view
-  const log = { commit, applied, durable, last, base, snapshot, lag: Math.max(0, end - last) }
+  const log = {
+    commit,
+    applied,
+    durable,
+    last,
+    base,
+    snapshot,
+    lag: Math.max(0, leaderLastIndex - last),
+  }
   const store = { keys, bytes, sessions, openRequests, disk }
   return { answers: true, role, term, membership, leader, ...log, ...store }
 }
 
-function cells(state: ReportedState | undefined, end: number): readonly string[] {
+function cells(state: ReportedState | undefined, leaderLastIndex: number): readonly string[] {
   if (state === undefined) return ['no answer']
   const { view, disk } = state
   const { role, term, membership, commit, applied, durable, last, keys, bytes, leader } = view
   const is = membership === 'voter' ? role : membership
-  const held = disk.logBytes + disk.snapshotBytes
-  const numbers = [commit, applied, durable, last, keys, bytes.keys, bytes.history, bytes.log, held]
-  const lag = Math.max(0, end - last)
+  const diskBytes = disk.logBytes + disk.snapshotBytes
+  const numbers = [
+    commit,
+    applied,
+    durable,
+    last,
+    keys,
+    bytes.keys,
+    bytes.history,
+    bytes.log,
+    diskBytes,
+  ]
+  const lag = Math.max(0, leaderLastIndex - last)
   return [`${is} ${term}`, ...numbers.map(String), leader ?? '-', String(lag)]
 }

@@ -1,11 +1,11 @@
 import type { WatchAnswer, WatchEvent } from '@lockstep/raft'
 import type { Command } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { note, say } from '../terminal/output.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { endingSignal } from '@lockstep/cluster/signals'
 import { exit } from '../terminal/usage.ts'
 import { type KvOptions, kvCommand, withStore } from './connection.ts'
-import { ranged, rangeOf } from './operations.ts'
+import { withRangeOptions, rangeOf } from './operations.ts'
 
 interface WatchCommandOptions extends KvOptions {
   readonly prefix?: boolean
@@ -15,7 +15,7 @@ interface WatchCommandOptions extends KvOptions {
 
 /** Watches keys. */
 export function addWatch(kv: Command): void {
-  ranged(
+  withRangeOptions(
     kvCommand(
       kv,
       'watch <key>',
@@ -23,7 +23,11 @@ export function addWatch(kv: Command): void {
       'watch config/ --prefix --rev 10',
     ),
   )
-    .option('--rev <revision>', 'start at a past revision', wholeNumber(1, Number.MAX_SAFE_INTEGER))
+    .option(
+      '--rev <revision>',
+      'start at a past revision',
+      integerBetween(1, Number.MAX_SAFE_INTEGER),
+    )
     .action(watch)
 }
 
@@ -44,17 +48,17 @@ async function watch(key: string, options: WatchCommandOptions): Promise<void> {
 /** Prints one response. Returns `false` if the watch cannot continue. */
 function show(response: WatchAnswer, json: boolean): boolean {
   if (response.type === 'compacted') {
-    note(
+    printDiagnostic(
       `The history before revision ${response.compacted} is gone. Read the keys, and watch from there.`,
     )
     return false
   }
   if (response.type === 'refused') {
-    note(`${response.text}.`)
+    printDiagnostic(`${response.text}.`)
     return false
   }
   if (response.type === 'events')
-    for (const event of response.events) say(json ? JSON.stringify(event) : eventText(event))
+    for (const event of response.events) printLine(json ? JSON.stringify(event) : eventText(event))
   return true
 }
 

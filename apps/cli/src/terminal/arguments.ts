@@ -3,20 +3,20 @@ import { messageOf } from '@lockstep/process/async'
 import { InvalidArgumentError } from 'commander'
 
 /** A parser for an integer option or argument within bounds. */
-export function wholeNumber(least: number, most: number): (text: string) => number {
+export function integerBetween(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text)
-    if (!/^\d+$/.test(text) || value < least || value > most) {
-      throw new InvalidArgumentError(`Give a whole number from ${least} to ${most}.`)
+    if (!/^\d+$/.test(text) || value < min || value > max) {
+      throw new InvalidArgumentError(`Give a whole number from ${min} to ${max}.`)
     }
     return value
   }
 }
 
 /** Seeds are unsigned 32-bit integers. */
-export const seed: (text: string) => number = wholeNumber(0, 2 ** 32 - 1)
+export const seed: (text: string) => number = integerBetween(0, 2 ** 32 - 1)
 
-export const port: (text: string) => number = wholeNumber(0, 65_535)
+export const port: (text: string) => number = integerBetween(0, 65_535)
 
 /** An unset variable gives an empty address, which Node would take for all interfaces. */
 export function address(text: string): string {

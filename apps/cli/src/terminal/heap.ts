@@ -11,7 +11,7 @@ const growingPercent = { min: 10, max: 60 }
  * By default V8 lets the nursery grow to a multiple of a small store, and the heap to four times its content.
  * Unlike `--max-semi-space-size`, these flags still work in a running process.
  */
-export function boundGarbage(): void {
+export function limitHeapGrowth(): void {
   setFlagsFromString('--semi-space-growth-factor=1')
   const adjust = (): void => {
     const wanted = Math.round((100 * garbageBytes) / getHeapStatistics().used_heap_size)

@@ -1,7 +1,7 @@
 /** Options shared by the live cluster commands. */
 import { type LogLevel, logLevels } from '@lockstep/cluster'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { repeated, wholeNumber } from './arguments.ts'
+import { repeated, integerBetween } from './arguments.ts'
 
 /** The command-line options of live nodes. */
 export interface LiveFlags {
@@ -60,5 +60,5 @@ export function bootstrapDelayOption(): Option {
   return new Option(
     '--bootstrap-delay <ms>',
     'with an empty directory, how long it waits for an existing cluster before it bootstraps one (default: 1250, or 0 on port 0)',
-  ).argParser(wholeNumber(0, 600_000))
+  ).argParser(integerBetween(0, 600_000))
 }

@@ -1,6 +1,6 @@
 import { connectControl, HostError, type NodeState } from '@lockstep/host'
 import type { NodeId } from '@lockstep/process'
-import { note } from './output.ts'
+import { printDiagnostic } from './output.ts'
 import type { Peers } from './peers.ts'
 import type { RunningCluster } from './running-cluster.ts'
 import { exit, UsageError } from './usage.ts'
@@ -18,13 +18,13 @@ export interface NodeReport<View> {
 export class NodeStates<View> {
   readonly #cluster: RunningCluster
   readonly #timeoutMs: number
-  readonly #mark: keyof View
+  readonly #expectedField: keyof View
 
-  /** `mark` names a field that only the expected protocol's view has. */
-  constructor(cluster: RunningCluster, timeoutMs: number, mark: keyof View) {
+  /** `expectedField` names a field that only the expected protocol's view has. */
+  constructor(cluster: RunningCluster, timeoutMs: number, expectedField: keyof View) {
     this.#cluster = cluster
     this.#timeoutMs = Math.min(timeoutMs, 2_000)
-    this.#mark = mark
+    this.#expectedField = expectedField
   }
 
   /** Reports each refusal, after which the command ends with exit code 1. */
@@ -38,19 +38,19 @@ export class NodeStates<View> {
 
   async #query(id: NodeId, url: string): Promise<NodeReport<View>['state']> {
     const { name, secret, tls } = this.#cluster
-    let overdue: NodeJS.Timeout | undefined
-    const late = new Promise<undefined>((done) => {
-      overdue = setTimeout(() => done(undefined), this.#timeoutMs)
+    let timer: NodeJS.Timeout | undefined
+    const timeout = new Promise<undefined>((done) => {
+      timer = setTimeout(() => done(undefined), this.#timeoutMs)
     })
     const queried = connectControl(url, name, secret, { tls }).then(async (opened) => {
       await using control = opened
       return await control.look()
     })
-    const state = await Promise.race([queried.catch(reportRefusal), late])
-    clearTimeout(overdue)
+    const state = await Promise.race([queried.catch(reportRefusal), timeout])
+    clearTimeout(timer)
     if (state === undefined) return undefined
     if (state.id !== id) throw new UsageError(`${url} is ${state.id}, not ${id}. Correct --peers.`)
-    if (!(this.#mark in Object(state.view))) {
+    if (!(this.#expectedField in Object(state.view))) {
       throw new UsageError(`${id} runs another protocol than this command speaks.`)
     }
     return state as NodeReport<View>['state']
@@ -64,6 +64,6 @@ export function requireResponse(nodes: readonly NodeReport<unknown>[]): void {
 
 function reportRefusal(error: unknown): undefined {
   if (!(error instanceof HostError) || error.code !== 'refused') return
-  note(`${error.message}.`)
+  printDiagnostic(`${error.message}.`)
   process.exitCode = exit.unexpected
 }

@@ -1,15 +1,15 @@
 /** Writes a human-readable line to stdout. */
-export function say(line = ''): void {
+export function printLine(line = ''): void {
   process.stdout.write(`${line}\n`)
 }
 
 /** Writes a diagnostic line to stderr, where it does not mix with results. */
-export function note(line: string): void {
+export function printDiagnostic(line: string): void {
   process.stderr.write(`${line}\n`)
 }
 
 /** Writes the one JSON document of a command that was called with `--json`. */
-export function document(value: unknown): void {
+export function printJson(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value, null, 2)}\n`)
 }
 

@@ -1,7 +1,7 @@
 import { exitCodeOfRefusal } from '@lockstep/cluster/internal'
 import { refusalIn } from '@lockstep/host'
 import { messageOf } from '@lockstep/process/async'
-import { note } from './output.ts'
+import { printDiagnostic } from './output.ts'
 
 /** Waits for a node. If it refuses to continue, the exit code tells a service manager not to restart it. */
 export async function untilNodeEnds(running: Promise<void>): Promise<void> {
@@ -9,7 +9,7 @@ export async function untilNodeEnds(running: Promise<void>): Promise<void> {
     await running
   } catch (error) {
     if (refusalIn(error) === undefined) throw error
-    note(`lockstep: ${messageOf(error)}`)
+    printDiagnostic(`lockstep: ${messageOf(error)}`)
     process.exitCode = exitCodeOfRefusal
   }
 }

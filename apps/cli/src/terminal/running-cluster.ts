@@ -4,7 +4,7 @@ import { BreakablePort, isRunning, readClusterFile, readSecret } from '@lockstep
 import { connectClient, type TlsOptions } from '@lockstep/host'
 import type { NodeId, Shapes } from '@lockstep/process'
 import type { Command } from 'commander'
-import { wholeNumber } from './arguments.ts'
+import { integerBetween } from './arguments.ts'
 import { secretFileOption } from './live-options.ts'
 import { type Peers, withPeers } from './peers.ts'
 import { type TlsFiles, tlsOf, withTlsFiles } from './tls-files.ts'
@@ -25,7 +25,7 @@ export function withClusterOptions(command: Command, lab: string): Command {
   command.option('--cluster <directory>', "the directory of 'lockstep cluster'", `.lockstep/${lab}`)
   withPeers(command, 'the addresses of a deployed cluster', 'cluster')
     .option('--cluster-name <name>', `with --peers: the name of the cluster (default: "${lab}")`)
-    .option('--timeout <ms>', 'how long to keep retrying', wholeNumber(1, 600_000), 10_000)
+    .option('--timeout <ms>', 'how long to keep retrying', integerBetween(1, 600_000), 10_000)
     .addOption(secretFileOption())
   return withTlsFiles(command)
 }

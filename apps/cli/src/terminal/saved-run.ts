@@ -2,13 +2,13 @@ import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { SavedRun } from '@lockstep/playground/challenges'
 import { messageOf } from '@lockstep/process/async'
-import { note } from './output.ts'
+import { printDiagnostic } from './output.ts'
 
 /**
  * Saves a failing run as `run.json` in a directory, and removes the previous one. Resolves with the file if
  * there is one. The verdict matters more than its replay, so a write failure is only a warning.
  */
-export async function keepRun(
+export async function saveRunFile(
   directory: string,
   run: SavedRun | undefined,
 ): Promise<string | undefined> {
@@ -22,7 +22,7 @@ export async function keepRun(
     await writeFile(file, text)
     return file
   } catch (error) {
-    note(`lockstep: The run is not saved as ${file}: ${messageOf(error)}`)
+    printDiagnostic(`lockstep: The run is not saved as ${file}: ${messageOf(error)}`)
     return undefined
   }
 }

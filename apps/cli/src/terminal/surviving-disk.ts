@@ -21,7 +21,7 @@ export function withRecoverOptions(command: Command, lab: string): Command {
     .option('--accept-loss', 'do it; without this option the command only says what the disk holds')
 }
 
-/** The disk of a survivor. */
+/** A surviving node's data directory. */
 export interface SurvivingDisk {
   readonly directory: string
   /** The directory that has the disks of all nodes; `undefined` if they are on other machines. */

@@ -27,7 +27,7 @@ const flags: Readonly<Record<string, string>> = {
 }
 
 /** The message of a usage error; `undefined` for any other error. */
-export function misuseOf(error: unknown): string | undefined {
+export function usageMessageOf(error: unknown): string | undefined {
   if (error instanceof UsageError) return error.message
   if (
     error instanceof Error &&

@@ -16,7 +16,7 @@ import { type PartInDoubt, partsInDoubt } from '@lockstep/tx/services'
 import { UsageError } from '../terminal/usage.ts'
 import { serviceOf } from './services.ts'
 
-/** The application has chosen its servers, and an operator must be able to repair what it wrote there. */
+/** Skips the server check: an operator must be able to repair whichever servers the application uses. */
 const withoutServerCheck = { checksServer: false }
 
 /** Databases that take part in transactions, by the names that the application gives them. */
@@ -44,18 +44,21 @@ export interface InDoubtBranch extends PartInDoubt {
 export async function listInDoubt(
   { resources }: Databases,
   coordinator?: string,
-): Promise<{ readonly waiting: readonly InDoubtBranch[]; readonly silent: readonly string[] }> {
+): Promise<{
+  readonly waiting: readonly InDoubtBranch[]
+  readonly unreachable: readonly string[]
+}> {
   // A last resource's branches have already committed, so they are never in doubt.
   const preparing = Object.entries(resources).filter(([, { kind }]) => kind !== 'last')
   const found = await Promise.all(
     preparing.map(async ([database, resource]) => {
-      const { parts, silent } = await partsInDoubt(resource, coordinator)
-      return { waiting: parts.map((part) => ({ database, ...part })), silent }
+      const { parts, silent: unreachable } = await partsInDoubt(resource, coordinator)
+      return { waiting: parts.map((part) => ({ database, ...part })), unreachable }
     }),
   )
   return {
     waiting: found.flatMap(({ waiting }) => waiting),
-    silent: found.flatMap(({ silent }) => silent),
+    unreachable: found.flatMap(({ unreachable }) => unreachable),
   }
 }
 

@@ -1,4 +1,4 @@
-import { say } from '../terminal/output.ts'
+import { printLine } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { openLog } from './databases.ts'
 
@@ -17,7 +17,7 @@ export async function forget(
       throw new UsageError(text)
     }
     log.remove(transaction)
-    say(`Forgot ${transaction}.`)
+    printLine(`Forgot ${transaction}.`)
   } finally {
     await log.close()
   }

@@ -1,6 +1,6 @@
 import { messageOf } from '@lockstep/process/async'
 import { Coordinator, type Decision, TxError } from '@lockstep/tx'
-import { document, note, say, table } from '../terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import {
   type Databases,
@@ -40,7 +40,7 @@ export async function recover(options: RecoverOptions): Promise<void> {
   const databases = await openDatabases(options)
   try {
     const result = await runRecovery(options, databases)
-    if (options.json === true) document(result)
+    if (options.json === true) printJson(result)
     else printResult(result)
     const { unfinished, unknown, failed } = result
     const isDone = unfinished.length + unknown.length + Object.keys(failed).length === 0
@@ -78,8 +78,8 @@ async function runRecovery(
       if ('error' in result) failed[database] = String(result.error)
     const { unfinished } = coordinator.status
     const isReachable = Object.keys(failed).length === 0
-    const left = isReachable ? await listInDoubt(databases, name) : { waiting: [], silent: [] }
-    if (left.silent.length > 0) failed['behind a service'] = left.silent.join('; ')
+    const left = isReachable ? await listInDoubt(databases, name) : { waiting: [], unreachable: [] }
+    if (left.unreachable.length > 0) failed['behind a service'] = left.unreachable.join('; ')
     return { ended, unfinished, unknown: left.waiting, failed }
   } finally {
     await coordinator.close()
@@ -89,22 +89,22 @@ async function runRecovery(
 function printResult({ ended, unfinished, unknown, failed }: RecoveryResult): void {
   const rows = ended.map(({ transaction, database, end }) => [transaction, database, end])
   if (rows.length > 0)
-    for (const line of table([['transaction', 'database', 'end'], ...rows])) say(line)
+    for (const line of table([['transaction', 'database', 'end'], ...rows])) printLine(line)
   for (const { transaction, branches, last, ends = {} } of unfinished) {
     if (last !== undefined) {
-      say(`${transaction} is in doubt until ${last.resource} answers.`)
+      printLine(`${transaction} is in doubt until ${last.resource} answers.`)
       continue
     }
     const outcomes = branches.map(({ resource }) => `${resource}: ${ends[resource] ?? 'no answer'}`)
-    say(`${transaction} must commit, but not all databases have (${outcomes.join(', ')}).`)
+    printLine(`${transaction} must commit, but not all databases have (${outcomes.join(', ')}).`)
   }
   for (const { transaction, database, service } of unknown) {
     const hint = service === undefined ? '' : `, or no --service leads to '${service}'`
-    say(
+    printLine(
       `${database} still holds ${transaction}, because the log does not know its decision${hint}.`,
     )
   }
-  for (const [database, reason] of Object.entries(failed)) note(`${database}: ${reason}`)
+  for (const [database, reason] of Object.entries(failed)) printDiagnostic(`${database}: ${reason}`)
   const problems = unfinished.length + unknown.length + Object.keys(failed).length
-  if (rows.length + problems === 0) say('No transaction is in doubt.')
+  if (rows.length + problems === 0) printLine('No transaction is in doubt.')
 }

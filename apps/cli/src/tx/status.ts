@@ -1,4 +1,4 @@
-import { document, note, say, table } from '../terminal/output.ts'
+import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { openDatabases, type Participants, type InDoubtBranch, listInDoubt } from './databases.ts'
 
@@ -13,13 +13,13 @@ export async function status(options: StatusOptions): Promise<void> {
     throw new UsageError('A service answers for one coordinator. Give its --name.')
   const databases = await openDatabases(options)
   try {
-    const { waiting, silent } = await listInDoubt(databases, options.name)
-    for (const reason of silent) note(`No answer from ${reason}`)
-    if (silent.length > 0) process.exitCode = exit.unexpected
-    if (options.json === true) return document({ waiting })
-    if (waiting.length + silent.length === 0) return say('Nothing waits for a decision.')
+    const { waiting, unreachable } = await listInDoubt(databases, options.name)
+    for (const reason of unreachable) printDiagnostic(`No answer from ${reason}`)
+    if (unreachable.length > 0) process.exitCode = exit.unexpected
+    if (options.json === true) return printJson({ waiting })
+    if (waiting.length + unreachable.length === 0) return printLine('Nothing waits for a decision.')
     const head = ['database', 'coordinator', 'transaction', 'age', 'service']
-    for (const line of table([head, ...waiting.map(cellsOf)])) say(line)
+    for (const line of table([head, ...waiting.map(cellsOf)])) printLine(line)
   } finally {
     await databases.close()
   }

@@ -1,9 +1,9 @@
 import { type Acl, type AclEntry, allPermissions, type Quota } from '@lockstep/zab'
 import { type Command, InvalidArgumentError } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { operate, type ZkOptions, zkCommand } from './connection.ts'
 
-const limit = wholeNumber(0, 2 ** 50)
+const limit = integerBetween(0, 2 ** 50)
 
 interface QuotaOptions extends ZkOptions {
   readonly nodes?: number

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { readSecret } from '@lockstep/cluster'
 import { TreeClient, type TreeOutcome, treeShapes } from '@lockstep/zab'
 import type { Command } from 'commander'
-import { document, say } from '../terminal/output.ts'
+import { printJson, printLine } from '../terminal/output.ts'
 import {
   type ClusterOptions,
   type RunningCluster,
@@ -67,9 +67,9 @@ export async function operate<Value>(
   linesOf: (value: Value) => readonly string[],
 ): Promise<void> {
   const outcome = await withTree(options, operation)
-  if (options.json === true) document(outcome)
-  else if (outcome.type === 'ok') for (const line of linesOf(outcome.value)) say(line)
-  else if (outcome.type === 'unknown' || outcome.isPartial === true) say(outcome.text)
-  else say(`nothing was done: ${outcome.text}`)
+  if (options.json === true) printJson(outcome)
+  else if (outcome.type === 'ok') for (const line of linesOf(outcome.value)) printLine(line)
+  else if (outcome.type === 'unknown' || outcome.isPartial === true) printLine(outcome.text)
+  else printLine(`nothing was done: ${outcome.text}`)
   process.exitCode = outcome.type === 'ok' ? exit.expected : exit.unexpected
 }

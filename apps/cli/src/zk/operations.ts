@@ -8,12 +8,12 @@ import {
   zxidHex,
 } from '@lockstep/zab'
 import { type Command, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
+import { integerBetween } from '../terminal/arguments.ts'
 import { table } from '../terminal/output.ts'
 import { aclEntries } from './access.ts'
 import { operate, type ZkOptions, zkCommand } from './connection.ts'
 
-const version = wholeNumber(0, Number.MAX_SAFE_INTEGER)
+const version = integerBetween(0, Number.MAX_SAFE_INTEGER)
 
 interface CreateCommandOptions extends ZkOptions {
   readonly parents?: boolean

@@ -6,7 +6,7 @@ import { RecordLog } from '@lockstep/host/wal'
 import type { NodeId } from '@lockstep/process'
 import { refoundEnsemble, zxidHex } from '@lockstep/zab'
 import type { Command } from 'commander'
-import { say } from '../terminal/output.ts'
+import { printLine } from '../terminal/output.ts'
 import {
   type RecoverOptions,
   type SurvivingDisk,
@@ -34,11 +34,11 @@ async function recover(id: NodeId, options: RecoverOptions): Promise<void> {
     if (voters === undefined) return
     const others = voters.filter((voter) => voter !== id)
     if (cluster === undefined) {
-      say(`Replace the directories of ${others.join(', ')} with copies of ${directory}.`)
+      printLine(`Replace the directories of ${others.join(', ')} with copies of ${directory}.`)
     } else {
       for (const voter of others) await cp(directory, join(cluster, voter), { recursive: true })
     }
-    say(`${voters.join(', ')} are a new ensemble. Start the cluster. No old session goes on.`)
+    printLine(`${voters.join(', ')} are a new ensemble. Start the cluster. No old session goes on.`)
   } finally {
     await lock?.release()
   }
@@ -55,16 +55,18 @@ async function recoverDisk(
     const plan = refoundEnsemble(log.saved, Math)
     if (plan === undefined || (cluster !== undefined && !plan.voters.every(isNodeName)))
       throw new UsageError(`The disk of ${id} has no history of this cluster.`)
-    say(`${id} is in epoch ${plan.epoch}, and its history ends with ${zxidHex(plan.last)}.`)
+    printLine(`${id} is in epoch ${plan.epoch}, and its history ends with ${zxidHex(plan.last)}.`)
     if (!isAccepted) {
-      say(
+      printLine(
         'If several disks are left, take the one with the highest epoch, and then the highest zxid.',
       )
-      say('Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.')
+      printLine(
+        'Later writes are lost, also if they were acknowledged. Say --accept-loss to go on.',
+      )
       return undefined
     }
     const aside = cluster === undefined ? [] : await setOthersAside(cluster, id)
-    for (const name of aside) say(`An old disk is now in ${name}.`)
+    for (const name of aside) printLine(`An old disk is now in ${name}.`)
     for (const record of plan.records) await log.append(record)
     return plan.voters
   } finally {

@@ -13,13 +13,13 @@ export function addSnapshot(zk: Command): void {
   addSnapshotCommands<ZkOptions, TreeBackup>(zk, {
     command: 'zk',
     lab: 'zk',
-    connected: ensembleCommand,
+    clusterCommand: ensembleCommand,
     save: (path, options) => withTree(options, (tree, cluster) => saveTree(tree, cluster, path)),
     read: (path) => readBackup(path, treeFormat),
     restore: restoreTree,
-    content: ({ znodes, sessions }) =>
+    describeContent: ({ znodes, sessions }) =>
       `${counted(znodes, 'znode')} and ${counted(sessions, 'session')}`,
-    moment: ({ at }) => `zxid ${zxidHex(at.zxid)}`,
-    aftermath: 'No old session goes on. Its ephemeral znodes disappear after its timeout.',
+    describePosition: ({ at }) => `zxid ${zxidHex(at.zxid)}`,
+    restoreNotice: 'No old session goes on. Its ephemeral znodes disappear after its timeout.',
   })
 }

@@ -1,7 +1,7 @@
 import { type ZabView, zxidHex } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { type NodeReport, NodeStates, requireResponse } from '../terminal/node-states.ts'
-import { document, say, table } from '../terminal/output.ts'
+import { printJson, printLine, table } from '../terminal/output.ts'
 import { type RunningCluster, runningCluster } from '../terminal/running-cluster.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { ensembleCommand, type ZkOptions } from './connection.ts'
@@ -42,9 +42,9 @@ async function status(options: ZkOptions): Promise<void> {
   const ends = nodes.map(({ state }) => (state?.view.standing === 'leading' ? state.view.last : 0))
   const shown = nodes.map(({ state, ...node }) => ({
     ...node,
-    ...(state === undefined ? { answers: false } : figuresOf(state, Math.max(...ends))),
+    ...(state === undefined ? { answers: false } : statusOf(state, Math.max(...ends))),
   }))
-  if (options.json === true) return document({ cluster: name, lab, nodes: shown })
+  if (options.json === true) return printJson({ cluster: name, lab, nodes: shown })
   const columns = [
     'role',
     'epoch',
@@ -60,10 +60,11 @@ async function status(options: ZkOptions): Promise<void> {
     one.url,
     ...('role' in one ? columns.map((column) => String(one[column] ?? '-')) : ['no answer']),
   ])
-  for (const line of table([['node', 'address', ...columns], ...rows])) say(line)
+  for (const line of table([['node', 'address', ...columns], ...rows])) printLine(line)
 }
 
-interface Figures extends Pick<ZabView, 'isServing' | 'committed' | 'applied' | 'last' | 'leader'> {
+interface ServerStatus
+  extends Pick<ZabView, 'isServing' | 'committed' | 'applied' | 'last' | 'leader'> {
   readonly answers: true
   readonly role: ZabView['standing']
   readonly epoch: number
@@ -72,10 +73,10 @@ interface Figures extends Pick<ZabView, 'isServing' | 'committed' | 'applied' | 
   readonly lag: number
 }
 
-function figuresOf(
+function statusOf(
   { view, disk }: NonNullable<NodeReport<ZabView>['state']>,
-  end: number,
-): Figures {
+  leaderLastIndex: number,
+): ServerStatus {
   const { standing: role, currentEpoch: epoch, isServing, committed, applied, last, leader } = view
   const [ofEpoch = 0, counter = 0] = view.lastZxid.split(':').map(Number)
   return {
@@ -89,7 +90,7 @@ function figuresOf(
     last,
     disk: disk.logBytes + disk.snapshotBytes,
     leader,
-    lag: Math.max(0, end - last),
+    lag: Math.max(0, leaderLastIndex - last),
   }
 }
 
@@ -98,12 +99,12 @@ async function list(options: ZkOptions): Promise<void> {
   const views = nodes.flatMap(({ state }) => state?.view ?? [])
   const voters = views[0]?.voters
   if (voters === undefined)
-    return options.json === true ? document(null) : say('No server answers.')
+    return options.json === true ? printJson(null) : printLine('No server answers.')
   const known = [...Object.keys(urls), ...views.flatMap((one) => one.followers.map(({ id }) => id))]
   const observers = [...new Set(known)].filter((id) => !voters.includes(id))
-  if (options.json === true) return document({ voters, observers })
+  if (options.json === true) return printJson({ voters, observers })
   const rowsOf = (ids: readonly string[], is: string): string[][] =>
     ids.map((id) => [id, is, urls[id] ?? '-'])
   const rows = [...rowsOf(voters, 'voter'), ...rowsOf(observers, 'observer')]
-  for (const line of table([['member', 'is', 'address'], ...rows])) say(line)
+  for (const line of table([['member', 'is', 'address'], ...rows])) printLine(line)
 }

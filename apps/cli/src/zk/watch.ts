@@ -1,7 +1,7 @@
 import type { TreeEvent } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { endingSignal } from '@lockstep/cluster/signals'
-import { note, say } from '../terminal/output.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { exit } from '../terminal/usage.ts'
 import { withTree, type ZkOptions, zkCommand } from './connection.ts'
 
@@ -23,20 +23,20 @@ export function addWatch(zk: Command): void {
 
 async function watch(path: string, options: WatchOptions): Promise<void> {
   const { recursive = false, json = false } = options
-  const ending = endingSignal()
+  const shutdownSignal = endingSignal()
   await withTree(options, async (tree) => {
     const show = (event: TreeEvent): void =>
-      say(json ? JSON.stringify(event) : `${event.type} ${event.path}`)
+      printLine(json ? JSON.stringify(event) : `${event.type} ${event.path}`)
     const outcome = await tree.watch(path, show, { recursive })
     if (outcome.type === 'ok') {
-      note(`Watching ${path}.`)
+      printDiagnostic(`Watching ${path}.`)
       const over = new Promise<void>((resolve) => tree.ended.addEventListener('abort', resolve))
-      await Promise.race([ending, over])
+      await Promise.race([shutdownSignal, over])
       if (!tree.ended.aborted) return
-      note('The session has ended, so there are no more events.')
+      printDiagnostic('The session has ended, so there are no more events.')
       process.exitCode = exit.unexpected
     } else {
-      note(`${outcome.text}.`)
+      printDiagnostic(`${outcome.text}.`)
       process.exitCode = exit.unexpected
     }
   })

@@ -5,29 +5,35 @@ interface Restriction {
   /** The value under which the setting restricts nothing, in lower case. */
   readonly harmless: string
   /** The missing feature, as a phrase for the error message. */
-  readonly lack: string
+  readonly missingFeature: string
 }
 
-const ofClients = 'demand authentication'
-const ofServers = 'use SASL between servers, which prove themselves by --secret-file'
+const clientAuth = 'demand authentication'
+const quorumAuth = 'use SASL between servers, which prove themselves by --secret-file'
 
 const restrictions: Readonly<Record<string, Restriction>> = {
-  sessionRequireClientSASLAuth: { harmless: 'false', lack: ofClients },
-  'enforce.auth.enabled': { harmless: 'false', lack: ofClients },
+  sessionRequireClientSASLAuth: { harmless: 'false', missingFeature: clientAuth },
+  'enforce.auth.enabled': { harmless: 'false', missingFeature: clientAuth },
   // ZooKeeper has no such setting, but many guides say that it demands SASL.
-  requireClientAuthScheme: { harmless: '', lack: ofClients },
-  'quorum.auth.serverRequireSasl': { harmless: 'false', lack: ofServers },
-  'quorum.auth.learnerRequireSasl': { harmless: 'false', lack: ofServers },
-  sslQuorum: { harmless: 'false', lack: "use ZooKeeper's key stores between servers" },
-  'DigestAuthenticationProvider.enabled': { harmless: 'true', lack: 'turn the scheme digest off' },
-  'DigestAuthenticationProvider.digestAlg': { harmless: 'sha1', lack: 'use another digest' },
+  requireClientAuthScheme: { harmless: '', missingFeature: clientAuth },
+  'quorum.auth.serverRequireSasl': { harmless: 'false', missingFeature: quorumAuth },
+  'quorum.auth.learnerRequireSasl': { harmless: 'false', missingFeature: quorumAuth },
+  sslQuorum: { harmless: 'false', missingFeature: "use ZooKeeper's key stores between servers" },
+  'DigestAuthenticationProvider.enabled': {
+    harmless: 'true',
+    missingFeature: 'turn the scheme digest off',
+  },
+  'DigestAuthenticationProvider.digestAlg': {
+    harmless: 'sha1',
+    missingFeature: 'use another digest',
+  },
 }
 
 /** `take` gives the value of a setting, if it has one. */
 export function refuseRestrictions(take: (name: string) => string | undefined): void {
-  for (const [name, { harmless, lack }] of Object.entries(restrictions)) {
+  for (const [name, { harmless, missingFeature }] of Object.entries(restrictions)) {
     const value = take(name)?.toLowerCase().replace('sha-1', 'sha1') ?? harmless
     if (value !== harmless)
-      throw new UsageError(`This server cannot ${lack}. Remove ${name} to run without.`)
+      throw new UsageError(`This server cannot ${missingFeature}. Remove ${name} to run without.`)
   }
 }

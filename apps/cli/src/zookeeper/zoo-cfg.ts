@@ -33,21 +33,19 @@ export class Settings {
   }
 
   /** -1 stands for the default. */
-  number(name: string, least = 1, most: number = 2 ** 31 - 1): number | undefined {
+  number(name: string, min = 1, max: number = 2 ** 31 - 1): number | undefined {
     const text = this.text(name)
     if (text === undefined || text === '-1') return undefined
     const value = Number(text)
-    if (/^(\+?\d+|0x[\da-f]+)$/i.test(text) && value >= least && value <= most) return value
-    throw new UsageError(
-      `${name} must be a whole number from ${least} to ${most}, and is '${text}'.`,
-    )
+    if (/^(\+?\d+|0x[\da-f]+)$/i.test(text) && value >= min && value <= max) return value
+    throw new UsageError(`${name} must be a whole number from ${min} to ${max}, and is '${text}'.`)
   }
 
   /** Clamps a number for which ZooKeeper accepts a wider range. */
-  nearest(name: string, least: number, most: number = 2 ** 31 - 1): number | undefined {
+  clamped(name: string, min: number, max: number = 2 ** 31 - 1): number | undefined {
     const requested = this.number(name, 0)
     if (requested === undefined) return undefined
-    const value = Math.min(most, Math.max(least, requested))
+    const value = Math.min(max, Math.max(min, requested))
     if (value !== requested)
       this.adjustments.push(`The setting ${name}=${requested} holds as ${value}.`)
     return value
@@ -102,10 +100,10 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
   const own = members.length > 1 ? memberOf(members, readMyId()) : members[0]
   const ensemble = own && members.length > 1 ? ensembleOf(members, own) : undefined
   const tickTime = settings.number('tickTime', 1, 1_000_000) ?? 3000
-  const syncLimit = ensemble && settings.nearest('syncLimit', 1, 1000)
+  const syncLimit = ensemble && settings.clamped('syncLimit', 1, 1000)
   const words = settings.text('4lw.commands.whitelist') ?? 'srvr'
   const config = {
-    sessionMinMs: settings.nearest('minSessionTimeout', 1),
+    sessionMinMs: settings.clamped('minSessionTimeout', 1),
     sessionMaxMs: settings.number('maxSessionTimeout'),
     reapEveryMs: settings.number('znode.container.checkIntervalMs'),
     // Heartbeats are 100 ms apart, and two must fit.
@@ -119,7 +117,7 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
     config: withoutUndefined(config),
     maxClientCnxns: settings.number('maxClientCnxns', 0),
     maxCnxns: settings.number('maxCnxns', 0) || undefined,
-    maxBuffer: settings.nearest('jute.maxbuffer', 1024, 0xf_ffff),
+    maxBuffer: settings.clamped('jute.maxbuffer', 1024, 0xf_ffff),
     fourLetterWords: words.split(',').map((word) => word.trim()),
     superDigest: settings.text('DigestAuthenticationProvider.superDigest'),
     enforceQuota: settings.flag('enforceQuota'),

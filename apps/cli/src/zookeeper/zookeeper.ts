@@ -6,8 +6,8 @@ import { LockstepError, messageOf } from '@lockstep/process/async'
 import { startZooKeeper, type StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import type { Command } from 'commander'
 import { address, port, repeated } from '../terminal/arguments.ts'
-import { boundGarbage, enlargeHeap } from '../terminal/heap.ts'
-import { note, say } from '../terminal/output.ts'
+import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { heapBytesOf, propertiesOf, systemPropertiesOf } from './properties.ts'
 import { withoutUndefined, optionsOf, Settings } from './zoo-cfg.ts'
@@ -62,8 +62,8 @@ async function zooKeeperCommand(
   flags: ZooKeeperCommandOptions,
 ): Promise<void> {
   enlargeHeap(heapBytesOf(process.env))
-  boundGarbage()
-  const ending = endingSignal()
+  limitHeapGrowth()
+  const shutdownSignal = endingSignal()
   const { initialize, ...options } = await optionsFrom(file, flags)
   const journal = { levels, standing: () => undefined }
   const { ensemble, bootstrap = true } = options
@@ -72,7 +72,7 @@ async function zooKeeperCommand(
     bootstrap,
     journal,
     level: 'info',
-    write: note,
+    write: printDiagnostic,
   })
   const server = await startZooKeeper({
     ...options,
@@ -84,8 +84,8 @@ async function zooKeeperCommand(
   })
   // As in ZooKeeper, the file applies to one start only.
   rmSync(initialize, { force: true })
-  say(`ZooKeeper clients connect to ${server.connectionString}`)
-  void ending.then((signal) => {
+  printLine(`ZooKeeper clients connect to ${server.connectionString}`)
+  void shutdownSignal.then((signal) => {
     process.exitCode = exitCodeOfSignal(signal)
     return server.stop()
   })
@@ -113,8 +113,8 @@ async function optionsFrom(
     ...withoutUndefined({ port: flags.port, host: flags.host }),
   }
   if (options.port === undefined) throw new UsageError(`Give clientPort, or --port.`)
-  for (const sentence of settings.adjustments) note(sentence)
-  for (const name of settings.left) note(`The setting ${name} is ignored.`)
+  for (const sentence of settings.adjustments) printDiagnostic(sentence)
+  for (const name of settings.left) printDiagnostic(`The setting ${name} is ignored.`)
   const { ensemble } = options
   const directory = resolve(dataDir, 'lockstep')
   if (flags.secretFile === undefined) return { ...options, directory, initialize }

@@ -6,7 +6,7 @@ export interface BlocksOptions {
   readonly count: number
 }
 
-/** Consecutive ids of one generator, and when it made them. */
+/** Consecutive ids of one generator, with the interval in which it generated them. */
 export interface Block {
   readonly ids: BigUint64Array
   /** Milliseconds of Unix time, by the clock of the process that made the ids. */

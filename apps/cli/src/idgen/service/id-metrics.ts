@@ -59,7 +59,7 @@ export class IdMetrics {
   }
 
   /** Counts a request. */
-  answered(status: number): void {
+  countRequest(status: number): void {
     this.#requests.inc({ status: String(status) })
   }
 

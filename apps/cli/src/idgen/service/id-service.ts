@@ -46,8 +46,8 @@ export async function serveIds(options: IdServiceOptions): Promise<IdService> {
   const { host, port, metrics } = options
   const handler = new RequestHandler(options)
   const server = createServer((request, response) => {
-    void handler.answer(request, disconnectSignal(response)).then((reply) => {
-      metrics.answered(reply.status)
+    void handler.handle(request, disconnectSignal(response)).then((reply) => {
+      metrics.countRequest(reply.status)
       // A keep-alive connection would block the shutdown.
       if (!server.listening) response.setHeader('connection', 'close')
       send(response, reply)
@@ -104,14 +104,14 @@ class RequestHandler {
     this.#options = options
   }
 
-  async answer(request: IncomingMessage, signal: AbortSignal): Promise<HttpResponse> {
+  async handle(request: IncomingMessage, signal: AbortSignal): Promise<HttpResponse> {
     const { metrics, host } = this.#options
     const [path = '', query] = (request.url ?? '').split('?')
-    if (request.method !== 'GET') return refusal(405, 'method', 'only GET is answered')
+    if (request.method !== 'GET') return errorResponse(405, 'method', 'only GET is answered')
     if (!isRequestAllowed(request.headers, host)) {
       const text =
         'other web pages get no ids, and a service on loopback must be asked by that name'
-      return refusal(403, 'origin', text)
+      return errorResponse(403, 'origin', text)
     }
     if (path === '/health') return this.#health()
     if (path === '/metrics') {
@@ -120,11 +120,11 @@ class RequestHandler {
     const [, kind, tag] = /^\/v1\/(segment|snowflake)\/([^/]+)$/.exec(path) ?? []
     if (kind === undefined || tag === undefined) {
       const text = 'there are /v1/segment/TAG, /v1/snowflake/TAG, /health and /metrics'
-      return refusal(404, 'path', text)
+      return errorResponse(404, 'path', text)
     }
     try {
-      const most = Math.min(idsPerRequestMax, this.#options.idsPerSecond)
-      const ids = await this.#ids(kind, decoded(tag), countIn(query, most), signal)
+      const max = Math.min(idsPerRequestMax, this.#options.idsPerSecond)
+      const ids = await this.#ids(kind, decoded(tag), countIn(query, max), signal)
       return { status: 200, body: JSON.stringify({ ids: ids.map(String) }) }
     } catch (error) {
       return failure(error)
@@ -185,14 +185,14 @@ class RateLimitError extends Error {
 
 function failure(error: unknown): HttpResponse {
   if (error instanceof RateLimitError)
-    return { ...refusal(429, 'rate', error.message), retryAfterMs: 1000 }
-  if (!(error instanceof IdError)) return refusal(500, 'unexpected', String(error))
+    return { ...errorResponse(429, 'rate', error.message), retryAfterMs: 1000 }
+  if (!(error instanceof IdError)) return errorResponse(500, 'unexpected', String(error))
   const status = statuses[error.code] ?? 503
-  const reply = refusal(status, error.code, error.message)
+  const reply = errorResponse(status, error.code, error.message)
   return status === 503 ? { ...reply, retryAfterMs: error.retryAfterMs ?? 1000 } : reply
 }
 
-function refusal(status: number, code: string, message: string): HttpResponse {
+function errorResponse(status: number, code: string, message: string): HttpResponse {
   return { status, body: JSON.stringify({ code, message }) }
 }
 
@@ -205,9 +205,9 @@ function decoded(tag: string): string {
 }
 
 /** Reads how many ids a request asks for, from `n`; one by default. */
-function countIn(query: string | undefined, most: number): number {
+function countIn(query: string | undefined, max: number): number {
   const text = new URLSearchParams(query ?? '').get('n') ?? '1'
   const count = Number(text)
-  if (/^\d+$/.test(text) && count >= 1 && count <= most) return count
-  throw new IdError('invalid-option', `n is '${text}': ask for 1 to ${most} ids`)
+  if (/^\d+$/.test(text) && count >= 1 && count <= max) return count
+  throw new IdError('invalid-option', `n is '${text}': ask for 1 to ${max} ids`)
 }

@@ -11,10 +11,10 @@ export async function restoreTree(
   await checkDestination(destination)
   const seed = new TreeSeed()
   const backup = await readBackup(file, treeFormat, (item) => seed.add(item))
-  const founding = clusterIdOf(destination, backup.sha256)
+  const clusterId = clusterIdOf(destination, backup.sha256)
   await writeDisks(
     destination,
-    seed.build({ voters: destination.members, founding, at: backup.at }),
+    seed.build({ voters: destination.members, founding: clusterId, at: backup.at }),
   )
   return { backup }
 }
