@@ -17,7 +17,7 @@ export class SimClock {
   #baseTrue = 0
   #baseLocal = 0
   #wallOffset: number
-  #isHeld = false
+  #isFrozen = false
 
   constructor(rate: number, wallOffset: number) {
     this.#rate = rate
@@ -30,7 +30,7 @@ export class SimClock {
 
   /** Microseconds that the oscillator counted up to a true time. */
   local(trueTime: number): number {
-    if (this.#isHeld) return this.#baseLocal
+    if (this.#isFrozen) return this.#baseLocal
     return this.#baseLocal + (trueTime - this.#baseTrue) * this.#rate
   }
 
@@ -56,13 +56,13 @@ export class SimClock {
   }
 
   /** Freezes or resumes the oscillator. */
-  hold(trueTime: number, isHeld: boolean): void {
+  setFrozen(trueTime: number, isFrozen: boolean): void {
     this.setRate(trueTime, this.#rate)
-    this.#isHeld = isHeld
+    this.#isFrozen = isFrozen
   }
 
   /** Advances the oscillator by `span` microseconds. */
-  pass(span: number): void {
+  advance(span: number): void {
     this.#baseLocal += span
   }
 

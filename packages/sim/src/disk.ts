@@ -92,7 +92,7 @@ export class SimDisk {
   }
 
   /** Replaces the disk's contents. */
-  hold({ snapshot, first, entries }: RecoveredState<unknown, unknown>): void {
+  load({ snapshot, first, entries }: RecoveredState<unknown, unknown>): void {
     this.#snapshot = snapshot
     this.#first = first
     this.#entries = [...entries]

@@ -36,7 +36,7 @@ export class Draws {
   }
 }
 
-/** One named sequence of draws. */
+/** A named stream of random numbers. */
 export class Stream {
   readonly name: string
   readonly #base: number
@@ -54,7 +54,7 @@ export class Stream {
     return this.#count
   }
 
-  /** A number in [0, 1). */
+  /** Returns a number in [0, 1). */
   next(): number {
     const k = this.#count++
     return this.#forced?.get(k) ?? mix(this.#base + Math.imul(k, 0x9e3779b9)) / 0x1_0000_0000

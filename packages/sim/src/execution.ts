@@ -85,7 +85,7 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   /** The virtual time at which it ended, in microseconds. */
   readonly end: number
   readonly clients: readonly NodeId[]
-  /** Messages that the network lost or duplicated, by the name of the draw that decided it. */
+  /** The names of the random draws that lost or duplicated a message. */
   readonly accidents: readonly string[]
 }
 
@@ -244,7 +244,7 @@ export class Execution<Config, Op, Value> {
     const world = this.#world
     const running = world.nodes.get(id)?.running
     const at = Math.max(world.now, microseconds(atMs))
-    running?.timers.set(timer, world.alarm(at, running, timer, -1))
+    running?.timers.set(timer, world.scheduleTimer(at, running, timer, -1))
   }
 
   /** The current status of all nodes and services. */
@@ -314,7 +314,7 @@ export class Execution<Config, Op, Value> {
     world.at(microseconds(healMs), () => {
       this.#phase('heal')
       planned.heal()
-      world.network.calm = true
+      world.network.isReliable = true
       this.#phase('quiet')
     })
     world.at(microseconds(healMs + quietMs), () => this.#phase('final'))

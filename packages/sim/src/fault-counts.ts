@@ -21,20 +21,23 @@ export interface FaultCounts {
 
 const none: FaultCount = { injected: 0, skipped: 0, runsWithoutTarget: 0 }
 
-/** Counts the faults of one run. `named` says for each kind of its profile whether it had a target. */
+/** Counts the faults of one run. `hasTarget` says for each kind of its profile whether it had a target. */
 export function countFaults(
   { scenario, skipped = new Map() }: Pick<Run<unknown>, 'scenario' | 'skipped'>,
-  named: ReadonlyMap<string, boolean>,
+  hasTarget: ReadonlyMap<string, boolean>,
 ): FaultCounts {
   const planned = scenario.faults.map(kindOf)
-  const kinds = Array.from(new Set([...named.keys(), ...planned]), (kind): [string, FaultCount] => [
-    kind,
-    {
-      injected: planned.filter((one) => one === kind).length - (skipped.get(kind) ?? 0),
-      skipped: skipped.get(kind) ?? 0,
-      runsWithoutTarget: named.get(kind) === false ? 1 : 0,
-    },
-  ])
+  const kinds = Array.from(
+    new Set([...hasTarget.keys(), ...planned]),
+    (kind): [string, FaultCount] => [
+      kind,
+      {
+        injected: planned.filter((one) => one === kind).length - (skipped.get(kind) ?? 0),
+        skipped: skipped.get(kind) ?? 0,
+        runsWithoutTarget: hasTarget.get(kind) === false ? 1 : 0,
+      },
+    ],
+  )
   const runsWithoutLiveness = skipped.get('liveness') ?? 0
   return { runs: 1, kinds: Object.fromEntries(kinds), runsWithoutLiveness }
 }

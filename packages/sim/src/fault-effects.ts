@@ -5,7 +5,7 @@ import type { SimNode } from './node.ts'
 import { SimClient } from './sim-client.ts'
 import type { Link } from './topology.ts'
 
-/** A fault of one participant itself, and not of its links. */
+/** A fault that targets a participant rather than a link. */
 export type ParticipantFault = Extract<
   Fault,
   {

@@ -63,7 +63,7 @@ export class Faults {
   plan(faults: readonly TimedFault[]): void {
     for (const fault of faults) {
       this.#world.at(microseconds(fault.at), () => {
-        if (fault.ifSpare === true && !this.#isSpare(fault)) return this.skip(kindOf(fault))
+        if (fault.ifSpare === true && !this.#toleratesLoss(fault)) return this.skip(kindOf(fault))
         // It is still applied, because its end can matter: a second crash restarts a node that is down.
         if (!this.#hasEffect(fault)) this.skip(kindOf(fault))
         const undo = this.apply(fault)
@@ -175,7 +175,7 @@ export class Faults {
       case 'lose-disk':
         this.#lostDisks.add(node.id)
         this.#originalDisks.delete(node.id)
-        world.giveDisk(node, 'empty', emptyDisk)
+        world.replaceDisk(node, 'empty', emptyDisk)
         return () => this.#restart(node)
       case 'swap-disk':
         this.#lostDisks.add(node.id)
@@ -274,19 +274,19 @@ export class Faults {
     return this.#world.nodes.get(id) ?? this.#world.clients.get(id)
   }
 
-  /** The links carry nothing until their ends notice and connect again, as the live host does. */
+  /** Drops all traffic on the node's links until the idle timeout, after which the live host would reconnect. */
   #silence(name: string): Undo {
-    let mend: Undo | undefined = this.#onLinks({ do: 'isolate', node: name })
+    let reconnect: Undo | undefined = this.#onLinks({ do: 'isolate', node: name })
     const undo = (): void => {
-      mend?.()
-      mend = undefined
+      reconnect?.()
+      reconnect = undefined
     }
     this.#world.at(this.#world.now + microseconds(linkSilenceMs), undo)
     return undo
   }
 
   /** Whether the cluster tolerates losing this fault's disk in addition to those already lost. */
-  #isSpare(fault: Fault): boolean {
+  #toleratesLoss(fault: Fault): boolean {
     const id = 'node' in fault ? this.#id(fault.node) : undefined
     if (id === undefined) return false
     const before = [...this.#lostDisks].filter((one) => one !== id)
@@ -354,14 +354,14 @@ export class Faults {
   }
 
   #swap(node: SimNode, name: 'foreign' | 'copied', disk: DetachedDisk, owner?: number): void {
-    const own = this.#world.giveDisk(node, name, disk, owner)
+    const own = this.#world.replaceDisk(node, name, disk, owner)
     if (!this.#originalDisks.has(node.id)) this.#originalDisks.set(node.id, own)
   }
 
   /** Restores the disk that was swapped out. */
   #restoreDisk(node: SimNode): void {
     const own = this.#originalDisks.get(node.id)
-    if (own !== undefined) this.#world.giveDisk(node, 'own', own)
+    if (own !== undefined) this.#world.replaceDisk(node, 'own', own)
     this.#originalDisks.delete(node.id)
   }
 
@@ -391,7 +391,7 @@ export class Faults {
       '',
       offset,
     )
-    if ('disk' in owner) world.show(owner, row)
+    if ('disk' in owner) world.notifyObserver(owner, row)
     return () => this.#clock(owner, jump === undefined ? undefined : -jump, before)
   }
 

@@ -9,15 +9,15 @@
  */
 import type { Draw, Lab } from './lab/lab.ts'
 import type { Scenario } from './scenario.ts'
-import { drawer, writeOut } from './write-out.ts'
+import { seededDraw, writeOut } from './write-out.ts'
 
 /** The number of unguided runs at the start. */
-const plainRuns = 12
-/** The other runs stay unguided, for the failures that no mark leads to. */
-const variedShare = 0.85
+const unguidedRuns = 12
+/** The share of later runs that are guided. The rest stay random, for the failures that no mark leads to. */
+const guidedShare = 0.85
 const inheritedShare = 0.9
 /** At most one run in this many is a parent. */
-const parentAmong = 4
+const runsPerParent = 4
 const parentsMax = 16
 /** The draws of settings, and of the kinds of fault in a run. Work and times always come from the seed. */
 const heritable = /^(?:settings\/|faults\/leave out )/
@@ -55,9 +55,9 @@ export class Guidance<Config, Op, Value> {
   }
 
   variant(seed: number): Variant<Config, Op> {
-    const own = drawer(seed)
-    const isVaried = this.#runs >= plainRuns && own('guidance/vary') < variedShare
-    const parents = isVaried ? this.#parents.slice(0, this.#runs / parentAmong) : []
+    const own = seededDraw(seed)
+    const isGuided = this.#runs >= unguidedRuns && own('guidance/vary') < guidedShare
+    const parents = isGuided ? this.#parents.slice(0, this.#runs / runsPerParent) : []
     const draws = new Map<string, readonly number[]>()
     const draw: Draw = (label) => {
       const fresh = own(label)

@@ -2,7 +2,7 @@ import { traceKinds } from '@lockstep/process'
 import * as v from 'valibot'
 import { pictureKinds } from './lab/pictures.ts'
 
-/** Longer texts and guides are refused: a guide travels in a link, and is shown as it is. */
+/** Size limits: a guide is embedded in a link, and is displayed verbatim. */
 const textMax = 2_000
 const stepsMax = 60
 const listMax = 16

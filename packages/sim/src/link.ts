@@ -8,11 +8,11 @@ import { ScenarioError } from './scenario-error.ts'
 /** The maximum decompressed size of a link, in bytes. */
 const bytesMax = 4 << 20
 
-/** A packed link is never longer than this: base64 takes a third more than bytes that cannot shrink. */
+/** The maximum length of a link. Base64 adds a third to incompressible data. */
 const charactersMax = 6 << 20
 
-/** A kilobyte unpacks to a megabyte at most, so the limit is noticed early. */
-const pieceBytes = 1024
+/** The chunk size for inflating. A kilobyte expands to a megabyte at most, so an oversized link fails early. */
+const chunkBytes = 1024
 
 /**
  * A scenario, or the answer to a challenge, as the fragment of a link: a checksum, a dot, and deflated JSON
@@ -61,22 +61,22 @@ function packedIn(pasted: string): string | undefined {
 /** Inflates piece by piece, so that a small link cannot fill the memory. */
 function unpacked(text: string): string {
   const packed = base64urlnopad.decode(text)
-  const pieces: Uint8Array[] = []
+  const chunks: Uint8Array[] = []
   let bytes = 0
-  const inflate = new Inflate((piece) => {
-    bytes += piece.length
+  const inflate = new Inflate((chunk) => {
+    bytes += chunk.length
     if (bytes > bytesMax) throw new RangeError('the link unpacks to too much')
-    pieces.push(piece)
+    chunks.push(chunk)
   })
-  for (let from = 0; from < packed.length; from += pieceBytes) {
-    const to = from + pieceBytes
+  for (let from = 0; from < packed.length; from += chunkBytes) {
+    const to = from + chunkBytes
     inflate.push(packed.subarray(from, to), to >= packed.length)
   }
   const all = new Uint8Array(bytes)
   let at = 0
-  for (const piece of pieces) {
-    all.set(piece, at)
-    at += piece.length
+  for (const chunk of chunks) {
+    all.set(chunk, at)
+    at += chunk.length
   }
   return strFromU8(all)
 }

@@ -14,7 +14,7 @@ export interface NetworkRuntime {
   /** The row of the event that is being handled. */
   readonly cause: number
   readonly trace: Trace
-  arrive(at: number, link: Link, message: Message, row: number): void
+  scheduleArrival(at: number, link: Link, message: Message, row: number): void
 }
 
 /** Carries messages along links, with delay, loss, duplication and reordering. */
@@ -25,7 +25,7 @@ export class Network {
   readonly #encodes: boolean
   readonly #delayOf: Lab['delayOf']
   /** Whether random loss and duplication are switched off. */
-  calm = false
+  isReliable = false
   /** Called first for each message. Returns `true` to take over its delivery. */
   intercept: ((link: Link, message: Message, row: number) => boolean) | undefined
   /** How many messages were sent, duplicates by the network not counted. */
@@ -58,7 +58,7 @@ export class Network {
     this.sent++
     if (this.intercept?.(link, message, row) === true) return
     if (link.from === link.to) {
-      runtime.arrive(now, link, message, row)
+      runtime.scheduleArrival(now, link, message, row)
       return
     }
     if (link.cuts > 0) {
@@ -66,7 +66,7 @@ export class Network {
       return
     }
     const net = this.#net
-    if (link.loss.chance(Math.max(this.calm ? 0 : net.loss, link.extraLoss))) {
+    if (link.loss.chance(Math.max(this.isReliable ? 0 : net.loss, link.extraLoss))) {
       this.accidents.push(`${link.loss.name}#${link.loss.count - 1}`)
       this.#drop(from.index, link.to.index, row, message, 'loss')
       return
@@ -76,8 +76,8 @@ export class Network {
       this.#drop(from.index, link.to.index, row, message, 'refused')
       return
     }
-    runtime.arrive(this.arrival(link), link, delivered, row)
-    if (link.duplicate.chance(this.calm ? 0 : net.duplicate)) {
+    runtime.scheduleArrival(this.arrival(link), link, delivered, row)
+    if (link.duplicate.chance(this.isReliable ? 0 : net.duplicate)) {
       this.accidents.push(`${link.duplicate.name}#${link.duplicate.count - 1}`)
       const again = trace.add(
         now,
@@ -90,7 +90,7 @@ export class Network {
         0,
         message,
       )
-      runtime.arrive(this.arrival(link), link, delivered, again)
+      runtime.scheduleArrival(this.arrival(link), link, delivered, again)
     }
   }
 
@@ -104,7 +104,7 @@ export class Network {
     const row = trace.add(now, steps, rows.intrude, receiver, sender, cause, stranger, 0)
     const sent = trace.add(now, steps, rows.send, sender, receiver, row, message.type, 0, message)
     // Without a draw, all other messages keep their delays.
-    this.#runtime.arrive(now + microseconds(this.#net.delayMinMs), link, message, sent)
+    this.#runtime.scheduleArrival(now + microseconds(this.#net.delayMinMs), link, message, sent)
   }
 
   /** Delivers a message, unless its link is now cut or its receiver is down. */

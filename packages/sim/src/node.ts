@@ -16,8 +16,8 @@ import type { Arrival, Endpoint, Link } from './topology.ts'
 import { rows, type Trace } from './trace.ts'
 
 /**
- * A timer that was set. `at <= due`: a timer that is set to a later time stays where it is in the heap,
- * and goes back into the heap when it comes out too early. It is stale once another of its name replaced it.
+ * A pending timer. `at <= due`: a postponed timer keeps its position in the heap, and is requeued if it is
+ * popped early. It is stale once another timer of the same name has replaced it.
  */
 export interface TimerEvent extends EventKey {
   readonly kind: 'alarm'
@@ -79,12 +79,12 @@ export interface NodeRuntime {
   readonly draws: Draws
   readonly network: Network
   readonly isScheduled: boolean
-  alarm(at: number, running: Incarnation, name: string, row: number): TimerEvent
+  scheduleTimer(at: number, running: Incarnation, name: string, row: number): TimerEvent
   accept(node: SimNode, arrival: Arrival): void
-  marked(node: SimNode, name: string, data: unknown): void
+  recordMark(node: SimNode, name: string, data: unknown): void
   freeze(value: unknown): void
   /** Returns a value as the disk stores it. */
-  written<Value>(value: Value): Value
+  toStored<Value>(value: Value): Value
 }
 
 /** A simulated server: the state that outlives its incarnations. */
@@ -110,7 +110,7 @@ export class SimNode implements Endpoint {
   backlog: NodeEvent[] = []
   /** Extra latency of each sync, in microseconds. */
   stall = 0
-  /** Microseconds that the process works for each unit of work. */
+  /** The processing delay per unit of `Lab.effort`, in microseconds. */
   throttle = 0
   /** When the process will have handled all events received so far. */
   freeAt = 0
@@ -176,7 +176,7 @@ export class Incarnation implements Context {
   effectsLeft: number = Number.POSITIVE_INFINITY
   /** Whether a graceful shutdown was requested. */
   isStopping = false
-  /** How many writes must be durable before a process that has finished is ended; `undefined` until it has. */
+  /** The number of writes that must be durable before the process exits; `undefined` until its shutdown is done. */
   finishedWrites: number | undefined
   readonly #world: NodeRuntime
   readonly #startedAt: number
@@ -255,7 +255,7 @@ export class Incarnation implements Context {
     )
     const set = this.timers.get(name)
     if (set === undefined || set.at > at) {
-      this.timers.set(name, world.alarm(at, this, name, row))
+      this.timers.set(name, world.scheduleTimer(at, this, name, row))
       return
     }
     set.due = at
@@ -274,7 +274,7 @@ export class Incarnation implements Context {
     const { disk, index } = this.node
     if (--this.effectsLeft < 0) return disk.durablePosition + disk.unsynced + 1
     const world = this.#world
-    const position = disk.append(world.written(entry))
+    const position = disk.append(world.toStored(entry))
     world.trace.add(
       world.now,
       world.steps,
@@ -291,7 +291,7 @@ export class Incarnation implements Context {
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
     if (--this.effectsLeft < 0) return
-    this.node.disk.save(this.#world.written(snapshot), keepFrom)
+    this.node.disk.save(this.#world.toStored(snapshot), keepFrom)
     this.#saved(snapshot, keepFrom)
   }
 
@@ -299,7 +299,7 @@ export class Incarnation implements Context {
     if (--this.effectsLeft < 0) return
     const drawn = this.#world.isScheduled ? 0 : this.#world.draws.next(`compact ${this.id}`)
     const syncs = 1 + Math.floor(compactSyncsMax * drawn)
-    this.node.disk.compact(this.#world.written(snapshot), keepFrom, syncs)
+    this.node.disk.compact(this.#world.toStored(snapshot), keepFrom, syncs)
     this.#saved(snapshot, keepFrom)
   }
 
@@ -318,13 +318,13 @@ export class Incarnation implements Context {
     )
   }
 
-  /** The process has finished: it ends once all that it wrote by now is durable. */
+  /** Called when the process has shut down. It exits once its writes so far are durable. */
   finished(): void {
     this.finishedWrites ??= this.node.disk.writes
   }
 
   mark(name: string, data?: unknown): void {
     if (this.effectsLeft < 0) return
-    this.#world.marked(this.node, name, data)
+    this.#world.recordMark(this.node, name, data)
   }
 }

@@ -5,7 +5,7 @@ import type { Scenario } from './scenario.ts'
 /**
  * Runs a scenario to its end and checks it.
  *
- * The phases: set-up, faults, heal, quiet, final reads, judgement. Invariants are checked after every step.
+ * The phases: setup, faults, heal, quiet, final reads, checking. Invariants are checked after every step.
  * Throws a `ScenarioError` for a scenario that the lab cannot run.
  */
 export async function run<Config, Op, Value>(

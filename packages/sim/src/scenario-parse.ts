@@ -11,64 +11,86 @@ const hourMs = 3_600_000
 /** Clocks may be wrong by a century. */
 const centuryMs = 3_155_760_000_000
 /** The maximum length of a scenario's lists. */
-const partsMax = 10_000
+const listLengthMax = 10_000
 const operationsMax = 100_000
 /** A script may give each operation a client of its own. */
 const scriptClientsMax = 512
 /** How deep the data of a scenario may be. */
 const levelsMax = 32
 
-const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(0xffff_ffff))
-const span = v.pipe(v.number(), v.minValue(0), v.maxValue(hourMs))
-const clockSpan = v.pipe(v.number(), v.minValue(-centuryMs), v.maxValue(centuryMs))
+const uint32 = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(0xffff_ffff))
+const duration = v.pipe(v.number(), v.minValue(0), v.maxValue(hourMs))
+const clockOffset = v.pipe(v.number(), v.minValue(-centuryMs), v.maxValue(centuryMs))
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
 const nodes = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(25))
 
-const at = { at: span, for: v.optional(span) }
-const ofDisk = { ...at, ifSpare: v.optional(v.boolean()) }
+const timing = { at: duration, for: v.optional(duration) }
+const diskFaultFields = { ...timing, ifSpare: v.optional(v.boolean()) }
 const fault = v.variant('do', [
-  v.strictObject({ do: v.literal('crash'), node: id, effects: v.optional(whole), ...at }),
-  v.strictObject({ do: v.literal('stop'), node: id, ...at }),
-  v.strictObject({ do: v.literal('restart'), node: id, wipe: v.optional(v.boolean()), ...at }),
-  v.strictObject({ do: v.literal('pause'), node: id, ...at }),
-  v.strictObject({ do: v.literal('resume'), node: id, ...at }),
-  v.strictObject({ do: v.literal('cut'), from: id, to: id, both: v.optional(v.boolean()), ...at }),
-  v.strictObject({ do: v.literal('mend'), from: id, to: id, both: v.optional(v.boolean()), ...at }),
-  v.strictObject({ do: v.literal('isolate'), node: id, ...at }),
-  v.strictObject({ do: v.literal('silence'), node: id, ...at }),
+  v.strictObject({ do: v.literal('crash'), node: id, effects: v.optional(uint32), ...timing }),
+  v.strictObject({ do: v.literal('stop'), node: id, ...timing }),
+  v.strictObject({ do: v.literal('restart'), node: id, wipe: v.optional(v.boolean()), ...timing }),
+  v.strictObject({ do: v.literal('pause'), node: id, ...timing }),
+  v.strictObject({ do: v.literal('resume'), node: id, ...timing }),
+  v.strictObject({
+    do: v.literal('cut'),
+    from: id,
+    to: id,
+    both: v.optional(v.boolean()),
+    ...timing,
+  }),
+  v.strictObject({
+    do: v.literal('mend'),
+    from: id,
+    to: id,
+    both: v.optional(v.boolean()),
+    ...timing,
+  }),
+  v.strictObject({ do: v.literal('isolate'), node: id, ...timing }),
+  v.strictObject({ do: v.literal('silence'), node: id, ...timing }),
   v.strictObject({
     do: v.literal('partition'),
     groups: v.pipe(v.array(v.pipe(v.array(id), v.maxLength(64))), v.maxLength(64)),
-    ...at,
+    ...timing,
   }),
-  v.strictObject({ do: v.literal('slow'), from: id, to: id, by: span, ...at }),
-  v.strictObject({ do: v.literal('lose'), from: id, to: id, share, ...at }),
-  v.strictObject({ do: v.literal('stall'), node: id, by: span, ...at }),
+  v.strictObject({ do: v.literal('slow'), from: id, to: id, by: duration, ...timing }),
+  v.strictObject({ do: v.literal('lose'), from: id, to: id, share, ...timing }),
+  v.strictObject({ do: v.literal('stall'), node: id, by: duration, ...timing }),
   v.strictObject({
     do: v.literal('clock'),
     node: id,
-    jump: v.optional(clockSpan),
+    jump: v.optional(clockOffset),
     rate: v.optional(v.pipe(v.number(), v.minValue(0.01), v.maxValue(100))),
-    ...at,
+    ...timing,
   }),
-  v.strictObject({ do: v.literal('throttle'), node: id, by: span, ...at }),
-  v.strictObject({ do: v.literal('lose-disk'), node: id, ...ofDisk }),
-  v.strictObject({ do: v.literal('swap-disk'), node: id, from: v.optional(id), ...ofDisk }),
-  v.strictObject({ do: v.literal('intrude'), stranger: id, from: id, to: id, ...at }),
-  v.strictObject({ do: v.literal('heal'), ...at }),
+  v.strictObject({ do: v.literal('throttle'), node: id, by: duration, ...timing }),
+  v.strictObject({ do: v.literal('lose-disk'), node: id, ...diskFaultFields }),
+  v.strictObject({
+    do: v.literal('swap-disk'),
+    node: id,
+    from: v.optional(id),
+    ...diskFaultFields,
+  }),
+  v.strictObject({ do: v.literal('intrude'), stranger: id, from: id, to: id, ...timing }),
+  v.strictObject({ do: v.literal('heal'), ...timing }),
 ])
 
 const label = v.pipe(v.string(), v.maxLength(200))
 const scheduled = v.variant('do', [
-  v.strictObject({ do: v.literal('deliver'), node: id, from: id, number: whole, type: label }),
-  v.strictObject({ do: v.literal('timeout'), node: id, timer: label, passesMs: v.optional(span) }),
+  v.strictObject({ do: v.literal('deliver'), node: id, from: id, number: uint32, type: label }),
+  v.strictObject({
+    do: v.literal('timeout'),
+    node: id,
+    timer: label,
+    passesMs: v.optional(duration),
+  }),
   v.strictObject({ do: v.literal('request'), node: id, name: label }),
   v.strictObject({ do: v.literal('hang-up'), node: id, from: id }),
   v.strictObject({ do: v.picklist(['sync', 'restart', 'lose-disk']), node: id }),
 ])
 
-const weight = v.optional(span)
+const weight = v.optional(duration)
 const profile = v.strictObject({
   everyMs: v.pipe(v.number(), v.minValue(1), v.maxValue(hourMs)),
   kinds: v.strictObject(Object.fromEntries(faultKinds.map((kind) => [kind, weight]))),
@@ -79,20 +101,22 @@ const profile = v.strictObject({
 
 const net = v.partial(
   v.strictObject({
-    delayMinMs: span,
-    delaySpreadMs: span,
+    delayMinMs: duration,
+    delaySpreadMs: duration,
     tailShare: share,
-    tailMs: span,
+    tailMs: duration,
     loss: share,
     duplicate: share,
     fifo: v.boolean(),
     hangUps: v.boolean(),
   }),
 )
-const disk = v.partial(v.strictObject({ syncMinMs: span, syncSpreadMs: span, loseAll: share }))
+const disk = v.partial(
+  v.strictObject({ syncMinMs: duration, syncSpreadMs: duration, loseAll: share }),
+)
 const clocks = v.partial(
   v.strictObject({
-    skewMs: v.pipe(clockSpan, v.minValue(0)),
+    skewMs: v.pipe(clockOffset, v.minValue(0)),
     drift: v.pipe(v.number(), v.minValue(0), v.maxValue(0.5)),
   }),
 )
@@ -100,30 +124,32 @@ const clocks = v.partial(
 const generated = {
   clients: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(64)),
   operations: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(operationsMax)),
-  thinkMs: span,
-  timeoutMs: v.pipe(span, v.minValue(1)),
+  thinkMs: duration,
+  timeoutMs: v.pipe(duration, v.minValue(1)),
 }
 
 function schema(lab: Lab): v.GenericSchema {
   const operation = lab.schemas.op
   const knobs = Object.keys(lab.knobs).map((knob) => [
     knob,
-    v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(partsMax))),
+    v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(listLengthMax))),
   ])
   // An earlier release repeated the number of nodes here. It is read, and has no effect.
-  const former = { nodes: v.optional(nodes) }
-  const drawn = v.strictObject({ ...generated, ...former, ...Object.fromEntries(knobs) })
+  const legacy = { nodes: v.optional(nodes) }
+  const drawn = v.strictObject({ ...generated, ...legacy, ...Object.fromEntries(knobs) })
   const scripted = v.strictObject({
     script: v.pipe(
-      v.array(v.strictTuple([v.pipe(whole, v.maxValue(scriptClientsMax - 1)), span, operation])),
+      v.array(
+        v.strictTuple([v.pipe(uint32, v.maxValue(scriptClientsMax - 1)), duration, operation]),
+      ),
       v.maxLength(operationsMax),
     ),
-    timeoutMs: v.pipe(span, v.minValue(1)),
+    timeoutMs: v.pipe(duration, v.minValue(1)),
   })
   return v.strictObject({
     v: v.literal(1),
     lab: v.literal(lab.name),
-    seed: v.pipe(whole, v.maxValue(0xffff_ffff)),
+    seed: v.pipe(uint32, v.maxValue(0xffff_ffff)),
     nodes,
     flaws: v.optional(
       v.pipe(v.array(v.picklist(lab.flaws.map(({ name }) => name))), v.maxLength(64)),
@@ -134,14 +160,16 @@ function schema(lab: Lab): v.GenericSchema {
     clocks: v.optional(clocks),
     work: v.lazy((input) => (isObject(input) && 'script' in input ? scripted : drawn)),
     encodes: v.optional(v.boolean()),
-    hand: v.optional(v.pipe(v.array(v.strictTuple([span, operation])), v.maxLength(partsMax))),
-    faults: v.lazy((input) =>
-      Array.isArray(input) ? v.pipe(v.array(fault), v.maxLength(partsMax)) : profile,
+    hand: v.optional(
+      v.pipe(v.array(v.strictTuple([duration, operation])), v.maxLength(listLengthMax)),
     ),
-    schedule: v.optional(v.pipe(v.array(scheduled), v.maxLength(partsMax))),
+    faults: v.lazy((input) =>
+      Array.isArray(input) ? v.pipe(v.array(fault), v.maxLength(listLengthMax)) : profile,
+    ),
+    schedule: v.optional(v.pipe(v.array(scheduled), v.maxLength(listLengthMax))),
     forced: v.optional(v.pipe(v.record(label, share), v.maxEntries(operationsMax))),
     healMs: v.pipe(v.number(), v.minValue(1), v.maxValue(hourMs)),
-    quietMs: span,
+    quietMs: duration,
     guide: v.optional(guideSchema),
   })
 }
@@ -172,7 +200,7 @@ export function parseScenario(input: unknown, labs: readonly Lab[]): Scenario {
 /** Refuses a profile that would draw too many faults. */
 function checkFaults(scenario: Scenario): Scenario {
   const { faults, healMs } = scenario
-  const least = Math.ceil(healMs / partsMax)
+  const least = Math.ceil(healMs / listLengthMax)
   if (isProfile(faults) && faults.everyMs < least) {
     throw new ScenarioError('faults.everyMs', atLeast(least), faults.everyMs)
   }

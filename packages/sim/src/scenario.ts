@@ -132,7 +132,7 @@ export type ScheduledEvent =
 export interface Scenario<Config = object, Op = unknown> {
   readonly v: 1
   readonly lab: string
-  /** A whole number from 0 to 2^32 - 1. */
+  /** An integer from 0 to 2^32 - 1. */
   readonly seed: number
   /** How many nodes, from 1. */
   readonly nodes: number
@@ -154,7 +154,7 @@ export interface Scenario<Config = object, Op = unknown> {
    * the run continues normally. `explore` writes its counterexamples in this form.
    */
   readonly schedule?: readonly ScheduledEvent[]
-  /** Draws whose outcome is set, by name, such as `loss n3>n1#8`. */
+  /** Overrides for random draws, by name, such as `loss n3>n1#8`. */
   readonly forced?: Readonly<Record<string, number>>
   /** When all faults are undone and the network stops losing and duplicating messages, from the start of the run. */
   readonly healMs: Milliseconds

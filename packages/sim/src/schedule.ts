@@ -76,7 +76,7 @@ export class Schedule {
     this.#nodes = nodes
     world.isScheduled = true
     world.network.intercept = (link, message, row) => this.#intercept(world, link, message, row)
-    for (const { clock } of world.nodes.values()) clock.hold(0, true)
+    for (const { clock } of world.nodes.values()) clock.setFrozen(0, true)
     const at = (ms: Milliseconds, act: () => void): void => {
       const apply = (): void => {
         if (world.isScheduled) act()
@@ -97,7 +97,15 @@ export class Schedule {
   #intercept(world: SimWorld, link: Link, message: Message, row: number): boolean {
     const { from, to } = link
     if (from.id === scheduledClientId) {
-      world.reach({ kind: 'arrival', at: world.now, order: 0, link, message, row, received: false })
+      world.dispatch({
+        kind: 'arrival',
+        at: world.now,
+        order: 0,
+        link,
+        message,
+        row,
+        received: false,
+      })
       return true
     }
     if (to.id === scheduledClientId) {
@@ -132,7 +140,7 @@ export class Schedule {
     }
     world.steps++
     if (event.do === 'restart') world.crash(node)
-    else world.giveDisk(node, 'empty', emptyDisk)
+    else world.replaceDisk(node, 'empty', emptyDisk)
     world.start(node)
     return true
   }
@@ -146,7 +154,7 @@ export class Schedule {
         const arrival = this.#wanted.get(key)
         if (arrival?.message.type !== event.type || arrival.link.cuts > 0) return false
         this.#wanted.delete(key)
-        world.reach(arrival)
+        world.dispatch(arrival)
         return true
       }
       case 'timeout':
@@ -163,13 +171,13 @@ export class Schedule {
       }
       case 'hang-up': {
         const link = world.nodes.get(event.from)?.links.get(node.id)
-        if (link !== undefined) world.reach({ kind: 'hang-up', ...due, link, running, row: -1 })
+        if (link !== undefined) world.dispatch({ kind: 'hang-up', ...due, link, running, row: -1 })
         return link !== undefined
       }
       case 'sync':
         if (node.disk.unsynced === 0) return false
         node.disk.beginSync()
-        world.reach({ kind: 'sync', ...due, running, row: -1, finished: false })
+        world.dispatch({ kind: 'sync', ...due, running, row: -1, finished: false })
         return true
       case 'restart':
       case 'lose-disk':
@@ -188,7 +196,7 @@ export class Schedule {
       if (arrival !== undefined) world.network.lose(arrival.link, arrival.message, arrival.row)
     }
     for (const node of world.nodes.values()) {
-      node.clock.hold(world.now, false)
+      node.clock.setFrozen(world.now, false)
       const { running } = node
       if (running === undefined) continue
       world.beginSync(node, running)
@@ -196,7 +204,7 @@ export class Schedule {
         const at = world.now + due - armedAt
         const { now, steps, trace } = world
         const armed = trace.add(now, steps, rows.arm, node.index, -1, row, name, at)
-        running.timers.set(name, world.alarm(at, running, name, armed))
+        running.timers.set(name, world.scheduleTimer(at, running, name, armed))
       }
     }
   }
@@ -216,11 +224,11 @@ export class Schedule {
 }
 
 function tryFire(world: SimWorld, running: Incarnation, timer: string, passesMs: number): boolean {
-  const alarm = running.timers.get(timer)
-  if (alarm === undefined) return false
-  running.node.clock.pass(microseconds(passesMs))
-  alarm.due = world.now
-  world.reach(alarm)
+  const timerEvent = running.timers.get(timer)
+  if (timerEvent === undefined) return false
+  running.node.clock.advance(microseconds(passesMs))
+  timerEvent.due = world.now
+  world.dispatch(timerEvent)
   return true
 }
 

@@ -60,8 +60,8 @@ export async function shrink<Config, Op, Value>(
   const first = await run(lab, written, options)
   if (first.verdict.is !== 'violated') return undefined
   search.by = first.verdict.by
-  let best: ResolvedScenario<Config, Op> = await search.forceAccidents(written, first.accidents)
-  best = await search.fewerParts(best)
+  let best: ResolvedScenario<Config, Op> = await search.pinNetworkFaults(written, first.accidents)
+  best = await search.removeElements(best)
   for (const seeds of SEEDS_PER_REMOVAL) {
     search.seedsPerRemoval = seeds
     best = await search.toFixedPoint(best)
@@ -101,10 +101,10 @@ class Shrinker<Config, Op, Value> {
   /** The candidate, under its seed or another, if the same checker fails; else `undefined`. */
   async violating(
     candidate: ResolvedScenario<Config, Op>,
-    partsLeftOut = 1,
+    removedCount = 1,
   ): Promise<ResolvedScenario<Config, Op> | undefined> {
     if (this.#options.isAllowed?.(candidate) === false) return undefined
-    const others = Math.min(SEEDS_MAX, this.seedsPerRemoval * partsLeftOut)
+    const others = Math.min(SEEDS_MAX, this.seedsPerRemoval * removedCount)
     for (let other = 0; other <= others; other++) {
       if (this.runs >= (this.#options.runsMax ?? 5000)) return undefined
       this.runs++
@@ -127,8 +127,8 @@ class Shrinker<Config, Op, Value> {
     let best = scenario
     for (let before = ''; before !== JSON.stringify(sizeOf(best)); ) {
       before = JSON.stringify(sizeOf(best))
-      best = await this.forceAccidents(best, [])
-      best = await this.fewerParts(best)
+      best = await this.pinNetworkFaults(best, [])
+      best = await this.removeElements(best)
       best = await this.fewerNodes(best)
       best = await this.shorter(best)
       best = await this.simpler(best)
@@ -144,21 +144,26 @@ class Shrinker<Config, Op, Value> {
   }
 
   /** Replaces random loss and duplication with forced draws, if the violation remains. */
-  async forceAccidents(
+  async pinNetworkFaults(
     scenario: ResolvedScenario<Config, Op>,
     accidents: readonly string[],
   ): Promise<ResolvedScenario<Config, Op>> {
-    const calm = { ...scenario, forced: {}, net: { ...scenario.net, loss: 0, duplicate: 0 } }
-    const calmed = await this.violating(calm, Object.keys(scenario.forced).length)
-    if (calmed !== undefined) return calmed
-    return this.keepIf({ ...calm, forced: withAccidents(scenario.forced, accidents) }, scenario)
+    const reliable = { ...scenario, forced: {}, net: { ...scenario.net, loss: 0, duplicate: 0 } }
+    const stillFailing = await this.violating(reliable, Object.keys(scenario.forced).length)
+    if (stillFailing !== undefined) return stillFailing
+    return this.keepIf(
+      { ...reliable, forced: withForcedDraws(scenario.forced, accidents) },
+      scenario,
+    )
   }
 
   /** Removes faults, operations and forced draws. The kind that goes first shrinks most, so both orders are tried. */
-  async fewerParts(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
+  async removeElements(
+    scenario: ResolvedScenario<Config, Op>,
+  ): Promise<ResolvedScenario<Config, Op>> {
     const oneWay = await this.#fewerOperations(await this.#fewerFaults(scenario))
     const otherWay = await this.#fewerFaults(await this.#fewerOperations(scenario))
-    return this.#fewerForced(partsOf(oneWay) <= partsOf(otherWay) ? oneWay : otherWay)
+    return this.#fewerForced(elementCount(oneWay) <= elementCount(otherWay) ? oneWay : otherWay)
   }
 
   #fewerFaults(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
@@ -181,12 +186,12 @@ class Shrinker<Config, Op, Value> {
   }
 
   /** Removes as many elements as possible; fast-check walks the tree of candidates. */
-  async #fewer<Part>(
+  async #fewer<Element>(
     scenario: ResolvedScenario<Config, Op>,
-    parts: readonly Part[],
-    withParts: (
+    parts: readonly Element[],
+    withElements: (
       scenario: ResolvedScenario<Config, Op>,
-      parts: readonly Part[],
+      parts: readonly Element[],
     ) => ResolvedScenario<Config, Op>,
   ): Promise<ResolvedScenario<Config, Op>> {
     let best = scenario
@@ -194,7 +199,7 @@ class Shrinker<Config, Op, Value> {
     // Live nodes load this package too, and fast-check would take megabytes of their memory.
     const { leaveOut } = await import('./leave-out.ts')
     await leaveOut(parts, async (kept) => {
-      const smaller = await this.violating(withParts(best, kept), left - kept.length)
+      const smaller = await this.violating(withElements(best, kept), left - kept.length)
       if (smaller === undefined) return false
       best = smaller
       left = kept.length
@@ -203,7 +208,7 @@ class Shrinker<Config, Op, Value> {
     return best
   }
 
-  /** Goes back to the lab's own settings and to round times, one by one. */
+  /** Resets settings to the lab's defaults and rounds fault times, one by one. */
   async simpler(scenario: ResolvedScenario<Config, Op>): Promise<ResolvedScenario<Config, Op>> {
     const { config, net, disk, clocks } = this.#lab
     const { encodes: _, ...passed } = scenario
@@ -252,7 +257,7 @@ class Shrinker<Config, Op, Value> {
   }
 }
 
-function partsOf<Config, Op>({ faults, work }: ResolvedScenario<Config, Op>): number {
+function elementCount<Config, Op>({ faults, work }: ResolvedScenario<Config, Op>): number {
   return faults.length + work.script.length
 }
 
@@ -262,14 +267,14 @@ function rounded(fault: TimedFault, step: number): TimedFault {
   return fault.for === undefined ? { ...fault, at } : { ...fault, at, for: round(fault.for) }
 }
 
-function withAccidents(
+function withForcedDraws(
   forced: Readonly<Record<string, number>>,
   accidents: readonly string[],
 ): Readonly<Record<string, number>> {
   return { ...forced, ...Object.fromEntries(accidents.map((name) => [name, 0])) }
 }
 
-/** Leaves out again what equals the lab's defaults, so that the file and the link stay short. */
+/** Omits the values that equal the lab's defaults, so that the file and the link stay short. */
 function compact<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   full: ResolvedScenario<Config, Op>,

@@ -124,7 +124,7 @@ export class SimClient implements Endpoint, Port {
   }
 
   /** Handles an expired sleep or timeout. */
-  awake(event: Wake): void {
+  onWake(event: Wake): void {
     if (event.incarnation !== this.incarnation || this.state === 'down') return
     if (event.isStale?.() === true) return
     if (this.state === 'paused') {

@@ -65,7 +65,7 @@ interface PossibleTargets extends FaultTargets {
 
 /** Fewer than half of the servers: no protocol survives the loss of a majority's disks. */
 function minority(servers: readonly NodeId[], draw: Draw): readonly NodeId[] {
-  return ranked(servers, () => draw('victim')).slice(0, minorityOf(servers))
+  return shuffled(servers, () => draw('victim')).slice(0, minorityOf(servers))
 }
 
 function minorityOf({ length }: readonly NodeId[]): number {
@@ -73,7 +73,7 @@ function minorityOf({ length }: readonly NodeId[]): number {
 }
 
 /** The kinds that a profile names, each with whether it can be drawn for these targets. */
-export function namedKinds(
+export function hasTargetByKind(
   { kinds }: FaultProfile,
   targets: FaultTargets,
 ): ReadonlyMap<FaultKind, boolean> {
@@ -87,7 +87,7 @@ function hasTarget(kind: FaultKind, { servers, losableDisks, strangers }: FaultT
   return kind !== 'intrude' || strangers.length > 0
 }
 
-function ranked(ids: readonly NodeId[], rank: () => number): NodeId[] {
+function shuffled(ids: readonly NodeId[], rank: () => number): NodeId[] {
   return ids
     .map((id) => ({ id, rank: rank() }))
     .sort((a, b) => a.rank - b.rank)
@@ -182,7 +182,7 @@ function drawGroups(
   draw: Draw,
   servers: readonly NodeId[],
 ): readonly (readonly NodeId[])[] {
-  const sides = ranked(servers, () => draw('side'))
+  const sides = shuffled(servers, () => draw('side'))
   const size = 1 + Math.floor(draw('size') * (servers.length - 1))
   const [first, ...others] = sides as [NodeId, ...NodeId[]]
   const near = others.slice(0, size - 1)

@@ -5,7 +5,7 @@ import { Guidance } from './guidance.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'
 import type { FaultKind, Scenario } from './scenario.ts'
-import { namedKinds } from './swarm-profile.ts'
+import { hasTargetByKind } from './swarm-profile.ts'
 import { isProfile, targetsIn } from './write-out.ts'
 
 /** The options of a swarm, which runs one scenario under many seeds. */
@@ -54,7 +54,7 @@ export const emptySwarm: SwarmReport = {
 
 /**
  * The lab's default scenario with these flaws, adjusted to expose them. `more` names kinds of faults that the
- * scenario leaves out. Each becomes a fifth of all.
+ * scenario leaves out. Each gets a fifth of the existing kinds' total weight.
  */
 export function swarmScenario<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
@@ -85,8 +85,8 @@ export async function swarm<Config, Op, Value>(
       keeping: { rows: 'none', hash: 'none' },
       ...options,
     })
-    const named = isProfile(scenario.faults)
-      ? namedKinds(scenario.faults, targetsIn(lab, one.scenario))
+    const hasTarget = isProfile(scenario.faults)
+      ? hasTargetByKind(scenario.faults, targetsIn(lab, one.scenario))
       : new Map<string, boolean>()
     report = mergeSwarms(report, {
       runs: 1,
@@ -95,7 +95,7 @@ export async function swarm<Config, Op, Value>(
       operations: one.operations,
       messages: one.messages,
       marks: Object.fromEntries(one.marks),
-      faults: countFaults(one, named),
+      faults: countFaults(one, hasTarget),
       violation: one.verdict.is === 'violated' ? { seed, verdict: one.verdict } : undefined,
       unknown: one.verdict.is === 'unknown' ? { runs: 1, text: one.verdict.text } : undefined,
     })

@@ -102,8 +102,11 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   /** Adds a server; `start` brings it up. */
   add(id: NodeId, build: Build, replacement: Build = build): SimNode {
     const { skewMs, drift } = this.#options.clocks
-    const off = (label: string): number => this.draws.next(`clock ${id}/${label}`) * 2 - 1
-    const clock = new SimClock(1 + drift * off('drift'), Math.round(skewMs * 1000 * off('skew')))
+    const deviation = (label: string): number => this.draws.next(`clock ${id}/${label}`) * 2 - 1
+    const clock = new SimClock(
+      1 + drift * deviation('drift'),
+      Math.round(skewMs * 1000 * deviation('skew')),
+    )
     const node = new SimNode(this, id, this.trace.join(id), build, new SimDisk(), clock)
     node.replacement = replacement
     this.nodes.set(id, node)
@@ -182,7 +185,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   }
 
   /** Crashes the node and replaces its disk. `owner` is the node that it was copied from. Returns the old disk. */
-  giveDisk(node: SimNode, name: GivenDisk, disk: DetachedDisk, owner = -1): DetachedDisk {
+  replaceDisk(node: SimNode, name: GivenDisk, disk: DetachedDisk, owner = -1): DetachedDisk {
     const { now, steps, cause } = this
     this.cause = this.trace.add(now, steps, rows.disk, node.index, owner, cause, name, 0)
     this.crash(node)
@@ -193,7 +196,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
 
   /** Replaces the disk of a node that is down. */
   mount(node: SimNode, name: GivenDisk, disk: DetachedDisk): void {
-    node.disk.hold(disk.kept)
+    node.disk.load(disk.kept)
     node.incarnation = disk.incarnation
     node.disks++
     if (name === 'empty') node.build = node.replacement
@@ -236,7 +239,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     if (node instanceof SimClient) return
     for (const [name, { due, running, row }] of node.running?.timers ?? []) {
       const left = (Math.max(0, due - this.now) * old) / rate
-      running.timers.set(name, this.alarm(Math.ceil(this.now + left), running, name, row))
+      running.timers.set(name, this.scheduleTimer(Math.ceil(this.now + left), running, name, row))
     }
   }
 
@@ -245,8 +248,8 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.push({ kind: 'planned', at: time, order: 0, apply })
   }
 
-  alarm(at: number, running: Incarnation, name: string, row: number): TimerEvent {
-    const alarm: TimerEvent = {
+  scheduleTimer(at: number, running: Incarnation, name: string, row: number): TimerEvent {
+    const timer: TimerEvent = {
       kind: 'alarm',
       at,
       order: 0,
@@ -257,15 +260,15 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
       armedAt: this.now,
       row,
     }
-    this.push(alarm)
-    return alarm
+    this.push(timer)
+    return timer
   }
 
-  arrive(at: number, link: Link, message: Message, row: number): void {
+  scheduleArrival(at: number, link: Link, message: Message, row: number): void {
     this.push({ kind: 'arrival', at, order: 0, link, message, row, received: false })
   }
 
-  marked(node: SimNode, name: string, data: unknown): void {
+  recordMark(node: SimNode, name: string, data: unknown): void {
     this.marks.set(name, (this.marks.get(name) ?? 0) + 1)
     this.trace.add(this.now, this.steps, rows.mark, node.index, -1, this.cause, name, 0, data)
   }
@@ -274,7 +277,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     if (this.#options.freeze) deepFreeze(value)
   }
 
-  written<Value>(value: Value): Value {
+  toStored<Value>(value: Value): Value {
     this.freeze(value)
     return this.#options.encodes === true ? decodedCopy(value) : value
   }
@@ -287,7 +290,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   }
 
   /** Notifies the observer that a node's view may have changed in this row. */
-  show(node: SimNode, row: number): void {
+  notifyObserver(node: SimNode, row: number): void {
     this.#options.onStep?.(node, row)
   }
 
@@ -303,17 +306,17 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.now = event.at
     switch (event.kind) {
       case 'alarm':
-        if (!this.isScheduled) this.reach(event)
+        if (!this.isScheduled) this.dispatch(event)
         return
       case 'arrival':
       case 'sync':
       case 'hang-up':
-        this.reach(event)
+        this.dispatch(event)
         return
       case 'work':
         if (event.running.node.running !== event.running) return
         this.#unthrottledEvent = event.event
-        this.reach(event.event)
+        this.dispatch(event.event)
         this.#unthrottledEvent = undefined
         return
       case 'planned':
@@ -323,7 +326,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
         event.apply()
         return
       case 'wake':
-        event.simClient.awake(event)
+        event.simClient.onWake(event)
         return
       default:
         unreachable(event)
@@ -331,7 +334,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   }
 
   /** Dispatches an event to its node. */
-  reach(event: NodeEvent): void {
+  dispatch(event: NodeEvent): void {
     switch (event.kind) {
       case 'arrival':
         this.network.deliver(event)
@@ -378,18 +381,18 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.#runStep(node, running, () => running.process.receive(from.id, message))
   }
 
-  #fire(alarm: TimerEvent): void {
-    const { node, running, name } = alarm
-    if (node.running !== running || running.timers.get(name) !== alarm) return
-    if (alarm.due > this.now) {
-      alarm.at = alarm.due
-      this.push(alarm)
+  #fire(timer: TimerEvent): void {
+    const { node, running, name } = timer
+    if (node.running !== running || running.timers.get(name) !== timer) return
+    if (timer.due > this.now) {
+      timer.at = timer.due
+      this.push(timer)
       return
     }
-    if (this.#defer(node, alarm)) return
+    if (this.#defer(node, timer)) return
     running.timers.delete(name)
     this.steps++
-    this.cause = this.trace.add(this.now, this.steps, rows.fire, node.index, -1, alarm.row, name, 0)
+    this.cause = this.trace.add(this.now, this.steps, rows.fire, node.index, -1, timer.row, name, 0)
     this.#runStep(node, running, () => running.process.timeout(name))
   }
 
@@ -460,7 +463,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     }
     const violation = this.#options.invariants?.stepped(running.process, node.id, running.number)
     if (violation !== undefined) this.violated(node, violation)
-    this.show(node, this.cause)
+    this.notifyObserver(node, this.cause)
     const { disk } = node
     if (running.finishedWrites !== undefined && disk.durableWrites >= running.finishedWrites)
       this.#takeDown(node, 'stopped', disk.unsynced)

@@ -17,7 +17,7 @@ import { drawFaults, type FaultTargets } from './swarm-profile.ts'
 export function writeOut<Config, Op, Value>(
   lab: Lab<Config, Op, Value>,
   scenario: Scenario<Config, Op>,
-  draw: Draw = drawer(scenario.seed),
+  draw: Draw = seededDraw(scenario.seed),
 ): ResolvedScenario<Config, Op> {
   const { faults, work, healMs } = scenario
   let resolved = withDefaults(lab, scenario, draw)
@@ -96,7 +96,7 @@ export function isScripted<Op>(work: GeneratedWork | ScriptedWork<Op>): work is 
   return 'script' in work
 }
 
-export function drawer(seed: number): Draw {
+export function seededDraw(seed: number): Draw {
   const draws = new Draws(seed)
   return (label) => draws.next(label)
 }

@@ -131,7 +131,7 @@ describe('disk', () => {
     disk.append('a')
     disk.save('s', 1)
     disk.crash(2)
-    disk.hold(emptyDisk.kept)
+    disk.load(emptyDisk.kept)
     expect(disk.saved()).toEqual({ snapshot: undefined, first: 0, entries: [] })
     expect(disk.append('b')).toBe(0)
   })

@@ -13,7 +13,7 @@ import type { TimedFault } from '@lockstep/process'
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { drawFaults } from '../src/swarm-profile.ts'
-import { drawer } from '../src/write-out.ts'
+import { seededDraw } from '../src/write-out.ts'
 import { counterLab } from './counter-lab.ts'
 
 const flawed = { ...counterLab.scenario, flaws: ['answer-early'] }
@@ -56,7 +56,7 @@ describe('swarm', () => {
     if (!('kinds' in faults)) throw new Error('the lab has no profile')
     const targets = { servers: ['n1', 'n2', 'n3'], clients: [], roles: ['leader'], strangers: [] }
     const runs = Array.from({ length: 400 }, (_, seed) =>
-      drawFaults(faults, drawer(seed), targets, 20_000),
+      drawFaults(faults, seededDraw(seed), targets, 20_000),
     )
     for (const kind of [
       'crash',
@@ -91,7 +91,12 @@ describe('lost disks', () => {
   const kinds = { 'lose-disk': 2, 'swap-disk': 2, throttle: 1, intrude: 1 }
   const targets = { clients: [], roles: ['leader'], strangers: ['liar'] }
   const drawnIn = (servers: readonly string[], seed: number): readonly TimedFault[] =>
-    drawFaults({ everyMs: 50, kinds, settings: false }, drawer(seed), { ...targets, servers }, 5000)
+    drawFaults(
+      { everyMs: 50, kinds, settings: false },
+      seededDraw(seed),
+      { ...targets, servers },
+      5000,
+    )
 
   test.prop([fc.integer({ min: 1, max: 7 }), fc.nat()])(
     'only a minority of the servers loses its disk in one run',

@@ -10,7 +10,7 @@ export interface InspectorSession {
 /** A function's location and captured values. */
 export interface Captured {
   /** Its source location; `bound` for the result of `bind`. */
-  readonly place: string
+  readonly location: string
   readonly values: readonly unknown[]
 }
 
@@ -80,17 +80,17 @@ export class ClosureReader {
         '[[BoundThis]]',
         '[[BoundArgs]]',
       ])
-      return values && { place: 'bound', values }
+      return values && { location: 'bound', values }
     }
-    const place = JSON.stringify(properties.get('[[FunctionLocation]]')?.value) as
+    const location = JSON.stringify(properties.get('[[FunctionLocation]]')?.value) as
       | string
       | undefined
     const [scopes] = this.#fetch(properties, ['[[Scopes]]']) ?? []
-    if (place === undefined || scopes === undefined) return undefined
+    if (location === undefined || scopes === undefined) return undefined
     const values = Array.from(scopes as ArrayLike<Scope>)
       .filter(({ description }) => !outerScopes.has(description))
       .flatMap(({ object }) => Object.values(object) as unknown[])
-    return { place, values }
+    return { location, values }
   }
 
   /** The values themselves; `undefined` if one is missing. */

@@ -47,7 +47,7 @@ const leavesOut = [
 ]
 
 const progressEveryMs: Milliseconds = 100
-const roundsPerClock = 16
+const roundsPerClockRead = 16
 /** An upper bound on the states added between two memory checks. */
 const statesAhead = 200_000
 
@@ -87,7 +87,7 @@ async function resultOf<Config, Op, Value>(
   limit: Exploration['limit'],
 ): Promise<Exploration<Config, Op>> {
   const { finding, reached } = search
-  const { fingerprints, hidden, marks } = search.common
+  const { fingerprints, hidden, marks } = search.context
   const finite = Object.entries(bounds).filter(([, bound]) => bound !== Infinity)
   const report = {
     ...progressOf(search),
@@ -130,7 +130,7 @@ async function runSearch(
 ): Promise<Exploration['limit']> {
   const { depthMax = Infinity, roundsMax = Infinity, onProgress } = options
   const { timeoutMs = 60_000, memoryBytesMax = 2 ** 31 } = options
-  const { promises } = search.common
+  const { asyncSteps } = search.context
   const turn = platformTurn()
   const startedAt = systemClock.elapsed()
   let nextCheckAt = startedAt
@@ -142,7 +142,7 @@ async function runSearch(
       limit = 'rounds'
       return true
     }
-    const now = rounds % roundsPerClock === 0 ? systemClock.elapsed() : -Infinity
+    const now = rounds % roundsPerClockRead === 0 ? systemClock.elapsed() : -Infinity
     if (now < nextCheckAt) return false
     nextCheckAt = Math.min(now + progressEveryMs, startedAt + timeoutMs)
     hasChecked = true
@@ -155,7 +155,7 @@ async function runSearch(
   const advance = (): void => search.advance(mustEnd)
   while (search.finding === undefined && !search.isExhausted) {
     if (search.depth >= depthMax) return 'depth'
-    if (!promises.attempt(advance)) await promises.complete(advance)
+    if (!asyncSteps.attempt(advance)) await asyncSteps.complete(advance)
     if (limit !== undefined) return limit
     // Yield to the event loop.
     if (hasChecked) await turn()
@@ -164,8 +164,8 @@ async function runSearch(
   return undefined
 }
 
-function progressOf({ depth, states, common }: Search): ExploreProgress {
-  return { depth, states: states.size, steps: common.counts.steps }
+function progressOf({ depth, states, context }: Search): ExploreProgress {
+  return { depth, states: states.size, steps: context.counts.steps }
 }
 
 function verdictOf(

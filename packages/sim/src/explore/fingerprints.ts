@@ -29,7 +29,7 @@ interface Subject {
 }
 
 const tags = {
-  whole: 1,
+  integer: 1,
   atom: 2,
   seen: 3,
   frozen: 4,
@@ -57,16 +57,16 @@ export class Fingerprints {
   readonly #introspection: Introspection
   readonly #data: PlainData
   readonly #atoms = new Map<unknown, number>()
-  readonly #kinds = new WeakMap<object, PrototypeInfo>()
+  readonly #prototypes = new WeakMap<object, PrototypeInfo>()
   /** Objects that incarnations share, such as settings and rules. No volatile state can be in them. */
   readonly #constants = new Map<object, number>()
   readonly #sources = new Map<string, { usesOnlyThis: boolean; capturesThis: boolean }>()
   #seen = new Map<object, number>()
   /** The prototypes of all objects visited so far. */
-  #visitedKinds: PrototypeInfo[] = []
+  #visitedPrototypes: PrototypeInfo[] = []
   /**
-   * Nothing shows the `this` of an arrow function. So the state must have exactly one object of the class in
-   * which each of these arrows is written.
+   * An arrow function's `this` cannot be inspected. So the state must have exactly one instance of the class
+   * that declares each of these arrows.
    */
   #arrows: string[] = []
   #closures = 0
@@ -96,11 +96,11 @@ export class Fingerprints {
     this.hidden = undefined
     this.#closures = 0
     this.#seen = new Map([[node, 0]])
-    this.#visitedKinds = []
+    this.#visitedPrototypes = []
     this.#arrows = []
     this.#value(node.state)
     for (const source of this.#arrows) {
-      if (this.#visitedKinds.filter((kind) => declares(kind, source)).length !== 1)
+      if (this.#visitedPrototypes.filter((info) => declares(info, source)).length !== 1)
         this.#hide(source)
     }
     if (this.hidden !== undefined) return undefined
@@ -131,7 +131,7 @@ export class Fingerprints {
 
   #value(value: unknown): void {
     if (Object.is(value, -0)) this.#add(tags.flag, 3)
-    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.whole, value)
+    else if (typeof value === 'number' && value === (value | 0)) this.#add(tags.integer, value)
     else if (typeof value === 'object' && value !== null) this.#object(value)
     else if (typeof value === 'function') this.#object(value)
     else if (typeof value === 'boolean') this.#add(tags.flag, value ? 1 : 0)
@@ -196,30 +196,30 @@ export class Fingerprints {
     if (byteLength !== buffer.byteLength) this.hidden ??= 'a part of a buffer'
     this.#atom(tags.atom, constructor)
     this.#add(tags.numbers, byteLength)
-    for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) this.#add(tags.whole, byte)
+    for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) this.#add(tags.integer, byte)
   }
 
   #instance(object: object, prototype: object): void {
-    let kind = this.#kinds.get(prototype)
-    if (kind === undefined) {
+    let info = this.#prototypes.get(prototype)
+    if (info === undefined) {
       const sources = classSourcesOf(prototype)
-      kind = {
+      info = {
         sources,
         declared: new Map(),
         privateKeys: sources ? this.#introspection.privateKeys(object) : [],
       }
-      this.#kinds.set(prototype, kind)
+      this.#prototypes.set(prototype, info)
     }
     // The methods of a class that an incarnation defines for itself may capture variables.
     const constant = this.#constants.get(prototype)
     if (constant === undefined) this.#seen.set(prototype, this.#seen.size)
     else this.#add(tags.constant, constant)
-    if (kind.sources === undefined || constant === undefined) {
+    if (info.sources === undefined || constant === undefined) {
       this.hidden ??= `an object of the class ${prototype.constructor.name || '(anonymous)'}`
-      if (kind.sources === undefined) return
+      if (info.sources === undefined) return
     }
-    this.#visitedKinds.push(kind)
-    this.#fields(object, kind)
+    this.#visitedPrototypes.push(info)
+    this.#fields(object, info)
   }
 
   #fields(object: object, { privateKeys }: PrototypeInfo): void {
@@ -258,7 +258,7 @@ export class Fingerprints {
     if (++this.#closures > closuresMax) return false
     const captured = this.#introspection.capturedBy(code)
     if (captured === undefined) return false
-    this.#atom(tags.closure, captured.place)
+    this.#atom(tags.closure, captured.location)
     this.#items(tags.array, captured.values)
     return true
   }

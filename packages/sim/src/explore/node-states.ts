@@ -57,7 +57,7 @@ export interface SearchContext extends NodeEnvironment {
   readonly nodes: readonly NodeId[]
   readonly inputs: Inputs
   readonly checker: StepChecker
-  readonly promises: AsyncSteps
+  readonly asyncSteps: AsyncSteps
   readonly fingerprints: Pick<Fingerprints, 'of' | 'hidden' | 'learnConstants'> | undefined
   /** Why states had no fingerprint. */
   readonly hidden: Set<string>
@@ -75,7 +75,7 @@ export class NodeStates {
   /** Indexed by `InternedState.number`. */
   readonly interned: InternedState[] = []
   readonly #server: Server
-  readonly #common: SearchContext
+  readonly #context: SearchContext
   readonly #byFingerprint = new Map<string, InternedState>()
   /** The views of the first interned states. */
   readonly #views: string[] = []
@@ -83,25 +83,27 @@ export class NodeStates {
   /** The incarnation that took the last step, and its state. */
   #live: { readonly node: StandaloneNode; readonly state: NodeState } | undefined
 
-  constructor(server: Server, common: SearchContext) {
+  constructor(server: Server, context: SearchContext) {
     this.#server = server
-    this.#common = common
+    this.#context = context
   }
 
   /** The state after the first start. */
   first(stalls: boolean): NodeState {
     const origin = { saved: new SimDisk().saved(), disks: 0, incarnation: 1, clock: 0 }
-    return this.#common.promises.run(this.#started(origin, stalls))
+    return this.#context.asyncSteps.run(this.#started(origin, stalls))
   }
 
   /** The state after an input. Unless the disk stalls, all that the node writes is synced. */
   after(state: NodeState, input: Input, stalls: boolean): NodeState {
     const key = 2 * input.number + (stalls ? 1 : 0)
-    return state.next?.get(key) ?? this.#common.promises.run(this.#after(state, input, stalls, key))
+    return (
+      state.next?.get(key) ?? this.#context.asyncSteps.run(this.#after(state, input, stalls, key))
+    )
   }
 
   intern(state: NodeState): InternedState {
-    return state.interned ?? this.#common.promises.run(this.#intern(state))
+    return state.interned ?? this.#context.asyncSteps.run(this.#intern(state))
   }
 
   *#after(state: NodeState, input: Input, stalls: boolean, key: number): Work<NodeState> {
@@ -117,7 +119,7 @@ export class NodeStates {
   }
 
   *#started(origin: InitialState, stalls: boolean): Work<NodeState> {
-    const { data, inputs } = this.#common
+    const { data, inputs } = this.#context
     const key = data.numberOf([origin, stalls])
     const known = this.#starts.get(key)
     if (known !== undefined) return known
@@ -130,7 +132,7 @@ export class NodeStates {
   #build(origin: InitialState): StandaloneNode {
     const { id, build, replacement = build } = this.#server
     this.#live = undefined
-    return new StandaloneNode(id, origin.disks === 0 ? build : replacement, origin, this.#common)
+    return new StandaloneNode(id, origin.disks === 0 ? build : replacement, origin, this.#context)
   }
 
   /** An incarnation in that state. */
@@ -187,7 +189,7 @@ export class NodeStates {
 
   /** One step of the process. Without an input it is a sync. */
   #step(node: StandaloneNode, input: Input | undefined): void {
-    this.#common.counts.steps++
+    this.#context.counts.steps++
     if (input === undefined) node.sync()
     else applyInput(node, input)
     node.process.flush?.()
@@ -207,10 +209,10 @@ export class NodeStates {
       const text = `${node.id} threw: ${messageOf(error)}`
       if (!(error instanceof Refusal)) state.thrown = { invariant: 'no process throws', text }
     }
-    const { checker } = this.#common
+    const { checker } = this.#context
     const replies = this.#takeSent(node, state)
     if (state.is === 'down') return
-    const look = checker.lookAt(node.process)
+    const look = checker.project(node.process)
     if (!look.isWithin) state.is = 'beyond'
     const request = input?.event.do === 'request' ? input.message : undefined
     if (look === state.look && request === undefined && replies.length === 0) return
@@ -226,7 +228,7 @@ export class NodeStates {
     const { sent, id: from } = node
     if (sent.length === 0) return none
     node.sent = []
-    const { inputs, servers } = this.#common
+    const { inputs, servers } = this.#context
     const sends = sent
       .filter(({ to }) => servers.includes(to))
       .map(({ to, message }) => inputs.of({ do: 'deliver', node: to, from }, message))
@@ -248,7 +250,10 @@ export class NodeStates {
     return interned
   }
 
-  /** States with one fingerprint must look the same. Otherwise the process keeps state outside of itself. */
+  /**
+   * States with one fingerprint must have the same projection and view. Otherwise the process keeps state
+   * outside of itself.
+   */
   #audit(
     { id, process }: StandaloneNode,
     { look }: NodeState,
@@ -264,7 +269,7 @@ export class NodeStates {
   }
 
   *#fingerprintOf(node: StandaloneNode, state: NodeState): Work<string | undefined> {
-    const { fingerprints, hidden, data } = this.#common
+    const { fingerprints, hidden, data } = this.#context
     if (state.is === 'down') return `down ${data.numberOf(node.next(false))}`
     if (fingerprints === undefined) return undefined
     if (node.process.leavesPromises === true) {
@@ -287,7 +292,7 @@ export class NodeStates {
     { id: node, process, timers, disk }: StandaloneNode,
     state: NodeState,
   ): readonly Stimulus[] {
-    const { exploring, inputs, nodes, servers } = this.#common
+    const { exploring, inputs, nodes, servers } = this.#context
     const stimuli: Stimulus[] = []
     const add = (event: Input['event'], counts?: string, message?: Message): void =>
       void stimuli.push({ input: inputs.of(event, message), counts })

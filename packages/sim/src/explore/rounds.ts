@@ -20,10 +20,10 @@ export interface Move {
 }
 
 /**
- * Called at the end of each round, whose state is in the arrays of `Rounds`. `past` is the ID of the
+ * Called at the end of each round, whose state is in the arrays of `Rounds`. `checkerState` is the ID of the
  * checker's state, or a violation. Returns `true` to stop.
  */
-export type OnEnd = (past: number | InvariantViolation) => boolean
+export type OnEnd = (checkerState: number | InvariantViolation) => boolean
 
 /** The maximum number of inputs in one round. */
 const movesMax = 500
@@ -31,9 +31,9 @@ const movesMax = 500
 export class Rounds {
   /** The state of each server. */
   readonly states: NodeState[] = []
-  /** How much of each bound is used, in the order of `counted`. */
+  /** How much of each bound is used, in the order of `boundNames`. */
   readonly used: Uint8Array
-  readonly counted: readonly string[]
+  readonly boundNames: readonly string[]
   /** The round so far. */
   readonly moves: Move[] = []
   readonly #servers: readonly NodeStates[]
@@ -53,18 +53,18 @@ export class Rounds {
     this.#servers = servers
     this.#checker = checker
     this.#bounds = bounds
-    this.counted = Object.keys(bounds)
+    this.boundNames = Object.keys(bounds)
     this.#limits = Object.values(bounds)
-    this.used = new Uint8Array(this.counted.length)
-    this.#cuts = this.counted.indexOf('cuts')
-    this.#stalls = this.counted.indexOf('stalls')
+    this.used = new Uint8Array(this.boundNames.length)
+    this.#cuts = this.boundNames.indexOf('cuts')
+    this.#stalls = this.boundNames.indexOf('stalls')
   }
 
   /** The rounds in which all servers start. */
   first(onEnd: OnEnd): void {
     this.#begin(onEnd)
     this.used.fill(0)
-    let past: number | InvariantViolation = 0
+    let checkerState: number | InvariantViolation = 0
     for (const [nodeIndex, server] of this.#servers.entries()) {
       const to = server.first(false)
       if (to.is === 'beyond')
@@ -72,23 +72,23 @@ export class Rounds {
       this.states[nodeIndex] = to
       this.moves.push({ input: to.input, to })
       this.#queue.push(...to.sends)
-      if (typeof past === 'number') past = this.#check(past, to)
+      if (typeof checkerState === 'number') checkerState = this.#check(checkerState, to)
     }
-    if (typeof past === 'number') this.#deliverFrom(0, past)
-    else onEnd(past)
+    if (typeof checkerState === 'number') this.#deliverFrom(0, checkerState)
+    else onEnd(checkerState)
   }
 
   /** The rounds after `states`, which must be interned ones, with `used` as it stands. */
-  next(past: number, onEnd: OnEnd): void {
+  next(checkerState: number, onEnd: OnEnd): void {
     this.#begin(onEnd)
     for (let nodeIndex = 0; nodeIndex < this.#servers.length; nodeIndex++) {
       for (const { input, counts } of this.states[nodeIndex]?.interned?.stimuli ?? []) {
-        const bound = counts === undefined ? -1 : this.counted.indexOf(counts)
+        const bound = counts === undefined ? -1 : this.boundNames.indexOf(counts)
         if (counts !== undefined && (this.used[bound] ?? 0) >= boundOf(this.#bounds, counts))
           continue
         this.#inside = 1 << nodeIndex
         this.#use(bound, 1)
-        if (this.#tryInput(input, 0, past)) return
+        if (this.#tryInput(input, 0, checkerState)) return
         this.#use(bound, -1)
       }
     }
@@ -113,42 +113,43 @@ export class Rounds {
   }
 
   /** Continues with the message at `head` of the queue. Like the methods below, returns `true` to stop. */
-  #deliverFrom(head: number, past: number): boolean {
+  #deliverFrom(head: number, checkerState: number): boolean {
     const input = this.#queue[head]
-    if (input === undefined) return this.#onEnd(past)
+    if (input === undefined) return this.#onEnd(checkerState)
     const bit = 1 << input.nodeIndex
     if ((this.#outside & bit) !== 0 || this.states[input.nodeIndex]?.is !== 'up') {
-      return this.#deliverFrom(head + 1, past)
+      return this.#deliverFrom(head + 1, checkerState)
     }
-    if ((this.#inside & bit) !== 0) return this.#tryInput(input, head + 1, past) || this.#cut(past)
+    if ((this.#inside & bit) !== 0)
+      return this.#tryInput(input, head + 1, checkerState) || this.#cut(checkerState)
     this.#inside ^= bit
-    if (this.#tryInput(input, head + 1, past)) return true
+    if (this.#tryInput(input, head + 1, checkerState)) return true
     this.#inside ^= bit
     this.#outside ^= bit
-    if (this.#deliverFrom(head + 1, past)) return true
+    if (this.#deliverFrom(head + 1, checkerState)) return true
     this.#outside ^= bit
     return false
   }
 
-  #cut(past: number): boolean {
+  #cut(checkerState: number): boolean {
     if (!this.#hasLeft(this.#cuts)) return false
     this.#use(this.#cuts, 1)
-    if (this.#onEnd(past)) return true
+    if (this.#onEnd(checkerState)) return true
     this.#use(this.#cuts, -1)
     return false
   }
 
   /** Gives a server an input, with a disk that works and with one that begins to stall. */
-  #tryInput(input: Input, head: number, past: number): boolean {
+  #tryInput(input: Input, head: number, checkerState: number): boolean {
     const server = this.#servers[input.nodeIndex] as NodeStates
     const from = this.states[input.nodeIndex] as NodeState
     const bit = 1 << input.nodeIndex
     const to = server.after(from, input, (this.#stalled & bit) !== 0)
-    if (this.#move(input, to, head, past)) return true
+    if (this.#move(input, to, head, checkerState)) return true
     if (to.syncs === 0 || !this.#hasLeft(this.#stalls)) return false
     this.#stalled ^= bit
     this.#use(this.#stalls, 1)
-    if (this.#move(input, server.after(from, input, true), head, past)) return true
+    if (this.#move(input, server.after(from, input, true), head, checkerState)) return true
     this.#use(this.#stalls, -1)
     this.#stalled ^= bit
     return false
@@ -165,11 +166,17 @@ export class Rounds {
     const queue = this.#queue
     const from = states[input.nodeIndex] as NodeState
     const queued = queue.length
-    const past = this.#check(before, to)
-    // A state that has steps of its own keeps them, so that a round always takes the same path.
+    const checkerState = this.#check(before, to)
+    // A state with cached successors is not replaced by its interned equal, so that a round always takes the
+    // same path.
     states[input.nodeIndex] = (to.next === undefined ? to.interned?.state : to) ?? to
     for (const sent of to.sends) queue.push(sent)
-    if (typeof past === 'number' ? this.#deliverFrom(head, past) : this.#onEnd(past)) return true
+    if (
+      typeof checkerState === 'number'
+        ? this.#deliverFrom(head, checkerState)
+        : this.#onEnd(checkerState)
+    )
+      return true
     while (queue.length > queued) queue.pop()
     states[input.nodeIndex] = from
     this.moves.pop()
@@ -177,12 +184,12 @@ export class Rounds {
   }
 
   #check(before: number, { observations, thrown }: NodeState): number | InvariantViolation {
-    let past = before
+    let checkerState = before
     for (const cachedObservation of observations) {
-      const result = this.#checker.judge(past, cachedObservation)
+      const result = this.#checker.judge(checkerState, cachedObservation)
       if (typeof result !== 'number') return result
-      past = result
+      checkerState = result
     }
-    return thrown ?? past
+    return thrown ?? checkerState
   }
 }

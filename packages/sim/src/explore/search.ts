@@ -33,7 +33,7 @@ interface Finding {
 
 /** A breadth-first search over rounds. The caller advances it, one state at a time. */
 export class Search {
-  readonly common: SearchContext
+  readonly context: SearchContext
   readonly states: ClusterStates
   /** Every state that this many rounds reach has been checked. The start of the servers is not counted. */
   depth = 0
@@ -51,7 +51,7 @@ export class Search {
   constructor({ exploring, servers, bounds, seed, turn, fingerprints }: SearchInputs) {
     const data = new PlainData()
     const ids = servers.map(({ id }) => id)
-    this.common = {
+    this.context = {
       exploring,
       seed,
       data,
@@ -59,16 +59,16 @@ export class Search {
       nodes: servers.flatMap(({ id, is }) => (is === 'node' ? [id] : [])),
       inputs: new Inputs(ids, data),
       checker: new StepChecker(exploring, bounds, data),
-      promises: new AsyncSteps(turn),
+      asyncSteps: new AsyncSteps(turn),
       fingerprints: fingerprints(data),
       marks: new Set(),
       hidden: new Set(),
       counts: { steps: 0 },
     }
-    this.#servers = servers.map((server) => new NodeStates(server, this.common))
-    this.#rounds = new Rounds(this.#servers, this.common.checker, bounds)
+    this.#servers = servers.map((server) => new NodeStates(server, this.context))
+    this.#rounds = new Rounds(this.#servers, this.context.checker, bounds)
     this.#row = new Int32Array(servers.length + 1)
-    this.#usedMax = new Uint8Array(this.#rounds.counted.length)
+    this.#usedMax = new Uint8Array(this.#rounds.boundNames.length)
     this.states = new ClusterStates(this.#row.length, this.#usedMax.length)
   }
 
@@ -78,8 +78,10 @@ export class Search {
 
   /** The highest usage or level that the search has reached for each bound. */
   get reached(): Bounds {
-    const reached = new Map(this.#rounds.counted.map((name, at) => [name, this.#usedMax[at] ?? 0]))
-    for (const { levels, isWithin } of this.common.checker.looks) {
+    const reached = new Map(
+      this.#rounds.boundNames.map((name, at) => [name, this.#usedMax[at] ?? 0]),
+    )
+    for (const { levels, isWithin } of this.context.checker.projections) {
       for (const [name, level] of isWithin ? Object.entries(levels) : []) {
         reached.set(name, Math.max(level, reached.get(name) ?? 0))
       }
@@ -96,14 +98,14 @@ export class Search {
     const from = this.#at
     const { used, moves } = this.#rounds
     const before = from < 0 ? undefined : this.states.row(from)
-    this.#roundsAfter(from, (past) => {
-      if (typeof past !== 'number') {
-        this.finding = { violation: past, from, moves: [...moves] }
+    this.#roundsAfter(from, (checkerState) => {
+      if (typeof checkerState !== 'number') {
+        this.finding = { violation: checkerState, from, moves: [...moves] }
         return true
       }
       isEnded = mustEnd()
       if (isEnded) return true
-      const row = this.#rowOf(past)
+      const row = this.#rowOf(checkerState)
       if (before !== undefined && areEqual(row, before)) return false
       for (let i = 0; i < used.length; i++) {
         if ((used[i] as number) > (this.#usedMax[i] as number)) this.#usedMax[i] = used[i] as number
@@ -122,11 +124,11 @@ export class Search {
     const { states } = this
     const rounds = this.#rounds
     for (let state = from; state >= 0; state = states.parent(state)) {
-      const isThere: OnEnd = (past) =>
-        typeof past === 'number' &&
-        areEqual(this.#rowOf(past), states.row(state)) &&
+      const isThere: OnEnd = (checkerState) =>
+        typeof checkerState === 'number' &&
+        areEqual(this.#rowOf(checkerState), states.row(state)) &&
         areEqual(rounds.used, states.used(state))
-      await this.common.promises.complete(() => this.#roundsAfter(states.parent(state), isThere))
+      await this.context.asyncSteps.complete(() => this.#roundsAfter(states.parent(state), isThere))
       path.unshift([...rounds.moves])
     }
     return path
@@ -143,14 +145,14 @@ export class Search {
     rounds.next(row[this.#servers.length] as number, onEnd)
   }
 
-  #rowOf(past: number): Int32Array {
+  #rowOf(checkerState: number): Int32Array {
     const row = this.#row
     const servers = this.#servers
     for (let nodeIndex = 0; nodeIndex < servers.length; nodeIndex++) {
       const state = this.#rounds.states[nodeIndex] as NodeState
       row[nodeIndex] = (servers[nodeIndex] as NodeStates).intern(state).number
     }
-    row[servers.length] = past
+    row[servers.length] = checkerState
     return row
   }
 }

@@ -61,8 +61,8 @@ export class StandaloneNode implements Context {
     this.origin = origin
     this.#environment = environment
     this.#draws = new Draws(environment.seed)
-    this.#clock.pass(origin.clock)
-    this.disk.hold(origin.saved)
+    this.#clock.advance(origin.clock)
+    this.disk.load(origin.saved)
     this.#keys = Reflect.ownKeys(this).length
     this.process = build(this)
   }
@@ -94,7 +94,7 @@ export class StandaloneNode implements Context {
   }
 
   fire(timer: string, passesMs: Milliseconds): void {
-    this.#clock.pass(microseconds(passesMs))
+    this.#clock.advance(microseconds(passesMs))
     this.timers.delete(timer)
     this.process.timeout(timer)
   }

@@ -14,13 +14,13 @@ export interface Projection {
   readonly isWithin: boolean
 }
 
-/** An interned observation, with the checker's cached results by `past`. */
+/** An interned observation, with the checker's cached results by `checkerState`. */
 export interface CachedObservation {
   readonly observation: Observation
   readonly results: Map<number, number | InvariantViolation>
 }
 
-/** Memoizes the lab's step checker. `past` is the ID of the checker's state; 0 is the empty state. */
+/** Memoizes the lab's step checker. `checkerState` is the ID of the checker's state; 0 is the empty state. */
 export class StepChecker {
   readonly #exploring: Exploring
   readonly #bounds: Bounds
@@ -37,7 +37,7 @@ export class StepChecker {
     this.#stateIds.set(data.numberOf([]), 0)
   }
 
-  lookAt(process: Process): Projection {
+  project(process: Process): Projection {
     const projected = this.#exploring.look(process)
     const number = this.#data.numberOf(projected)
     let look = this.#projections.get(number)
@@ -55,17 +55,17 @@ export class StepChecker {
   }
 
   /** All projections so far, including those beyond the bounds. */
-  get looks(): Iterable<Projection> {
+  get projections(): Iterable<Projection> {
     return this.#projections.values()
   }
 
   cachedObservation(
     node: NodeId,
-    looks: readonly [before: Projection | undefined, now: Projection],
+    projections: readonly [before: Projection | undefined, now: Projection],
     request: Message | undefined,
     replies: readonly Message[],
   ): CachedObservation {
-    const [before, look] = looks
+    const [before, look] = projections
     const messages = [request, ...replies].map((message) => this.#data.freeze(message))
     const key = `${node} ${before?.number} ${look.number} ${messages.join()}`
     let cachedObservation = this.#observations.get(key)
@@ -78,12 +78,15 @@ export class StepChecker {
   }
 
   /** Returns the checker's state after a step, or the violation. */
-  judge(past: number, { observation, results }: CachedObservation): number | InvariantViolation {
-    let result = results.get(past)
+  judge(
+    checkerState: number,
+    { observation, results }: CachedObservation,
+  ): number | InvariantViolation {
+    let result = results.get(checkerState)
     if (result === undefined) {
-      const state = new Map(this.#states[past])
+      const state = new Map(this.#states[checkerState])
       result = this.#exploring.judge(observation, state) ?? this.#numberOf(state)
-      results.set(past, result)
+      results.set(checkerState, result)
     }
     return result
   }

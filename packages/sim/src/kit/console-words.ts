@@ -1,4 +1,4 @@
-/** A word in quotes, also in those that editors and Chinese input methods put in, or a bare word. */
+/** A quoted word, including typographic quotes from editors and Chinese input methods, or a bare word. */
 const quoted = /"([^"]*)"(?=\s|$)|'([^']*)'(?=\s|$)|“([^”]*)”(?=\s|$)|‘([^’]*)’(?=\s|$)|\S+/g
 
 /**

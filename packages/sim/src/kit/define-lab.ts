@@ -29,11 +29,14 @@ import { commonStep, commonTelling } from './step-reports.ts'
 export type ServerDefinition = Omit<Server, 'is'> & { readonly is?: Server['is'] }
 
 /** The required fields of a lab definition. */
-type Essentials<Config, Op, Value> = Pick<Lab<Config, Op, Value>, 'name' | 'client' | 'judges'> &
-  (EqualNodes<Config, Op> | ListedServers<Config, Op>)
+type RequiredFields<Config, Op, Value> = Pick<
+  Lab<Config, Op, Value>,
+  'name' | 'client' | 'judges'
+> &
+  (UniformNodes<Config, Op> | ListedServers<Config, Op>)
 
 /** The servers of a lab whose nodes all run the same code. */
-interface EqualNodes<Config, Op> {
+interface UniformNodes<Config, Op> {
   /** Makes the process of one node. `nodes` are the names of all: n1, n2 and so on. */
   readonly build: (
     context: Context,
@@ -60,7 +63,7 @@ type NoOperations<Op> = typeof request extends Op
   : never
 
 /** The optional fields of a lab definition. */
-interface Optional<Config, Op, Value>
+interface OptionalFields<Config, Op, Value>
   extends Partial<
     Pick<
       Lab<Config, Op, Value>,
@@ -101,12 +104,12 @@ interface Settings<Config> {
 }
 
 /** The argument of `defineLab`. */
-export type LabDefinition<Config = object, Op = unknown, Value = unknown> = Essentials<
+export type LabDefinition<Config = object, Op = unknown, Value = unknown> = RequiredFields<
   Config,
   Op,
   Value
 > &
-  Optional<Config, Op, Value> &
+  OptionalFields<Config, Op, Value> &
   (Operations<Op, Value> | NoOperations<Op>) &
   // A lab without settings of its own may leave them out.
   ([keyof Config] extends [never] ? Partial<Settings<Config>> : Settings<Config>)
@@ -172,8 +175,8 @@ const views: Omit<Views<unknown, unknown>, 'operation' | 'console'> = {
 }
 
 /** Derives a lab's English sentences from its reports. A lab that writes English sentences itself has no reports. */
-function reporting(
-  own: Optional<unknown, unknown, unknown>['views'] = {},
+function viewsFromReports(
+  own: OptionalFields<unknown, unknown, unknown>['views'] = {},
   words: Words | undefined,
 ): Partial<Views<unknown, unknown>> {
   if (own.sentence !== undefined || own.tell !== undefined) return {}
@@ -202,8 +205,8 @@ export function defineLab<Config extends object = object, Op = unknown, Value = 
   definition: LabDefinition<Config, Op, Value>,
 ): Lab<Config, Op, Value>
 export function defineLab<Config extends object, Op, Value>(
-  definition: Essentials<Config, Op, Value> &
-    Optional<Config, Op, Value> &
+  definition: RequiredFields<Config, Op, Value> &
+    OptionalFields<Config, Op, Value> &
     Partial<Settings<Config>>,
 ): Lab<Config, Op, Value> {
   const {
@@ -238,7 +241,13 @@ export function defineLab<Config extends object, Op, Value>(
     clocks: { ...clocks, ...given.clocks },
     scenario: defaults,
     schemas: { config: configSchema, op },
-    views: { ...views, ...given.views, ...reporting(given.views, given.words), operation, console },
+    views: {
+      ...views,
+      ...given.views,
+      ...viewsFromReports(given.views, given.words),
+      operation,
+      console,
+    },
     processes: (resolved) => [
       ...serversOf(definition, resolved).map((server): Server => ({ is: 'node', ...server })),
       ...clientsOf(resolved, finalReads),
@@ -247,7 +256,7 @@ export function defineLab<Config extends object, Op, Value>(
 }
 
 function serversOf<Config, Op>(
-  { servers, build }: EqualNodes<Config, Op> | ListedServers<Config, Op>,
+  { servers, build }: UniformNodes<Config, Op> | ListedServers<Config, Op>,
   resolved: ResolvedScenario<Config, Op>,
 ): readonly ServerDefinition[] {
   if (servers !== undefined) return servers(resolved)

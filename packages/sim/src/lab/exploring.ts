@@ -24,7 +24,7 @@ export interface TimerRule {
   readonly passesMs?: Milliseconds
 }
 
-/** A step that changed what `look` returns, or in which a node talked with the client. */
+/** A step that changed what `look` returns, or in which a node exchanged a message with the client. */
 export interface Observation<Look = unknown> {
   readonly node: NodeId
   readonly look: Look

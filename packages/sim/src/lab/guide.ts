@@ -40,7 +40,7 @@ export interface Step {
  */
 export type Moment = string | EventMoment
 
-/** The first event that fits all given fields, as the trace has them. */
+/** The first event that matches all given fields. */
 export interface EventMoment {
   /** The name of a mark; short for `kind: 'mark'` with that name. */
   readonly mark?: string

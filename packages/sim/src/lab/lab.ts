@@ -126,11 +126,11 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   readonly words: Words
   /** The shapes of the most frequent messages and entries. The live host encodes those in fewer bytes. */
   readonly shapes?: Shapes
-  /** Every mark that the processes can make. */
+  /** The names of all coverage marks that the processes can emit. */
   readonly marks: readonly string[]
   /** The message budget per client operation in a fault-free run. */
   readonly messagesPerOperationMax: number
-  /** Draws settings for one run of a swarm. Those that are `given` win, so the drawn ones must fit them. */
+  /** Generates the settings for one run of a swarm. `given` overrides them, so they must be compatible with it. */
   settings(draw: Draw, given?: Partial<Config>): GeneratedSettings<Config>
   /** The lab-specific workload parameters of `generate`, with defaults. Unknown ones are rejected. */
   readonly knobs: Readonly<Record<string, number>>
@@ -162,7 +162,7 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
     down?: readonly NodeId[],
     scenario?: ResolvedScenario<Config, Op>,
   ): boolean
-  /** The only servers whose disks drawn faults may take. By default each run draws a minority of all. */
+  /** The servers whose disks generated faults may destroy. By default each run picks a random minority. */
   losableDisks?(scenario: ResolvedScenario<Config, Op>): readonly NodeId[]
   invariants(scenario: ResolvedScenario<Config, Op>): Invariants
   /** The outsiders available to `intrude` faults. */

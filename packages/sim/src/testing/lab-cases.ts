@@ -51,14 +51,14 @@ export function labCases<Config, Op, Value>(
   const { runs = 100, flawRuns = 300, shrinkRuns = 12, rareMarks = [], survives = [] } = options
   const cases = new Cases(lab)
   return [
-    { name: 'equal seeds give equal runs', run: () => cases.repeats() },
+    { name: 'equal seeds give equal runs', run: () => cases.isDeterministic() },
     { name: 'all that is sent and written survives a host', run: () => cases.survivesEncoding() },
     { name: 'a quiet run holds and needs few messages', run: () => cases.isQuiet() },
     ...lab.roles.map((role) => ({
       name: `${role} is not deposed without a cause`,
       run: () => cases.keepsRole(role),
     })),
-    { name: 'the legend explains what is drawn', run: () => cases.isExplained() },
+    { name: 'the legend explains what is drawn', run: () => cases.hasCompleteLegend() },
     { name: 'every step of every guide has its words', run: async () => mustHaveTexts(lab) },
     { name: 'every language has the same sentences', run: async () => mustBeTranslated(lab) },
     ...(options.isTranslated === true
@@ -70,23 +70,23 @@ export function labCases<Config, Op, Value>(
     },
     ...lab.experiments.map((experiment) => ({
       name: `the experiment ${experiment.id} reaches its verdict`,
-      run: () => cases.reaches(experiment),
+      run: () => cases.reachesVerdict(experiment),
     })),
     ...lab.flaws.map(({ name }) => ({
       name: `the flaw ${name} is found and shrinks`,
-      run: () => cases.finds(name, flawRuns, shrinkRuns),
+      run: () => cases.findsFlaw(name, flawRuns, shrinkRuns),
     })),
     ...flawsWithScenarios(lab).map((flaw) => ({
       name: `without the flaw ${flaw}, its scenario holds`,
-      run: () => cases.isSoundAt(flaw, Math.ceil(flawRuns / 20)),
+      run: () => cases.holdsWithoutFlaw(flaw, Math.ceil(flawRuns / 20)),
     })),
     ...cases.participants.map((id) => ({
       name: `${id} can be crashed, paused and cut off`,
-      run: () => cases.breaks(id),
+      run: () => cases.survivesFaultsOf(id),
     })),
     ...lab.views.console.examples.map((line) => ({
       name: `a person can type '${line}'`,
-      run: () => cases.understands(line),
+      run: () => cases.runsCommand(line),
     })),
   ]
 }
@@ -115,7 +115,7 @@ class Cases<Config, Op, Value> {
   }
 
   /** Runs each seed with and without freezing: a process that mutates what it sent would run differently. */
-  async repeats(): Promise<void> {
+  async isDeterministic(): Promise<void> {
     for (let seed = 0; seed < 5; seed++) {
       const scenario = { ...this.#lab.scenario, seed }
       const keeping = { rows: 'none', hash: 'data' } as const
@@ -172,7 +172,7 @@ class Cases<Config, Op, Value> {
     return holders
   }
 
-  async isExplained(): Promise<void> {
+  async hasCompleteLegend(): Promise<void> {
     const { views } = this.#lab
     const { legend } = views
     const unexplained = new Set<string>()
@@ -211,7 +211,7 @@ class Cases<Config, Op, Value> {
   }
 
   /** With its flaws the experiment reaches its verdict; without them every rule holds. */
-  async reaches({ scenario, expect, marks = [] }: Experiment<Config, Op>): Promise<void> {
+  async reachesVerdict({ scenario, expect, marks = [] }: Experiment<Config, Op>): Promise<void> {
     const finished = await run(this.#lab, this.#fromFile(scenario), { freeze: true })
     const { verdict, marks: reached } = finished
     mustBeLocated(finished)
@@ -225,7 +225,7 @@ class Cases<Config, Op, Value> {
     must(sound.verdict.is === 'holds', `without its flaws: ${sound.verdict.text}`)
   }
 
-  async finds(flaw: string, runs: number, shrinkRuns: number): Promise<void> {
+  async findsFlaw(flaw: string, runs: number, shrinkRuns: number): Promise<void> {
     const flawed = swarmScenario(this.#lab, [flaw])
     const { violation } = await swarm(this.#lab, flawed, { firstSeed: 0, runs })
     if (violation === undefined) throw new Error(`${runs} runs did not find it`)
@@ -242,13 +242,13 @@ class Cases<Config, Op, Value> {
     mustBeLocated(again)
   }
 
-  async isSoundAt(flaw: string, runs: number): Promise<void> {
+  async holdsWithoutFlaw(flaw: string, runs: number): Promise<void> {
     const sound = { ...swarmScenario(this.#lab, [flaw]), flaws: [] }
     const { violation } = await swarm(this.#lab, sound, { firstSeed: 0, runs })
     must(violation === undefined, `without the flaw: ${violation?.verdict.text}`)
   }
 
-  async breaks(node: NodeId): Promise<void> {
+  async survivesFaultsOf(node: NodeId): Promise<void> {
     const { scenario } = this.#lab
     const at = (share: number): number => Math.round(scenario.healMs * share)
     const faults: readonly TimedFault[] = [
@@ -272,7 +272,7 @@ class Cases<Config, Op, Value> {
     return parseScenario(data, [this.#lab as Lab]) as Scenario<Config, Op>
   }
 
-  async understands(line: string): Promise<void> {
+  async runsCommand(line: string): Promise<void> {
     const { views, scenario } = this.#lab
     // An example must be right in every run, and the smallest run has one node.
     const op = views.console.parse(line, ['n1'])

@@ -1,4 +1,4 @@
-/** Throws an `Error` with the text unless the condition holds. */
+/** Throws an `Error` with this message unless the condition holds. */
 export function must(condition: boolean, text: string): asserts condition {
   if (!condition) throw new Error(text)
 }

@@ -164,7 +164,7 @@ async function reachedWith(fingerprints: SearchInputs['fingerprints']): Promise<
     fingerprints,
   })
   while (!search.isExhausted)
-    await search.common.promises.complete(() => search.advance(() => false))
+    await search.context.asyncSteps.complete(() => search.advance(() => false))
   return [...reached].sort()
 }
 

@@ -22,16 +22,16 @@ function splitHistory(history: History<BroadcastOperation>): {
   readonly acknowledged: readonly CompletedOperation<BroadcastOperation, unknown>[]
   readonly reads: readonly Read[]
 } {
-  const { invoked, answered } = operationsIn(history)
+  const { invoked, completed } = operationsIn(history)
   return {
-    // Of a value that was broadcast again, the first request counts.
+    // If a value was broadcast more than once, the first request counts.
     sent: new Map(
       invoked
         .toReversed()
         .flatMap((one) => (one.op.value === undefined ? [] : [[one.op.value, one]])),
     ),
-    acknowledged: answered.filter(({ op }) => op.value !== undefined),
-    reads: answered.filter((one): one is Read => one.op.value === undefined),
+    acknowledged: completed.filter(({ op }) => op.value !== undefined),
+    reads: completed.filter((one): one is Read => one.op.value === undefined),
   }
 }
 
@@ -45,7 +45,7 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
     if (typeMismatch !== undefined) return typeMismatch
     for (const read of reads) {
       for (const [at, value] of read.value.entries()) {
-        const isSent = (sent.get(value)?.began ?? read.ended) < read.ended
+        const isSent = (sent.get(value)?.invokeIndex ?? read.responseIndex) < read.responseIndex
         if (isSent && read.value.indexOf(value) === at) continue
         const say = isSent ? 'delivered-twice' : 'never-broadcast'
         return violated('integrity', { say, node: read.op.node, value }, read)
@@ -61,13 +61,17 @@ export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
   judge(history) {
     const { acknowledged, reads } = splitHistory(history)
     const finals = reads.filter(({ isFinal }) => isFinal)
-    const from = finals[0]?.began
+    const from = finals[0]?.invokeIndex
     if (from === undefined) return undefined
     const typeMismatch = unexpectedType('delivery', reads, 'string[]')
     if (typeMismatch !== undefined) return typeMismatch
     const due = new Set([
-      ...acknowledged.flatMap(({ op, ended }) => (ended < from ? (op.value ?? []) : [])),
-      ...reads.flatMap(({ value, isFinal, ended }) => (isFinal || ended < from ? value : [])),
+      ...acknowledged.flatMap(({ op, responseIndex }) =>
+        responseIndex < from ? (op.value ?? []) : [],
+      ),
+      ...reads.flatMap(({ value, isFinal, responseIndex }) =>
+        isFinal || responseIndex < from ? value : [],
+      ),
     ])
     for (const read of finals) {
       const value = [...due].find((one) => !read.value.includes(one))
@@ -91,8 +95,9 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
     if (typeMismatch !== undefined) return typeMismatch
     const before = <One extends CompletedOperation<BroadcastOperation, unknown>>(
       all: readonly One[],
-      { op, began }: InvokedOperation<BroadcastOperation>,
-    ): readonly One[] => all.filter((one) => one.op.node === op.node && one.ended < began)
+      { op, invokeIndex }: InvokedOperation<BroadcastOperation>,
+    ): readonly One[] =>
+      all.filter((one) => one.op.node === op.node && one.responseIndex < invokeIndex)
     const causes = new Map(
       Array.from(sent, ([value, post]) => [
         value,

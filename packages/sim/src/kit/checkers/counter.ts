@@ -30,7 +30,7 @@ function isSum(
   if (sumOf(requested) > sumMax || !amounts.every((one) => Number.isInteger(one) && one >= 0))
     return true
   const ids = new Set(certain.map(({ id }) => id))
-  // Bit n says that n is a possible sum.
+  // A bit set: bit n is 1 if n is a possible sum.
   let sums = 1n << BigInt(sumOf(certain))
   for (const { id, op } of requested) if (!ids.has(id)) sums |= sums << BigInt(op.amount ?? 0)
   return Number.isInteger(count) && count >= 0 && ((sums >> BigInt(count)) & 1n) === 1n
@@ -40,15 +40,17 @@ function isSum(
 export const counterBounds: Judge<CounterOperation, unknown> = {
   name: 'bounds',
   judge(history) {
-    const { invoked, answered } = operationsIn(history)
-    const reads = answered.filter(({ op }) => op.amount === undefined)
+    const { invoked, completed } = operationsIn(history)
+    const reads = completed.filter(({ op }) => op.amount === undefined)
     if (reads.length === 0) return undefined
     const mismatch = unexpectedType('bounds', reads, 'number')
     if (mismatch !== undefined) return mismatch
     for (const read of reads) {
       const { node } = read.op
-      const own = answered.filter(({ op, ended }) => op.node === node && ended < read.began)
-      const requested = invoked.filter(({ began }) => began < read.ended)
+      const own = completed.filter(
+        ({ op, responseIndex }) => op.node === node && responseIndex < read.invokeIndex,
+      )
+      const requested = invoked.filter(({ invokeIndex }) => invokeIndex < read.responseIndex)
       const [least, most, value] = [sumOf(own), sumOf(requested), Number(read.value)]
       if (!(value >= least && value <= most)) {
         return violated('bounds', { say: 'out-of-bounds', node, value, least, most }, read)
@@ -64,13 +66,13 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
 export const counterConvergence: Judge<CounterOperation, unknown> = {
   name: 'convergence',
   judge(history) {
-    const { invoked, answered } = operationsIn(history)
-    const reads = answered.filter(({ op, isFinal }) => isFinal && op.amount === undefined)
+    const { invoked, completed } = operationsIn(history)
+    const reads = completed.filter(({ op, isFinal }) => isFinal && op.amount === undefined)
     const [first] = reads
     if (first === undefined) return undefined
     const typeMismatch = unexpectedType('convergence', reads, 'number')
     if (typeMismatch !== undefined) return typeMismatch
-    const acknowledged = answered.filter(({ ended }) => ended < first.began)
+    const acknowledged = completed.filter(({ responseIndex }) => responseIndex < first.invokeIndex)
     const least = sumOf(acknowledged)
     const [node, value] = [first.op.node, Number(first.value)]
     if (value < least) {
@@ -99,18 +101,18 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
 export const countedOnce: Judge<{ readonly node: NodeId }, number> = {
   name: 'bounds',
   judge(history) {
-    const { invoked, answered } = operationsIn(history)
-    if (answered.length === 0) return undefined
-    const mismatch = unexpectedType('bounds', answered, 'number')
+    const { invoked, completed } = operationsIn(history)
+    if (completed.length === 0) return undefined
+    const mismatch = unexpectedType('bounds', completed, 'number')
     if (mismatch !== undefined) return mismatch
-    for (const one of answered) {
+    for (const one of completed) {
       const { op, value } = one
-      const earlier = answered.filter(({ ended }) => ended < one.began)
+      const earlier = completed.filter(({ responseIndex }) => responseIndex < one.invokeIndex)
       const least = 1 + Math.max(0, ...earlier.map((other) => other.value))
-      const most = invoked.filter(({ began }) => began < one.ended).length
+      const most = invoked.filter(({ invokeIndex }) => invokeIndex < one.responseIndex).length
       if (Number.isInteger(value) && value >= least && value <= most) continue
       return violated('bounds', { say: 'out-of-bounds', node: op.node, value, least, most }, one)
     }
-    return holds({ say: 'within-bounds', count: answered.length })
+    return holds({ say: 'within-bounds', count: completed.length })
   },
 }

@@ -34,9 +34,9 @@ export function answersDespiteFaults<Value = unknown>(
   return {
     judge(history, scenario) {
       const early = history.filter(({ at }) => at < microseconds(scenario.healMs))
-      const { invoked, answered } = operationsIn(early)
+      const { invoked, completed } = operationsIn(early)
       if (invoked.length === 0) return unknown('availability', { say: 'nothing-asked' })
-      const done = new Set(answered.flatMap(({ id, value }) => (isSuccess(value) ? [id] : [])))
+      const done = new Set(completed.flatMap(({ id, value }) => (isSuccess(value) ? [id] : [])))
       const failed = invoked.filter(({ id }) => !done.has(id))
       if (failed.length === 0) return holds({ say: 'available', count: invoked.length })
       const fact = { say: 'unavailable-for', count: failed.length, all: invoked.length }

@@ -8,14 +8,14 @@ export interface InvokedOperation<Op> {
   readonly op: Op
   readonly isFinal: boolean
   /** The index of its request in the history. */
-  readonly began: number
+  readonly invokeIndex: number
 }
 
 /** An operation that succeeded. */
 export interface CompletedOperation<Op, Value> extends InvokedOperation<Op> {
   readonly value: Value
   /** The index of its response in the history. */
-  readonly ended: number
+  readonly responseIndex: number
 }
 
 /** A history's operations in request order, and the successful ones in response order. */
@@ -23,20 +23,20 @@ export function operationsIn<Op, Value>(
   history: History<Op, Value>,
 ): {
   readonly invoked: readonly InvokedOperation<Op>[]
-  readonly answered: readonly CompletedOperation<Op, Value>[]
+  readonly completed: readonly CompletedOperation<Op, Value>[]
 } {
   const invoked = new Map<number, InvokedOperation<Op>>()
-  const answered: CompletedOperation<Op, Value>[] = []
+  const completed: CompletedOperation<Op, Value>[] = []
   for (const [at, event] of history.entries()) {
     const { id, client } = event
     const isFinal = client.split('.')[0] === finalReaderId
-    if (event.type === 'invoke') invoked.set(id, { id, op: event.op, isFinal, began: at })
+    if (event.type === 'invoke') invoked.set(id, { id, op: event.op, isFinal, invokeIndex: at })
     const request = invoked.get(id)
     if (event.type === 'ok' && request !== undefined) {
-      answered.push({ ...request, value: event.value, ended: at })
+      completed.push({ ...request, value: event.value, responseIndex: at })
     }
   }
-  return { invoked: [...invoked.values()], answered }
+  return { invoked: [...invoked.values()], completed }
 }
 
 const english = new Speaker()
@@ -50,12 +50,15 @@ export function unknown(by: string, fact: Fact): Verdict {
 }
 
 /** A canonical string, for comparing responses by value. */
-export function textOf(value: unknown): string {
+export function canonicalString(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value)
   if (typeof value !== 'object' || value === null) return String(value)
-  if (Symbol.iterator in value) return `[${Array.from(value as Iterable<unknown>, textOf).join()}]`
+  if (Symbol.iterator in value)
+    return `[${Array.from(value as Iterable<unknown>, canonicalString).join()}]`
   if (value instanceof Date) return String(value.getTime())
-  const fields = Object.entries(value).map(([name, one]) => `${textOf(name)}:${textOf(one)}`)
+  const fields = Object.entries(value).map(
+    ([name, one]) => `${canonicalString(name)}:${canonicalString(one)}`,
+  )
   return `{${fields.sort().join()}}`
 }
 
@@ -72,7 +75,7 @@ export function unexpectedType(
 ): Verdict | undefined {
   const mismatch = responses.find(({ value }) => !types[type](value))
   if (mismatch === undefined) return undefined
-  const value = textOf(mismatch.value).slice(0, 60)
+  const value = canonicalString(mismatch.value).slice(0, 60)
   return unknown(by, { say: 'not-understood', id: mismatch.id, value, type })
 }
 

@@ -1,16 +1,22 @@
 import type { Judge } from '../../lab/lab.ts'
-import { type CompletedOperation, holds, operationsIn, textOf, violated } from './operations.ts'
+import {
+  type CompletedOperation,
+  holds,
+  operationsIn,
+  canonicalString,
+  violated,
+} from './operations.ts'
 
 const displayValue = (value: string | number): string | number =>
-  typeof value === 'string' || typeof value === 'number' ? value : textOf(value)
+  typeof value === 'string' || typeof value === 'number' ? value : canonicalString(value)
 
 /** No two operations return the same value. */
 export const uniqueAnswers: Judge<unknown, string | number> = {
   name: 'uniqueness',
   judge(history) {
     const first = new Map<string, CompletedOperation<unknown, unknown>>()
-    for (const one of operationsIn(history).answered) {
-      const text = textOf(one.value)
+    for (const one of operationsIn(history).completed) {
+      const text = canonicalString(one.value)
       const before = first.get(text)
       if (before !== undefined) {
         return violated(
@@ -30,14 +36,19 @@ export const uniqueAnswers: Judge<unknown, string | number> = {
 export const agreement: Judge<{ readonly value: string }, string> = {
   name: 'agreement',
   judge(history) {
-    const { invoked, answered } = operationsIn(history)
-    const [first] = answered
+    const { invoked, completed } = operationsIn(history)
+    const [first] = completed
     if (first === undefined) return undefined
-    const [chosen, value] = [textOf(first.value), displayValue(first.value)]
-    if (!invoked.some(({ op, began }) => textOf(op.value) === chosen && began < first.ended)) {
+    const [chosen, value] = [canonicalString(first.value), displayValue(first.value)]
+    if (
+      !invoked.some(
+        ({ op, invokeIndex }) =>
+          canonicalString(op.value) === chosen && invokeIndex < first.responseIndex,
+      )
+    ) {
       return violated('agreement', { say: 'never-proposed', value }, first)
     }
-    const other = answered.find((one) => textOf(one.value) !== chosen)
+    const other = completed.find((one) => canonicalString(one.value) !== chosen)
     if (other === undefined) return holds({ say: 'agreed', value })
     const fact = { say: 'disagreed', one: value, other: displayValue(other.value) }
     return violated('agreement', fact, first, other)

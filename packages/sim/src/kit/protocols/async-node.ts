@@ -11,7 +11,7 @@ export interface AsyncNode {
   readonly nodes: readonly NodeId[]
   /** The other nodes. */
   readonly peers: readonly NodeId[]
-  /** The least number of nodes that is more than half of all. */
+  /** The smallest majority of the nodes. */
   readonly majority: number
   /** Handles a message type; annotate `body` in the handler. Its result is the reply, `null` if there is none. */
   on(type: string, handler: (body: never, from: NodeId) => unknown): void

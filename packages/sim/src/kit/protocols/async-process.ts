@@ -56,8 +56,8 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
   }
 
   receive(from: NodeId, { type, body, id, re }: Envelope): void {
-    this.#requests.stepped()
-    if (re !== undefined) return this.#requests.replied(from, re, body)
+    this.#requests.beginStep()
+    if (re !== undefined) return this.#requests.onReply(from, re, body)
     void this.#run(async () => {
       const handler = this.#handlers.get(type)
       if (handler === undefined) {
@@ -71,13 +71,13 @@ class AsyncProcess implements Process<Envelope, Write, readonly Write[]> {
   }
 
   timeout(timer: string): void {
-    this.#requests.stepped()
-    this.#requests.fired(timer)
+    this.#requests.beginStep()
+    this.#requests.onTimer(timer)
   }
 
   synced(position: number): void {
-    this.#requests.stepped()
-    this.#values.reached(position)
+    this.#requests.beginStep()
+    this.#values.onSynced(position)
   }
 
   flush(): void {

@@ -24,7 +24,7 @@ export interface CallingOptions<Op> {
 
 /**
  * The client of async nodes. Every attempt has the same body. An operation has the scenario's whole timeout
- * from its start or from the heal, whichever is later, so faults and queueing cost it nothing.
+ * from its start or from the heal, whichever is later, so time lost to faults and queueing does not count.
  */
 export function calling<Op extends NodeOperation, Value = unknown>({
   nodeOf = (op) => op.node,

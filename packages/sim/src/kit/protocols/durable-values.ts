@@ -56,7 +56,7 @@ export class DurableValues {
   }
 
   /** Called when the log is durable up to `position`. */
-  reached(position: number): void {
+  onSynced(position: number): void {
     this.#synced = position
     const ready = this.#waiting.filter((one) => one.position <= position)
     this.#waiting = this.#waiting.filter((one) => one.position > position)

@@ -27,8 +27,8 @@ export class Requests {
     this.#context = context
   }
 
-  /** A new step begins. */
-  stepped(): void {
+  /** Resets the per-step limit on messages and timers. */
+  beginStep(): void {
     this.#effects = 0
   }
 
@@ -59,7 +59,7 @@ export class Requests {
     return new Promise((done) => this.#pending.set(id, { to, count, replies, done }))
   }
 
-  replied(from: NodeId, id: number, body: unknown): void {
+  onReply(from: NodeId, id: number, body: unknown): void {
     const pending = this.#pending.get(id)
     if (pending === undefined || !pending.to.includes(from) || pending.replies.has(from)) return
     pending.replies.set(from, plainCopy(body, 'A reply'))
@@ -75,7 +75,7 @@ export class Requests {
     this.#context.setTimer(String(number), ms)
   }
 
-  fired(timer: string): void {
+  onTimer(timer: string): void {
     const task = this.#timers.get(timer)
     this.#timers.delete(timer)
     task?.()
