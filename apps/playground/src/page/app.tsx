@@ -91,7 +91,7 @@ export function App(props: RunSources): JSX.Element {
     document.title = subject === undefined ? texts.product : `${subject} · ${texts.product}`
   })
   const area = createMemo(
-    () => view.challengeArea() ?? model.experiment()?.area ?? model.run()?.opening.scenario.lab,
+    () => view.challengeArea() ?? model.experiment()?.area ?? model.run()?.header.scenario.lab,
   )
   createEffect(
     on([language, area, model.welcome], () => void model.loadWords(area()), { defer: true }),

@@ -6,12 +6,12 @@ import { language, translate, translateName, translations } from './texts.ts'
 const speakers = new WeakMap<RunHeader, Readonly<Record<'en' | 'zh', Speaker>>>()
 
 /** The formatter for a run's facts and participant names. Reactive to the current language. */
-export function speakerOf({ opening }: Run): Speaker {
-  const known = speakers.get(opening) ?? {
-    en: createSpeaker(opening, 'en'),
-    zh: createSpeaker(opening, 'zh'),
+export function speakerOf({ header }: Run): Speaker {
+  const known = speakers.get(header) ?? {
+    en: createSpeaker(header, 'en'),
+    zh: createSpeaker(header, 'zh'),
   }
-  speakers.set(opening, known)
+  speakers.set(header, known)
   return known[language()]
 }
 
@@ -21,7 +21,7 @@ export function translateFact(
   { text, fact }: { readonly text: string; readonly fact?: Fact | undefined },
 ): string {
   if (fact === undefined) return translate(text)
-  const sentences = run?.opening.speech?.sentences[language()] ?? translations()
+  const sentences = run?.header.speech?.sentences[language()] ?? translations()
   // A lab may have replaced the text of a checker's verdict, or translate it with its phrasebook.
   const isUsable =
     fact.say.includes('.') && 'text' in fact
@@ -57,7 +57,7 @@ export function translateSummary(
   summary: Summary | undefined,
 ): { role: string; note: string } {
   const { role = '', roleFact, note = '', noteFact, epoch = 0 } = summary ?? {}
-  const word = run.opening.epoch
+  const word = run.header.epoch
   return {
     role:
       roleFact === undefined ? translateName('role', role) : translateLabel(run, role, roleFact),

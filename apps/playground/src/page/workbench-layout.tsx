@@ -22,16 +22,16 @@ export function Workbench(): JSX.Element {
   const { view, model } = useApp()
   const [rail, setRail] = createSetting('size.rail', 264)
   const [side, setSide] = createSideSize(model)
-  const [line, setLine] = createSetting('size.line', 200)
-  const [tall, setTall] = createSetting('size.space-time', 420)
+  const [timelineSize, setTimelineSize] = createSetting('size.line', 200)
+  const [spaceTimeSize, setSpaceTimeSize] = createSetting('size.space-time', 420)
   const [windowHeight, setWindowHeight] = createSignal(innerHeight)
   const onResize = (): void => {
     setWindowHeight(innerHeight)
   }
   addEventListener('resize', onResize)
   onCleanup(() => removeEventListener('resize', onResize))
-  const lineHeight = (): number => (view.spaceTime() ? tall() : line())
-  const lineMax = (): number => Math.max(160, windowHeight() - 260)
+  const bottomHeight = (): number => (view.spaceTime() ? spaceTimeSize() : timelineSize())
+  const bottomMax = (): number => Math.max(160, windowHeight() - 260)
   return (
     <div
       class="frame"
@@ -39,7 +39,7 @@ export function Workbench(): JSX.Element {
       style={{
         '--rail': `${rail()}px`,
         '--side': `${side()}px`,
-        '--bottom': `${Math.min(lineHeight(), lineMax())}px`,
+        '--bottom': `${Math.min(bottomHeight(), bottomMax())}px`,
       }}
     >
       <TopBar />
@@ -71,10 +71,10 @@ export function Workbench(): JSX.Element {
       <Splitter
         label={texts.line.label}
         edge="top"
-        size={lineHeight()}
+        size={bottomHeight()}
         min={120}
-        max={lineMax()}
-        resize={(size) => (view.spaceTime() ? setTall(size) : setLine(size))}
+        max={bottomMax()}
+        resize={(size) => (view.spaceTime() ? setSpaceTimeSize(size) : setTimelineSize(size))}
       />
       <Show when={model.traced()} fallback={<Timeline />}>
         {(run) => <SequenceTimeline run={run()} />}

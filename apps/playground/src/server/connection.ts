@@ -41,8 +41,8 @@ export function connect(socket: WebSocket, worker: Worker): Promise<void> {
   return new Promise((resolve) => {
     socket.on('close', () => {
       worker.postMessage('end')
-      const overdue = setTimeout(() => void worker.terminate(), shutdownTimeoutMs)
-      worker.once('exit', () => clearTimeout(overdue))
+      const killTimer = setTimeout(() => void worker.terminate(), shutdownTimeoutMs)
+      worker.once('exit', () => clearTimeout(killTimer))
     })
     worker.once('exit', () => {
       socket.close(1011, 'The session ended.')

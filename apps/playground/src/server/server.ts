@@ -144,7 +144,7 @@ function serveSessions(http: Server, options: ServerOptions): () => Promise<void
   const { host, sessionsMax = 32, live, labFile } = options
   const sockets = new WebSocketServer({ noServer: true, maxPayload: frameBytesMax })
   const sessions = new Set<Promise<void>>()
-  const silent = new Set<WebSocket>()
+  const awaitingPong = new Set<WebSocket>()
   const workers = new SessionWorkers({ live, labFile })
 
   http.on('upgrade', (request, socket, head) => {
@@ -160,7 +160,7 @@ function serveSessions(http: Server, options: ServerOptions): () => Promise<void
     }
     if (sessions.size >= sessionsMax) return refuse('503 Service Unavailable')
     sockets.handleUpgrade(request, socket, head, (opened) => {
-      opened.on('pong', () => silent.delete(opened))
+      opened.on('pong', () => awaitingPong.delete(opened))
       const session = connect(opened, workers.take()).finally(() => sessions.delete(session))
       sessions.add(session)
     })
@@ -168,10 +168,10 @@ function serveSessions(http: Server, options: ServerOptions): () => Promise<void
 
   const pings = setInterval(() => {
     for (const socket of sockets.clients) {
-      if (silent.has(socket)) {
+      if (awaitingPong.has(socket)) {
         socket.terminate()
       } else {
-        silent.add(socket)
+        awaitingPong.add(socket)
         socket.ping()
       }
     }
@@ -181,11 +181,11 @@ function serveSessions(http: Server, options: ServerOptions): () => Promise<void
   return async () => {
     for (const socket of sockets.clients) socket.close(1001, 'The server is ending.')
     sockets.close()
-    const overdue = setTimeout(() => {
+    const killTimer = setTimeout(() => {
       for (const socket of sockets.clients) socket.terminate()
     }, 1_000)
     await Promise.all([...sessions, workers.end()])
-    clearTimeout(overdue)
+    clearTimeout(killTimer)
   }
 }
 

@@ -26,13 +26,13 @@ export class Inspector {
   }
 
   /** The nodes after a step, or `undefined` if a newer request came meanwhile. */
-  look(step: number): Promise<readonly NodeView[] | undefined> {
+  viewsAt(step: number): Promise<readonly NodeView[] | undefined> {
     const generation = ++this.#newest
     const isStale = (): boolean => generation !== this.#newest
-    return this.#requests.run(() => (isStale() ? undefined : this.#lookNow(step, isStale)))
+    return this.#requests.run(() => (isStale() ? undefined : this.#replayTo(step, isStale)))
   }
 
-  async #lookNow(step: number, isStale: () => boolean): Promise<readonly NodeView[] | undefined> {
+  async #replayTo(step: number, isStale: () => boolean): Promise<readonly NodeView[] | undefined> {
     if (this.#execution === undefined || this.#execution.steps > step) {
       this.#execution = execute(this.#lab, this.#scenario, {
         keeping: { rows: 'none', hash: 'none' },

@@ -9,7 +9,7 @@ import { lockDirectory } from '@lockstep/host'
 
 const prefix = 'lockstep-live-'
 const secretName = 'secret'
-/** Nodes that are just ending may still write files. */
+/** Retries, because nodes that are shutting down may still write files. */
 const removal = { recursive: true, force: true, maxRetries: 10 } as const
 
 /** The directory of one live cluster. */
@@ -44,7 +44,7 @@ export async function makeLiveDirectory(): Promise<LiveDirectory> {
 export async function removeAbandoned(): Promise<void> {
   for (const name of await readdir(tmpdir()).catch(() => [])) {
     const path = join(tmpdir(), name)
-    // A directory without a secret may belong to a server that is just making it.
+    // A directory without a secret may belong to a server that is still creating it.
     if (!name.startsWith(prefix) || !existsSync(join(path, secretName))) continue
     try {
       const lock = await lockDirectory(path)

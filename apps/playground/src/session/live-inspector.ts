@@ -19,7 +19,7 @@ export class LiveInspector {
   readonly #startedAt: number
   readonly #tracker: SummaryTracker
   readonly #inFlight = new Set<NodeId>()
-  #seen: NodeSample[] = []
+  #samples: NodeSample[] = []
   #ended = false
 
   constructor(cluster: Cluster, lab: Lab, startedAt: number) {
@@ -34,7 +34,7 @@ export class LiveInspector {
   changed(id: NodeId): void {
     if (this.#inFlight.has(id) || this.#ended) return
     this.#inFlight.add(id)
-    void this.#look(id).finally(() => this.#inFlight.delete(id))
+    void this.#sample(id).finally(() => this.#inFlight.delete(id))
   }
 
   end(): void {
@@ -43,9 +43,9 @@ export class LiveInspector {
 
   /** The changes that were seen before an instant. They hold from `row` on. */
   take(until: number, row: number): readonly SummaryChange[] {
-    const due = this.#seen.filter(({ at }) => at < until)
-    this.#seen = this.#seen.filter(({ at }) => at >= until)
-    for (const { node, view } of due) this.#tracker.look(node, view, row)
+    const due = this.#samples.filter(({ at }) => at < until)
+    this.#samples = this.#samples.filter(({ at }) => at >= until)
+    for (const { node, view } of due) this.#tracker.observe(node, view, row)
     return this.#tracker.take(0)
   }
 
@@ -74,11 +74,11 @@ export class LiveInspector {
     )
   }
 
-  async #look(id: NodeId): Promise<void> {
+  async #sample(id: NodeId): Promise<void> {
     const state = await this.#fetchState(id)
     if (state === undefined) return
     const at = Math.floor((performance.timeOrigin + performance.now()) * 1000)
-    this.#seen.push({ at, node: id, view: state.view })
+    this.#samples.push({ at, node: id, view: state.view })
   }
 
   /** Resolves with `undefined` if the node goes down during the request. */

@@ -14,14 +14,14 @@ type Exchange = Parameters<NonNullable<AdministratorOptions['onExchange']>>[0]
 
 /** The client that requests membership changes. It is not drawn. */
 const administratorId: NodeId = 'members'
-const inOrder = new Intl.Collator('en', { numeric: true })
+const collator = new Intl.Collator('en', { numeric: true })
 
 /** Adds and removes a live cluster's nodes, and records the membership over time. */
 export class LiveMembers {
   readonly #options: LiveMembersOptions
   readonly #administrator: Administrator
   #lastSent: readonly NodeId[]
-  #seen: { readonly at: number; readonly nodes: readonly NodeId[] }[] = []
+  #changes: { readonly at: number; readonly nodes: readonly NodeId[] }[] = []
 
   constructor(options: LiveMembersOptions) {
     this.#options = options
@@ -51,13 +51,13 @@ export class LiveMembers {
     const nodes = this.#nodes
     if (nodes.join() === this.#lastSent.join()) return
     this.#lastSent = nodes
-    this.#seen.push({ at: this.#options.now(), nodes })
+    this.#changes.push({ at: this.#options.now(), nodes })
   }
 
   /** The nodes after each change before an instant. Each change is returned once. */
   take(until: number): readonly (readonly NodeId[])[] {
-    const due = this.#seen.filter(({ at }) => at < until)
-    this.#seen = this.#seen.slice(due.length)
+    const due = this.#changes.filter(({ at }) => at < until)
+    this.#changes = this.#changes.slice(due.length)
     return due.map(({ nodes }) => nodes)
   }
 
@@ -67,6 +67,6 @@ export class LiveMembers {
   }
 
   get #nodes(): readonly NodeId[] {
-    return this.#options.cluster.nodes.toSorted((a, b) => inOrder.compare(a, b))
+    return this.#options.cluster.nodes.toSorted((a, b) => collator.compare(a, b))
   }
 }

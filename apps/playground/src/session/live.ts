@@ -178,7 +178,7 @@ class LiveRun implements Run {
       case 'redo':
         throw refusal(`not-live.${request.type}`, `A live cluster cannot ${request.type} anything.`)
       case 'look':
-        return this.#look(request)
+        return this.#sendViews(request)
       case 'tell':
         return this.#describeStep(request)
       case 'message':
@@ -241,7 +241,7 @@ class LiveRun implements Run {
     })
   }
 
-  async #look({ request }: RunRequest): Promise<void> {
+  async #sendViews({ request }: RunRequest): Promise<void> {
     const nodes = await this.#inspector?.views()
     const step = this.#trace.length
     this.#start.send({ type: 'views', request, step, nodes: nodes ?? [] })

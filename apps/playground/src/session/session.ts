@@ -38,7 +38,7 @@ export class Session {
   #sweep: Sweep | undefined
   /** Serializes requests, because starting or stopping a live run takes time. */
   readonly #requests = new CommandQueue()
-  readonly #ending = new AbortController()
+  readonly #shutdown = new AbortController()
 
   constructor(options: SessionOptions) {
     this.#options = options
@@ -53,7 +53,7 @@ export class Session {
 
   /** Ends the current run, the search and the sweep. */
   async end(): Promise<void> {
-    this.#ending.abort()
+    this.#shutdown.abort()
     this.#search?.stop()
     this.#sweep?.stop()
     await this.#requests.idle()
@@ -207,7 +207,7 @@ export class Session {
       flaws,
       request,
       send,
-      signal: this.#ending.signal,
+      signal: this.#shutdown.signal,
     })
   }
 

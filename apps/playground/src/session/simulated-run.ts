@@ -59,7 +59,7 @@ export class SimulatedRun implements Run {
           'Nodes join and leave a live cluster only. Go live first, or open the scenario with another number of nodes.',
         )
       case 'look':
-        return this.#look(request)
+        return this.#sendViews(request)
       case 'tell':
         return this.#describeStep(request)
       case 'message':
@@ -93,7 +93,7 @@ export class SimulatedRun implements Run {
   }
 
   #simulate(scenario: Scenario, request: number): Simulation {
-    const [lab, send, turn, before] = [this.#lab, this.#send, this.#turn, this.#simulation.held]
+    const [lab, send, turn, before] = [this.#lab, this.#send, this.#turn, this.#simulation.sentRows]
     return new Simulation({ lab, scenario, request, send, turn, before })
   }
 
@@ -104,9 +104,9 @@ export class SimulatedRun implements Run {
     return next.run()
   }
 
-  async #look({ request, step }: RunRequest & { readonly type: 'look' }): Promise<void> {
+  async #sendViews({ request, step }: RunRequest & { readonly type: 'look' }): Promise<void> {
     const simulation = this.#simulation
-    const nodes = await this.#inspector.look(step)
+    const nodes = await this.#inspector.viewsAt(step)
     if (nodes === undefined || this.#simulation !== simulation) {
       throw refusal('overtaken', 'A newer request replaced this one.')
     }
@@ -114,7 +114,7 @@ export class SimulatedRun implements Run {
   }
 
   #describeStep({ request, row }: RunRequest & { readonly type: 'tell' }): void {
-    const description = this.#simulation.tell(row)
+    const description = this.#simulation.describeStepAt(row)
     if (description === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
     this.#send({ type: 'told', request, row, ...description })
   }

@@ -61,12 +61,12 @@ export class Simulation {
     this.#execution = execute(lab, scenario, {
       keeping: { rows: 'all', hash: 'rows' },
       turn: options.turn,
-      onStep: (id, process, row) => this.#summaries.look(id, process.view(), row),
+      onStep: (id, process, row) => this.#summaries.observe(id, process.view(), row),
     })
   }
 
   /** The rows that the page holds now. Until the first difference, these are rows of the previous run. */
-  get held(): SentRows | undefined {
+  get sentRows(): SentRows | undefined {
     if (this.#rows === undefined) return this.#options.before
     return { trace: this.#execution.trace, length: this.#processedRows }
   }
@@ -87,7 +87,7 @@ export class Simulation {
   }
 
   /** One sentence about the step of a row; `undefined` if there is no such row. */
-  tell(row: number): StepDescription | undefined {
+  describeStepAt(row: number): StepDescription | undefined {
     const { trace } = this.#execution
     if (row >= trace.length) return undefined
     const { step, at } = trace.event(row)

@@ -25,7 +25,7 @@ export class SummaryTracker {
   }
 
   /** Compares a participant's view after a row with the view before. */
-  look(node: NodeId, view: unknown, row: number): void {
+  observe(node: NodeId, view: unknown, row: number): void {
     const views = this.#views
     const reported = views.summary(view)
     const summary = {

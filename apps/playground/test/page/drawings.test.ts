@@ -132,7 +132,7 @@ test('deleted entries stay in view below nextIndex, also on a phone', async () =
     is === 'deleted' ? [`${column} ${stamp}`] : [],
   )
   expect(struck).toEqual(['4 t2', '5 t2', '6 t3', '7 t3'])
-  expect(pointers.map(({ place }) => deleted[place]?.column)).toEqual([4])
+  expect(pointers.map(({ columnIndex }) => deleted[columnIndex]?.column)).toEqual([4])
 })
 
 test('a snapshot deletes nothing, and beginners see no entries of the configuration or of sessions', async () => {

@@ -7,7 +7,7 @@ import { columns, type Row, traces } from './rows.ts'
 function flightsOf(rows: readonly Row[], flights: Flights = new Flights()): Flights {
   const trace = new Trace()
   trace.append(columns(rows))
-  for (let row = 0; row < rows.length; row++) flights.note(trace, row)
+  for (let row = 0; row < rows.length; row++) flights.record(trace, row)
   return flights
 }
 
@@ -40,8 +40,8 @@ function agrees(make: () => Flights): void {
 
 /** A planted bug: lost messages stay in flight. */
 class Lossless extends Flights {
-  override note(trace: Trace, row: number): void {
-    if (trace.kind[row] !== 'drop') super.note(trace, row)
+  override record(trace: Trace, row: number): void {
+    if (trace.kind[row] !== 'drop') super.record(trace, row)
   }
 }
 

@@ -17,7 +17,7 @@ const scenario: Scenario = {
   healMs: 1,
   quietMs: 1,
 }
-const opening: RunHeader = {
+const header: RunHeader = {
   world: 'simulated',
   scenario,
   link: '',
@@ -27,7 +27,7 @@ const opening: RunHeader = {
 }
 
 function runOf(rows: readonly Row[]): Run {
-  const run = new Run(opening)
+  const run = new Run(header)
   run.append(columns(rows))
   return run
 }
@@ -60,23 +60,23 @@ describe('a run', () => {
     })
     fc.assert(
       fc.property(fc.array(change), fc.nat({ max: 40 }), (changes, cut) => {
-        const run = new Run(opening)
+        const run = new Run(header)
         const expected: (readonly string[])[] = []
         for (const { rows, nodes } of changes) {
-          const before = expected.at(-1) ?? opening.nodes
+          const before = expected.at(-1) ?? header.nodes
           const filled = Array.from({ length: rows }, (): Row => ({ kind: 'mark', at: 0 }))
           run.append(columns(filled, run.length))
           run.setNodes(run.length - 1, nodes, undefined)
           expected.push(...filled.slice(1).map(() => before), nodes)
         }
         expect(expected.map((_, row) => run.nodesAt(row))).toEqual(expected)
-        expect(run.nodesAt(-1)).toEqual(opening.nodes)
+        expect(run.nodesAt(-1)).toEqual(header.nodes)
         expect([...run.everyNode].toSorted()).toEqual(
-          [...new Set([...opening.nodes, ...expected.flat()])].toSorted(),
+          [...new Set([...header.nodes, ...expected.flat()])].toSorted(),
         )
         run.truncate(cut)
         expect(run.nodesAt(1_000)).toEqual(
-          expected[Math.min(cut, expected.length) - 1] ?? opening.nodes,
+          expected[Math.min(cut, expected.length) - 1] ?? header.nodes,
         )
       }),
     )
@@ -85,7 +85,7 @@ describe('a run', () => {
   it('is the same in one piece and in many', () => {
     fc.assert(
       fc.property(traces, fc.integer({ min: 1, max: 50 }), (rows, size) => {
-        const run = new Run(opening)
+        const run = new Run(header)
         for (let from = 0; from < rows.length; from += size)
           run.append(columns(rows.slice(from, from + size), from))
         expect(content(run)).toEqual(content(runOf(rows)))

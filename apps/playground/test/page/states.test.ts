@@ -79,7 +79,7 @@ function agrees(make: () => States, parameters = {}): void {
       const trace = new Trace()
       trace.append(columns(rows))
       const states = make()
-      for (let row = 0; row < rows.length; row++) states.note(trace, row)
+      for (let row = 0; row < rows.length; row++) states.record(trace, row)
       for (let row = -1; row < rows.length; row++)
         expect(indexed(states, row)).toEqual(replayed(rows.slice(0, row + 1)))
     }),
@@ -96,8 +96,8 @@ class IgnoringStates extends States {
     this.#to = to
   }
 
-  override note(trace: Trace, row: number): void {
-    if (trace.kind[row] !== this.#to) super.note(trace, row)
+  override record(trace: Trace, row: number): void {
+    if (trace.kind[row] !== this.#to) super.record(trace, row)
   }
 }
 

@@ -2,7 +2,7 @@ import { explanations as framework } from '../../../../packages/framework/src/la
 import type { Explanation } from '@lockstep/patterns/lab'
 import { explanations as patterns } from '../../../../packages/patterns/src/lab/words/zh/explanations.ts'
 
-/** The Chinese of each English text. */
+/** Chinese translations, keyed by their exact English. A test fails if a doc comment changes without its key. */
 export const translations: ReadonlyMap<string, string> = new Map([...patterns, ...framework])
 
 /** The same explanation with Chinese words. A text without a translation stays English. */

@@ -6,8 +6,8 @@ export const experiments: readonly TracedExperiment[] = [...patterns, ...framewo
 
 /** Where the code of an experiment is. */
 export interface Origin {
-  /** The folder of the sources. */
-  readonly home: string
+  /** The package's source folder. */
+  readonly sourceFolder: string
   /** The entry point that has the module of the experiment. */
   readonly entryPoint: string
 }
@@ -15,11 +15,11 @@ export interface Origin {
 export function originOf({ group, module }: TracedExperiment): Origin {
   return group === 'framework'
     ? {
-        home: 'packages/framework/src',
+        sourceFolder: 'packages/framework/src',
         entryPoint: `@lockstep/framework/${module.split('/')[0]}`,
       }
     : {
-        home: 'packages/patterns/src',
+        sourceFolder: 'packages/patterns/src',
         entryPoint: `@lockstep/patterns/${module}`,
       }
 }

@@ -18,8 +18,8 @@ export async function explanationsOf(
   experiment: TracedExperiment,
 ): Promise<Readonly<Record<'en' | 'zh', Explanation>>> {
   const { id, module, steps } = experiment
-  const { home, entryPoint } = originOf(experiment)
-  const words = proseOf(root, `${home}/${module}.ts`)
+  const { sourceFolder, entryPoint } = originOf(experiment)
+  const words = proseOf(root, `${sourceFolder}/${module}.ts`)
   const run = await trace(experiment)
   const explained = (listings: readonly Listing[]): Explanation => {
     const marked = listings.map(({ name, code }) => ({ name, lines: linesOfCalls(code, run) }))

@@ -66,8 +66,8 @@ export class ModuleText {
   #withComment(start: number): number {
     const nearest = this.#comments.findLast(({ end }) => end <= start)
     if (nearest === undefined || this.#source.slice(nearest.end, start).trim() !== '') return start
-    const isApart = this.#source.slice(nearest.end, start).includes('\n\n')
-    return isApart ? start : this.#withComment(nearest.start)
+    const isDetached = this.#source.slice(nearest.end, start).includes('\n\n')
+    return isDetached ? start : this.#withComment(nearest.start)
   }
 }
 

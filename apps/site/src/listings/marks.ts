@@ -9,7 +9,7 @@ interface Mark {
   readonly line: number
   readonly rows: readonly number[]
   /** When two marks match a call, the more specific one wins. */
-  readonly exactness: number
+  readonly specificity: number
 }
 
 /**
@@ -25,7 +25,7 @@ export function linesOfCalls(
   const { steps, activations } = run.diagram
   const marks = code
     .flatMap((line, i) => line.marks.map((text) => markOf(text, i + 1, run)))
-    .toSorted((a, b) => b.exactness - a.exactness)
+    .toSorted((a, b) => b.specificity - a.specificity)
   const unused = new Set(marks)
   const lines: (number | undefined)[] = []
   for (const [row, step] of steps.entries()) {
@@ -54,8 +54,8 @@ function markOf(text: string, line: number, { diagram, lines }: Calls): Mark {
     (type === 'call' || type === 'create') && lines[row]?.includes(part) ? [row] : [],
   )
   return nth === undefined
-    ? { text, line, rows, exactness: part.length }
-    : { text, line, rows: rows.slice(Number(nth) - 1, Number(nth)), exactness: Number.MAX_VALUE }
+    ? { text, line, rows, specificity: part.length }
+    : { text, line, rows: rows.slice(Number(nth) - 1, Number(nth)), specificity: Number.MAX_VALUE }
 }
 
 /**

@@ -78,11 +78,11 @@ function withProbes(code: string): string {
 /** Whether a node is the body of a loop, the brace that opens a function, or the value that one returns. */
 function roleOf(node: SyntaxNode): keyof typeof wrappers | undefined {
   if (node.type.isSkipped) return undefined
-  const before = neighbour(node, 'prevSibling')?.name
+  const before = siblingOf(node, 'prevSibling')?.name
   switch (node.parent?.name ?? '') {
     case 'WhileStatement':
     case 'ForStatement':
-      return neighbour(node, 'nextSibling') === undefined ? 'loop' : undefined
+      return siblingOf(node, 'nextSibling') === undefined ? 'loop' : undefined
     case 'DoStatement':
       return before === 'do' ? 'loop' : undefined
     case 'ReturnStatement':
@@ -99,7 +99,7 @@ function roleOf(node: SyntaxNode): keyof typeof wrappers | undefined {
 }
 
 /** The nearest sibling on one side, skipping comments. */
-function neighbour(node: SyntaxNode, side: 'prevSibling' | 'nextSibling'): SyntaxNode | undefined {
+function siblingOf(node: SyntaxNode, side: 'prevSibling' | 'nextSibling'): SyntaxNode | undefined {
   let next = node[side]
   while (next?.type.isSkipped === true) next = next[side]
   return next ?? undefined

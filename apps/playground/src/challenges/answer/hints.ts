@@ -2,7 +2,8 @@
 import { type Fact, factOf } from '@lockstep/process'
 import { SubmissionError } from './submission-error.ts'
 
-const literal = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g
+const stringOrComment =
+  /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g
 
 /** The characters of a Chinese input method that Unicode does not map to ASCII. */
 const lookAlikes: Readonly<Record<string, string>> = {
@@ -82,8 +83,8 @@ const javaCalls: readonly Idiom[] = [
 ]
 
 /** The lines of the code, with strings and comments blanked. */
-function bareLines(source: string): readonly string[] {
-  return source.replace(literal, (text) => text.replace(/[^\n]/g, ' ')).split('\n')
+function linesWithoutLiterals(source: string): readonly string[] {
+  return source.replace(stringOrComment, (text) => text.replace(/[^\n]/g, ' ')).split('\n')
 }
 
 function syntaxError(message: Fact, line: number): SubmissionError {
@@ -92,7 +93,7 @@ function syntaxError(message: Fact, line: number): SubmissionError {
 
 /** Explains a syntax error caused by a full-width character or by Java syntax. */
 export function syntaxHintFor(source: string): SubmissionError | undefined {
-  const lines = bareLines(source)
+  const lines = linesWithoutLiterals(source)
   for (const [at, line] of lines.entries()) {
     const { 0: found = '', index = 0 } = fullWidth.exec(line) ?? {}
     if (found === '') continue
@@ -119,7 +120,7 @@ export function javaCallHintFor(
   if (!/is not (?:a function|defined)|find variable/.test(message)) return undefined
   // Full-width letters make a valid name.
   if (fullWidth.test(message)) return syntaxHintFor(source)
-  const text = bareLines(source)[line - 1] ?? ''
+  const text = linesWithoutLiterals(source)[line - 1] ?? ''
   for (const [java, wanted] of javaCalls) {
     const [found, name = ''] = java.exec(text) ?? []
     if (found !== undefined && new RegExp(String.raw`\b${name}\b(?!\(\.\.\.\)|\.)`).test(message)) {
@@ -134,7 +135,7 @@ export function lateHandlerHintFor(source: string, error: unknown): SubmissionEr
   const fact = factOf(error)
   const type = fact?.say === 'sim.no-handler' ? fact['type'] : undefined
   const isAsync = /\basync\s+function\s+node\b|\bnode\b[^=\n]*=\s*async\b/
-  if (type === undefined || !isAsync.test(bareLines(source).join('\n'))) return undefined
+  if (type === undefined || !isAsync.test(linesWithoutLiterals(source).join('\n'))) return undefined
   const at = source
     .split('\n')
     .findIndex((line) => /^[^/]*\.on\(\s*(['"`])(.*?)\1/.exec(line)?.[2] === type)

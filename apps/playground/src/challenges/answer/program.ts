@@ -5,7 +5,7 @@ import type { AsyncNode, AsyncNodeView } from '@lockstep/sim'
 import { type Bilingual, codeLengthMax } from '../card.ts'
 import { compile, probes } from './compile.ts'
 import { SubmissionError } from './submission-error.ts'
-import { scopeOf } from './scope.ts'
+import { submissionGlobals } from './scope.ts'
 import { formatValue } from './format-value.ts'
 import { javaCallHintFor, lateHandlerHintFor, syntaxHintFor } from './hints.ts'
 import { WorkMeter } from './work-meter.ts'
@@ -49,12 +49,12 @@ export class Program {
   /** Called after every few milliseconds of work. */
   onWork: (() => void) | undefined
   readonly #source: string
-  readonly #scope = scopeOf(
-    (mistake) => this.#fail(mistake),
+  readonly #scope = submissionGlobals(
+    (error) => this.#fail(error),
     (...values) => this.log(values),
   )
   readonly #meter = new WorkMeter(
-    (mistake) => this.#fail(mistake),
+    (error) => this.#fail(error),
     () => this.onWork?.(),
   )
   #factory: Factory | undefined
@@ -138,9 +138,9 @@ export class Program {
     }
   }
 
-  #fail(mistake: SubmissionError): never {
-    this.report(mistake)
-    throw mistake
+  #fail(error: SubmissionError): never {
+    this.report(error)
+    throw error
   }
 
   protected log(values: readonly unknown[]): void {

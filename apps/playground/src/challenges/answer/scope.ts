@@ -13,8 +13,8 @@ const modules: ReadonlyMap<string, object> = new Map<string, object>([
  * Replacements for the globals that a submission sees. Real clocks, timers and random numbers would break
  * determinism, so they throw with a hint. This is a convenience, not a security boundary.
  */
-export function scopeOf(
-  fail: (mistake: SubmissionError) => never,
+export function submissionGlobals(
+  fail: (error: SubmissionError) => never,
   log: (...values: readonly unknown[]) => void,
 ): Readonly<Record<string, unknown>> {
   const refused = (name: string): (() => never) =>

@@ -10,7 +10,7 @@ const heartbeatEvery = 1_000_000
 
 /** Meters a submission's work. The limits are counts, not times, so machine load cannot change a result. */
 export class WorkMeter {
-  readonly #fail: (mistake: SubmissionError) => never
+  readonly #fail: (error: SubmissionError) => never
   readonly #onHeartbeat: () => void
   #iterations = 0
   #calls = 0
@@ -19,7 +19,7 @@ export class WorkMeter {
   #loopLine = 0
   #exceeded: SubmissionError | undefined
 
-  constructor(fail: (mistake: SubmissionError) => never, onHeartbeat: () => void) {
+  constructor(fail: (error: SubmissionError) => never, onHeartbeat: () => void) {
     this.#fail = fail
     this.#onHeartbeat = onHeartbeat
   }

@@ -33,7 +33,7 @@ export function scenariosOf(
   { nodes, timeoutMs, quietMs }: { nodes: number; timeoutMs: number; quietMs: number },
 ): Scenarios {
   const common = { v: 1, lab: id, seed: 1, nodes, healMs: 2_000, quietMs } as const
-  const even =
+  const withFixedDelays =
     (syncMinMs: number): Scenarios['steady'] =>
     (script, faults = [], more = {}) => ({
       ...common,
@@ -44,8 +44,8 @@ export function scenariosOf(
       ...more,
     })
   return {
-    steady: even(10),
-    fastSync: even(1),
+    steady: withFixedDelays(10),
+    fastSync: withFixedDelays(1),
     chaotic: (kinds, more = {}) => ({
       ...common,
       net: { delaySpreadMs: 30, tailShare: 0.05, tailMs: 400, loss: 0.1, duplicate: 0.15 },
@@ -132,7 +132,7 @@ export const twoDown: readonly TimedFault[] = [crash('n4', 0, 1_999), crash('n5'
 
 export const slowDisk: Partial<Scenario> = { disk: { syncMinMs: 200, syncSpreadMs: 0, loseAll: 1 } }
 
-/** A search of this many rounds takes some tenths of a second. */
+/** The round limit of the systematic search, which then takes a few tenths of a second. */
 export const searchRounds = 60_000
 
 export const available: readonly Demand[] = [answersDespiteFaults()]

@@ -96,11 +96,11 @@ export function stallOf({ trace, scenario, steps, verdict }: Run): Fact | undefi
     if (kind === 'append') writes++
     if (kind === 'send') messages++
   }
-  const isCut = steps >= limits.stepsMax || trace.length >= limits.rowsMax
+  const hasHitLimit = steps >= limits.stepsMax || trace.length >= limits.rowsMax
   const isWaiting = verdict.is !== 'holds' && ['progress', 'liveness'].includes(verdict.by)
   if (isWaiting && scenario.nodes > 1 && writes >= livelockWritesMin)
     return { say: 'livelock', messages, writes }
-  return isCut ? { say: 'restless', steps } : undefined
+  return hasHitLimit ? { say: 'restless', steps } : undefined
 }
 
 /** The reply that completed the contradiction which the checker found. */
@@ -113,8 +113,8 @@ function lastReply({ verdict, trace }: Run, calls: readonly CallAtStep[]): CallA
   for (let row = trace.length - 1; row >= 0; row--) {
     const { kind, value, node, cause } = trace.event(row)
     if (kind !== 'ok' || !culprits.includes(value) || cause < 0) continue
-    const sending = trace.event(cause).cause
-    const { step } = trace.event(sending < 0 ? cause : sending)
+    const sendRow = trace.event(cause).cause
+    const { step } = trace.event(sendRow < 0 ? cause : sendRow)
     return calls.findLast((call) => call.client === node && call.step <= step)
   }
   return undefined

@@ -87,14 +87,14 @@ class Grading {
     return wrong.find(({ result }) => result === 'unsafe') ?? wrong[0]
   }
 
-  /** Shows a wrong rule in a run that it breaks, or else in one that makes a wrong call, or else by its input. */
+  /** Finds evidence of a wrong rule: a failing run, else a run with a wrong call, else just the input. */
   async #illustrate({ trials, seeded }: Runs, input: Diagnosis): Promise<Outcome> {
-    const drawn = Array.from(
+    const randomScenarios = Array.from(
       { length: illustratingSeeds },
       (_, seed) => scenarioFor(seed, seeded) ?? [],
     ).flat()
-    const all: readonly Trial[] = [...trials, ...drawn.map((scenario) => ({ scenario }))]
-    let calling: Trial | undefined
+    const all: readonly Trial[] = [...trials, ...randomScenarios.map((scenario) => ({ scenario }))]
+    let trialWithWrongCall: Trial | undefined
     let stepsMax: number = limits.stepsMax
     for (const trial of all) {
       const examined = await this.#runner.examine(trial, stepsMax)
@@ -104,14 +104,16 @@ class Grading {
       if (verdict.is === 'unknown') stepsMax = stepsAfterStallMax
       const diagnosis = diagnose(this.#challenge.goals, examined)
       if (diagnosis?.result !== input.result || diagnosis.note === undefined) continue
-      calling ??= trial
+      trialWithWrongCall ??= trial
       if (verdict.is !== 'violated') continue
       const isStored = trials.includes(trial)
       return this.#runner.explainFailure(
         isStored ? trial : { scenario: await this.#runner.shrunk(trial.scenario) },
       )
     }
-    return calling === undefined ? { ...input, output: [] } : this.#runner.explainFailure(calling)
+    return trialWithWrongCall === undefined
+      ? { ...input, output: [] }
+      : this.#runner.explainFailure(trialWithWrongCall)
   }
 
   /** The first trial with a safety violation or an error, or else the first that fails. */

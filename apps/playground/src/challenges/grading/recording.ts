@@ -53,8 +53,8 @@ export async function record(lab: Lab, scenario: Scenario): Promise<Recording> {
   const times = rows.flatMap(({ at }) => at)
   const told = steps.flatMap((step, row) => {
     const isFirst = step !== steps[row - 1] || times[row] !== times[row - 1]
-    const said = isFirst ? simulation.tell(row) : undefined
-    return said === undefined ? [] : [[row, said] as const]
+    const description = isFirst ? simulation.describeStepAt(row) : undefined
+    return description === undefined ? [] : [[row, description] as const]
   })
   return { ...(rest as Recording), lab: lab.name, seed: scenario.seed, rows, changes, told }
 }

@@ -7,11 +7,10 @@ import { type Progress, type Report, results, stages } from './report.ts'
 const lengthMax = 32 << 20
 const rowsMax = 250_000
 
-const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
-  v.pipe(v.array(item), v.maxLength(most))
-const between = (least: number, most: number) =>
-  v.pipe(v.number(), v.minValue(least), v.maxValue(most))
-const maybe = v.exactOptional
+const listOf = <Item extends v.GenericSchema>(item: Item, max: number) =>
+  v.pipe(v.array(item), v.maxLength(max))
+const between = (min: number, max: number) => v.pipe(v.number(), v.minValue(min), v.maxValue(max))
+const optional = v.exactOptional
 
 const text = v.pipe(v.string(), v.maxLength(4_000))
 const name = v.pipe(v.string(), v.maxLength(200))
@@ -20,7 +19,7 @@ const index = v.pipe(between(-1, rowsMax), v.integer())
 /** Microseconds of a run of up to a day. */
 const time = between(0, 86_400e6)
 const number = v.number()
-const flag = maybe(v.boolean())
+const flag = optional(v.boolean())
 
 const factValue: v.GenericSchema = v.lazy(() => v.union([text, number, factSchema]))
 export const factSchema = v.objectWithRest(
@@ -28,40 +27,46 @@ export const factSchema = v.objectWithRest(
   v.union([listOf(factValue, 200), factValue]),
 ) as v.GenericSchema<unknown, Fact>
 const label = v.union([text, factSchema])
-const coloured = { colour: maybe(number), isWrong: flag, unique: maybe(text) }
+const coloured = { colour: optional(number), isWrong: flag, unique: optional(text) }
 
 const verdict = v.variant('is', [
-  v.object({ is: v.literal('holds'), text, fact: maybe(factSchema) }),
+  v.object({ is: v.literal('holds'), text, fact: optional(factSchema) }),
   v.object({
     is: v.picklist(['violated', 'unknown']),
     by: name,
     text,
-    fact: maybe(factSchema),
-    step: maybe(count),
-    operations: maybe(listOf(count, 10_000)),
+    fact: optional(factSchema),
+    step: optional(count),
+    operations: optional(listOf(count, 10_000)),
   }),
 ])
 
 const portrait = v.object({
-  spans: maybe(
+  spans: optional(
     listOf(
-      v.object({ key: text, label, forMs: maybe(number), exclusive: maybe(text), ...coloured }),
+      v.object({
+        key: text,
+        label,
+        forMs: optional(number),
+        exclusive: optional(text),
+        ...coloured,
+      }),
       100,
     ),
   ),
-  boxes: maybe(
+  boxes: optional(
     listOf(
       v.object({
         title: label,
-        note: maybe(label),
+        note: optional(label),
         isDurable: flag,
         rows: listOf(
           v.object({
             name: label,
-            value: maybe(label),
-            note: maybe(label),
-            depth: maybe(between(0, 64)),
-            share: maybe(number),
+            value: optional(label),
+            note: optional(label),
+            depth: optional(between(0, 64)),
+            share: optional(number),
             ...coloured,
           }),
           200,
@@ -70,62 +75,70 @@ const portrait = v.object({
       20,
     ),
   ),
-  bits: maybe(
+  bits: optional(
     listOf(
       v.object({
         value: text,
-        note: maybe(label),
+        note: optional(label),
         fields: listOf(v.object({ name: label, bits: name, value: label, ...coloured }), 20),
         ...coloured,
       }),
       100,
     ),
   ),
-  readings: maybe(listOf(v.object({ name: label, value: number, isClock: flag, ...coloured }), 20)),
-  dots: maybe(listOf(v.object({ key: text, value: number, ...coloured }), 200)),
-  machine: maybe(label),
-  window: maybe(v.object({ from: count, to: count, label })),
-  pointers: maybe(listOf(v.object({ node: name, index: count, label }), 200)),
+  readings: optional(
+    listOf(v.object({ name: label, value: number, isClock: flag, ...coloured }), 20),
+  ),
+  dots: optional(listOf(v.object({ key: text, value: number, ...coloured }), 200)),
+  machine: optional(label),
+  window: optional(v.object({ from: count, to: count, label })),
+  pointers: optional(listOf(v.object({ node: name, index: count, label }), 200)),
 })
 
 const summary = v.object({
   shape: v.picklist(['circle', 'dotted', 'double-ring', 'small-circle', 'square', 'drum']),
   role: text,
   epoch: number,
-  colour: maybe(number),
+  colour: optional(number),
   note: text,
-  roleFact: maybe(factSchema),
-  noteFact: maybe(factSchema),
-  log: maybe(
-    v.object({ end: count, synced: count, commit: count, applied: count, compacted: maybe(count) }),
+  roleFact: optional(factSchema),
+  noteFact: optional(factSchema),
+  log: optional(
+    v.object({
+      end: count,
+      synced: count,
+      commit: count,
+      applied: count,
+      compacted: optional(count),
+    }),
   ),
-  votes: maybe(v.object({ granted: listOf(name, 64), needed: between(0, 64) })),
+  votes: optional(v.object({ granted: listOf(name, 64), needed: between(0, 64) })),
   isJoining: flag,
-  timer: maybe(name),
+  timer: optional(name),
 })
 
 const logRow = v.object({
   index: count,
   epoch: number,
-  label: maybe(text),
+  label: optional(text),
   text,
-  short: maybe(label),
-  fact: maybe(factSchema),
-  labelFact: maybe(factSchema),
+  short: optional(label),
+  fact: optional(factSchema),
+  labelFact: optional(factSchema),
   isRoutine: flag,
 })
 const change = v.object({
   row: index,
   node: name,
   summary,
-  log: maybe(v.object({ from: count, rows: listOf(logRow, 100) })),
-  portrait: maybe(portrait),
+  log: optional(v.object({ from: count, rows: listOf(logRow, 100) })),
+  portrait: optional(portrait),
 })
 
 const glyph = v.object({
   shape: v.picklist(['triangle', 'square', 'dot', 'diamond', 'chevron', 'disc']),
   epoch: v.optional(number),
-  label: maybe(label),
+  label: optional(label),
   isQuiet: flag,
 })
 
@@ -170,8 +183,8 @@ export const recordingSchema = v.pipe(
         client: name,
         text,
         asked: text,
-        label: maybe(label),
-        askedLabel: maybe(label),
+        label: optional(label),
+        askedLabel: optional(label),
         invokedAt: time,
         endedAt: v.optional(time),
         outcome: v.picklist(['invoke', 'ok', 'fail', 'info']),
@@ -181,11 +194,11 @@ export const recordingSchema = v.pipe(
     verdicts: listOf(verdict, 64),
     steps: count,
     told: listOf(
-      v.tuple([index, v.object({ text, facts: maybe(listOf(factSchema, 20)) })]),
+      v.tuple([index, v.object({ text, facts: optional(listOf(factSchema, 20)) })]),
       rowsMax,
     ),
-    cast: maybe(listOf(name, 64)),
-    windowMs: maybe(v.tuple([time, time])),
+    cast: optional(listOf(name, 64)),
+    windowMs: optional(v.tuple([time, time])),
   }),
   v.check(({ rows: chunks }) =>
     chunks.every(
@@ -199,17 +212,17 @@ export const reportSchema = v.object({
   tried: v.object({
     scenarios: count,
     inputs: count,
-    states: maybe(count),
+    states: optional(count),
     seeds: count,
     firstSeed: number,
   }),
-  goal: maybe(name),
-  note: maybe(v.object({ fact: factSchema, line: maybe(count), step: maybe(count) })),
-  why: maybe(v.object({ en: text, zh: maybe(text) })),
-  verdict: maybe(verdict),
+  goal: optional(name),
+  note: optional(v.object({ fact: factSchema, line: optional(count), step: optional(count) })),
+  why: optional(v.object({ en: text, zh: optional(text) })),
+  verdict: optional(verdict),
   isFoundBySearch: flag,
-  found: maybe(v.object({ seed: number, steps: count })),
-  recording: maybe(v.unknown()),
+  found: optional(v.object({ seed: number, steps: count })),
+  recording: optional(v.unknown()),
   output: listOf(text, 200),
 })
 
@@ -234,9 +247,9 @@ export function readGraderMessage(data: unknown): GraderMessage | undefined {
     const read = v.parse(message, JSON.parse(data), { abortEarly: true })
     if ('progress' in read) return read
     const { recording: given, ...report } = read.report
-    const played = v.safeParse(recordingSchema, given, { abortEarly: true })
-    return played.success
-      ? { report: { ...report, recording: played.output as Recording } }
+    const parsedRecording = v.safeParse(recordingSchema, given, { abortEarly: true })
+    return parsedRecording.success
+      ? { report: { ...report, recording: parsedRecording.output as Recording } }
       : { report, isPictureLost: given !== undefined }
   } catch {
     // Invalid JSON, a schema violation, or a stack overflow.

@@ -19,7 +19,7 @@ import type { Progress, Report } from './report.ts'
 /** Kept low, because the user waits for these runs. */
 const shrinkRunsMax = 80
 const briefTimeoutMs = 300
-const openingMs = 20
+const idleRunMs = 20
 const briefStepsMax = 10_000
 
 export type Outcome = Omit<Report, 'tried'>
@@ -85,9 +85,9 @@ export class Runner {
       onRun: (done) => this.#onProgress({ stage: 'shrinking', done, of: shrinkRunsMax }),
     })
     if (shrunk === undefined) return scenario
-    const solved = this.#challenge.labOf(new Program(this.#challenge.solution))
-    if (solved.name !== scenario.lab) return shrunk.scenario
-    const { verdict } = await run(solved, shrunk.scenario, this.#verdictOnly)
+    const referenceLab = this.#challenge.labOf(new Program(this.#challenge.solution))
+    if (referenceLab.name !== scenario.lab) return shrunk.scenario
+    const { verdict } = await run(referenceLab, shrunk.scenario, this.#verdictOnly)
     return isFailure(verdict) ? scenario : shrunk.scenario
   }
 
@@ -131,7 +131,7 @@ export class Runner {
   async #recordPrefix(trial: Trial): Promise<Pick<Outcome, 'recording'>> {
     const { scenario } = trial
     const work = { ...scenario.work, timeoutMs: Math.min(scenario.work.timeoutMs, briefTimeoutMs) }
-    const idle = { work: { script: [], timeoutMs: openingMs }, faults: [], healMs: openingMs }
+    const idle = { work: { script: [], timeoutMs: idleRunMs }, faults: [], healMs: idleRunMs }
     for (const shorter of [{ work }, idle]) {
       const brief = { ...trial, scenario: { ...scenario, ...shorter, quietMs: 0 } }
       const { run: first } = await this.examine(brief, briefStepsMax)

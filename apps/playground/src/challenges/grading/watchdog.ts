@@ -1,7 +1,7 @@
 /** A healthy grader sends a heartbeat every few milliseconds of work. */
 const silentSecondsMax = 8
 const secondsMax = 600
-/** A grader that waits for something uses no CPU, so a second counts for at least this much. */
+/** A blocked grader uses no CPU, so each tick counts as at least this fraction of a second. */
 const shareMin = 0.1
 
 /**

@@ -5,7 +5,7 @@ import { javaAnswers } from './answers.ts'
 /** The package ships `src` next to `dist`, so this path works from both. */
 const libraryUrl = new URL('../../../src/challenges/java/Node.java', import.meta.url)
 
-const constructed = {
+const starterComment = {
   en: 'Every start of a node makes a new Main. The class Node below has all that it can do.',
   zh: '节点每次启动都会新建一个 Main。它能做的所有事情见下面的 Node 类。',
 }
@@ -25,7 +25,7 @@ export async function javaFilesOf(
   if (answers === undefined) return undefined
   const { title, explanation } = words[language] ?? words.en
   return {
-    starter: await javaSource(answers.starter, [title, constructed[language]]),
+    starter: await javaSource(answers.starter, [title, starterComment[language]]),
     solution: await javaSource(answers.solution, [explanation]),
   }
 }

@@ -2,7 +2,7 @@ import type { Process } from '@lockstep/process'
 import type { Lab } from '@lockstep/sim'
 import type { Program } from '../answer/program.ts'
 
-const steps = ['start', 'receive', 'timeout', 'synced', 'flush'] as const
+const stepMethods = ['start', 'receive', 'timeout', 'synced', 'flush'] as const
 
 /** Wraps a lab so that its processes and clients report exceptions to `program`. The simulator drops stack traces. */
 export function withErrorReporting(lab: Lab, program: Program): Lab {
@@ -10,8 +10,8 @@ export function withErrorReporting(lab: Lab, program: Program): Lab {
     program.report(error)
     throw error
   }
-  const watched = (process: Process): Process => {
-    for (const name of steps) {
+  const instrumented = (process: Process): Process => {
+    for (const name of stepMethods) {
       const step: unknown = Reflect.get(process, name)
       if (typeof step !== 'function') continue
       Reflect.set(process, name, (...args: readonly unknown[]): unknown => {
@@ -31,7 +31,9 @@ export function withErrorReporting(lab: Lab, program: Program): Lab {
       lab
         .processes(scenario)
         .map((one) =>
-          one.is === 'client' ? one : { ...one, build: (context) => watched(one.build(context)) },
+          one.is === 'client'
+            ? one
+            : { ...one, build: (context) => instrumented(one.build(context)) },
         ),
     client: (seat) => lab.client(seat).catch(rethrow),
   }

@@ -70,7 +70,7 @@ function labOf<Op extends NodeOperation>(
   program: Program,
 ): Lab {
   /** The line that gave each client its last reply. */
-  const lines = new Map<NodeId, number | undefined>()
+  const replyLines = new Map<NodeId, number | undefined>()
   const client = calling<Op>(exam)
   const ids = new WeakMap<Process, NodeId>()
   const { search, judges, demands = [] } = exam
@@ -81,7 +81,7 @@ function labOf<Op extends NodeOperation>(
     servers: ({ nodes, net }) => {
       // A search retries requests itself, and its network duplicates none.
       const dropsDuplicates = exam.dropsDuplicates === true && net.duplicate > 0
-      return serversOf({ ...exam, dropsDuplicates }, nodeIds(nodes), program, lines).map(
+      return serversOf({ ...exam, dropsDuplicates }, nodeIds(nodes), program, replyLines).map(
         (server) => ({
           ...server,
           build: (context) => {
@@ -94,7 +94,7 @@ function labOf<Op extends NodeOperation>(
     },
     client: (seat) => {
       const record = typeChecked(seat.record, exam, (fact) =>
-        program.report(new SubmissionError(fact, lines.get(seat.port.id))),
+        program.report(new SubmissionError(fact, replyLines.get(seat.port.id))),
       )
       return client({ ...seat, record })
     },
@@ -110,7 +110,7 @@ function serversOf<Op extends NodeOperation>(
   { services = {}, given, dropsDuplicates = false }: ProtocolExam<Op>,
   nodes: readonly NodeId[],
   program: Program,
-  lines: Map<NodeId, number | undefined>,
+  replyLines: Map<NodeId, number | undefined>,
 ): readonly ServerDefinition[] {
   const others = Object.keys(services)
   const isClient = (id: NodeId): boolean => !nodes.includes(id) && !others.includes(id)
@@ -125,13 +125,13 @@ function serversOf<Op extends NodeOperation>(
         const line = reply === undefined ? program.lineWith(type) : program.returnLine
         const request = `${type} ${formatValue(body)}`.replace(/ \{\}$/, '')
         const fact = { say: 'replied', node: self.id, request, result: formatValue(reply) }
-        lines.set(from, line)
+        replyLines.set(from, line)
         program.observer?.called({ fact, client: from, ...(line !== undefined && { line }) })
         return reply
       })
     return program.startNode({ ...self, on }, view)
   }
-  const once = (process: Process): Process => {
+  const withDeduplication = (process: Process): Process => {
     const receive = process.receive.bind(process)
     process.receive = (from, message) => {
       const request = `${from} ${String(Reflect.get(message, 'id'))}`
@@ -148,7 +148,7 @@ function serversOf<Op extends NodeOperation>(
         build: (context) => {
           const start: NodeProgram = (self) => node(self, process.view() as AsyncNodeView)
           const process = asyncProcess(context, nodes, start, others)
-          return dropsDuplicates ? once(process) : process
+          return dropsDuplicates ? withDeduplication(process) : process
         },
       }),
     ),

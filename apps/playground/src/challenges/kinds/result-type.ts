@@ -15,7 +15,7 @@ export const resultTypes = {
     is: (value) =>
       Array.isArray(value) && Array.from(value).every((one) => typeof one === 'string'),
   } as ResultType<readonly string[]>,
-  /** A whole number from 0 to `most`. */
+  /** An integer from 0 to `most`. */
   upTo: (most: number): ResultType<number> => ({
     name: `0 | 1 | … | ${most}`,
     is: (value): value is number =>

@@ -3,7 +3,7 @@ import type { Trace } from '@lockstep/sim'
 
 /** In a real-time run, timer events come from the test runner, not the program. */
 const timers: ReadonlySet<TraceKind> = new Set(['arm', 'disarm', 'fire'])
-const beginnings: ReadonlySet<TraceKind> = new Set(['send', 'invoke', 'mark'])
+const startKinds: ReadonlySet<TraceKind> = new Set(['send', 'invoke', 'mark'])
 const arrivals: ReadonlySet<TraceKind> = new Set(['deliver', 'drop'])
 const outcomes: ReadonlySet<TraceKind> = new Set(['ok', 'fail', 'info'])
 
@@ -15,23 +15,24 @@ export interface Excerpt {
 }
 
 /**
- * Keeps all faults, and at most `countMax` messages, operations and log lines, each with its end. Those are the ones
- * nearest to the invocations of the `evidence`, or else the last ones.
+ * Keeps all faults, and at most `countMax` messages, operations and log lines, each with its delivery or
+ * outcome. Those are the ones nearest to the invocations of the `evidence`, or else the last ones.
  */
 export function excerptOf(trace: Trace, evidence: readonly number[], countMax: number): Excerpt {
-  const begun: number[] = []
+  const startRows: number[] = []
   const anchors: number[] = []
   for (let row = 0; row < trace.length; row++) {
     const { kind, value } = trace.event(row)
-    if (kind === 'invoke' && evidence.includes(value)) anchors.push(begun.length)
-    if (beginnings.has(kind)) begun.push(row)
+    if (kind === 'invoke' && evidence.includes(value)) anchors.push(startRows.length)
+    if (startKinds.has(kind)) startRows.push(row)
   }
-  if (begun.length <= countMax) return { events: renumbered(trace, new Set(begun)), isWhole: true }
-  if (anchors.length === 0) anchors.push(begun.length)
+  if (startRows.length <= countMax)
+    return { events: renumbered(trace, new Set(startRows)), isWhole: true }
+  if (anchors.length === 0) anchors.push(startRows.length)
   const share = Math.floor(countMax / anchors.length)
   const chosen = anchors.flatMap((anchor) => {
-    const from = Math.max(0, Math.min(anchor - Math.floor(share / 2), begun.length - share))
-    return begun.slice(from, from + share)
+    const from = Math.max(0, Math.min(anchor - Math.floor(share / 2), startRows.length - share))
+    return startRows.slice(from, from + share)
   })
   return { events: renumbered(trace, new Set(chosen)), isWhole: false }
 }
@@ -41,7 +42,7 @@ function renumbered(trace: Trace, chosen: ReadonlySet<number>): readonly TraceEv
   const rows = new Map<number, number>()
   const operations = new Set<number>()
   const isKept = ({ row, kind, cause, value }: TraceEvent): boolean => {
-    if (beginnings.has(kind)) return chosen.has(row)
+    if (startKinds.has(kind)) return chosen.has(row)
     if (arrivals.has(kind)) return rows.has(cause)
     return outcomes.has(kind) ? operations.has(value) : !timers.has(kind)
   }

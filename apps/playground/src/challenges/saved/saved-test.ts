@@ -13,7 +13,7 @@ import { factSchema } from '../grading/report-schema.ts'
 import { excerptOf } from './excerpt.ts'
 import type { SavedRun } from './saved-run.ts'
 
-/** Each takes about 600 bytes of the file. */
+/** The maximum number of messages, operations and log lines. Each takes about 600 bytes of the file. */
 const keptMax = 20_000
 const evidenceMax = 10
 const rowsPerChunk = 8_192
@@ -38,7 +38,7 @@ export function savedTest({ lab, run }: NonNullable<TestResult['simulation']>): 
   )
   const shown = operations.filter(({ id }) => evidence.includes(id))
   const summaries = new SummaryTracker(lab.views)
-  for (const { id, is } of servers) summaries.look(id, { role: is }, 0)
+  for (const { id, is } of servers) summaries.observe(id, { role: is }, 0)
   const recording: Recording = {
     lab: lab.name,
     seed: run.scenario.seed,

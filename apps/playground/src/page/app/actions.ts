@@ -48,7 +48,7 @@ function clockActions(id: NodeId): readonly Action[] {
 export function nodeActions(run: Run, id: NodeId, row: number): readonly Action[] {
   const labels = texts.do
   const status = run.statusAt(id, row)
-  const isSimulated = run.opening.world === 'simulated'
+  const isSimulated = run.header.world === 'simulated'
   if (status === 'down') {
     return [
       action(labels.restart(id), { do: 'restart', node: id }),
@@ -93,7 +93,7 @@ function throttleAction(run: Run, id: NodeId, row: number): Action {
 /** The faults that heal every cut link of a node. */
 function cutLinksOf(run: Run, id: NodeId, row: number): readonly Fault[] {
   const faults: Fault[] = []
-  for (const other of [...run.nodesAt(row), ...run.opening.clients]) {
+  for (const other of [...run.nodesAt(row), ...run.header.clients]) {
     if (other === id) continue
     if (run.states.link(id, other, row).cut) faults.push({ do: 'mend', from: id, to: other })
     if (run.states.link(other, id, row).cut) faults.push({ do: 'mend', from: other, to: id })

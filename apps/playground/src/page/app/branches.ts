@@ -14,27 +14,27 @@ export interface Branch {
 }
 
 const branchesMax = 20
-const [kept, setKept] = createSignal<readonly Branch[]>([])
+const [bookmarks, setBookmarks] = createSignal<readonly Branch[]>([])
 
 /** The bookmarked runs, oldest first. */
-export const branches: Accessor<readonly Branch[]> = kept
+export const branches: Accessor<readonly Branch[]> = bookmarks
 
 /** Bookmarks the current run and cursor. */
-export function keepBranch(model: Model): void {
-  const opening = model.run()?.opening
-  if (opening === undefined) {
+export function bookmarkRun(model: Model): void {
+  const header = model.run()?.header
+  if (header === undefined) {
     model.notices.show(texts.do.openFirst)
     return
   }
   const { at } = model.player.moment
   const experiment = model.experiment()
   const branch: Branch = {
-    title: runTitle(model) ?? opening.scenario.lab,
-    scenario: opening.scenario,
+    title: runTitle(model) ?? header.scenario.lab,
+    scenario: header.scenario,
     experiment,
     at,
   }
-  setKept((before) => [...before, branch].slice(-branchesMax))
+  setBookmarks((before) => [...before, branch].slice(-branchesMax))
   model.notices.show(texts.rail.branchKept(at))
 }
 

@@ -42,7 +42,7 @@ export function shownGroup(model: Model, view: View): Group | undefined {
 }
 
 /** The lesson that follows in the course, or for an optional one in its group. */
-export function following(model: Model, card: ExperimentCard): ExperimentCard | undefined {
+export function lessonAfter(model: Model, card: ExperimentCard): ExperimentCard | undefined {
   const cards = coreLessons.includes(card.id)
     ? cardsOf(model, coreLessons)
     : (groupsOf(model).find(({ name }) => name === groupOf(card))?.cards ?? [])

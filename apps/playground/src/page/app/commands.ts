@@ -4,7 +4,7 @@ import type { App } from './context.ts'
 import type { Model } from './model.ts'
 import { crashOrRestart, nodeActions } from './actions.ts'
 import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts'
-import { keepBranch } from './branches.ts'
+import { bookmarkRun } from './branches.ts'
 import { joiningNode, memberActions } from './members.ts'
 import { copyLink } from './history.ts'
 import { newSeed, openExperiment, titleOf } from './scenarios.ts'
@@ -102,7 +102,7 @@ function doRows(app: App): readonly Row[] {
     [labels.redo, ['Mod+y'], () => void model.redo()],
   ]
   return view.screen() === 'workbench'
-    ? [...rows, [labels.branch, ['f'], () => keepBranch(model)]]
+    ? [...rows, [labels.branch, ['f'], () => bookmarkRun(model)]]
     : rows
 }
 

@@ -11,19 +11,19 @@ export interface ComparedRun {
   readonly card: ExperimentCard
 }
 
-const sidesMax = 3
+const comparedRunsMax = 3
 
 /** The runs to compare with: those that the experiment lists, or the same scenario without flaws. */
-export function sidesOf(model: Model): readonly ComparedRun[] {
+export function comparedRunsOf(model: Model): readonly ComparedRun[] {
   const card = model.experiment()
-  const scenario = model.run()?.opening.scenario
+  const scenario = model.run()?.header.scenario
   if (card?.kind !== 'simulated' || scenario === undefined) return []
   const named = (model.catalogue()?.experiments ?? []).filter(
     (one): one is SimulatedCard => one.kind === 'simulated' && card.compare.includes(one.id),
   )
   if (named.length > 0)
     return named
-      .slice(0, sidesMax)
+      .slice(0, comparedRunsMax)
       .map((one) => ({ title: titleOf(model, one), scenario: one.scenario, card: one }))
   const { flaws = [], ...rest } = scenario
   if (flaws.length === 0) return []

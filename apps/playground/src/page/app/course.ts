@@ -3,7 +3,7 @@
 /** A chapter. Its title is `texts.course.chapters[id]`. */
 export interface Chapter {
   readonly id: ChapterId
-  /** The groups of the map whose other lessons are its optional ones. */
+  /** The catalogue groups that supply this chapter's optional lessons. */
   readonly groups: readonly string[]
   readonly lessons: readonly string[]
 }

@@ -19,14 +19,14 @@ export interface Guide {
   readonly steps: Accessor<readonly Step[]>
   readonly words: Accessor<ExperimentWords | undefined>
   /** The steps' positions. Empty until the run is complete. */
-  readonly places: Accessor<readonly StepPosition[]>
+  readonly positions: Accessor<readonly StepPosition[]>
   /** When the last step takes place, in microseconds. */
   readonly lastAt: Accessor<number>
   readonly knobs: Accessor<readonly Knob[]>
   /** The current step's 0-based index. */
   readonly index: Accessor<number>
   /** The current step's position in the run. */
-  readonly place: Accessor<StepPosition | undefined>
+  readonly position: Accessor<StepPosition | undefined>
   /** The participants and page elements to highlight. */
   readonly targets: Accessor<readonly string[]>
   /** The user's answer to the current step's question. */
@@ -48,35 +48,35 @@ const noSteps: readonly Step[] = []
 
 export function createGuide(model: Model, finished: FinishedIds): Guide {
   const [chosen, setIndex] = createSignal(0)
-  const [arriving, setArriving] = createSignal(false)
+  const [isSeekPending, setSeekPending] = createSignal(false)
   const [answers, setAnswers] = createSignal<ReadonlyMap<string, string>>(new Map())
   const id = (): string | undefined => model.experiment()?.id
   // A rerun delivers an equal copy of the guide.
-  const own = createMemo(() => ownGuide(model.run()?.opening.scenario.guide), undefined, {
+  const embedded = createMemo(() => embeddedGuide(model.run()?.header.scenario.guide), undefined, {
     equals: (a, b) => JSON.stringify(a) === JSON.stringify(b),
   })
-  const { steps, words } = createContent(model, own)
+  const { steps, words } = createContent(model, embedded)
   const index = (): number => Math.max(0, Math.min(chosen(), steps().length - 1))
-  const places = createPositions(model, steps)
-  createEffect(on(own, () => warnOfUnknownTargets(model)))
+  const positions = createPositions(model, steps)
+  createEffect(on(embedded, () => warnOfUnknownTargets(model)))
   createEffect(
-    on([id, own], ([card, guide]) => {
+    on([id, embedded], ([card, guide]) => {
       setIndex(0)
       setAnswers(new Map())
-      setArriving(card !== undefined || guide !== undefined)
+      setSeekPending(card !== undefined || guide !== undefined)
     }),
   )
   createEffect(() => {
-    const target = places()[index()]
-    if (!arriving() || target === undefined || model.recording.judged() === undefined) return
-    setArriving(false)
+    const target = positions()[index()]
+    if (!isSeekPending() || target === undefined || model.recording.judged() === undefined) return
+    setSeekPending(false)
     model.player.pauseAt(target.row)
   })
   const step = (): Step | undefined => steps()[index()]
-  const place = (): StepPosition | undefined => places()[index()]
-  const resolveAlias = (name: string): string => place()?.names.get(name) ?? name
+  const position = (): StepPosition | undefined => positions()[index()]
+  const resolveAlias = (name: string): string => position()?.names.get(name) ?? name
   const answer = (): string | undefined => answers().get(step()?.id ?? '')
-  const isDone = createTask(model, step, place)
+  const isDone = createTask(model, step, position)
   // Opening the last step by link, as the quiz does, does not finish a lesson.
   const moveTo = (next: number): void => {
     const now = id()
@@ -86,11 +86,11 @@ export function createGuide(model: Model, finished: FinishedIds): Guide {
   return {
     steps,
     words,
-    places,
-    lastAt: createMemo(() => model.run()?.timeOf(places().at(-1)?.row ?? 0) ?? 0),
+    positions,
+    lastAt: createMemo(() => model.run()?.timeOf(positions().at(-1)?.row ?? 0) ?? 0),
     knobs: () => knobsOf(model),
     index,
-    place,
+    position,
     targets: createMemo(() => (step()?.look ?? []).map((name) => resolved(name, resolveAlias))),
     answer,
     choose: (choice) => setAnswers((before) => new Map([...before, [step()?.id ?? '', choice]])),
@@ -100,21 +100,21 @@ export function createGuide(model: Model, finished: FinishedIds): Guide {
       const to = Math.max(0, Math.min(next, steps().length - 1))
       const isAhead = to > index()
       moveTo(to)
-      const target = places()[to]
+      const target = positions()[to]
       // The run is not complete yet.
-      if (target === undefined) setArriving(true)
+      if (target === undefined) setSeekPending(true)
       if (target?.isFound !== true) return
       if (isAhead) model.player.animateTo(target.row)
       else model.player.pauseAt(target.row)
     },
     arrive: (next, pauses) => {
       setIndex(Math.min(next, steps().length - 1))
-      setArriving(pauses)
+      setSeekPending(pauses)
     },
     stay: (name) => {
       const kept = steps().findIndex((one) => one.id === name)
       moveTo(kept < 0 ? steps().length - 1 : kept)
-      setArriving(true)
+      setSeekPending(true)
     },
   }
 }
@@ -122,10 +122,10 @@ export function createGuide(model: Model, finished: FinishedIds): Guide {
 /** The steps and text of the scenario's embedded guide, or of the experiment at its current knob settings. */
 function createContent(
   model: Model,
-  own: Accessor<ReturnType<typeof ownGuide>>,
+  embedded: Accessor<ReturnType<typeof embeddedGuide>>,
 ): Pick<Guide, 'steps' | 'words'> {
   const outcome = createMemo((): Outcome | undefined => {
-    const [card, scenario] = [model.experiment(), model.run()?.opening.scenario]
+    const [card, scenario] = [model.experiment(), model.run()?.header.scenario]
     const isOpen = card?.kind === 'simulated' && scenario !== undefined && !model.isSwitching()
     return isOpen ? outcomeOf(card.staging, scenario) : undefined
   })
@@ -134,21 +134,22 @@ function createContent(
     steps: createMemo(() => {
       const ending = outcome()
       return (
-        own()?.steps ?? (ending === undefined ? defaultSteps() : stepsTo(ending, defaultSteps()))
+        embedded()?.steps ??
+        (ending === undefined ? defaultSteps() : stepsTo(ending, defaultSteps()))
       )
     }),
     words: () => {
       const [ending, words] = [outcome(), model.words().experiments[model.experiment()?.id ?? '']]
-      return own()?.words ?? (ending && words ? wordsTo(ending, defaultSteps(), words) : words)
+      return embedded()?.words ?? (ending && words ? wordsTo(ending, defaultSteps(), words) : words)
     },
   }
 }
 
 function warnOfUnknownTargets(model: Model): void {
-  const opening = model.run()?.opening
-  const guide = opening?.scenario.guide
-  if (opening === undefined || guide === undefined) return
-  const unknown = unknownTargets(guide, [...opening.nodes, ...opening.clients])
+  const header = model.run()?.header
+  const guide = header?.scenario.guide
+  if (header === undefined || guide === undefined) return
+  const unknown = unknownTargets(guide, [...header.nodes, ...header.clients])
   if (unknown.length === 0) return
   model.notices.show(texts.share.unknownTargets(unknown.slice(0, 5).join(', ')), 'error')
 }
@@ -163,7 +164,7 @@ function createPositions(
     const run = model.run()
     const traced = model.traced()
     if (traced !== undefined) return locateTracedSteps(traced, steps())
-    if (run === undefined || run.opening.world === 'live') return []
+    if (run === undefined || run.header.world === 'live') return []
     // A rerun keeps the old positions until it completes.
     if (model.recording.judged() === undefined) return before
     const stored = model.recording.stored?.places ?? []
@@ -181,10 +182,15 @@ function createPositions(
 function createTask(
   model: Model,
   step: Accessor<Step | undefined>,
-  place: Accessor<StepPosition | undefined>,
+  position: Accessor<StepPosition | undefined>,
 ): Accessor<boolean> {
   const row = createMemo(() => {
-    const [run, judged, from, ask] = [model.run(), model.recording.judged(), place(), step()?.ask]
+    const [run, judged, from, ask] = [
+      model.run(),
+      model.recording.judged(),
+      position(),
+      step()?.ask,
+    ]
     const isTask = ask !== undefined && 'task' in ask
     return isTask && run && judged && from ? doneAt(run, ask, from, judged.verdicts) : undefined
   })
@@ -201,7 +207,7 @@ function knobsOf(model: Model): readonly Knob[] {
 }
 
 /** Normalizes a scenario's embedded guide, using indexes as step ids. */
-function ownGuide(
+function embeddedGuide(
   guide: OwnGuide | undefined,
 ): { readonly steps: readonly Step[]; readonly words: ExperimentWords } | undefined {
   if (guide === undefined) return undefined

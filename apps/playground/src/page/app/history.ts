@@ -4,7 +4,7 @@ import { type Address, homeAddress, readAddress, writeAddress } from './address.
 import type { App } from './context.ts'
 import { isEdited } from './scenarios.ts'
 
-const settleMs = 250
+const debounceMs = 250
 
 /** The address of what the page shows now. */
 function currentAddress({ model, view, guide }: App): Address {
@@ -12,7 +12,7 @@ function currentAddress({ model, view, guide }: App): Address {
   const { at, row } = model.player.shown()
   const run = model.run()
   const experiment = model.experiment()
-  const isSimulated = run?.opening.world === 'simulated'
+  const isSimulated = run?.header.world === 'simulated'
   const isOwn = isSimulated && (experiment === undefined || isEdited(model))
   if (screen === 'home') {
     const { area, tab, chapter } = view.home()
@@ -23,12 +23,12 @@ function currentAddress({ model, view, guide }: App): Address {
     const { challenge, link } = view.challenge()
     return { ...homeAddress, screen, challenge, link }
   }
-  const isAtStep = screen === 'lesson' && (guide.place()?.row ?? -1) === row
+  const isAtStep = screen === 'lesson' && (guide.position()?.row ?? -1) === row
   return {
     ...homeAddress,
     screen,
     experiment: experiment?.id,
-    link: isOwn ? run.opening.link : undefined,
+    link: isOwn ? run.header.link : undefined,
     step: screen === 'lesson' ? guide.index() : 0,
     atMs: row < 0 || isAtStep || !isSimulated ? undefined : Math.round(at) / 1000,
   }
@@ -42,7 +42,7 @@ function currentAddress({ model, view, guide }: App): Address {
 export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
   const { model, open } = app
   let shown = historyKeyOf(readAddress(location))
-  let waiting: ReturnType<typeof setTimeout> | undefined
+  let debounceTimer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     if (isOpening() || model.isSwitching()) return
     const address = currentAddress(app)
@@ -59,9 +59,9 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
       () =>
         [currentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
       ([address]) => {
-        clearTimeout(waiting)
+        clearTimeout(debounceTimer)
         // Push a new location at once, or Back would skip the previous one.
-        waiting = setTimeout(write, historyKeyOf(address) === shown ? settleMs : 0)
+        debounceTimer = setTimeout(write, historyKeyOf(address) === shown ? debounceMs : 0)
       },
       { defer: true },
     ),
@@ -73,7 +73,7 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
   }
   addEventListener('popstate', onPop)
   onCleanup(() => {
-    clearTimeout(waiting)
+    clearTimeout(debounceTimer)
     removeEventListener('popstate', onPop)
   })
 }

@@ -14,8 +14,8 @@ const controlKeys: Readonly<Record<string, string>> = {
 
 /** Installs keyboard shortcuts. They are inactive while the user types, or a dialog or menu is open. */
 export function listenForKeys(commands: () => readonly Command[]): () => void {
-  const ending = new AbortController()
-  const { signal } = ending
+  const listeners = new AbortController()
+  const { signal } = listeners
   /** A control focused by pointer does not capture shortcuts. */
   let byPointer = false
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -46,7 +46,7 @@ export function listenForKeys(commands: () => readonly Command[]): () => void {
     },
     { signal, capture: true },
   )
-  return () => ending.abort()
+  return () => listeners.abort()
 }
 
 /**

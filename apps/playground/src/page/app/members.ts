@@ -10,22 +10,22 @@ export interface MemberAction {
 }
 
 /** Whether this is a live cluster whose lab supports membership changes. */
-export function canChange(model: Model): boolean {
+export function canChangeMembers(model: Model): boolean {
   const run = model.run()
-  return run?.opening.world === 'live' && run.next !== undefined
+  return run?.header.world === 'live' && run.next !== undefined
 }
 
 /** The name of the node that can join now; `undefined` where none can. */
 export function joiningNode(model: Model): NodeId | undefined {
   const run = model.run()
-  if (run === undefined || !canChange(model)) return undefined
+  if (run === undefined || !canChangeMembers(model)) return undefined
   return run.nodesAt(run.length).length < liveNodesMax ? run.next : undefined
 }
 
 /** The actions on a node's membership. */
 export function memberActions(model: Model, node: NodeId): readonly MemberAction[] {
   const run = model.run()
-  if (run === undefined || !canChange(model)) return []
+  if (run === undefined || !canChangeMembers(model)) return []
   if (!run.nodesAt(run.length).includes(node)) return []
   const action = (title: string, change: MemberChange): MemberAction => ({
     title,

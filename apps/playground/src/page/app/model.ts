@@ -80,9 +80,9 @@ export class Model {
   /** Whether a connection has failed or broken, so that the next session knows nothing of the run. */
   #isInterrupted = false
   /** Generation counters for lesson, run and text requests, used to discard stale responses. */
-  #lookups = 0
-  #openings = 0
-  #wordRequests = 0
+  #lookupGeneration = 0
+  #openGeneration = 0
+  #wordsGeneration = 0
   /** Resolves once the latest scenario edit has a response. */
   #edited: Promise<unknown> = Promise.resolve()
 
@@ -132,11 +132,11 @@ export class Model {
 
   /** The cards to search for a lesson: those stored with it, or else the session's. `undefined` if superseded. */
   async cardsWith(id: string | undefined): Promise<readonly ExperimentCard[] | undefined> {
-    const generation = ++this.#lookups
+    const generation = ++this.#lookupGeneration
     const isEarly = this.welcome() === undefined && id !== undefined
     const stored = isEarly ? await this.#loadLesson?.(id, language()) : undefined
     if (stored === undefined) await this.#welcomeReceived.promise
-    return generation === this.#lookups
+    return generation === this.#lookupGeneration
       ? (this.welcome() ?? stored?.catalogue)?.experiments
       : undefined
   }
@@ -154,7 +154,7 @@ export class Model {
   change(by: (scenario: Scenario) => Scenario | undefined, at?: number): Promise<boolean> {
     const card = this.experiment()
     const changed = this.#edited.then(() => {
-      const now = this.run()?.opening.scenario
+      const now = this.run()?.header.scenario
       const edited = now !== undefined && card === this.experiment() ? by(now) : undefined
       return edited !== undefined && this.open(edited, card, at)
     })
@@ -181,7 +181,7 @@ export class Model {
   }: Pick<Scenario, 'lab' | 'nodes' | 'config' | 'flaws'>): Promise<void> {
     await this.#welcomeReceived.promise
     if (this.welcome()?.live === false) return this.notices.show(texts.home.liveElsewhere, 'error')
-    this.#openings++
+    this.#openGeneration++
     this.#setSwitching(false)
     this.simulated = this.experiment() ?? this.simulated
     if (await this.#attempt({ type: 'go-live', lab, nodes, settings: config, flaws }, undefined))
@@ -248,11 +248,11 @@ export class Model {
    * the text stored with the lesson.
    */
   async loadWords(area: string | undefined): Promise<void> {
-    const generation = ++this.#wordRequests
+    const generation = ++this.#wordsGeneration
     if (this.welcome() === undefined) {
       const id = this.experiment()?.id
       const stored = id === undefined ? undefined : await this.#loadLesson?.(id, language())
-      if (stored !== undefined && generation === this.#wordRequests) this.#setWords(stored.words)
+      if (stored !== undefined && generation === this.#wordsGeneration) this.#setWords(stored.words)
       return
     }
     try {
@@ -261,7 +261,7 @@ export class Model {
         language: language(),
         ...(area !== undefined && { area }),
       })
-      if (response.type === 'words' && generation === this.#wordRequests)
+      if (response.type === 'words' && generation === this.#wordsGeneration)
         this.#setWords(response.words)
     } catch {
       // The connection was lost. The next `welcome` triggers a retry.
@@ -275,7 +275,7 @@ export class Model {
     return response.catch((error: unknown) => {
       // After a reconnect, the new session does not know the displayed live cluster.
       const isUnknown = error instanceof RefusedError && error.code === 'nothing-open'
-      if (!isUnknown || this.run()?.opening.world !== 'live') throw error
+      if (!isUnknown || this.run()?.header.world !== 'live') throw error
       throw new RefusedError(error.code, texts.stage.liveEnded)
     })
   }
@@ -318,10 +318,10 @@ export class Model {
     if (message.version !== protocolVersion) this.notices.show(texts.rail.otherVersion, 'error')
     this.#welcomeReceived.resolve()
     if (!this.#isInterrupted) return
-    const opening = this.run()?.opening
-    if (opening === undefined) this.#begin(this)
-    else if (opening.world === 'simulated')
-      void this.open(opening.scenario, this.experiment(), this.player.moment.at)
+    const header = this.run()?.header
+    if (header === undefined) this.#begin(this)
+    else if (header.world === 'simulated')
+      void this.open(header.scenario, this.experiment(), this.player.moment.at)
     else {
       this.recording.endLive()
       this.notices.show(texts.stage.liveEnded, 'error')
@@ -333,21 +333,21 @@ export class Model {
     request: Request,
     seekTarget: number | undefined,
   ): Promise<boolean> {
-    const generation = ++this.#openings
-    this.#lookups++
+    const generation = ++this.#openGeneration
+    this.#lookupGeneration++
     const before = this.experiment()
     this.#setSwitching(card !== before)
     this.#setExperiment(card)
     const isDefault =
       request.type !== 'open' || (card?.kind === 'simulated' && request.scenario === card.scenario)
     const stored = card && isDefault ? await this.#loadLesson?.(card.id, language()) : undefined
-    if (generation !== this.#openings) return false
+    if (generation !== this.#openGeneration) return false
     if (card !== undefined && stored !== undefined) {
       this.#showStored(card, stored, request, seekTarget)
       return true
     }
     const opened = await this.#attempt(request, seekTarget)
-    if (generation !== this.#openings) return false
+    if (generation !== this.#openGeneration) return false
     if (!opened) this.#setExperiment(before)
     this.#setSwitching(false)
     return opened

@@ -19,7 +19,7 @@ const shownEveryMs = 100
 const liveLagMs = 250
 const reducedStepMs = 500
 /** How long after an event the player pauses, in typical message delays. */
-const after = 0.4
+const pauseAfterDelays = 0.4
 
 /** The player's view of the run. */
 export interface PlaybackSource {
@@ -139,7 +139,7 @@ export class Player {
     const at = track.timeOf(row)
     const next = track.eventEnd(row) + 1
     const gap = next < track.length ? track.timeOf(next) - at : Number.POSITIVE_INFINITY
-    return at + Math.min(track.delay * after, gap * 0.9)
+    return at + Math.min(track.delay * pauseAfterDelays, gap * 0.9)
   }
 
   /** Shows what another player shows, frame by frame. */

@@ -140,7 +140,7 @@ export class Recording {
 
   /** Replaces the run's display names and message templates. */
   setVocabulary(speech: RunVocabulary): void {
-    if (this.#run !== undefined) this.#run.opening = { ...this.#run.opening, speech }
+    if (this.#run !== undefined) this.#run.header = { ...this.#run.header, speech }
   }
 
   /** The live cluster did not start. */
@@ -157,7 +157,7 @@ export class Recording {
   }
 
   #onStarting(ready: readonly NodeId[]): void {
-    const nodes = this.#run?.opening.nodes ?? []
+    const nodes = this.#run?.header.nodes ?? []
     this.#setStarting(ready.length < nodes.length ? { nodes, ready } : undefined)
   }
 
@@ -165,7 +165,7 @@ export class Recording {
     this.stored = undefined
     if (this.#run === undefined || message.fromRow === 0) this.#run = new Run(message)
     else {
-      this.#run.opening = message
+      this.#run.header = message
       this.#run.truncate(message.fromRow)
     }
     this.#head = message.world === 'live' ? { at: 0, seenAt: performance.now() } : undefined

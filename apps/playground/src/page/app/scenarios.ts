@@ -86,7 +86,7 @@ export async function openFile(model: Model, file: File): Promise<void> {
 
 /** Saves the scenario of the run as a JSON file, with its guide, so that a teacher can change both. */
 export function saveScenario(model: Model): void {
-  const opened = model.run()?.opening.scenario
+  const opened = model.run()?.header.scenario
   if (opened === undefined) return
   const guide = opened.guide ?? writtenGuide(model)
   const scenario = guide === undefined ? opened : { ...opened, guide }
@@ -131,7 +131,7 @@ export function toggleFlaw(model: Model, flaw: string): void {
 
 /** The title of the run: that of its experiment, or of its lab. */
 export function runTitle(model: Model): string | undefined {
-  const { lab, guide } = model.run()?.opening.scenario ?? {}
+  const { lab, guide } = model.run()?.header.scenario ?? {}
   if (guide !== undefined) return guide.title
   const card = model.experiment()
   if (card !== undefined) return titleOf(model, card)
@@ -147,7 +147,7 @@ export function titleOf(model: Model, { id }: ExperimentCard): string {
 /** Whether the run's scenario differs from its experiment's. */
 export function isEdited(model: Model): boolean {
   const card = model.experiment()
-  const scenario = model.run()?.opening.scenario
+  const scenario = model.run()?.header.scenario
   return (
     card?.kind === 'simulated' &&
     scenario !== undefined &&
@@ -158,7 +158,7 @@ export function isEdited(model: Model): boolean {
 /** Whether the run differs from its experiment by more than its knobs, so that the guide no longer describes it. */
 export function isOffGuide(model: Model): boolean {
   const card = model.experiment()
-  const scenario = model.run()?.opening.scenario
+  const scenario = model.run()?.header.scenario
   if (card?.kind !== 'simulated' || scenario === undefined || model.isSwitching()) return false
   return canonical(withKnobsOf(card.scenario, scenario, card.staging)) !== canonical(scenario)
 }

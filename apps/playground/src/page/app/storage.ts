@@ -6,8 +6,8 @@ export function storageKey(key: string): string {
 /** The stored value of a setting. `initial` if there is none of its type. */
 export function readSetting<T>(key: string, initial: T): T {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(storageKey(key)) ?? 'null')
-    return typeof kept === typeof initial ? (kept as T) : initial
+    const stored: unknown = JSON.parse(localStorage.getItem(storageKey(key)) ?? 'null')
+    return typeof stored === typeof initial ? (stored as T) : initial
   } catch {
     return initial
   }

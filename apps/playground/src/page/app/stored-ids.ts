@@ -23,11 +23,11 @@ export function createStoredIds(
   onUnsaved: () => void,
 ): StoredIds {
   // Unsynchronized tabs would overwrite each other's progress.
-  const [kept, keep] = createSetting(key, '', { onUnsaved, followsTabs: true })
-  const ids = createMemo<ReadonlySet<string>>(() => new Set(kept().split(' ').filter(Boolean)))
+  const [stored, setStored] = createSetting(key, '', { onUnsaved, followsTabs: true })
+  const ids = createMemo<ReadonlySet<string>>(() => new Set(stored().split(' ').filter(Boolean)))
   const change = (next: Iterable<string>): void => {
     const text = [...new Set(next)].join(' ')
-    if (text !== kept()) keep(text)
+    if (text !== stored()) setStored(text)
   }
   return {
     ids,

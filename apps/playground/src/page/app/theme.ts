@@ -14,8 +14,8 @@ export function createTheme(): [theme: Accessor<Theme>, toggle: () => void] {
   light.addEventListener('change', onChange)
   onCleanup(() => light.removeEventListener('change', onChange))
   const theme = (): Theme => {
-    const kept = chosen()
-    return kept === 'dark' || kept === 'light' ? kept : system()
+    const stored = chosen()
+    return stored === 'dark' || stored === 'light' ? stored : system()
   }
   // This runs before all effects, because the canvases read the new colours in their effects.
   createComputed(() => {

@@ -28,12 +28,12 @@ export class Watches {
   readonly #set: (watches: readonly Watch[]) => void
 
   constructor() {
-    const [kept, keep] = createSetting('watches', '[]')
-    const [all, setAll] = createSignal<readonly Watch[]>(readWatches(kept()))
+    const [stored, setStored] = createSetting('watches', '[]')
+    const [all, setAll] = createSignal<readonly Watch[]>(readWatches(stored()))
     this.all = all
     this.#set = (watches) => {
       setAll(() => watches)
-      keep(JSON.stringify(watches.map(({ expression, stops }) => [expression.text, stops])))
+      setStored(JSON.stringify(watches.map(({ expression, stops }) => [expression.text, stops])))
     }
   }
 
@@ -85,10 +85,10 @@ function reasonOf(error: unknown): string {
 }
 
 /** The stored watches. Those that cannot be read are left out. */
-function readWatches(kept: string): readonly Watch[] {
+function readWatches(stored: string): readonly Watch[] {
   let entries: unknown
   try {
-    entries = JSON.parse(kept)
+    entries = JSON.parse(stored)
   } catch {
     return []
   }

@@ -8,7 +8,7 @@ import type { Attempt } from './attempts.ts'
 import { wordsOf } from '../app/challenge-words.ts'
 
 /** One cell for each stored scenario and each seed. The run that failed is red. */
-export function Strip(props: {
+export function ProgressStrip(props: {
   progress: readonly Progress[]
   report: Report | undefined
 }): JSX.Element {

@@ -27,7 +27,7 @@ export function connectRecording(recording: Recording): Connect {
 
 function responsesTo(incoming: ToSession, recording: Recording): readonly FromSession[] {
   const { request } = incoming
-  if (incoming.type === 'open') return opening(request, recording)
+  if (incoming.type === 'open') return runMessages(request, recording)
   if (incoming.type !== 'tell') {
     return [{ type: 'refused', request, code: 'recorded', text: texts.challenge.recorded }]
   }
@@ -36,7 +36,7 @@ function responsesTo(incoming: ToSession, recording: Recording): readonly FromSe
   return [{ type: 'told', request, row: incoming.row, ...description }]
 }
 
-function opening(request: number, recording: Recording): readonly FromSession[] {
+function runMessages(request: number, recording: Recording): readonly FromSession[] {
   const { nodes, clients, epoch, speech, rows, changes, operations, verdicts, steps } = recording
   const verdict = verdicts[0] ?? { is: 'holds', text: '' }
   const end = rows.at(-1)?.at.at(-1) ?? 0

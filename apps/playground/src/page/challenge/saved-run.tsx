@@ -62,7 +62,7 @@ export function SavedRunScreen(): JSX.Element {
   )
 }
 
-/** A program for Maelstrom shows no state. */
+/** Boxes need node state, which Maelstrom programs do not expose. */
 function picturesOf({ recording }: SavedRun): readonly PictureKind[] {
   const hasBoxes = recording.changes.some(({ portrait }) => portrait?.boxes !== undefined)
   return hasBoxes ? ['lanes', 'boxes'] : ['lanes']

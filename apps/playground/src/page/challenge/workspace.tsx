@@ -8,7 +8,7 @@ import { language, texts } from '../texts.ts'
 import { type Attempts, createAttempts } from './attempts.ts'
 import type { LineNote } from './editor-theme.ts'
 import { Editor } from './editor.tsx'
-import { Outcome, Strip } from './outcome.tsx'
+import { Outcome, ProgressStrip } from './outcome.tsx'
 import { Replay } from './replay.tsx'
 import { createSource, type Source } from './source.ts'
 import { Task } from './task.tsx'
@@ -155,7 +155,7 @@ function Controls(props: { attempts: Attempts; onRun: () => void }): JSX.Element
           {texts.challenge.try}
         </Show>
       </button>
-      <Strip progress={attempts.progress()} report={attempts.last()?.report} />
+      <ProgressStrip progress={attempts.progress()} report={attempts.last()?.report} />
       <Show when={attempts.isRunning()}>
         <span class="hint">{texts.challenge.stages[stage()]}</span>
       </Show>

@@ -10,12 +10,12 @@ import { Pictures } from '../pictures/pictures.tsx'
 import { texts } from '../texts.ts'
 import { costAt } from './cost.ts'
 import { divergenceOf } from './divergence.ts'
-import { type ComparedRun, sidesOf } from '../app/compared-runs.ts'
+import { type ComparedRun, comparedRunsOf } from '../app/compared-runs.ts'
 
 /** Two to four runs side by side, at the same moment, with what each has cost so far. */
 export function Compare(): JSX.Element {
   const app = useApp()
-  const sides = createMemo(() => sidesOf(app.model), [], { equals: isSame })
+  const sides = createMemo(() => comparedRunsOf(app.model), [], { equals: isSame })
   return (
     <div class="compare">
       <LessonBar />

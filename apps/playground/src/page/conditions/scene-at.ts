@@ -3,7 +3,7 @@ import type { Run } from '../run/run.ts'
 
 /** The state of the run after a row. */
 export function sceneAt(run: Run, row: number): Scene {
-  const { states, summaries, trace, opening } = run
+  const { states, summaries, trace, header } = run
   return {
     at: (trace.at[row] ?? 0) / 1000,
     step: trace.step[row] ?? 0,
@@ -16,7 +16,7 @@ export function sceneAt(run: Run, row: number): Scene {
             id,
             states.statuses.after(id, row) ?? 'down',
             summaries.after(id, row),
-            opening.epoch,
+            header.epoch,
           ),
         ]),
     ),

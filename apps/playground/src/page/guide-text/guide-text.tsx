@@ -7,7 +7,7 @@ import { epochVariable } from '../stage/canvas-theme.ts'
 export function GuideText(props: { text: string; isPlain?: boolean }): JSX.Element {
   const { model, guide } = useApp()
   const parts = (): readonly Part[] =>
-    partsOf(props.text, model.run(), guide.place(), guide.knobs())
+    partsOf(props.text, model.run(), guide.position(), guide.knobs())
   return (
     <For each={parts()}>
       {(part) => (

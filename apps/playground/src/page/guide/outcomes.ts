@@ -25,8 +25,8 @@ export function outcomeOf(
 }
 
 /**
- * The guide to an outcome. A violation takes over the guide's task, which a knob has just solved. With harmless
- * settings the task may be impossible.
+ * The guide's steps for an outcome. Only a violation keeps the guide's task, which harmless settings may make
+ * impossible.
  */
 export function stepsTo(outcome: Outcome, steps: readonly Step[]): readonly Step[] {
   const { id, keeps, when, expect } = outcome

@@ -53,7 +53,7 @@ function withoutSpareSpaces(part: Part, i: number, parts: readonly Part[]): Part
 function knobValue(path: string, run: Run | undefined, knobs: readonly Knob[]): Part | undefined {
   const knob = knobs.find(({ id }) => path === `knob.${id}`)
   if (knob === undefined || run === undefined) return undefined
-  const value = knob.values[knobPosition(run.opening.scenario, knob)]
+  const value = knob.values[knobPosition(run.header.scenario, knob)]
   // The sentence gives the direction: a clock goes back by 80 ms, not by -80 ms.
   return { is: 'text', text: typeof value === 'number' ? String(Math.abs(value)) : '?' }
 }

@@ -57,7 +57,7 @@ export function Search(): JSX.Element {
       <div class="hits" hidden={!isListed()}>
         <div id="lesson-hits" role="listbox" aria-label={texts.home.search}>
           <For each={hits()}>
-            {(hit, i) => <HitOption hit={hit} place={i()} isActive={i() === active()} go={go} />}
+            {(hit, i) => <HitOption hit={hit} index={i()} isActive={i() === active()} go={go} />}
           </For>
         </div>
         <Show when={hits()?.length === 0}>
@@ -72,7 +72,7 @@ export function Search(): JSX.Element {
 
 function HitOption(props: {
   hit: Hit
-  place: number
+  index: number
   isActive: boolean
   go: (hit: Hit) => void
 }): JSX.Element {
@@ -82,7 +82,7 @@ function HitOption(props: {
     <Show when={card()}>
       {(lesson) => (
         <div
-          id={`lesson-hit-${props.place}`}
+          id={`lesson-hit-${props.index}`}
           role="option"
           tabindex="-1"
           aria-selected={props.isActive}

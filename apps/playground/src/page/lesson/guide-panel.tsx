@@ -3,7 +3,7 @@ import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import { isOffGuide, openExperiment, runTitle, titleOf } from '../app/scenarios.ts'
-import { following } from '../app/catalogue.ts'
+import { lessonAfter } from '../app/catalogue.ts'
 import { LessonChallenges } from '../home/challenge-links.tsx'
 import { ChapterEnd } from '../home/course.tsx'
 import { coreLessons } from '../app/course.ts'
@@ -23,7 +23,7 @@ export function GuidePanel(): JSX.Element {
   const isLast = (): boolean => guide.index() >= guide.steps().length - 1
   /** The names and values in the text come from the run. */
   const isWaiting = (): boolean =>
-    guide.place() === undefined && (words()?.text.includes('{') ?? false)
+    guide.position() === undefined && (words()?.text.includes('{') ?? false)
   return (
     <aside class="story-panel panel" aria-label={texts.lesson.story}>
       <div class="story-head">
@@ -102,7 +102,7 @@ function StepButtons(props: { isLast: boolean }): JSX.Element {
 /** Warns if the step no longer describes the run. */
 function Caveat(): JSX.Element {
   const { model, guide } = useApp()
-  const isMissing = (): boolean => guide.place()?.isFound === false
+  const isMissing = (): boolean => guide.position()?.isFound === false
   return (
     <Show when={isMissing() || isOffGuide(model)}>
       <p class="story-missing">{isMissing() ? texts.lesson.missing : texts.lesson.changed}</p>
@@ -151,7 +151,7 @@ function NextLesson(): JSX.Element {
   const { model, open } = useApp()
   const next = () => {
     const card = model.experiment()
-    return card === undefined ? undefined : following(model, card)
+    return card === undefined ? undefined : lessonAfter(model, card)
   }
   return (
     <button

@@ -1,15 +1,15 @@
 import { type Knob, knobPosition, type KnobWords, type Scenario, withKnob } from '@lockstep/sim'
 import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { createStrips, type Strip } from '../app/strips.ts'
+import { createKnobVerdicts, type KnobVerdicts } from '../app/knob-verdicts.ts'
 import { texts } from '../texts.ts'
 import { GuideText } from '../guide-text/guide-text.tsx'
 
 /** The experiment's adjustable parameters, with the verdict for each value. */
 export function Knobs(): JSX.Element {
   const { model, guide } = useApp()
-  const scenario = createMemo((): Scenario | undefined => model.run()?.opening.scenario)
-  const stripOf = createStrips(model, guide.knobs, scenario)
+  const scenario = createMemo((): Scenario | undefined => model.run()?.header.scenario)
+  const stripOf = createKnobVerdicts(model, guide.knobs, scenario)
   const turn = async (knob: Knob, position: number): Promise<void> => {
     const { at } = model.player.moment
     const step = guide.steps()[guide.index()]?.id
@@ -40,7 +40,7 @@ interface KnobProps {
   knob: Knob
   words: KnobWords
   position: number
-  strip: Strip
+  strip: KnobVerdicts
   turn: (position: number) => void
 }
 

@@ -1,6 +1,6 @@
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { sidesOf } from '../app/compared-runs.ts'
+import { comparedRunsOf } from '../app/compared-runs.ts'
 import { groupOf, groupTitle } from '../app/catalogue.ts'
 import { runTitle } from '../app/scenarios.ts'
 import { Search } from '../home/search.tsx'
@@ -27,7 +27,7 @@ export function LessonBar(): JSX.Element {
       <span class="spring" />
       <Search />
       <LiveSwitch />
-      <Show when={sidesOf(model).length > 0}>
+      <Show when={comparedRunsOf(model).length > 0}>
         <button
           type="button"
           class="button"

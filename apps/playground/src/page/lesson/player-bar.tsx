@@ -12,7 +12,7 @@ export function PlayerBar(): JSX.Element {
   const track = () => model.run() ?? model.traced()
   const end = (): number => Math.max(1, track()?.end ?? 1)
   const scale = createMemo(() => {
-    const times = guide.places().flatMap(({ row, isFound }) => (isFound ? [timeOf(row)] : []))
+    const times = guide.positions().flatMap(({ row, isFound }) => (isFound ? [timeOf(row)] : []))
     return sliderScaleOf(times, end())
   })
   return (
@@ -73,19 +73,21 @@ function StepMarkers(props: { placeOf: (row: number) => number }): JSX.Element {
   const { guide } = useApp()
   /** The number of earlier steps at the same row. Their markers are drawn side by side. */
   const before = (i: number): number => {
-    const { row } = guide.places()[i] ?? {}
-    return guide.places().filter((place, j) => j < i && place.isFound && place.row === row).length
+    const { row } = guide.positions()[i] ?? {}
+    return guide
+      .positions()
+      .filter((position, j) => j < i && position.isFound && position.row === row).length
   }
   return (
     <div class="moments">
-      <For each={guide.places()}>
-        {(place, i) => (
-          <Show when={place.isFound}>
+      <For each={guide.positions()}>
+        {(position, i) => (
+          <Show when={position.isFound}>
             <button
               type="button"
               tabindex="-1"
               style={{
-                left: `calc(${100 * props.placeOf(place.row)}% + ${before(i()) * numberPx}px)`,
+                left: `calc(${100 * props.placeOf(position.row)}% + ${before(i()) * numberPx}px)`,
               }}
               aria-label={texts.lesson.toStep(i() + 1)}
               aria-current={i() === guide.index() ? 'step' : undefined}

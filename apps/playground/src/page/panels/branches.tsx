@@ -2,7 +2,7 @@ import GitBranch from 'lucide-solid/icons/git-branch'
 import Redo from 'lucide-solid/icons/redo-2'
 import Undo from 'lucide-solid/icons/undo-2'
 import { For, type JSX, Show } from 'solid-js'
-import { branches, keepBranch, returnTo } from '../app/branches.ts'
+import { branches, bookmarkRun, returnTo } from '../app/branches.ts'
 import { useApp } from '../app/context.ts'
 import { isEdited, openExperiment } from '../app/scenarios.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
@@ -11,7 +11,7 @@ import { texts } from '../texts.ts'
 /** The kept runs, and the buttons that undo and redo changes. */
 export function Branches(): JSX.Element {
   const { model } = useApp()
-  const simulated = (): boolean => model.run()?.opening.world === 'simulated'
+  const simulated = (): boolean => model.run()?.header.world === 'simulated'
   return (
     <Show when={simulated()}>
       <Collapsible name="branches" title={texts.rail.branches}>
@@ -29,7 +29,7 @@ export function Branches(): JSX.Element {
           </ul>
         </Show>
         <div class="row wrap">
-          <button type="button" class="button" onClick={() => keepBranch(model)}>
+          <button type="button" class="button" onClick={() => bookmarkRun(model)}>
             <GitBranch size={16} />
             {texts.rail.branchHere}
           </button>

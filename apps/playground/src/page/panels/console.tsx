@@ -39,7 +39,7 @@ export function Console(): JSX.Element {
       <div class="part-head">
         <h2>{texts.console.title}</h2>
         <span class="meta">
-          {model.run()?.opening.world === 'live'
+          {model.run()?.header.world === 'live'
             ? texts.console.runNow
             : texts.console.runAt(model.player.shown().at)}
         </span>

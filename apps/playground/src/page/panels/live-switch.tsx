@@ -8,10 +8,10 @@ import { translate, texts } from '../texts.ts'
 /** Switches between the simulation and OS processes. */
 export function LiveSwitch(): JSX.Element {
   const { model, view } = useApp()
-  const opening = () => model.run()?.opening
-  const isLive = (): boolean => opening()?.world === 'live'
+  const header = () => model.run()?.header
+  const isLive = (): boolean => header()?.world === 'live'
   const change = (): void => {
-    const run = opening()
+    const run = header()
     if (isLive()) void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
     else if (run?.notLive !== undefined)
       model.notices.show(translate(run.notLive, 'reason.notLive'))

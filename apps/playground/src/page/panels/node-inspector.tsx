@@ -57,7 +57,7 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
               <LogTable
                 rows={it().log}
                 log={look()?.summary?.log}
-                epoch={model.run()?.opening.epoch ?? ''}
+                epoch={model.run()?.header.epoch ?? ''}
               />
               <details class="state">
                 <summary>{texts.inspector.view}</summary>

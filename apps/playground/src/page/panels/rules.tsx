@@ -13,7 +13,7 @@ const nodeCounts = [3, 5, 7]
 /** The safety rules that the user can break, and the number of nodes. */
 export function Rules(): JSX.Element {
   const { model } = useApp()
-  const flaws = () => (model.run()?.opening.world === 'live' ? [] : (labOf(model)?.flaws ?? []))
+  const flaws = () => (model.run()?.header.world === 'live' ? [] : (labOf(model)?.flaws ?? []))
   return (
     <Show when={flaws().length > 0}>
       <Collapsible name="rules" title={texts.rail.rules}>
@@ -30,7 +30,7 @@ export function Rules(): JSX.Element {
 function Rule(props: { flaw: Flaw }): JSX.Element {
   const { model } = useApp()
   const isBroken = (): boolean =>
-    model.run()?.opening.scenario.flaws?.includes(props.flaw.name) ?? false
+    model.run()?.header.scenario.flaws?.includes(props.flaw.name) ?? false
   return (
     <li>
       <label>
@@ -65,7 +65,7 @@ function Harmless(props: { flaw: string }): JSX.Element {
           card.scenario.flaws?.join() === props.flaw,
       )
   const show = (): void => {
-    const lab = model.run()?.opening.scenario.lab
+    const lab = model.run()?.header.scenario.lab
     const card = known()
     if (card !== undefined) void openExperiment(model, card)
     else if (lab !== undefined) void model.search(lab, props.flaw)
@@ -105,7 +105,7 @@ function Harmless(props: { flaw: string }): JSX.Element {
 
 function NodeCounts(): JSX.Element {
   const { model } = useApp()
-  const scenario = () => model.run()?.opening.scenario
+  const scenario = () => model.run()?.header.scenario
   const counts = (): readonly number[] =>
     [...new Set([...nodeCounts, scenario()?.nodes ?? 5])].sort((a, b) => a - b)
   return (

@@ -20,7 +20,7 @@ export function RunFacts(): JSX.Element {
           <dd>{texts.count(model.run()?.flights.all.length ?? 0)}</dd>
           <dt>{texts.rail.length}</dt>
           <dd>{texts.duration(judged()?.end ?? model.run()?.trace.end ?? 0)}</dd>
-          <Show when={model.run()?.opening.world === 'simulated'}>
+          <Show when={model.run()?.header.world === 'simulated'}>
             <dt>{texts.rail.hash}</dt>
             <dd class="hash">
               <span data-testid="trace-hash">{judged()?.traceHash ?? texts.rail.hashNone}</span>

@@ -17,7 +17,7 @@ export function ShareMenu(): JSX.Element {
     ...(model.traced() === undefined
       ? []
       : [{ title: texts.share.copyTraced, run: () => void copyLink(app) }]),
-    ...(model.run()?.opening.world === 'simulated'
+    ...(model.run()?.header.world === 'simulated'
       ? [
           { title: texts.share.copyLink, run: () => void copyLink(app) },
           { title: texts.share.save, run: () => saveScenario(model) },

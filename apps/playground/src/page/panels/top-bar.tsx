@@ -19,7 +19,7 @@ const seedMax = 2 ** 32 - 1
 /** The name of the run, its seed, its clock and its verdict, and the controls of the whole page. */
 export function TopBar(): JSX.Element {
   const { model, view, guide } = useApp()
-  const live = (): boolean => model.run()?.opening.world === 'live'
+  const live = (): boolean => model.run()?.header.world === 'live'
   /** A traced run shows a verdict only if its calls differ from the expected ones. */
   const differs = (): boolean => model.recording.judged()?.verdict.is === 'violated'
   return (
@@ -80,7 +80,7 @@ function RunName(): JSX.Element {
       <span class="run-title" title={runTitle(model)}>
         {runTitle(model) ?? texts.product}
       </span>
-      <Show when={model.run()?.opening.world === 'live'}>
+      <Show when={model.run()?.header.world === 'live'}>
         <span class="tag">{texts.top.live}</span>
       </Show>
       <Show when={isEdited(model)}>
@@ -94,7 +94,7 @@ function RunName(): JSX.Element {
 
 function Seed(): JSX.Element {
   const { model } = useApp()
-  const seed = (): string => String(model.run()?.opening.scenario.seed ?? '')
+  const seed = (): string => String(model.run()?.header.scenario.seed ?? '')
   const commit = (input: HTMLInputElement): void => {
     const next = Number(input.value)
     const valid =

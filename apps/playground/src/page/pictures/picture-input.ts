@@ -28,7 +28,7 @@ export interface PictureInput extends PictureSetup {
 }
 
 /** The default and minimum window lengths, in typical message delays. */
-const delaysShown = { usual: 60, least: 12 } as const
+const delaysShown = { default: 60, min: 12 } as const
 /** The fraction of a sliding window that lies before the cursor. */
 const pastShare = 0.82
 
@@ -64,7 +64,7 @@ export function windowAt({ run, window: [from, to], moment }: PictureInput, shar
 
 /** The kinds of picture for which a run has data. Every run has lanes and the ring. */
 export function kindsOf(run: Run): ReadonlySet<PictureKind> {
-  const kinds = new Set<PictureKind>(['lanes', 'ring', ...run.portrayed])
+  const kinds = new Set<PictureKind>(['lanes', 'ring', ...run.pictureKinds])
   const summaries = [...run.summaries.all.values()]
   if (summaries.some(({ values: [first] }) => first?.log !== undefined)) kinds.add('logs')
   if (run.boards.all.size > 0) kinds.add('boxes')
@@ -83,7 +83,7 @@ export function isDrawn({ from, to, glyph }: Flight, cast: readonly NodeId[]): b
 }
 
 function castOf(run: Run, { cast }: Staging): readonly NodeId[] {
-  const { clients } = run.opening
+  const { clients } = run.header
   const acting = clients.filter((id) => run.active.has(id) && id !== finalReaderId)
   const all = [...acting, ...run.everyNode]
   if (cast === undefined) return all
@@ -93,9 +93,9 @@ function castOf(run: Run, { cast }: Staging): readonly NodeId[] {
 
 /** From the first message to the last step of the guide. */
 function guidedWindow(run: Run, cast: readonly NodeId[], last: number): TimeWindow {
-  if (last === 0) return [0, roundLength(run.delay * delaysShown.usual)]
+  if (last === 0) return [0, roundLength(run.delay * delaysShown.default)]
   const first = Math.min(last, run.flights.all.find((one) => isDrawn(one, cast))?.sentAt ?? 0)
-  const length = Math.max(last - first, run.delay * delaysShown.least)
+  const length = Math.max(last - first, run.delay * delaysShown.min)
   return [Math.max(0, first - length * 0.05), first + length * 1.24]
 }
 

@@ -108,8 +108,8 @@ function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolea
   // Lanes and charts move with every frame. The other pictures change with events, and need fewer updates.
   const [exact, setExact] = createSignal(player.moment)
   onCleanup(model.frames.paint(() => setExact(player.moment)))
-  const moving = (): PictureInput => ({ ...props.setup, moment: exact() })
-  const resting = (): PictureInput => ({ ...props.setup, moment: player.shown() })
+  const perFrameInput = (): PictureInput => ({ ...props.setup, moment: exact() })
+  const throttledInput = (): PictureInput => ({ ...props.setup, moment: player.shown() })
   const isPointed = (): boolean =>
     view.screen() === 'lesson' && !props.isMain && guide.targets().includes('logs')
   return (
@@ -123,19 +123,19 @@ function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolea
     >
       <Switch fallback={<Stage />}>
         <Match when={props.kind === 'lanes'}>
-          <Lanes input={moving()} />
+          <Lanes input={perFrameInput()} />
         </Match>
         <Match when={props.kind === 'chart'}>
-          <Chart input={moving()} />
+          <Chart input={perFrameInput()} />
         </Match>
         <Match when={props.kind === 'logs'}>
-          <Logs input={resting()} isMain={props.isMain} />
+          <Logs input={throttledInput()} isMain={props.isMain} />
         </Match>
         <Match when={props.kind === 'boxes'}>
-          <Boxes input={resting()} isBrief={!props.isMain} />
+          <Boxes input={throttledInput()} isBrief={!props.isMain} />
         </Match>
         <Match when={props.kind === 'bits'}>
-          <Bits input={resting()} />
+          <Bits input={throttledInput()} />
         </Match>
       </Switch>
     </div>

@@ -20,13 +20,13 @@ export async function recordRun(library: Library, card: ExperimentCard): Promise
   const run = runOf(messages)
   const outcome = outcomeOf(card.staging, card.scenario)
   const steps: readonly Step[] = outcome === undefined ? card.steps : stepsTo(outcome, card.steps)
-  const places = locateSteps(run, steps).map((place, i) => ({
-    ...place,
+  const places = locateSteps(run, steps).map((position, i) => ({
+    ...position,
     step: steps[i]?.id ?? '',
-    names: [...place.names],
+    names: [...position.names],
   }))
   const told: StoredRun['told'][number][] = []
-  for (const row of new Set(places.map((place) => run.eventEnd(place.row)))) {
+  for (const row of new Set(places.map((position) => run.eventEnd(position.row)))) {
     const [response] = await send({ type: 'tell', request: 2, row }, 'told')
     if (response?.type === 'told')
       told.push([row, { text: response.text, ...(response.facts && { facts: response.facts }) }])

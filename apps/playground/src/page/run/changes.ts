@@ -16,7 +16,7 @@ export class Changes<T> {
   readonly values: T[] = []
 
   /** Records the value from `row` on. Rows must not decrease, and the last write to a row wins. */
-  note(row: number, value: T): void {
+  record(row: number, value: T): void {
     if (this.rows.at(-1) === row) this.values[this.values.length - 1] = value
     else {
       this.rows.push(row)

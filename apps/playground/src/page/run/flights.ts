@@ -4,7 +4,7 @@ import { countUpTo } from './changes.ts'
 import { linkKey } from './states.ts'
 import type { Trace } from './trace.ts'
 
-/** One message from the row that sent or duplicated it to the row that ended it. */
+/** A message in transit, from the trace row that sent or duplicated it to the row that delivered or dropped it. */
 export interface Flight {
   readonly row: number
   readonly from: NodeId
@@ -43,14 +43,14 @@ export class Flights {
     return this.#delivered === 0 ? 10_000 : Math.max(1, this.#delaySum / this.#delivered)
   }
 
-  note(trace: Trace, row: number): void {
+  record(trace: Trace, row: number): void {
     const kind = trace.kind[row]
     if (kind === 'send' || kind === 'duplicate') this.#begin(trace, row)
     else if (kind === 'deliver' || kind === 'drop') this.#end(trace, row, kind)
   }
 
   /** The message that a row sent, duplicated, delivered or dropped. */
-  touching(row: number): Flight | undefined {
+  atRow(row: number): Flight | undefined {
     return this.byRow.get(row) ?? this.#byEnd.get(row)
   }
 
@@ -112,7 +112,7 @@ export class Flights {
   }
 
   #end(trace: Trace, row: number, kind: 'deliver' | 'drop'): void {
-    const flight = this.#ending(trace, row, kind)
+    const flight = this.#flightEndedBy(trace, row, kind)
     if (flight === undefined || flight.fate !== 'flying') return
     flight.endRow = row
     flight.endAt = trace.at[row] ?? flight.sentAt
@@ -130,7 +130,7 @@ export class Flights {
   }
 
   /** Finds the message that a row delivers or drops: by its cause, or else by sender and message number. */
-  #ending(trace: Trace, row: number, kind: 'deliver' | 'drop'): Flight | undefined {
+  #flightEndedBy(trace: Trace, row: number, kind: 'deliver' | 'drop'): Flight | undefined {
     const caused = this.byRow.get(trace.cause[row] ?? -1)
     if (caused !== undefined || kind === 'drop') return caused
     return this.#byNumber.get(`${trace.peer[row]}#${trace.value[row]}`)

@@ -31,7 +31,7 @@ export class Pace {
   readonly #speedups: number[] = []
   readonly #seen: Map<string, number> = new Map()
 
-  note(trace: Trace, row: number): void {
+  record(trace: Trace, row: number): void {
     const kind = trace.kind[row]
     if (kind === undefined || !notableKinds.has(kind)) return
     const key = `${kind} ${trace.name[row]}`

@@ -40,7 +40,7 @@ export interface RunHeader {
  * Rows are only added at the end, or cut off when the session answers an edit.
  */
 export class Run implements Track {
-  opening: RunHeader
+  header: RunHeader
   readonly trace: Trace = new Trace()
   flights: Flights = new Flights()
   states: States = new States()
@@ -50,7 +50,7 @@ export class Run implements Track {
   readonly logs: ChangesByKey<NodeId, readonly LogRow[]> = new ChangesByKey()
   /** Each participant's drawable state, and the picture kinds that it has data for. */
   readonly portraits: ChangesByKey<NodeId, Portrait> = new ChangesByKey()
-  readonly portrayed: Set<PictureKind> = new Set()
+  readonly pictureKinds: Set<PictureKind> = new Set()
   /** The rows of cells of each participant, for labs that have them. */
   readonly boards: ChangesByKey<NodeId, readonly BoardRow[]> = new ChangesByKey()
   operations: readonly OperationCard[] = []
@@ -64,15 +64,15 @@ export class Run implements Track {
   readonly #nodes: Changes<readonly NodeId[]> = new Changes()
   #indexed = 0
 
-  constructor(opening: RunHeader) {
-    this.opening = opening
-    this.next = opening.next
-    this.#nodes.note(-1, opening.nodes)
+  constructor(header: RunHeader) {
+    this.header = header
+    this.next = header.next
+    this.#nodes.record(-1, header.nodes)
   }
 
   /** The nodes of the cluster after a row. */
   nodesAt(row: number): readonly NodeId[] {
-    return this.#nodes.after(Math.max(row, -1)) ?? this.opening.nodes
+    return this.#nodes.after(Math.max(row, -1)) ?? this.header.nodes
   }
 
   /** All nodes that exist at some moment of the run. Those of its beginning come first. */
@@ -82,13 +82,13 @@ export class Run implements Track {
 
   /** Notes which nodes exist from a row on, and which node can join next. */
   setNodes(row: number, nodes: readonly NodeId[], next: NodeId | undefined): void {
-    this.#nodes.note(row, nodes)
+    this.#nodes.record(row, nodes)
     this.next = next
   }
 
   /** Whether a participant is a client, and not a node or a service. */
   isClient(id: NodeId): boolean {
-    return this.opening.clients.includes(id)
+    return this.header.clients.includes(id)
   }
 
   /**
@@ -96,7 +96,7 @@ export class Run implements Track {
    * as c1.2.
    */
   clientOf(name: NodeId): NodeId {
-    return this.opening.clients.find((id) => name === id || name.startsWith(`${id}.`)) ?? name
+    return this.header.clients.find((id) => name === id || name.startsWith(`${id}.`)) ?? name
   }
 
   /**
@@ -124,7 +124,7 @@ export class Run implements Track {
         const logs = this.logs.of(node)
         logs.truncate(row)
         const kept = (logs.values.at(-1) ?? []).filter(({ index }) => index < log.from)
-        logs.note(row, [...kept, ...log.rows].slice(-logRowsMax))
+        logs.record(row, [...kept, ...log.rows].slice(-logRowsMax))
       }
       if (board !== undefined) overwriteFrom(this.boards.of(node), row, board)
       if (portrait !== undefined) this.#addPortrait(node, row, portrait)
@@ -134,9 +134,9 @@ export class Run implements Track {
   #addPortrait(node: NodeId, row: number, portrait: Portrait): void {
     overwriteFrom(this.portraits.of(node), row, portrait)
     const { boxes, bits, readings, dots } = portrait
-    if (boxes !== undefined) this.portrayed.add('boxes')
-    if (bits !== undefined) this.portrayed.add('bits')
-    if (readings !== undefined || dots !== undefined) this.portrayed.add('chart')
+    if (boxes !== undefined) this.pictureKinds.add('boxes')
+    if (bits !== undefined) this.pictureKinds.add('bits')
+    if (readings !== undefined || dots !== undefined) this.pictureKinds.add('chart')
   }
 
   /** Forgets `row` and everything after it. Earlier rows stay. */
@@ -215,9 +215,9 @@ export class Run implements Track {
     const { trace } = this
     for (; this.#indexed < trace.length; this.#indexed++) {
       const row = this.#indexed
-      this.flights.note(trace, row)
-      this.states.note(trace, row)
-      this.pace.note(trace, row)
+      this.flights.record(trace, row)
+      this.states.record(trace, row)
+      this.pace.record(trace, row)
       const kind = trace.kind[row]
       if (kind === 'send' || kind === 'invoke') this.active.add(trace.node[row] ?? '')
       if (kind === 'mark') this.marks.push(row)
@@ -229,5 +229,5 @@ export class Run implements Track {
 /** Records a value, discarding any from this row on. */
 function overwriteFrom<T>(changes: Changes<T>, row: number, value: T): void {
   changes.truncate(row)
-  changes.note(row, value)
+  changes.record(row, value)
 }

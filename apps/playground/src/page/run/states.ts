@@ -42,28 +42,28 @@ export class States {
   /** How long a node works on each message, in microseconds. */
   readonly throttles: ChangesByKey<NodeId, number> = new ChangesByKey()
   readonly phases: ChangesByKey<'phase', string> = new ChangesByKey()
-  /** The longest span of the timers of each name. */
+  /** The longest duration of each named timer. */
   readonly spans: Map<string, number> = new Map()
   readonly #timers: Map<NodeId, ChangesByKey<string, Timer | undefined>> = new Map()
   readonly #appended: Map<NodeId, number> = new Map()
   readonly #synced: Map<NodeId, number> = new Map()
 
-  note(trace: Trace, row: number): void {
+  record(trace: Trace, row: number): void {
     const kind = trace.kind[row]
     const node = trace.node[row] ?? ''
     const value = trace.value[row] ?? 0
     if (kind === 'start') this.#start(node, row, value)
     else if (kind === 'crash') this.#crash(node, row)
-    else if (kind === 'pause') this.statuses.of(node).note(row, 'paused')
-    else if (kind === 'resume') this.statuses.of(node).note(row, 'up')
-    else if (kind === 'clock') this.offsets.of(node).note(row, value)
-    else if (kind === 'stall') this.stalls.of(node).note(row, value)
-    else if (kind === 'throttle') this.throttles.of(node).note(row, value)
-    else if (kind === 'phase') this.phases.of('phase').note(row, trace.name[row] ?? '')
+    else if (kind === 'pause') this.statuses.of(node).record(row, 'paused')
+    else if (kind === 'resume') this.statuses.of(node).record(row, 'up')
+    else if (kind === 'clock') this.offsets.of(node).record(row, value)
+    else if (kind === 'stall') this.stalls.of(node).record(row, value)
+    else if (kind === 'throttle') this.throttles.of(node).record(row, value)
+    else if (kind === 'phase') this.phases.of('phase').record(row, trace.name[row] ?? '')
     else {
-      this.#noteTimer(trace, row, node)
-      this.#noteDisk(trace, row, node)
-      this.#noteLink(trace, row, node)
+      this.#recordTimer(trace, row, node)
+      this.#recordDisk(trace, row, node)
+      this.#recordLink(trace, row, node)
     }
   }
 
@@ -87,8 +87,8 @@ export class States {
   }
 
   #start(node: NodeId, row: number, incarnation: number): void {
-    this.incarnations.of(node).note(row, incarnation)
-    this.statuses.of(node).note(row, 'up')
+    this.incarnations.of(node).record(row, incarnation)
+    this.statuses.of(node).record(row, 'up')
     if (incarnation === 1) {
       this.#appended.delete(node)
       this.#synced.delete(node)
@@ -97,14 +97,14 @@ export class States {
 
   /** A crash loses everything volatile: timers, and writes that were not yet on the disk. */
   #crash(node: NodeId, row: number): void {
-    this.statuses.of(node).note(row, 'down')
+    this.statuses.of(node).record(row, 'down')
     for (const changes of this.#timers.get(node)?.all.values() ?? [])
-      if (changes.values.at(-1) !== undefined) changes.note(row, undefined)
+      if (changes.values.at(-1) !== undefined) changes.record(row, undefined)
     this.#appended.set(node, this.#synced.get(node) ?? 0)
-    this.unsynced.of(node).note(row, 0)
+    this.unsynced.of(node).record(row, 0)
   }
 
-  #noteTimer(trace: Trace, row: number, node: NodeId): void {
+  #recordTimer(trace: Trace, row: number, node: NodeId): void {
     const kind = trace.kind[row]
     if (kind !== 'arm' && kind !== 'disarm' && kind !== 'fire') return
     let timers = this.#timers.get(node)
@@ -115,27 +115,27 @@ export class States {
     const set =
       kind === 'arm' ? { armedAt: trace.at[row] ?? 0, dueAt: trace.value[row] ?? 0 } : undefined
     const name = trace.name[row] ?? ''
-    timers.of(name).note(row, set)
+    timers.of(name).record(row, set)
     if (set !== undefined)
       this.spans.set(name, Math.max(this.spans.get(name) ?? 0, set.dueAt - set.armedAt))
   }
 
-  #noteDisk(trace: Trace, row: number, node: NodeId): void {
+  #recordDisk(trace: Trace, row: number, node: NodeId): void {
     const kind = trace.kind[row]
     if (kind === 'append') this.#appended.set(node, trace.value[row] ?? 0)
     else if (kind === 'sync') this.#synced.set(node, trace.value[row] ?? 0)
     else return
     const waiting = (this.#appended.get(node) ?? 0) - (this.#synced.get(node) ?? 0)
-    this.unsynced.of(node).note(row, Math.max(0, waiting))
+    this.unsynced.of(node).record(row, Math.max(0, waiting))
   }
 
-  #noteLink(trace: Trace, row: number, node: NodeId): void {
+  #recordLink(trace: Trace, row: number, node: NodeId): void {
     const kind = trace.kind[row]
     if (kind !== 'cut' && kind !== 'mend' && kind !== 'slow' && kind !== 'lose') return
     const changes = this.links.of(linkKey(node, trace.peer[row] ?? ''))
     const before = changes.values.at(-1) ?? healthyLink
     if (kind === 'slow' || kind === 'lose')
-      changes.note(row, { ...before, [kind]: trace.value[row] ?? 0 })
-    else changes.note(row, { ...before, cut: kind === 'cut' })
+      changes.record(row, { ...before, [kind]: trace.value[row] ?? 0 })
+    else changes.record(row, { ...before, cut: kind === 'cut' })
   }
 }

@@ -12,7 +12,7 @@ import { translateCaption } from '../texts.ts'
 const marginPx = 16
 const scenesPx = 24
 const barMaxPx = 24
-const apartPx = 3
+const gapPx = 3
 
 /** A traced run's timeline, as a flame chart of its calls. */
 export class CallChart {
@@ -36,8 +36,8 @@ export class CallChart {
     context.clip()
     this.#drawScenes(context, run, scale, height)
     const lanes = callLanes(run.diagram)
-    const room = height - scenesPx - marginPx / 2
-    const pitch = Math.min(barMaxPx, room / Math.max(1, ...lanes.map((lane) => lane + 1)))
+    const availablePx = height - scenesPx - marginPx / 2
+    const pitch = Math.min(barMaxPx, availablePx / Math.max(1, ...lanes.map((lane) => lane + 1)))
     for (const [i, activation] of run.diagram.activations.entries()) {
       const y = scenesPx + (lanes[i] ?? 0) * pitch
       this.#drawBar(context, run, activation, scale, { y, pitch }, moment.row)
@@ -77,7 +77,7 @@ export class CallChart {
     const { participant, from, to } = activation
     const x = toX(scale, run.timeOf(from - 1)) + 1
     const width = toX(scale, run.timeOf(to)) - x - 1
-    const height = Math.max(2, pitch - apartPx)
+    const height = Math.max(2, pitch - gapPx)
     const current = from <= now && now <= to
     context.fillStyle = current ? theme.raised : theme.panel
     context.strokeStyle = current ? theme.text2 : theme.control

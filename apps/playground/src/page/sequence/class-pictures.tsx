@@ -10,16 +10,16 @@ const pictureMinPx = 170
 /** A class diagram for each design, side by side if they fit. */
 export function ClassPictures(props: { run: TracedRun }): JSX.Element {
   let box!: HTMLDivElement
-  const [room, setRoom] = createSignal(0)
+  const [availablePx, setAvailablePx] = createSignal(0)
   onMount(() => {
-    const sizes = new ResizeObserver(() => setRoom(box.clientWidth))
+    const sizes = new ResizeObserver(() => setAvailablePx(box.clientWidth))
     sizes.observe(box)
     onCleanup(() => sizes.disconnect())
   })
   const width = (): number => {
     const count = props.run.pictures.length
-    const share = Math.floor((room() - betweenPx * (count - 1)) / count)
-    return share >= pictureMinPx ? share : room()
+    const share = Math.floor((availablePx() - betweenPx * (count - 1)) / count)
+    return share >= pictureMinPx ? share : availablePx()
   }
   const kinds = (): readonly Relation['kind'][] => [
     ...new Set(props.run.pictures.flatMap(({ relations }) => relations.map(({ kind }) => kind))),
@@ -33,7 +33,7 @@ export function ClassPictures(props: { run: TracedRun }): JSX.Element {
         box = element
       }}
     >
-      <Show when={room() > 0}>
+      <Show when={availablePx() > 0}>
         <div class="designs">
           <For each={props.run.pictures}>
             {(picture) => <Picture picture={picture} width={width()} />}

@@ -97,18 +97,18 @@ function spreadLanes({ participants, steps }: SequenceDiagram, width: number): L
 }
 
 /** Each lane is as wide as the longest word of its heading, and they share what is left. */
-function packLanes(headings: readonly (readonly string[])[], room: number): Lanes {
+function packLanes(headings: readonly (readonly string[])[], availablePx: number): Lanes {
   const widths = headings.map((words) =>
     Math.max(laneMinPx, ...words.map((word) => word.trim().length * letterPx + edgePx / 2)),
   )
   const needed = widths.reduce((sum, width) => sum + width, 0)
-  const spare = Math.max(0, room - needed) / widths.length
+  const spare = Math.max(0, availablePx - needed) / widths.length
   let right = 0
   const lanes = widths.map((width) => {
     right += width + spare
     return { x: right - (width + spare) / 2, width: width + spare - edgePx / 2 }
   })
-  return { width: Math.max(room, needed), lanes }
+  return { width: Math.max(availablePx, needed), lanes }
 }
 
 /** Wraps words into lines that fit a width. */

@@ -15,7 +15,7 @@ const rounds = 40
 const passWeight = 6
 
 /** Aligns connected slots vertically, so that most lines are straight. */
-export function arrangeColumns({ layers, wires }: Layers, room: number): Columns {
+export function arrangeColumns({ layers, wires }: Layers, availablePx: number): Columns {
   const ports = new Map<Wire, readonly [upper: number, lower: number]>()
   for (const [at, between] of wires.entries()) {
     const uppers = portsOf(between, layers[at + 1] ?? [], 'upper', 'lower')
@@ -23,7 +23,7 @@ export function arrangeColumns({ layers, wires }: Layers, room: number): Columns
     for (const wire of between) ports.set(wire, [uppers.get(wire) ?? 0, lowers.get(wire) ?? 0])
   }
   const middles = new Map<Slot, number>()
-  const middleOf = (slot: Slot): number => middles.get(slot) ?? room / 2
+  const middleOf = (slot: Slot): number => middles.get(slot) ?? availablePx / 2
   const endsOf = (wire: Wire): readonly [number, number] => {
     const [upper, lower] = ports.get(wire) ?? [0, 0]
     return [middleOf(wire.upper) + upper, middleOf(wire.lower) + lower]
@@ -40,12 +40,12 @@ export function arrangeColumns({ layers, wires }: Layers, room: number): Columns
     }
     return middleOf(slot) + (weights === 0 ? 0 : sum / weights)
   }
-  for (const layer of layers) settle(layer, layer.map(middleOf), room, middles)
+  for (const layer of layers) settle(layer, layer.map(middleOf), availablePx, middles)
   for (let round = 0; round < rounds; round++) {
     for (const layer of round % 2 === 0 ? layers : layers.toReversed())
-      settle(layer, layer.map(targetOf), room, middles)
+      settle(layer, layer.map(targetOf), availablePx, middles)
   }
-  centre(middles, room)
+  centre(middles, availablePx)
   return { middleOf, endsOf }
 }
 
@@ -72,7 +72,7 @@ function portsOf(
 function settle(
   layer: readonly Slot[],
   targets: readonly number[],
-  room: number,
+  availablePx: number,
   middles: Map<Slot, number>,
 ): void {
   const [first] = layer
@@ -88,17 +88,17 @@ function settle(
     }
     blocks.push(block)
   }
-  const spare = Math.max(0, room - layerWidth(layer))
+  const spare = Math.max(0, availablePx - layerWidth(layer))
   const shifts = blocks.flatMap((block) => Array<number>(block.count).fill(meanOf(block)))
   for (const [i, one] of layer.entries())
     middles.set(one, (packed[i] ?? 0) + Math.max(0, Math.min(spare, shifts[i] ?? 0)))
 }
 
 /** Centres the diagram in the available width. */
-function centre(middles: Map<Slot, number>, room: number): void {
+function centre(middles: Map<Slot, number>, availablePx: number): void {
   const left = Math.min(...Array.from(middles, ([{ width }, x]) => x - width / 2))
   const right = Math.max(...Array.from(middles, ([{ width }, x]) => x + width / 2))
-  const shift = (room - left - right) / 2
+  const shift = (availablePx - left - right) / 2
   for (const [one, x] of middles) middles.set(one, x + shift)
 }
 

@@ -31,14 +31,14 @@ const order: readonly Relation['kind'][] = ['extends', 'implements', 'creates', 
  */
 export function layersOf(
   picture: ClassPicture,
-  room: number,
+  availablePx: number,
   widthOf: (type: PicturedType) => number,
 ): Layers {
   const ranks = ranksOf(picture)
   for (;;) {
     const found = spread(picture, ranks, widthOf)
     const tooWide = found.layers.findIndex(
-      (layer) => layerWidth(layer) > room && layer.filter(({ type }) => type).length > 1,
+      (layer) => layerWidth(layer) > availablePx && layer.filter(({ type }) => type).length > 1,
     )
     if (tooWide === -1) return found
     const last = found.layers[tooWide]?.findLast(({ type }) => type)?.type?.name

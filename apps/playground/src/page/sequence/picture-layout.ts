@@ -43,8 +43,8 @@ const methodsMax = 4
  */
 export function arrangePicture(picture: ClassPicture, panel: number): PictureLayout {
   const { layers, wires } = withFewCrossings(layersOf(picture, panel - 2, widthOf))
-  const room = Math.max(panel - 2, ...layers.map(layerWidth))
-  const { middleOf, endsOf } = arrangeColumns({ layers, wires }, room)
+  const availablePx = Math.max(panel - 2, ...layers.map(layerWidth))
+  const { middleOf, endsOf } = arrangeColumns({ layers, wires }, availablePx)
   const boxes: Box[] = []
   const lines = new Map<Relation, (readonly [x: number, y: number])[]>()
   let y = 1
@@ -72,7 +72,12 @@ export function arrangePicture(picture: ClassPicture, panel: number): PictureLay
     }
     y = next
   }
-  return { boxes, links: linksOf(lines, boxes), width: room + 2, height: bottomOf(boxes) + 1 }
+  return {
+    boxes,
+    links: linksOf(lines, boxes),
+    width: availablePx + 2,
+    height: bottomOf(boxes) + 1,
+  }
 }
 
 /** The methods that a box shows. If there are more, the last line says so. */

@@ -8,7 +8,7 @@ interface BentWire {
 }
 
 /** Lines that are closer than this would look like one. */
-const apartPx = 6
+const gapPx = 6
 
 /**
  * Gives each bent wire between two layers a track, counted from 0 at the top. Straight wires have
@@ -45,13 +45,13 @@ export function tracksOf(
 }
 
 function mustBeAbove(one: BentWire, other: BentWire): boolean {
-  return Math.abs(one.upper - other.lower) < apartPx
+  return Math.abs(one.upper - other.lower) < gapPx
 }
 
 function overlap(one: BentWire, other: BentWire): boolean {
   const [left, right] = [Math.min(one.upper, one.lower), Math.max(one.upper, one.lower)]
   const [from, to] = [Math.min(other.upper, other.lower), Math.max(other.upper, other.lower)]
-  return left < to + apartPx && from < right + apartPx
+  return left < to + gapPx && from < right + gapPx
 }
 
 /** Wires to the right begin with the rightmost one, and wires to the left with the leftmost one. */

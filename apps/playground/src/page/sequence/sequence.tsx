@@ -25,13 +25,13 @@ const belowPx = 7
 export function Sequence(props: { run: TracedRun }): JSX.Element {
   const { model } = useApp()
   let box!: HTMLDivElement
-  const [room, setRoom] = createSignal(0)
+  const [availablePx, setAvailablePx] = createSignal(0)
   const [height, setHeight] = createSignal(0)
-  const layout = createMemo(() => arrangeSequence(props.run.diagram, room(), height()))
+  const layout = createMemo(() => arrangeSequence(props.run.diagram, availablePx(), height()))
   const row = (): number => model.player.shown().row
   onMount(() => {
     const sizes = new ResizeObserver(() => {
-      setRoom(box.clientWidth)
+      setAvailablePx(box.clientWidth)
       setHeight(box.clientHeight)
     })
     sizes.observe(box)

@@ -100,11 +100,11 @@ export type Status = 'connecting' | 'ready' | 'lost' | 'failed'
 export class SessionClient {
   readonly #connect: Connect
   readonly #listener: SessionListener
-  readonly #waiting: Map<number, PendingRequest> = new Map()
+  readonly #pending: Map<number, PendingRequest> = new Map()
   #queue: { readonly request: ToSession; readonly catchUp?: CatchUp }[] = []
   #catchUp: CatchUp | undefined
-  /** The number of the newest request whose run the page holds already. No run up to it is reported. */
-  #held = 0
+  /** The newest request whose run the page has prerecorded. Runs up to this number are not reported. */
+  #prerecordedRequest = 0
   /** The number of the request that opened the session's current run. */
   #opened = 0
   /** Why the session could not catch up. It then still has an earlier run. */
@@ -136,7 +136,7 @@ export class SessionClient {
         return
       }
       const number = ++this.#request
-      this.#waiting.set(number, { resolve, reject })
+      this.#pending.set(number, { resolve, reject })
       this.#queue.push({ request: { ...request, request: number } })
       this.#flush()
     })
@@ -148,7 +148,7 @@ export class SessionClient {
    */
   catchUp(request: Request, traceHash: string | undefined): void {
     const number = ++this.#request
-    this.#held = number
+    this.#prerecordedRequest = number
     if (this.#transport === undefined) return
     // These requests refer to runs that the user has left.
     this.#drop(({ type }) => type === 'open' || type === 'trace' || runRequests.has(type))
@@ -190,8 +190,8 @@ export class SessionClient {
   }
 
   #refuse({ request }: ToSession, reason: RefusedError): void {
-    this.#waiting.get(request)?.reject(reason)
-    this.#waiting.delete(request)
+    this.#pending.get(request)?.reject(reason)
+    this.#pending.delete(request)
   }
 
   #flush(): void {
@@ -214,7 +214,7 @@ export class SessionClient {
       return
     }
     if (isResponse) catchUp.messages = []
-    const isShown = catchUp.request === this.#held
+    const isShown = catchUp.request === this.#prerecordedRequest
     if (isResponse && isShown && message.type === 'opened') this.#listener.speech(message.speech)
     if (catchUp.messages === undefined || !runMessages.has(message.type)) return
     catchUp.messages.push(message)
@@ -236,13 +236,13 @@ export class SessionClient {
       this.#attempt = 0
       this.#listener.status('ready')
     }
-    const waiting = 'request' in message ? this.#waiting.get(message.request) : undefined
-    const isHidden = runMessages.has(message.type) && this.#opened <= this.#held
-    if (!isHidden && (waiting === undefined || opensRun(message))) this.#listener.message(message)
-    if ('request' in message) this.#waiting.delete(message.request)
+    const pending = 'request' in message ? this.#pending.get(message.request) : undefined
+    const isHidden = runMessages.has(message.type) && this.#opened <= this.#prerecordedRequest
+    if (!isHidden && (pending === undefined || opensRun(message))) this.#listener.message(message)
+    if ('request' in message) this.#pending.delete(message.request)
     if (message.type === 'refused')
-      waiting?.reject(new RefusedError(message.code, message.text, message.zh))
-    else waiting?.resolve(message)
+      pending?.reject(new RefusedError(message.code, message.text, message.zh))
+    else pending?.resolve(message)
     this.#flush()
   }
 
@@ -252,9 +252,9 @@ export class SessionClient {
     this.#queue = []
     this.#catchUp = undefined
     this.#catchUpError = undefined
-    for (const { reject } of this.#waiting.values())
+    for (const { reject } of this.#pending.values())
       reject(new RefusedError('not-connected', 'the connection was lost'))
-    this.#waiting.clear()
+    this.#pending.clear()
     if (!this.#hasWelcome) {
       this.#listener.status('failed')
       return

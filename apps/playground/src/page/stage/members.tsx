@@ -1,7 +1,7 @@
 import Plus from 'lucide-solid/icons/plus'
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { canChange, joiningNode } from '../app/members.ts'
+import { canChangeMembers, joiningNode } from '../app/members.ts'
 import { texts } from '../texts.ts'
 
 /** Adds a node to the live cluster, and says which change is in progress. */
@@ -25,7 +25,7 @@ export function Members(): JSX.Element {
     if (isIdle() && node !== undefined) void model.changeMembers({ do: 'add', node })
   }
   return (
-    <Show when={canChange(model)}>
+    <Show when={canChangeMembers(model)}>
       <div class="members" role="group" aria-label={texts.members.label}>
         {/* A disabled button would lose the focus while a change is in progress. */}
         <button

@@ -37,7 +37,7 @@ export class StageRenderer {
    * that happened.
    */
   arrange(run: Run, row: number, width: number, height: number): boolean {
-    const clients = run.opening.clients.filter((id) => isOnStage(run, id, row))
+    const clients = run.header.clients.filter((id) => isOnStage(run, id, row))
     const nodes = run.nodesAt(row)
     const participantsKey = `${nodes.join()}|${clients.join()}`
     if (
@@ -117,6 +117,6 @@ export class StageRenderer {
 
 /** A client that never acts is left out. The final reader appears in the final phase. */
 function isOnStage(run: Run, id: NodeId, row: number): boolean {
-  if (id !== finalReaderId) return run.active.has(id) || run.opening.world === 'live'
+  if (id !== finalReaderId) return run.active.has(id) || run.header.world === 'live'
   return ['final', 'end'].includes(run.states.phases.after('phase', row) ?? '')
 }

@@ -18,7 +18,7 @@ export interface Bar {
 
 const heightMax = 18
 const heightMin = 4
-const apartPx = 2
+const gapPx = 2
 /** A quick operation must be visible too, and easy to hit. */
 const widthMin = 3
 
@@ -32,16 +32,16 @@ export function barsIn(
   const bars: Bar[] = []
   for (const [lane, operations] of byLane(run, rows)) {
     const levels = levelsOf(operations)
-    const levelsMax = Math.max(1, Math.floor(rows.laneHeight / (heightMin + apartPx)))
+    const levelsMax = Math.max(1, Math.floor(rows.laneHeight / (heightMin + gapPx)))
     const count = Math.min(levelsMax, 1 + levels.reduce((most, level) => Math.max(most, level), 0))
-    const room = (rows.laneHeight - apartPx) / count
-    const height = Math.max(heightMin, Math.min(heightMax, room - apartPx))
-    const top = lane - (count * (height + apartPx) - apartPx) / 2
+    const room = (rows.laneHeight - gapPx) / count
+    const height = Math.max(heightMin, Math.min(heightMax, room - gapPx))
+    const top = lane - (count * (height + gapPx) - gapPx) / 2
     operations.forEach((operation, i) => {
       const x1 = toX(scale, operation.invokedAt)
       const x2 = Math.max(x1 + widthMin, toX(scale, endOf(operation, run.trace.end)))
       if (x2 < scale.left || x1 > scale.left + scale.width) return
-      const y = top + ((levels[i] ?? 0) % count) * (height + apartPx)
+      const y = top + ((levels[i] ?? 0) % count) * (height + gapPx)
       const related = findings.filter((finding) =>
         finding.operations.some(({ id }) => id === operation.id),
       )

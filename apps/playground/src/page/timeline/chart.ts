@@ -62,7 +62,7 @@ export class Chart {
     if (context === undefined) return
     const { clientWidth: width, clientHeight: height } = canvas
     this.window.setEnd(input.end)
-    if (input.run.opening.world === 'live') this.window.showLast(liveWindow)
+    if (input.run.header.world === 'live') this.window.showLast(liveWindow)
     this.window.follow(input.moment.at)
     const scale = this.window.place(gutterPx, width - gutterPx - marginPx)
     this.#drawCached(input, width, height, canvas)

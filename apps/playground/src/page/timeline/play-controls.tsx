@@ -59,7 +59,7 @@ export function PlayControls(): JSX.Element {
       >
         <SkipForward size={16} />
       </IconButton>
-      <Show when={model.run()?.opening.world === 'live'}>
+      <Show when={model.run()?.header.world === 'live'}>
         <button
           type="button"
           class="button"

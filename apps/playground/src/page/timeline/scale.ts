@@ -41,7 +41,7 @@ export function within(
   return [begin, begin + span]
 }
 
-/** Round times for an axis, about one for each `apartPx`. */
-export function ticks(scale: Scale, apartPx: number): readonly number[] {
-  return ticksBetween(scale.from, scale.to, Math.min(scale.width / apartPx, scale.to - scale.from))
+/** Round times for an axis, about one for each `gapPx`. */
+export function ticks(scale: Scale, gapPx: number): readonly number[] {
+  return ticksBetween(scale.from, scale.to, Math.min(scale.width / gapPx, scale.to - scale.from))
 }

@@ -12,7 +12,7 @@ import type { TimeWindow } from './time-window.ts'
 const pageEvents = 100
 /** A shorter move is a click. */
 const dragPx = 3
-const wheelPerFold = 400
+const wheelZoomDivisor = 400
 
 /** The parts of the timeline that scrubbing needs. */
 export interface Surface {
@@ -41,7 +41,7 @@ export class ScrubHandler {
     this.#showTip = showTip
   }
 
-  begin(event: PointerEvent): void {
+  onPointerDown(event: PointerEvent): void {
     if (event.button !== 0) return
     const surface = event.currentTarget as HTMLElement
     surface.setPointerCapture(event.pointerId)
@@ -52,11 +52,11 @@ export class ScrubHandler {
     const flight = this.#surface.lineAt?.(x, y)
     if (bar !== undefined) this.#model.select({ kind: 'operation', id: bar.operation.id })
     else if (flight !== undefined) this.#model.select({ kind: 'message', row: flight.row })
-    if (this.#model.run()?.opening.world === 'live') this.#model.player.pause()
+    if (this.#model.run()?.header.world === 'live') this.#model.player.pause()
     this.#scrub(x)
   }
 
-  moved(event: PointerEvent): void {
+  onPointerMove(event: PointerEvent): void {
     const { x, y, width, height } = pointerPosition(event)
     if (this.#dragging) {
       this.#dragged += Math.abs(event.movementX)
@@ -69,7 +69,7 @@ export class ScrubHandler {
     this.#showTip(tip && { tip, at: { x, y }, width, height })
   }
 
-  left(): void {
+  onPointerLeave(): void {
     this.#showTip(undefined)
   }
 
@@ -78,7 +78,7 @@ export class ScrubHandler {
   }
 
   /** The wheel zooms around the pointer. Sideways, or with Shift, it pans. */
-  wheeled(event: WheelEvent): void {
+  onWheel(event: WheelEvent): void {
     event.preventDefault()
     const { window } = this.#surface
     const { scale } = window
@@ -86,11 +86,14 @@ export class ScrubHandler {
     if (event.shiftKey || Math.abs(sideways) > Math.abs(event.deltaY))
       window.pan((sideways / scale.width) * (scale.to - scale.from))
     else
-      window.zoom(Math.exp(-event.deltaY / wheelPerFold), toTime(scale, pointerPosition(event).x))
+      window.zoom(
+        Math.exp(-event.deltaY / wheelZoomDivisor),
+        toTime(scale, pointerPosition(event).x),
+      )
     this.#model.frames.request()
   }
 
-  pressed(event: KeyboardEvent): void {
+  onKeyDown(event: KeyboardEvent): void {
     const { player } = this.#model
     const keys: Record<string, () => void> = {
       ArrowLeft: () => player.step(-1),

@@ -17,7 +17,7 @@ export function Scrubber(props: {
   const scrubbing = new ScrubHandler(model, props.surface, (tooltip) => props.showTip(tooltip))
   let surface!: HTMLDivElement
   onMount(() =>
-    surface.addEventListener('wheel', (event) => scrubbing.wheeled(event), { passive: false }),
+    surface.addEventListener('wheel', (event) => scrubbing.onWheel(event), { passive: false }),
   )
   return (
     <div
@@ -33,11 +33,11 @@ export function Scrubber(props: {
       aria-valuemax={Math.round(props.end())}
       aria-valuenow={Math.round(player.shown().at)}
       aria-valuetext={props.valueText()}
-      onPointerDown={(event) => scrubbing.begin(event)}
-      onPointerMove={(event) => scrubbing.moved(event)}
-      onPointerLeave={() => scrubbing.left()}
+      onPointerDown={(event) => scrubbing.onPointerDown(event)}
+      onPointerMove={(event) => scrubbing.onPointerMove(event)}
+      onPointerLeave={() => scrubbing.onPointerLeave()}
       onLostPointerCapture={() => scrubbing.end()}
-      onKeyDown={(event) => scrubbing.pressed(event)}
+      onKeyDown={(event) => scrubbing.onKeyDown(event)}
     />
   )
 }

@@ -68,7 +68,7 @@ export function Timeline(): JSX.Element {
 function runEnd(model: Model): number {
   const run = model.run()
   if (run === undefined) return 1
-  const { world, scenario } = run.opening
+  const { world, scenario } = run.header
   if (world === 'live' || model.recording.judged() !== undefined)
     return Math.max(run.trace.end, model.player.moment.at)
   return Math.max(run.trace.end, (scenario.healMs + scenario.quietMs) * 1000)

@@ -27,7 +27,7 @@ export function guideProblemsOf(
   { run, verdicts }: Played,
 ): readonly string[] {
   const places = locateSteps(run, steps)
-  const participants = [...run.opening.nodes, ...run.opening.clients]
+  const participants = [...run.header.nodes, ...run.header.clients]
   return steps.flatMap((step, i) => {
     const place = places[i]
     const { ask } = step

@@ -62,7 +62,7 @@ async function falseClaimsOf(
       places.at(-1),
       lesson.knobs,
     )
-    const participants = [...run.opening.nodes, ...run.opening.clients]
+    const participants = [...run.header.nodes, ...run.header.clients]
     for (const part of parts) {
       if (part.is === 'node' && !participants.includes(part.id)) claims.push(`nobody is ${part.id}`)
       if (part.is === 'word' && area?.glossary?.[part.key] === undefined)

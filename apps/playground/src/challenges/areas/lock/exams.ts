@@ -12,7 +12,7 @@ const scenarioExposing = (flaw: string): Scenario => ({
 })
 
 /** The tokens as the picture shows them, in milliseconds instead of 16 digits, wherever that keeps their order. */
-function shortened(highest: number, token: number): readonly [number, number] {
+function displayTokens(highest: number, token: number): readonly [number, number] {
   const [low, high] = [highest, token].map((one) => Math.floor(one / 1_000) % 100_000) as [
     number,
     number,
@@ -20,7 +20,7 @@ function shortened(highest: number, token: number): readonly [number, number] {
   return Math.sign(high - low) === Math.sign(token - highest) ? [low, high] : [highest, token]
 }
 
-const turns = lessonTrial(lockLab, 'lock-turns', answersDespiteFaults())
+const takingTurns = lessonTrial(lockLab, 'lock-turns', answersDespiteFaults())
 /** Tokens from Redis are microsecond timestamps. */
 const tokens = [0, 1, 2, 3, 10, 1_767_225_600_310_000, 1_767_225_600_310_001]
 
@@ -62,7 +62,7 @@ export const challenges: readonly Challenge[] = [
     returns: resultTypes.boolean,
     lab: (mayPass) =>
       lockLabWith({
-        seats: { mayPass: (highest, token) => mayPass(...shortened(highest, token)) },
+        seats: { mayPass: (highest, token) => mayPass(...displayTokens(highest, token)) },
       }),
     inputs: combinations(tokens, tokens.slice(1)),
     missed: ([highest, token], passes) => {
@@ -70,7 +70,7 @@ export const challenges: readonly Challenge[] = [
       return passes ? undefined : 'holder'
     },
     why: whyFence,
-    trials: [turns, lessonTrial(lockLab, 'lock-pause')],
+    trials: [takingTurns, lessonTrial(lockLab, 'lock-pause')],
     seeded: [scenarioExposing('fence-ignored'), scenarioExposing('fence-only-on-writes')],
     seeds: 40,
   }),
@@ -88,7 +88,7 @@ export const challenges: readonly Challenge[] = [
       return used < askedAt + ttl * usedShareMin - 1 ? 'useful' : undefined
     },
     why: (times, until) => whyLease(times, until, times[0] + times[2] / rateMax),
-    trials: [turns, lessonTrial(lockLab, 'lock-late-answer'), fastRedis()],
+    trials: [takingTurns, lessonTrial(lockLab, 'lock-late-answer'), fastRedis()],
     seeded: [scenarioExposing('time-from-answer')],
     seeds: 40,
   }),

@@ -88,12 +88,12 @@ const reordered: Trial = {
   },
 }
 
-/** A deposed leader has the longest log, and meets one voter that has a later entry. */
+/** A deposed leader has the longest log, and requests the vote of a node that has a later entry. */
 const longStaleLog: Trial = {
   scenario: {
     ...steady,
     config: { ...steady.config, attemptTimeoutMs: 1_000 },
-    // Whenever n1 and n3 wait for a leader, n1 gives up first.
+    // Whenever n1 and n3 wait for a leader, n1 times out first.
     forced: Object.fromEntries([
       ['n2/election#1', 0],
       ...[0, 1, 2, 3, 4].flatMap((draw) => [
@@ -187,7 +187,8 @@ function whyCommit(
 ): Bilingual {
   const { voters } = leader
   if (commits) return copies > voters / 2 ? whyOlderTerm(entry.term) : whyNoMajority(copies, voters)
-  // `copies >= voters / 2 + 1` takes the smallest majority of an even number, and not that of an odd one.
+  // Detects `copies >= voters / 2 + 1`, which is right only with integer division or an even number of
+  // voters.
   const takes = (some: number, all: number): boolean =>
     rule(entry, { ...leader, voters: all }, some)
   const isFraction = 2 * copies - 1 === voters && takes(3, 4) && takes(4, 6) && !takes(3, 5)

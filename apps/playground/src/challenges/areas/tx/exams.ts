@@ -51,7 +51,10 @@ function slowVote(): Trial {
   }
 }
 
-/** The lessons that introduce a mode run Seata's participants, which take no rules. This runs the library's. */
+/**
+ * The lessons that introduce a mode run Seata's participants, whose rules cannot be replaced. This runs the
+ * library's.
+ */
 function transferIn(mode: string, amount: number, faults: Scenario['faults'] = []): Trial {
   const { scenario } = lesson('tx-two-phase-commit')
   return {
@@ -66,7 +69,7 @@ function transferIn(mode: string, amount: number, faults: Scenario['faults'] = [
   }
 }
 
-/** A second transfer meets the global lock of the first, whose decision is delayed. */
+/** A second transfer waits for the global lock of the first, whose decision is delayed. */
 function twoWriters(): Trial {
   const { scenario } = transferIn('at', 10, [
     { do: 'slow', from: 'n1', to: 'east', by: 100, at: 120, for: 100 },
@@ -118,16 +121,19 @@ export const challenges: readonly Challenge[] = [
       states.map((state, at) => ({ name: ['order', 'stock', 'account'][at] ?? '', state })),
     ]),
     missed: ([steps], names) => {
-      const due = steps.filter(({ state }) => state !== 'not-started').map(({ name }) => name)
-      if (due.some((name) => !names.includes(name))) return 'atomic'
-      return names.some((name) => !due.includes(name)) ? 'sparing' : undefined
+      const required = steps.filter(({ state }) => state !== 'not-started').map(({ name }) => name)
+      if (required.some((name) => !names.includes(name))) return 'atomic'
+      return names.some((name) => !required.includes(name)) ? 'sparing' : undefined
     },
     why: ([steps], names) => {
-      const left = steps.find(({ name, state }) => state !== 'not-started' && !names.includes(name))
-      if (left !== undefined) return whySaga(left.name, left.state)
+      const omitted = steps.find(
+        ({ name, state }) => state !== 'not-started' && !names.includes(name),
+      )
+      if (omitted !== undefined) return whySaga(omitted.name, omitted.state)
       const stateOf = (name: string) => steps.find((step) => step.name === name)?.state
-      const spare = names.find((name) => (stateOf(name) ?? 'not-started') === 'not-started') ?? ''
-      return whySaga(spare.slice(0, 80), stateOf(spare))
+      const superfluous =
+        names.find((name) => (stateOf(name) ?? 'not-started') === 'not-started') ?? ''
+      return whySaga(superfluous.slice(0, 80), stateOf(superfluous))
     },
     trials: [
       lesson('tx-saga-lost-answer'),
@@ -165,7 +171,7 @@ export const challenges: readonly Challenge[] = [
         coordinator: {
           mayRollBack: (transaction, { coordinator, life, number }, known) => {
             if (coordinator === known.coordinator && !known.lives.has(life)) return false
-            // A transaction that began during the search runs too.
+            // A transaction that began during the recovery scan counts as running.
             const isNew = life === known.life && number >= known.next
             const running = [...known.active, ...(isNew ? [transaction] : [])]
             const me = { name: known.coordinator, committed: [...known.committed], running }
@@ -200,14 +206,14 @@ export const challenges: readonly Challenge[] = [
       lab: (rule) =>
         txLabWith({ at: { undo: ({ before, after }, now) => rule(before, after, now) } }),
       inputs: combinations(images, images, images),
-      missed: ([before, after, now], todo) => {
+      missed: ([before, after, now], action) => {
         const isForeign = now !== before && now !== after
-        if (todo === 'restore') return isForeign ? 'foreign' : undefined
+        if (action === 'restore') return isForeign ? 'foreign' : undefined
         const isUndone = now === before || before === after
-        if (todo === 'keep') return isUndone ? undefined : 'atomic'
+        if (action === 'keep') return isUndone ? undefined : 'atomic'
         return isForeign && !isUndone ? undefined : 'alone'
       },
-      why: (_images, todo) => whyUndo[todo],
+      why: (_images, action) => whyUndo[action],
       trials: [lesson('tx-dirty-write'), twoWriters()],
       ...chaotic('at'),
     },

@@ -17,16 +17,20 @@ type Rule = (vote: Vote, than: Vote) => boolean
 
 const servers = ['n1', 'n2', 'n3']
 const votes: readonly Vote[] = combinations(servers, [1, 2, 3], [1, 2], [1, 9, 2 ** 31])
-  .filter(([, epoch, ofLast]) => ofLast <= epoch)
-  .map(([server, epoch, ofLast, counter]) => ({ server, epoch, zxid: { epoch: ofLast, counter } }))
+  .filter(([, epoch, zxidEpoch]) => zxidEpoch <= epoch)
+  .map(([server, epoch, zxidEpoch, counter]) => ({
+    server,
+    epoch,
+    zxid: { epoch: zxidEpoch, counter },
+  }))
 
 function missed(vote: Vote, than: Vote, isBetter: boolean, rule: Rule): string | undefined {
-  const lead =
+  const order =
     vote.epoch - than.epoch ||
     vote.zxid.epoch - than.zxid.epoch ||
     vote.zxid.counter - than.zxid.counter
-  if (lead < 0) return isBetter ? 'recent' : undefined
-  if (lead > 0) return isBetter ? undefined : 'ends'
+  if (order < 0) return isBetter ? 'recent' : undefined
+  if (order > 0) return isBetter ? undefined : 'ends'
   if (vote.server === than.server) return isBetter ? 'ends' : undefined
   // Any order of the names breaks a tie.
   const isCycle = servers.some(
@@ -52,7 +56,7 @@ function equalHistories(): Trial {
   }
 }
 
-/** The old leader has the highest zxid, and meets a server that has joined a newer epoch without it. */
+/** The old leader has the highest zxid, and competes with a server that has joined a newer epoch without it. */
 function discardedTransaction(): Trial {
   const { scenario } = lessonTrial(zabLab, 'zab-surplus')
   const faults: Scenario['faults'] = [

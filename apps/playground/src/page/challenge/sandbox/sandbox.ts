@@ -31,12 +31,12 @@ async function download(signal: AbortSignal): Promise<string> {
 export class Sandbox {
   readonly #frame = document.createElement('iframe')
   readonly #channel = new MessageChannel()
-  readonly #ending = new AbortController()
+  readonly #shutdown = new AbortController()
   /** Whether the grader has started. */
   readonly #started: Promise<boolean>
 
   constructor() {
-    const signal = AbortSignal.any([this.#ending.signal, AbortSignal.timeout(startMsMax)])
+    const signal = AbortSignal.any([this.#shutdown.signal, AbortSignal.timeout(startMsMax)])
     this.#started = new Promise((resolve) => {
       signal.addEventListener('abort', () => resolve(false))
       this.#channel.port1.onmessage = () => resolve(true)
@@ -52,13 +52,13 @@ export class Sandbox {
     const isStarted = await this.#started
     let watchdog: Watchdog | undefined
     try {
-      if (!isStarted || this.#ending.signal.aborted) return undefined
+      if (!isStarted || this.#shutdown.signal.aborted) return undefined
       return await new Promise((resolve) => {
         const giveUp = (why: Parameters<typeof noResultReport>[0]): void =>
           resolve({ report: noResultReport(why, submission.firstSeed) })
         let messages = 0
         watchdog = new Watchdog(giveUp)
-        this.#ending.signal.addEventListener('abort', () => resolve(undefined))
+        this.#shutdown.signal.addEventListener('abort', () => resolve(undefined))
         this.#channel.port1.onmessage = ({ data }) => {
           watchdog?.feed()
           const message = ++messages > messagesMax ? undefined : readGraderMessage(data)
@@ -76,7 +76,7 @@ export class Sandbox {
 
   /** Removing the frame stops its worker at once, which `terminate` would not. */
   end(): void {
-    this.#ending.abort()
+    this.#shutdown.abort()
     this.#channel.port1.close()
     this.#frame.remove()
   }

@@ -38,10 +38,9 @@ export function drawChart(input: PictureInput, width: number, height: number): C
   const [from, to] = window
   const { left, right, top, bottom } = marginsPx
   const truth = input.cast.flatMap((id) => trueTime(input, id) ?? []).at(0)
-  const [least, most] = rangeOf(input, window, truth === undefined ? [] : window.map(truth))
+  const [min, max] = rangeOf(input, window, truth === undefined ? [] : window.map(truth))
   const x = (at: number): number => left + ((width - left - right) * (at - from)) / (to - from)
-  const y = (value: number): number =>
-    top + ((height - top - bottom) * (most - value)) / (most - least)
+  const y = (value: number): number => top + ((height - top - bottom) * (max - value)) / (max - min)
   const pathOf = (points: readonly Point[]): string =>
     `M${points.map(([at, value]) => `${x(at)} ${y(value)}`).join('L')}`
   const captions = new Captions(left, width)
@@ -78,7 +77,7 @@ export function drawChart(input: PictureInput, width: number, height: number): C
   return {
     window,
     x,
-    levels: ticksBetween(least, most, height / 50).map((value) => ({
+    levels: ticksBetween(min, max, height / 50).map((value) => ({
       y: y(value),
       text: texts.count(value),
     })),
@@ -105,9 +104,9 @@ function rangeOf(
     ...dotsOf(whole, id, from).map(({ value }) => value),
   ])
   const sorted = [...values, ...more].sort((a, b) => a - b)
-  const [least, most] = [sorted[0] ?? 0, sorted.at(-1) ?? 0]
-  const margin = Math.max(1, (most - least) * 0.06)
-  return [least - margin, most + margin]
+  const [min, max] = [sorted[0] ?? 0, sorted.at(-1) ?? 0]
+  const margin = Math.max(1, (max - min) * 0.06)
+  return [min - margin, max + margin]
 }
 
 /** The name of a line at its end, and the size of each jump of a clock. */

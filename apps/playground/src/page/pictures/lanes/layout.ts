@@ -34,7 +34,7 @@ export interface LanesLayout {
 const namesPx = 132
 const rulerPx = 58
 const footPx = 22
-const gapPx = { least: 34, most: 120 } as const
+const gapPx = { min: 34, max: 120 } as const
 const narrowPx = 560
 /** A narrower drawing shows only a part of the window, so that its labels still have room. */
 const wholePx = 520
@@ -51,7 +51,7 @@ export function layoutOf(input: PictureInput, width: number, height: number): La
     return barPx + trackPx * Math.max(0, ...tracks)
   })
   const spare = height - rulerPx - footPx - heights.reduce((sum, one) => sum + one, 0)
-  const gap = Math.max(gapPx.least, Math.min(gapPx.most, spare / Math.max(1, heights.length - 1)))
+  const gap = Math.max(gapPx.min, Math.min(gapPx.max, spare / Math.max(1, heights.length - 1)))
   let next = rulerPx
   const lanes = input.cast.map((id, i): Lane => {
     const [top, bottom] = [next, next + (heights[i] ?? barPx)]

@@ -21,7 +21,7 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
   }
   const views = createNodeViews(model, () => selected() !== undefined)
   /** The selected leader's replication progress for a follower. */
-  const knownOf = (id: NodeId): FollowerLog | undefined =>
+  const progressOf = (id: NodeId): FollowerLog | undefined =>
     views
       .nodes()
       ?.find((one) => one.id === selected())
@@ -48,7 +48,7 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
         <Index each={table().lines}>
           {(line) => (
             <>
-              <Line line={line()} known={knownOf(line().id)} />
+              <Line line={line()} progress={progressOf(line().id)} />
               <Below line={line()} columns={table().columns.length} />
             </>
           )}
@@ -59,7 +59,7 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
         fallback={
           <p class="meta">
             {texts.pictures.logsHint(
-              translateName('epoch', props.input.run.opening.epoch),
+              translateName('epoch', props.input.run.header.epoch),
               table().hasHidden,
             )}
           </p>
@@ -71,10 +71,10 @@ export function Logs(props: { input: PictureInput; isMain: boolean }): JSX.Eleme
   )
 }
 
-function Line(props: { line: LogLine; known: FollowerLog | undefined }): JSX.Element {
+function Line(props: { line: LogLine; progress: FollowerLog | undefined }): JSX.Element {
   const markOf = ({ column }: LogCell): 'match' | 'next' | undefined => {
-    if (props.known?.match === column) return 'match'
-    return props.known?.next === column ? 'next' : undefined
+    if (props.progress?.match === column) return 'match'
+    return props.progress?.next === column ? 'next' : undefined
   }
   return (
     <div class="log" role="row" data-life={props.line.status}>
@@ -118,8 +118,8 @@ function Below(props: { line: LogLine; columns: number }): JSX.Element {
           <div class="log pointers" role="row">
             <span
               role="cell"
-              classList={{ leftward: pointer().place >= props.columns / 2 }}
-              style={{ 'grid-column': pointer().place + 2 }}
+              classList={{ leftward: pointer().columnIndex >= props.columns / 2 }}
+              style={{ 'grid-column': pointer().columnIndex + 2 }}
             >
               <span>{pointer().text}</span>
             </span>

@@ -29,7 +29,7 @@ export interface LogLine extends ParticipantInfo {
   /** Recently deleted entries, one cell per column. Empty if none is in view. */
   readonly deleted: readonly LogCell[]
   /** The marked indexes, each with its 0-based column. */
-  readonly pointers: readonly { readonly place: number; readonly text: string }[]
+  readonly pointers: readonly { readonly columnIndex: number; readonly text: string }[]
   readonly machine: string | undefined
   readonly window: string | undefined
 }
@@ -124,10 +124,10 @@ function firstDifference(entries: readonly LogRow[]): readonly number[] {
   return differing.length === 0 ? [] : [Math.min(...differing.map(({ index }) => index))]
 }
 
-/** The indexes at which every entry is routine, except those in `staying`. */
-function routineOf(entries: readonly LogRow[], staying: readonly number[]): readonly number[] {
+/** The indexes at which every entry is routine, except those in `pinned`. */
+function routineOf(entries: readonly LogRow[], pinned: readonly number[]): readonly number[] {
   const kept = new Set([
-    ...staying,
+    ...pinned,
     ...entries.flatMap((one) => (one.isRoutine === true ? [] : [one.index])),
   ])
   return [...new Set(entries.map(({ index }) => index))].filter((index) => !kept.has(index))
@@ -139,7 +139,7 @@ function contentOf(
 ): Pick<LogCell, 'epoch' | 'stamp' | 'value'> {
   return {
     epoch,
-    stamp: label ?? `${run.opening.epoch.charAt(0)}${epoch}`,
+    stamp: label ?? `${run.header.epoch.charAt(0)}${epoch}`,
     value: speakerOf(run).say(short ?? text),
   }
 }
@@ -195,7 +195,7 @@ function lineOf(
       : { column, is: 'deleted', ...contentOf(input, entry) }
   })
   const pointers = log.pointers.map(({ index, label }) => ({
-    place: columns.indexOf(index),
+    columnIndex: columns.indexOf(index),
     text: speaker.say(label),
   }))
   const covered = columns.length - cells.length
@@ -207,7 +207,7 @@ function lineOf(
         : { columns: covered, text: texts.pictures.snapshot(log.compacted) },
     cells,
     deleted: deleted.some(({ is }) => is === 'deleted') ? deleted : [],
-    pointers: pointers.filter(({ place }) => place >= 0),
+    pointers: pointers.filter(({ columnIndex }) => columnIndex >= 0),
     machine: machine === undefined ? undefined : speaker.say(machine),
     window: window && speaker.say(window.label),
   }

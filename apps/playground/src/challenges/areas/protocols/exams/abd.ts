@@ -27,15 +27,15 @@ import {
 
 const { steady, fastSync, chaotic } = scenariosOf(abd, { nodes: 3, timeoutMs: 1_500, quietMs: 500 })
 const faults = { crash: 3, partition: 3, 'cut-one-way': 2, slow: 2 }
-const all = ['n1', 'n2', 'n3']
+const allNodes = ['n1', 'n2', 'n3']
 
-/** Only n1 keeps a write. One operation meets n1 while the disk of n2 stalls, and the next read does not meet n1. */
-const halfWritten = (meeting: { readonly type: string; readonly node: string }) => ({
+/** Only n1 stores a write. One operation's quorum includes n1 while n2's disk stalls, and the next read's does not. */
+const halfWritten = (operation: { readonly type: string; readonly node: string }) => ({
   why: situations.halfWritten,
   scenario: fastSync(
     [
       [0, 100, write('n1', 7)],
-      [1, 450, meeting],
+      [1, 450, operation],
       [2, 1_100, read('n3')],
     ],
     [
@@ -49,7 +49,7 @@ const halfWritten = (meeting: { readonly type: string; readonly node: string }) 
 })
 
 /** The first of two writes misses n2 and n3 at first, so they get it last. */
-const crossed = (first: number, second: number, node: string) => ({
+const reorderedWrites = (first: number, second: number, node: string) => ({
   why: situations.sameTimestamp,
   scenario: fastSync(
     [
@@ -81,7 +81,7 @@ const duringSync = (first: number, second: number) => ({
 })
 
 /** Two writes with one timestamp reach n1 in one order, and the others in the other. Those are read first. */
-const tied = (first: number, second: number) => ({
+const tiedTimestamps = (first: number, second: number) => ({
   why: situations.sameTimestamp,
   scenario: steady(
     [
@@ -120,7 +120,7 @@ const halfWrittenTie = (completed: number, half: number) => ({
   ),
 })
 
-/** Two writes complete with n2 and without each other's node. Then the first one reaches n3, which is read with n1. */
+/** Two writes complete with the quorums {n1, n2} and {n2, n3}. Then the first one reaches n3, which is read with n1. */
 const latePut = (first: number, second: number, at: number, reader: string) => ({
   why: situations.overtaken,
   scenario: fastSync(
@@ -138,7 +138,7 @@ const latePut = (first: number, second: number, at: number, reader: string) => (
   ),
 })
 
-/** A read meets one node that has a completed write, and one that has not. */
+/** A read's quorum has one node with a completed write, and one without it. */
 const oneStale = (reader: string) => ({
   scenario: fastSync(
     [
@@ -183,7 +183,7 @@ const minority = (
 
 /** Shortcuts that only five nodes, two reads at once or a tenth write expose. */
 const shortcuts = [
-  // Two of five nodes keep a write. One read meets both, and the next one neither.
+  // Two of five nodes store a write. One read's quorum includes both, and the next one's neither.
   {
     why: situations.halfWritten,
     scenario: fastSync(
@@ -231,7 +231,7 @@ const shortcuts = [
       ],
     ),
   },
-  // A writer meets the ninth timestamp and the tenth.
+  // A writer must compare timestamps 9 and 10, which sort wrongly as strings.
   {
     scenario: fastSync(
       [
@@ -245,7 +245,9 @@ const shortcuts = [
   // The disks stall for longer than a submission's own timeout.
   {
     why: situations.powerLoss,
-    scenario: withLateHeal(fastSync([[0, 100, write('n1', 7)]], powerLoss(all, 0, longMs - 500))),
+    scenario: withLateHeal(
+      fastSync([[0, 100, write('n1', 7)]], powerLoss(allNodes, 0, longMs - 500)),
+    ),
   },
 ]
 
@@ -257,7 +259,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
   replies: { Read: resultTypes.number },
   judges: [linearizable],
   trials: [
-    // A write reaches only n1. One read meets n1, and the next one does not.
+    // A write reaches only n1. One read's quorum includes n1, and the next one's does not.
     {
       why: situations.halfWritten,
       scenario: steady(
@@ -312,13 +314,13 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
     latePut(5, 4, 400, 'n1'),
     latePut(4, 5, 110, 'n1'),
     latePut(5, 4, 110, 'n3'),
-    crossed(4, 5, 'n1'),
-    crossed(5, 4, 'n1'),
-    crossed(4, 5, 'n3'),
+    reorderedWrites(4, 5, 'n1'),
+    reorderedWrites(5, 4, 'n1'),
+    reorderedWrites(4, 5, 'n3'),
     duringSync(4, 5),
     duringSync(5, 4),
     // The last digits do not tell these values apart.
-    tied(1, 101),
+    tiedTimestamps(1, 101),
     halfWrittenTie(4, 5),
     halfWrittenTie(5, 4),
     ...[read('n1'), read('n2'), write('n2', 7)].map(halfWritten),
@@ -392,7 +394,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
           [0, 100, write('n1', 7)],
           [1, 300, read('n2')],
         ],
-        powerLoss(all, 150, 900),
+        powerLoss(allNodes, 150, 900),
       ),
     },
     // Only n2 keeps a write. Its writer forgets it, and writes again without n2.
@@ -422,7 +424,7 @@ export const abdChallenge: Challenge = protocolChallenge<RegisterOperation>(abd,
       why: situations.powerLoss,
       scenario: steady(
         [[0, 100, write('n1', 3)]],
-        all.map((node) => crash(node, 280)),
+        allNodes.map((node) => crash(node, 280)),
         slowDisk,
       ),
     },

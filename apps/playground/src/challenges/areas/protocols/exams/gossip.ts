@@ -38,9 +38,9 @@ const broadcast = (node: string, value: string) => ({ type: 'Broadcast', node, v
 /** The values' names do not reveal their order. */
 const valueAt = (index: number): string => `m${(index * 37 + 11) % 101}`
 const allIsolated = partition(['n1', 'n2', 'n3'], 0, 900)
-const short = { healMs: 900 }
+const earlyHeal = { healMs: 900 }
 const longIsolation = [partition(['n1', 'n2', 'n3'], 0, longMs)]
-const long = { healMs: longMs }
+const lateHeal = { healMs: longMs }
 /** One node has many values that the others lack. */
 const backlog = Array.from(
   { length: 40 },
@@ -61,30 +61,33 @@ function reliableBroadcastChallenge(): Challenge {
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, eventualDelivery],
     trials: [
-      { scenario: steady(one, [partition(['n1 n2', 'n3'], 50, 700)], short) },
-      { scenario: steady(one, [allIsolated], short), demands: available },
-      { why: situations.restart, scenario: steady(one, [allIsolated, crash('n1', 500)], short) },
+      { scenario: steady(one, [partition(['n1 n2', 'n3'], 50, 700)], earlyHeal) },
+      { scenario: steady(one, [allIsolated], earlyHeal), demands: available },
+      {
+        why: situations.restart,
+        scenario: steady(one, [allIsolated, crash('n1', 500)], earlyHeal),
+      },
       {
         why: situations.powerLoss,
-        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 200)], short),
+        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 200)], earlyHeal),
       },
       {
         why: situations.retryBeforeSync,
-        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 800)], short),
+        scenario: steady(one, [allIsolated, ...powerLoss(['n1'], 0, 800)], earlyHeal),
       },
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n2'], 0, 1_500)) },
       { why: situations.powerLoss, scenario: steady(one, powerLoss(['n1', 'n2', 'n3'], 0, 1_500)) },
       { why: situations.restart, scenario: steady(one, [crash('n2', 1_500)]) },
-      { why: situations.longPartition, scenario: steady(one, longIsolation, long) },
-      { scenario: steady(backlog, [allIsolated], short) },
+      { why: situations.longPartition, scenario: steady(one, longIsolation, lateHeal) },
+      { scenario: steady(backlog, [allIsolated], earlyHeal) },
       // A value arrives while a round of gossip waits for its replies.
       ...[200, 300, 500].map((at) => ({
-        scenario: steady([...one, [1, at, broadcast('n1', 'b')]], [], short),
+        scenario: steady([...one, [1, at, broadcast('n1', 'b')]], [], earlyHeal),
       })),
       // Each node learns one value only from its source.
-      { scenario: steady(many.slice(0, 3), [allIsolated], short) },
-      { scenario: steady(one, cut('n1', ['c1'], 110, 300), short) },
-      { scenario: steady(many, [], short), demands: [messageBudget(30)] },
+      { scenario: steady(many.slice(0, 3), [allIsolated], earlyHeal) },
+      { scenario: steady(one, cut('n1', ['c1'], 110, 300), earlyHeal) },
+      { scenario: steady(many, [], earlyHeal), demands: [messageBudget(30)] },
     ],
     search: {
       operations: [
@@ -142,18 +145,21 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
     [1, 100, add('n2', 3)],
     [0, 700, read('n1')],
   ] as const
-  const watched = Array.from({ length: 30 }, (_, at) => [2, 1_300 + 60 * at, read('n2')] as const)
+  const pollingReads = Array.from(
+    { length: 30 },
+    (_, at) => [2, 1_300 + 60 * at, read('n2')] as const,
+  )
   return [
-    { scenario: steady(two, [], short) },
-    { scenario: steady(two, [allIsolated], short), demands: available },
+    { scenario: steady(two, [], earlyHeal) },
+    { scenario: steady(two, [allIsolated], earlyHeal), demands: available },
     // Different additions give the same total.
-    { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allIsolated], short) },
+    { scenario: steady([two[0], [1, 100, add('n2', 2)]], [allIsolated], earlyHeal) },
     {
       why: situations.powerLoss,
-      scenario: steady(two, [allIsolated, ...powerLoss(['n1'], 0, 600)], short),
+      scenario: steady(two, [allIsolated, ...powerLoss(['n1'], 0, 600)], earlyHeal),
     },
-    { why: situations.longPartition, scenario: steady(two, longIsolation, long) },
-    { why: situations.restart, scenario: steady(two, [allIsolated, crash('n1', 500)], short) },
+    { why: situations.longPartition, scenario: steady(two, longIsolation, lateHeal) },
+    { why: situations.restart, scenario: steady(two, [allIsolated, crash('n1', 500)], earlyHeal) },
     { why: situations.powerLoss, scenario: steady(two, powerLoss(['n3'], 0, 1_500)) },
     // A node that has run for long restarts, and the others must still listen to it.
     {
@@ -161,7 +167,7 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
       scenario: steady(
         [two[0], [0, longMs - 300, add('n1', 3)]],
         [crash('n1', longMs - 500)],
-        long,
+        lateHeal,
       ),
     },
     // Large additions keep coming while the nodes merge.
@@ -173,20 +179,20 @@ function counterTrials(steady: Scenarios['steady']): readonly Trial[] {
           add(`n${(at % 3) + 1}`, 7 * at + 1),
         ]),
         [],
-        short,
+        earlyHeal,
       ),
     },
-    { scenario: steady(two, cut('n2', ['n1'], 110, 600), short) },
+    { scenario: steady(two, cut('n2', ['n1'], 110, 600), earlyHeal) },
     { why: situations.restart, scenario: steady(two, [crash('n1', 1_500), crash('n2', 1_500)]) },
     {
       why: situations.sameNode,
-      scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], short),
+      scenario: steady([two[0], [1, 100, add('n1', 3)], [2, 100, add('n1', 3)]], [], earlyHeal),
     },
     // The gossip about n1's first addition reaches n2 after the gossip about its second.
     {
       why: situations.overtaken,
       scenario: steady(
-        [two[0], [0, 1_200, add('n1', 3)], ...watched],
+        [two[0], [0, 1_200, add('n1', 3)], ...pollingReads],
         [delay('n1', 'n2', 1_700, 0, 1_200)],
         { healMs: 3_200 },
       ),
@@ -224,23 +230,23 @@ function growOnlyCounterChallenge(): Challenge {
   })
 }
 
-const answered = [
+const questionAndAnswer = [
   [0, 100, broadcast('n1', 'question')],
   [2, 100, broadcast('n3', 'hello')],
   [1, 700, read('n2')],
   [1, 750, broadcast('n2', 'answer')],
   [2, 1_300, read('n3')],
 ] as const
-const inTurn = [
+const consecutivePosts = [
   [0, 100, broadcast('n1', 'one')],
   [0, 200, broadcast('n1', 'and two')],
   [1, 260, read('n3')],
 ] as const
 
 /** More values than a window, or a few passes over a buffer, can handle. */
-function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
+function backlogTrials(steady: Scenarios['steady']): readonly Trial[] {
   return [
-    { scenario: steady(backlog, [allIsolated], short) },
+    { scenario: steady(backlog, [allIsolated], earlyHeal) },
     // Five values of one node arrive in the opposite order.
     {
       why: situations.overtaken,
@@ -249,14 +255,14 @@ function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
         [0, 1, 2, 3, 4].flatMap((at) => [
           delay('n1', 'n2', 90 - 20 * at + 30 * (4 - at), 110 + 30 * at, 139 + 30 * at),
         ]),
-        short,
+        earlyHeal,
       ),
     },
     // The question is far from the last value that n2 delivered before its answer.
     {
       scenario: steady(
         [
-          answered[0],
+          questionAndAnswer[0],
           ...backlog.slice(0, 8).map(([, , op]) => [3, 400, { ...op, node: 'n3' }] as const),
           [1, 1_100, read('n2')],
           [1, 1_150, broadcast('n2', 'answer')],
@@ -280,9 +286,9 @@ function crowdedTrials(steady: Scenarios['steady']): readonly Trial[] {
     // Another value arrives between a request and its retry.
     {
       scenario: steady(
-        [inTurn[0], [1, 150, broadcast('n1', 'too')]],
+        [consecutivePosts[0], [1, 150, broadcast('n1', 'too')]],
         cut('n1', ['c1'], 110, 300),
-        short,
+        earlyHeal,
       ),
     },
   ]
@@ -297,35 +303,38 @@ function causalDeliveryChallenge(): Challenge {
     replies: { Read: resultTypes.strings },
     judges: [deliveryIntegrity, causalOrder, eventualDelivery],
     trials: [
-      { scenario: steady(answered, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
-      { scenario: steady(inTurn, cut('n1', ['n2', 'n3'], 50, 180), short) },
-      { scenario: steady(inTurn, [allIsolated], short), demands: available },
-      { why: situations.longPartition, scenario: steady(inTurn, longIsolation, long) },
+      { scenario: steady(questionAndAnswer, cut('n1', ['n3'], 50, 1_400), { healMs: 1_500 }) },
+      { scenario: steady(consecutivePosts, cut('n1', ['n2', 'n3'], 50, 180), earlyHeal) },
+      { scenario: steady(consecutivePosts, [allIsolated], earlyHeal), demands: available },
+      {
+        why: situations.longPartition,
+        scenario: steady(consecutivePosts, longIsolation, lateHeal),
+      },
       {
         why: situations.sameNode,
-        scenario: steady([inTurn[0], [1, 100, broadcast('n1', 'too')]], [], short),
+        scenario: steady([consecutivePosts[0], [1, 100, broadcast('n1', 'too')]], [], earlyHeal),
       },
       // n3 has as many values as the answer has causes, but not the question.
       {
         scenario: steady(
           [
-            answered[0],
+            questionAndAnswer[0],
             ...['x', 'y', 'z'].map((value) => [2, 100, broadcast('n3', value)] as const),
-            ...answered.slice(2),
+            ...questionAndAnswer.slice(2),
           ],
           [...cut('n1', ['n3'], 50, 1_400), ...cut('n3', ['n2'], 50, 1_400)],
           { healMs: 1_500 },
         ),
       },
-      ...crowdedTrials(steady),
+      ...backlogTrials(steady),
       // The acknowledgement is lost, so the client repeats its request.
-      { scenario: steady(inTurn, cut('n1', ['c1'], 110, 300), short) },
+      { scenario: steady(consecutivePosts, cut('n1', ['c1'], 110, 300), earlyHeal) },
       // The replies between the nodes are lost, so whatever is sent again arrives twice.
       {
         scenario: steady(
-          inTurn,
+          consecutivePosts,
           [...cut('n2', ['n1'], 0, 900), ...cut('n3', ['n1'], 0, 900)],
-          short,
+          earlyHeal,
         ),
       },
     ],

@@ -34,19 +34,19 @@ const rivals = [
 ] as const
 /** Only n1 accepts A. Then n2 and n3 choose B. */
 const halfAccepted = [...cut('n1', ['n2', 'n3'], 165, 1_000), ...cut('n2', ['n1'], 400, 1_999)]
-const third = (node: string, first: string) =>
+const thirdProposal = (node: string, first: string) =>
   steady(
     [[0, 100, propose('n1', first)], rivals[1], [2, 1_100, propose(node, 'C')]],
     [...halfAccepted, crash('n1', 350), partition(['n1 n3', 'n2'], 1_000, 1_999)],
   )
-const chosenBy = (more: readonly TimedFault[]) =>
+const proposalAfterChoice = (more: readonly TimedFault[]) =>
   fastSync(
     [rivals[0], [1, 1_000, propose('n3', 'B')]],
     [partition(['n1 n2', 'n3'], 0, 900), partition(['n1', 'n2 n3'], 900, 1_999), ...more],
   )
 
 /** n2 promises `first`, serves all of `second`, and only then gets the Accept of `first`. */
-const heldAccept = (first: string, second: string) => ({
+const delayedAccept = (first: string, second: string) => ({
   why: situations.overtaken,
   scenario: fastSync(
     [
@@ -57,7 +57,7 @@ const heldAccept = (first: string, second: string) => ({
   ),
 })
 
-/** How n2 can lose a promise, and when the Accept that follows this promise leaves. */
+/** The ways in which n2 can forget a promise, each with the time at which the matching Accept is sent. */
 const promiseLosses = [
   { why: situations.restart, loss: [crash('n2', 550)], acceptAt: 455 },
   { why: situations.powerLoss, loss: powerLoss(['n2'], 300, 550), acceptAt: 455 },
@@ -100,7 +100,7 @@ const lateAccept = (low: string, high: string) => ({
   ),
 })
 
-/** Only n2 accepts the A of n1, which forgets all and has B chosen without n2. Then n2 meets n3. */
+/** Only n2 accepts the A of n1, which forgets all and has B chosen without n2. Then n2 and n3 form a quorum. */
 const reusedBallot = (last: string) => ({
   why: situations.forgottenAttempt,
   scenario: fastSync(
@@ -113,15 +113,15 @@ const reusedBallot = (last: string) => ({
     ],
   ),
 })
-/** `proposer` gets the promise of `helper`, is the only one to accept, and crashes. */
+/** `proposer` gets the promise of `acceptor`, is the only one to accept, and crashes. */
 const acceptsAlone = (
   proposer: string,
-  helper: string,
+  acceptor: string,
   other: string,
   at: number,
 ): readonly TimedFault[] => [
-  partition([`${proposer} ${helper}`, other], at, at + 250),
-  ...lose(proposer, [helper], at + 55, at + 250),
+  partition([`${proposer} ${acceptor}`, other], at, at + 250),
+  ...lose(proposer, [acceptor], at + 55, at + 250),
   crash(proposer, at + 150),
 ]
 
@@ -178,8 +178,8 @@ function failedAttempts(count: number) {
   }
 }
 
-/** After those attempts, only n1 accepts A, and the next ballot has B chosen. Then n3 meets both values. */
-function lateLeftOver(count: number) {
+/** After those attempts, only n1 accepts A, and the next ballot has B chosen. Then n3 sees both values. */
+function leftOverAfterRetries(count: number) {
   const { at, script, faults } = failedAttempts(count)
   return {
     why: situations.longBallots,
@@ -202,7 +202,7 @@ function lateLeftOver(count: number) {
 }
 
 /** After those attempts, n2 promises n1, serves the next ballot, and only then gets the Accept of n1. */
-function lateHeldAccept(count: number) {
+function delayedAcceptAfterRetries(count: number) {
   const { at, script, faults } = failedAttempts(count)
   return {
     why: situations.longBallots,
@@ -268,12 +268,15 @@ export const paxosChallenge: Challenge = protocolChallenge<
     { scenario: fastSync([rivals[0], [1, 100, propose('n3', 'B')]]) },
     // The value that is left over sorts before the chosen one, or after it.
     ...['A', 'Z'].flatMap((first) =>
-      ['n1', 'n3'].map((node) => ({ why: situations.leftOver, scenario: third(node, first) })),
+      ['n1', 'n3'].map((node) => ({
+        why: situations.leftOver,
+        scenario: thirdProposal(node, first),
+      })),
     ),
     // The requests of the first proposer arrive after the second one has finished.
     { scenario: steady(rivals, halfAccepted) },
-    { why: situations.restart, scenario: chosenBy([crash('n2', 800)]) },
-    { why: situations.powerLoss, scenario: chosenBy(powerLoss(['n2'], 170, 800)) },
+    { why: situations.restart, scenario: proposalAfterChoice([crash('n2', 800)]) },
+    { why: situations.powerLoss, scenario: proposalAfterChoice(powerLoss(['n2'], 170, 800)) },
     ...tornAt('n2').map((torn) => ({
       why: situations.torn,
       scenario: fastSync(rivals, powerLoss(['n2'], 170, 300), torn),
@@ -292,8 +295,8 @@ export const paxosChallenge: Challenge = protocolChallenge<
         { nodes: 5 },
       ),
     },
-    heldAccept('n1', 'n3'),
-    heldAccept('n3', 'n1'),
+    delayedAccept('n1', 'n3'),
+    delayedAccept('n3', 'n1'),
     ...promiseLosses.flatMap((how) => [
       forgottenPromise('n1', 'n3', how),
       forgottenPromise('n3', 'n1', how),
@@ -325,7 +328,7 @@ export const paxosChallenge: Challenge = protocolChallenge<
       scenario: withLateHeal(fastSync([rivals[0]], powerLoss(['n1', 'n2', 'n3'], 0, longMs - 500))),
     },
     // A ballot may be the round, or the round times the number of nodes, plus the node's index.
-    ...[2, 8].flatMap((count) => [lateLeftOver(count), lateHeldAccept(count)]),
+    ...[2, 8].flatMap((count) => [leftOverAfterRetries(count), delayedAcceptAfterRetries(count)]),
     { why: situations.outbid, scenario: outbid },
     minority(0),
     minority(172),

@@ -29,11 +29,11 @@ const increment = (client: string, seq: number) => ({
 })
 const first = [0, 100, increment('c1', 1)] as const
 const other = [1, 600, increment('c2', 1)] as const
-const crowd = Array.from(
+const otherClients = Array.from(
   { length: 40 },
   (_, at) => [at + 1, 150, increment(`c${at + 2}`, 1)] as const,
 )
-const later = Array.from(
+const laterRequests = Array.from(
   { length: 60 },
   (_, at) => [0, 500, increment('c1', at < 50 ? at + 2 : at + 50)] as const,
 )
@@ -64,7 +64,7 @@ function atMostOnceChallenge(): Challenge {
       },
       { scenario: steady([first, other], [], slowerDisk) },
       // The server must remember a response for a long time, and while many other clients come and go.
-      { scenario: withLateHeal(steady([first, ...crowd], cut('n1', ['c1'], 110, longMs))) },
+      { scenario: withLateHeal(steady([first, ...otherClients], cut('n1', ['c1'], 110, longMs))) },
       // One write is on disk, and a second one is not.
       {
         why: situations.powerLoss,
@@ -85,7 +85,7 @@ function atMostOnceChallenge(): Challenge {
         why: situations.overtaken,
         scenario: withLateHeal(
           steady(
-            [first, [10, 100, increment('c11', 1)], ...later],
+            [first, [10, 100, increment('c11', 1)], ...laterRequests],
             [delay('c1', 'n1', 5_000, 50, 150)],
           ),
         ),

@@ -5,17 +5,17 @@ import { sweepScenariosMax } from '../../session/protocol.ts'
 import type { Model } from './model.ts'
 
 /** The verdict for each value of a knob. It is `undefined` until its run has ended. */
-export type Strip = readonly (Verdict['is'] | undefined)[]
+export type KnobVerdicts = readonly (Verdict['is'] | undefined)[]
 
 /** The capacity of the verdict cache. */
 const knownMax = 1_000
 
 /** Has the session run the scenario with every value of every knob, once the run that is shown is complete. */
-export function createStrips(
+export function createKnobVerdicts(
   model: Model,
   knobs: Accessor<readonly Knob[]>,
   scenario: Accessor<Scenario | undefined>,
-): (knob: Knob) => Strip {
+): (knob: Knob) => KnobVerdicts {
   const [known, setKnown] = createSignal<ReadonlyMap<string, Verdict['is']>>(new Map())
   const variantsOf = (knob: Knob): readonly Scenario[] => {
     const now = scenario()
