@@ -408,8 +408,7 @@ export class Execution<Config, Op, Value> {
   }
 
   #phase(name: string): void {
-    const world = this.#world
-    world.trace.add(world.now, world.steps, rows.phase, -1, -1, world.cause, name, 0)
+    this.#world.record(rows.phase, -1, name, 0)
   }
 
   #stateOf(node: SimNode): NodeState {

@@ -322,18 +322,16 @@ export class Faults {
   }
 
   #stall(node: SimNode, by: number): Undo {
-    const world = this.#world
     node.stall = by
-    world.trace.add(world.now, world.steps, rows.stall, node.index, -1, world.cause, '', by)
+    this.#world.record(rows.stall, node.index, '', by)
     return () => {
       if (node.stall === by) this.#stall(node, 0)
     }
   }
 
   #throttle(node: SimNode, by: number): Undo {
-    const { now, steps, trace, cause } = this.#world
     node.throttle = by
-    trace.add(now, steps, rows.throttle, node.index, -1, cause, '', by)
+    this.#world.record(rows.throttle, node.index, '', by)
     return () => {
       if (node.throttle === by) this.#throttle(node, 0)
     }
@@ -381,16 +379,7 @@ export class Faults {
     if (jump !== undefined) clock.jump(microseconds(jump))
     if (rate !== undefined) world.setRate(owner, rate)
     const offset = Math.round(clock.offset(world.now))
-    const row = world.trace.add(
-      world.now,
-      world.steps,
-      rows.clock,
-      index,
-      -1,
-      world.cause,
-      '',
-      offset,
-    )
+    const row = world.record(rows.clock, index, '', offset)
     if ('disk' in owner) world.notifyObserver(owner, row)
     return () => this.#clock(owner, jump === undefined ? undefined : -jump, before)
   }

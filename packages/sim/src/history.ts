@@ -48,7 +48,7 @@ export class HistoryLog {
           ? { type, at, client, id, value: result }
           : { type, at, client, id, why: String(result) },
       )
-      this.#record(type, simClient, id, result)
+      this.#world.record(rows[type], simClient.index, '', id, result)
     }
     return {
       get begun() {
@@ -67,32 +67,12 @@ export class HistoryLog {
         const client = free.pop() ?? `${simClient.id}.${++names}`
         clients.set(id, client)
         this.events.push({ type: 'invoke', at: this.#world.now, client, id, op })
-        this.#record('invoke', simClient, id, op)
+        this.#world.record(rows.invoke, simClient.index, '', id, op)
         return id
       },
       ok: (id, value) => end('ok', id, value),
       fail: (id, why) => end('fail', id, why),
       info: (id, why) => end('info', id, why),
     }
-  }
-
-  #record(
-    kind: 'invoke' | 'ok' | 'fail' | 'info',
-    simClient: SimClient,
-    id: number,
-    data: unknown,
-  ): void {
-    const world = this.#world
-    world.trace.add(
-      world.now,
-      world.steps,
-      rows[kind],
-      simClient.index,
-      -1,
-      world.cause,
-      '',
-      id,
-      data,
-    )
   }
 }

@@ -68,7 +68,7 @@ export class Network {
     const net = this.#net
     if (link.loss.chance(Math.max(this.isReliable ? 0 : net.loss, link.extraLoss))) {
       this.accidents.push(`${link.loss.name}#${link.loss.count - 1}`)
-      this.#drop(from.index, link.to.index, row, message, 'loss')
+      this.lose(link, message, row)
       return
     }
     const delivered = this.#encodes ? encodedCopyOf(message) : message

@@ -13,7 +13,7 @@ import type { Draws, Stream } from './draws.ts'
 import type { EventKey } from './heap.ts'
 import type { Network } from './network.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
-import { rows, type Trace } from './trace.ts'
+import { rows } from './trace.ts'
 
 /**
  * A pending timer. `at <= due`: a postponed timer keeps its position in the heap, and is requeued if it is
@@ -73,14 +73,12 @@ export const emptyDisk: DetachedDisk = {
 /** The part of the simulator that a node uses. */
 export interface NodeRuntime {
   readonly now: number
-  readonly steps: number
-  readonly cause: number
-  readonly trace: Trace
   readonly draws: Draws
   readonly network: Network
   readonly isScheduled: boolean
   scheduleTimer(at: number, running: Incarnation, name: string, row: number): TimerEvent
   accept(node: SimNode, arrival: Arrival): void
+  record(kind: number, node: number, name: string, value: number, data?: unknown): number
   recordMark(node: SimNode, name: string, data: unknown): void
   freeze(value: unknown): void
   /** Returns a value as the disk stores it. */
@@ -243,16 +241,7 @@ export class Incarnation implements Context {
     const world = this.#world
     const span = this.node.clock.trueSpan(Math.max(0, after) * 1000)
     const at = Math.ceil(world.now + span)
-    const row = world.trace.add(
-      world.now,
-      world.steps,
-      rows.arm,
-      this.node.index,
-      -1,
-      world.cause,
-      name,
-      at,
-    )
+    const row = world.record(rows.arm, this.node.index, name, at)
     const set = this.timers.get(name)
     if (set === undefined || set.at > at) {
       this.timers.set(name, world.scheduleTimer(at, this, name, row))
@@ -267,7 +256,7 @@ export class Incarnation implements Context {
     if (--this.effectsLeft < 0) return
     const world = this.#world
     if (!this.timers.delete(name)) return
-    world.trace.add(world.now, world.steps, rows.disarm, this.node.index, -1, world.cause, name, 0)
+    world.record(rows.disarm, this.node.index, name, 0)
   }
 
   append(entry: unknown): number {
@@ -275,17 +264,7 @@ export class Incarnation implements Context {
     if (--this.effectsLeft < 0) return disk.durablePosition + disk.unsynced + 1
     const world = this.#world
     const position = disk.append(world.toStored(entry))
-    world.trace.add(
-      world.now,
-      world.steps,
-      rows.append,
-      index,
-      -1,
-      world.cause,
-      '',
-      position,
-      entry,
-    )
+    world.record(rows.append, index, '', position, entry)
     return position
   }
 
@@ -304,18 +283,7 @@ export class Incarnation implements Context {
   }
 
   #saved(snapshot: unknown, keepFrom: number): void {
-    const world = this.#world
-    world.trace.add(
-      world.now,
-      world.steps,
-      rows.save,
-      this.node.index,
-      -1,
-      world.cause,
-      '',
-      keepFrom,
-      snapshot,
-    )
+    this.#world.record(rows.save, this.node.index, '', keepFrom, snapshot)
   }
 
   /** Called when the process has shut down. It exits once its writes so far are durable. */

@@ -149,7 +149,7 @@ function schema(lab: Lab): v.GenericSchema {
   return v.strictObject({
     v: v.literal(1),
     lab: v.literal(lab.name),
-    seed: v.pipe(uint32, v.maxValue(0xffff_ffff)),
+    seed: uint32,
     nodes,
     flaws: v.optional(
       v.pipe(v.array(v.picklist(lab.flaws.map(({ name }) => name))), v.maxLength(64)),

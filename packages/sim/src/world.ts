@@ -128,16 +128,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     node.incarnation++
     const saved = node.disk.saved()
     const { incarnation, index } = node
-    this.cause = this.trace.add(
-      this.now,
-      this.steps,
-      rows.start,
-      index,
-      -1,
-      this.cause,
-      '',
-      incarnation,
-    )
+    this.cause = this.record(rows.start, index, '', incarnation)
     const violation = this.#options.invariants?.starting?.(saved, node.id)
     if (violation !== undefined) this.violated(node, violation)
     const running = new Incarnation(this, node, ++this.#incarnations)
@@ -151,7 +142,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     const { running } = node
     if (node.state !== 'up' || running === undefined || running.isStopping) return
     running.isStopping = true
-    this.cause = this.trace.add(this.now, this.steps, rows.stop, node.index, -1, this.cause, '', 0)
+    this.cause = this.record(rows.stop, node.index, '', 0)
     this.at(this.now + stopTimeoutMicroseconds, () => {
       if (node.running === running) this.crash(node)
     })
@@ -179,8 +170,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     node.backlog = []
     node.freeAt = 0
     this.#processes.delete(node.id)
-    const { now, steps, cause } = this
-    const row = this.trace.add(now, steps, rows.crash, node.index, -1, cause, name, lost)
+    const row = this.record(rows.crash, node.index, name, lost)
     for (const link of node.links.values()) if (link.cuts === 0) this.hangUp(link, row)
   }
 
@@ -213,14 +203,14 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   pause(node: SimNode): void {
     if (node.state !== 'up') return
     node.state = 'paused'
-    this.trace.add(this.now, this.steps, rows.pause, node.index, -1, this.cause, '', 0)
+    this.record(rows.pause, node.index, '', 0)
   }
 
   /** Resumes the node and delivers its backlog in order. */
   resume(node: SimNode): void {
     if (node.state !== 'paused') return
     node.state = 'up'
-    this.trace.add(this.now, this.steps, rows.resume, node.index, -1, this.cause, '', 0)
+    this.record(rows.resume, node.index, '', 0)
     const backlog = node.backlog
     node.backlog = []
     for (const event of backlog) {
@@ -268,9 +258,14 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.push({ kind: 'arrival', at, order: 0, link, message, row, received: false })
   }
 
+  /** Adds a trace row without a peer, caused by the current event. `node` is a participant's index, or -1. */
+  record(kind: number, node: number, name: string, value: number, data?: unknown): number {
+    return this.trace.add(this.now, this.steps, kind, node, -1, this.cause, name, value, data)
+  }
+
   recordMark(node: SimNode, name: string, data: unknown): void {
     this.marks.set(name, (this.marks.get(name) ?? 0) + 1)
-    this.trace.add(this.now, this.steps, rows.mark, node.index, -1, this.cause, name, 0, data)
+    this.record(rows.mark, node.index, name, 0, data)
   }
 
   freeze(value: unknown): void {
@@ -285,8 +280,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   violated(node: SimNode, violation: InvariantViolation): void {
     this.violations.push({ ...violation, step: this.steps, node: node.id })
     const { invariant, text } = violation
-    const { now, steps, cause } = this
-    this.trace.add(now, steps, rows.violation, node.index, -1, cause, invariant, 0, text)
+    this.record(rows.violation, node.index, invariant, 0, text)
   }
 
   /** Notifies the observer that a node's view may have changed in this row. */
