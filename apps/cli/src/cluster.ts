@@ -23,7 +23,7 @@ import {
 import { ClusterConsole } from './console.ts'
 import { integerBetween } from './terminal/arguments.ts'
 import { type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
-import { printDiagnostic, printLine, table } from './terminal/output.ts'
+import { printDiagnostic, printLine, printTable } from './terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { messageOf } from '@lockstep/process/async'
 import { UsageError } from './terminal/usage.ts'
@@ -133,7 +133,7 @@ async function runCluster(
   try {
     const console = new ClusterConsole({ cluster, lab, client, administrator })
     const leader = await firstLeader(cluster, lab)
-    for (const line of table(await console.status())) printLine(line)
+    printTable(await console.status())
     printAddresses(cluster)
     if (leader !== undefined) printLine(`The cluster is ready, and ${leader} leads.`)
     printLine(
@@ -243,7 +243,7 @@ async function prompt(console: ClusterConsole, shutdown: AbortSignal): Promise<v
     for await (const line of lines) {
       hasInput ||= line.trim() !== ''
       const { rows, quit = false } = await console.execute(line)
-      for (const row of table(rows)) printLine(row)
+      printTable(rows)
       if (quit) return
       showPrompt(lines)
     }

@@ -14,7 +14,7 @@ import { replayRows, type Replay, writeReplay } from './replay.ts'
 import { repeated, integerBetween } from './terminal/arguments.ts'
 import { expectationOf } from './terminal/expectation.ts'
 import { setOption } from './terminal/live-options.ts'
-import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
+import { labelled, printDiagnostic, printJson, printTable } from './terminal/output.ts'
 import { exit, flagOf, UsageError } from './terminal/usage.ts'
 
 /** The bounds that have flags of their own. */
@@ -90,7 +90,7 @@ async function exploreCommand(source: string, flags: ExploreFlags): Promise<void
   } else {
     const met = verdict.is === 'unknown' ? 'no violation found' : 'as expected'
     const assessment = asExpected ? met : `but it should be: ${expected.is}`
-    for (const line of table(rowsOf(result, assessment, seconds, replay))) printLine(line)
+    printTable(rowsOf(result, assessment, seconds, replay))
   }
   process.exitCode = asExpected ? exit.expected : exit.unexpected
 }
@@ -155,10 +155,6 @@ function rowsOf(
     ),
     ...(replay === undefined ? [] : replayRows(replay)),
   ]
-}
-
-function labelled(label: string, lines: readonly string[]): string[][] {
-  return lines.map((line, index) => [index === 0 ? label : '', line])
 }
 
 function pairsText(values: object): string {

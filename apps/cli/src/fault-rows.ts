@@ -1,5 +1,6 @@
 import { counted } from '@lockstep/process/internal'
 import type { SwarmReport } from '@lockstep/sim'
+import { labelled } from './terminal/output.ts'
 
 /** The rows of a report that say which faults were injected, and what was left out. */
 export function faultRows({ runs, faults }: Pick<SwarmReport, 'runs' | 'faults'>): string[][] {
@@ -14,8 +15,5 @@ export function faultRows({ runs, faults }: Pick<SwarmReport, 'runs' | 'faults'>
   if (uncounted > 0) lines.push(`not counted in ${counted(uncounted, 'run')} of an earlier release`)
   const unjudged = faults?.runsWithoutLiveness ?? 0
   const liveness = `not judged in ${counted(unjudged, 'run')}, where lost disks left no quorum; safety was judged`
-  return [
-    ...lines.map((line, index) => [index === 0 ? 'Faults' : '', line]),
-    ...(unjudged === 0 ? [] : [['Liveness', liveness]]),
-  ]
+  return [...labelled('Faults', lines), ...(unjudged === 0 ? [] : [['Liveness', liveness]])]
 }

@@ -3,7 +3,7 @@ import { labs, tracedAreas } from '@lockstep/playground/areas'
 import { experimentCards, wordsIn } from '@lockstep/playground/experiments'
 import { LessonSearch } from '@lockstep/playground/search'
 import { withDeprecatedFields } from './deprecated.ts'
-import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
+import { printDiagnostic, printJson, printLine, printTable, table } from './terminal/output.ts'
 
 export function addList(program: Command): void {
   program
@@ -36,9 +36,7 @@ function search(term: string, isJson: boolean): void {
   if (isJson) printJson({ lessons })
   else if (lessons.length === 0)
     printDiagnostic(`No lesson mentions '${term}'. 'lockstep list' shows all of them.`)
-  else
-    for (const line of table(lessons.map(({ id, step, title }) => [id, `step ${step}`, title])))
-      printLine(line)
+  else printTable(lessons.map(({ id, step, title }) => [id, `step ${step}`, title]))
 }
 
 function catalogue(): unknown {

@@ -18,7 +18,7 @@ import type { Command } from 'commander'
 import { type FirstHold, runUntil } from '@lockstep/playground/conditions'
 import { condition, repeated, seed } from './terminal/arguments.ts'
 import { type Expectation, expectationOf, mismatchOf } from './terminal/expectation.ts'
-import { printJson, printDiagnostic, printLine, table } from './terminal/output.ts'
+import { labelled, printDiagnostic, printJson, printLine, table } from './terminal/output.ts'
 import { pageUrl } from './page-url.ts'
 import { runTraced, tracedTarget } from './run-traced.ts'
 import { checkFlaws } from './flaws.ts'
@@ -187,10 +187,10 @@ function lines(
       ['Verdict', `${verdict.is}${by}, ${assessment}`],
       ...verdicts.map(({ text }) => ['', text]),
       ...(until === undefined ? [] : [['Until', untilText(until)]]),
-      ...[...marks].map(([mark, count], index) => [
-        index === 0 ? 'Marks' : '',
-        `${mark}: ${count}`,
-      ]),
+      ...labelled(
+        'Marks',
+        Array.from(marks, ([mark, count]) => `${mark}: ${count}`),
+      ),
       [
         'Run',
         `${steps} steps, ${operations} operations, ${messages} messages, ${(end / 1e6).toFixed(1)} virtual seconds`,

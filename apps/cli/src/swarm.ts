@@ -11,7 +11,7 @@ import {
 import type { Command } from 'commander'
 import { faultRows } from './fault-rows.ts'
 import { expectationOf } from './terminal/expectation.ts'
-import { printJson, printLine, table } from './terminal/output.ts'
+import { labelled, printJson, printLine, table } from './terminal/output.ts'
 import { type Replay, replayRows, writeReplay } from './replay.ts'
 import { progressBar } from './terminal/progress-bar.ts'
 import { swarmInPool } from './swarm-pool.ts'
@@ -133,21 +133,16 @@ function lines(
 ): string[] {
   const assessment = verdict.is === expected ? 'as expected' : `but it should be: ${expected}`
   const by = 'by' in verdict ? ` by ${verdict.by}` : ''
-  const reached = lab.marks.map((mark): [string, number] => [mark, report.marks[mark] ?? 0])
-  return [
-    ...table([
-      ['Verdict', `${verdict.is}${by}, ${assessment}`],
-      ['', verdict.text],
-      ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
-      ['Speed', `${Math.round(report.steps / seconds)} steps per second`],
-      ...faultRows(report),
-      ...reached.map(([mark, count], index) => [
-        index === 0 ? 'Marks' : '',
-        `${mark}: ${count === 0 ? 'never' : count}`,
-      ]),
-      ...(found === undefined ? [] : foundRows(found)),
-    ]),
-  ]
+  const reached = lab.marks.map((mark) => `${mark}: ${report.marks[mark] || 'never'}`)
+  return table([
+    ['Verdict', `${verdict.is}${by}, ${assessment}`],
+    ['', verdict.text],
+    ['Runs', `${report.runs}, ${report.steps} steps, ${report.operations} operations`],
+    ['Speed', `${Math.round(report.steps / seconds)} steps per second`],
+    ...faultRows(report),
+    ...labelled('Marks', reached),
+    ...(found === undefined ? [] : foundRows(found)),
+  ])
 }
 
 function foundRows(found: ShrunkViolation): string[][] {

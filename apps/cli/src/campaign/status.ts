@@ -4,7 +4,7 @@ import { counted } from '@lockstep/process/internal'
 import { decodeLink, swarmVerdict } from '@lockstep/sim'
 import { faultRows } from '../fault-rows.ts'
 import { pageUrl } from '../page-url.ts'
-import { printJson, printLine, table } from '../terminal/output.ts'
+import { labelled, printJson, printTable } from '../terminal/output.ts'
 import type { Campaign } from './records.ts'
 import type { Results } from './results.ts'
 
@@ -88,10 +88,10 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       : [['Unknown', `${counted(unknown.runs, 'run')}: ${unknown.text}`]]),
     ['Speed', `${card.runsPerSecond} runs per second`],
     ...faultRows(campaign.report),
-    ...card.marks.map(({ mark, count }, index) => [
-      index === 0 ? 'Marks' : '',
-      `${mark}: ${count || 'never'}`,
-    ]),
+    ...labelled(
+      'Marks',
+      card.marks.map(({ mark, count }) => `${mark}: ${count || 'never'}`),
+    ),
     ...card.failures.flatMap(({ by, cause, count, firstSeed, text, link, isShrunk }) => [
       ['Failure', `${by}: ${cause}`],
       ['', `${counted(count, 'run')}, first at seed ${firstSeed}${isShrunk ? '' : ', not shrunk'}`],
@@ -99,5 +99,5 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       ['', pageUrl(link)],
     ]),
   ]
-  for (const line of table(rows)) printLine(line)
+  printTable(rows)
 }

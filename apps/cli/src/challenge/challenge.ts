@@ -17,7 +17,7 @@ import { messageOf } from '@lockstep/process/async'
 import { type Command, Option } from 'commander'
 import { seed } from '../terminal/arguments.ts'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
-import { printJson, printLine, table } from '../terminal/output.ts'
+import { printJson, printLine, printTable } from '../terminal/output.ts'
 import { saveRunFile } from '../terminal/saved-run.ts'
 import { shellWord } from '../terminal/shell-word.ts'
 import { readText } from '../terminal/text-file.ts'
@@ -141,7 +141,7 @@ function list(all: readonly Challenge[], { json = false, lang }: Options): void 
     return { id, area, title, summary, goals, lessons }
   })
   if (json) return printJson({ challenges })
-  for (const line of table(challenges.map(({ id, title }) => [id, title]))) printLine(line)
+  printTable(challenges.map(({ id, title }) => [id, title]))
   printLine('\nBegin one with: lockstep challenge ID')
 }
 

@@ -13,7 +13,7 @@ import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { integerBetween } from '../terminal/arguments.ts'
 import { printLine } from '../terminal/output.ts'
-import { exit, UsageError } from '../terminal/usage.ts'
+import { exitByVerdict, UsageError } from '../terminal/usage.ts'
 import type { Job, Outcome } from './judge-worker.ts'
 
 interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
@@ -103,8 +103,7 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
   if (outcome.is === 'refused') throw new UsageError(outcome.text, { cause: outcome.stack })
   printLine(outcome.text)
   if (html !== undefined) await writePage(html, outcome.page)
-  const codes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
-  process.exitCode = codes[outcome.is]
+  process.exitCode = exitByVerdict[outcome.is]
 }
 
 /**

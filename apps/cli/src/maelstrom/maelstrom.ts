@@ -5,12 +5,10 @@ import type { Command } from 'commander'
 import { withForeignProgram } from '../terminal/foreign-program.ts'
 import { printJson, printLine } from '../terminal/output.ts'
 import { saveRunFile } from '../terminal/saved-run.ts'
-import { exit } from '../terminal/usage.ts'
+import { exitByVerdict } from '../terminal/usage.ts'
 import { addTestFlags, type TestFlags, testOptionsOf } from './flags.ts'
 import { NodeLogs } from './node-logs.ts'
 import { reportLines } from './report.ts'
-
-const exitCodes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
 
 export function addMaelstrom(program: Command): void {
   const example =
@@ -52,7 +50,7 @@ async function runTest(args: readonly string[], flags: TestFlags): Promise<void>
     run: await saveRunFile(store, saved),
     logs: logs.isEmpty ? undefined : store,
   }
-  process.exitCode = exitCodes[result.verdict.is]
+  process.exitCode = exitByVerdict[result.verdict.is]
   if (json) printJson({ workload: flags.workload, ...found, ...artifacts })
   else for (const line of reportLines(result, artifacts)) printLine(line)
 }

@@ -6,7 +6,7 @@ import {
 } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { memberRows } from '@lockstep/raft/lab'
-import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
+import { printDiagnostic, printJson, printLine, printTable } from '../terminal/output.ts'
 import { nodeUrl, type Peers } from '../terminal/peers.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { type KvOptions, kvCommand, withStore } from './connection.ts'
@@ -94,7 +94,7 @@ function report(outcome: MembershipOutcome, urls: Peers, { json }: KvOptions): v
 }
 
 function printMembers(members: Configuration, urls: Peers): void {
-  for (const line of table(memberRows(members, addressesOf(members, urls)))) printLine(line)
+  printTable(memberRows(members, addressesOf(members, urls)))
 }
 
 /** The log has the addresses of the members that joined later, and these take precedence. */

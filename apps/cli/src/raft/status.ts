@@ -1,7 +1,7 @@
 import type { StoreView } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { type NodeReport, requireResponse } from '../terminal/node-states.ts'
-import { printJson, printLine, table } from '../terminal/output.ts'
+import { printJson, printTable } from '../terminal/output.ts'
 import { runningCluster } from '../terminal/running-cluster.ts'
 import { queryMembers } from './query-members.ts'
 import { type KvOptions, kvCommand } from './connection.ts'
@@ -41,7 +41,7 @@ async function status(options: KvOptions): Promise<void> {
     url,
     ...cells(state, leaderLastIndex),
   ])
-  for (const line of table([[...identity, ...log, ...store], ...rows])) printLine(line)
+  printTable([[...identity, ...log, ...store], ...rows])
 }
 
 function statusOf(

@@ -38,3 +38,12 @@ export function table(rows: readonly (readonly string[])[]): string[] {
       .trimEnd(),
   )
 }
+
+export function printTable(rows: readonly (readonly string[])[]): void {
+  for (const line of table(rows)) printLine(line)
+}
+
+/** One table row for each line, with the label in the first. */
+export function labelled(label: string, lines: readonly string[]): string[][] {
+  return lines.map((line, index) => [index === 0 ? label : '', line])
+}

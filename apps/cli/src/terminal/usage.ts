@@ -18,6 +18,13 @@ export const exit = {
   noLock: 75,
 } as const
 
+/** The exit codes of commands that check a user's system, which is always expected to hold. */
+export const exitByVerdict = {
+  holds: exit.expected,
+  violated: exit.unexpected,
+  unknown: exit.undecided,
+} as const
+
 /** Options whose names at the terminal are not those of `@lockstep/cluster`. */
 const flags: Readonly<Record<string, string>> = {
   flaws: 'flaw',

@@ -1,6 +1,6 @@
 import { messageOf } from '@lockstep/process/async'
 import { Coordinator, type Decision, TxError } from '@lockstep/tx'
-import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
+import { printDiagnostic, printJson, printLine, printTable } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import {
   type Databases,
@@ -88,8 +88,7 @@ async function runRecovery(
 
 function printResult({ ended, unfinished, unknown, failed }: RecoveryResult): void {
   const rows = ended.map(({ transaction, database, end }) => [transaction, database, end])
-  if (rows.length > 0)
-    for (const line of table([['transaction', 'database', 'end'], ...rows])) printLine(line)
+  if (rows.length > 0) printTable([['transaction', 'database', 'end'], ...rows])
   for (const { transaction, branches, last, ends = {} } of unfinished) {
     if (last !== undefined) {
       printLine(`${transaction} is in doubt until ${last.resource} answers.`)

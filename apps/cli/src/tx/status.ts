@@ -1,4 +1,4 @@
-import { printJson, printDiagnostic, printLine, table } from '../terminal/output.ts'
+import { printDiagnostic, printJson, printLine, printTable } from '../terminal/output.ts'
 import { exit, UsageError } from '../terminal/usage.ts'
 import { openDatabases, type Participants, type InDoubtBranch, listInDoubt } from './databases.ts'
 
@@ -19,7 +19,7 @@ export async function status(options: StatusOptions): Promise<void> {
     if (options.json === true) return printJson({ waiting })
     if (waiting.length + unreachable.length === 0) return printLine('Nothing waits for a decision.')
     const head = ['database', 'coordinator', 'transaction', 'age', 'service']
-    for (const line of table([head, ...waiting.map(cellsOf)])) printLine(line)
+    printTable([head, ...waiting.map(cellsOf)])
   } finally {
     await databases.close()
   }

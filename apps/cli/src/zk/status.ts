@@ -1,7 +1,7 @@
 import { type ZabView, zxidHex } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { type NodeReport, NodeStates, requireResponse } from '../terminal/node-states.ts'
-import { printJson, printLine, table } from '../terminal/output.ts'
+import { printJson, printLine, printTable } from '../terminal/output.ts'
 import { type RunningCluster, runningCluster } from '../terminal/running-cluster.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { ensembleCommand, type ZkOptions } from './connection.ts'
@@ -60,7 +60,7 @@ async function status(options: ZkOptions): Promise<void> {
     one.url,
     ...('role' in one ? columns.map((column) => String(one[column] ?? '-')) : ['no answer']),
   ])
-  for (const line of table([['node', 'address', ...columns], ...rows])) printLine(line)
+  printTable([['node', 'address', ...columns], ...rows])
 }
 
 interface ServerStatus
@@ -106,5 +106,5 @@ async function list(options: ZkOptions): Promise<void> {
   const rowsOf = (ids: readonly string[], is: string): string[][] =>
     ids.map((id) => [id, is, urls[id] ?? '-'])
   const rows = [...rowsOf(voters, 'voter'), ...rowsOf(observers, 'observer')]
-  for (const line of table([['member', 'is', 'address'], ...rows])) printLine(line)
+  printTable([['member', 'is', 'address'], ...rows])
 }
