@@ -4,7 +4,8 @@ import { queryMax } from '../search/lesson-search.ts'
 import { liveNodesMax, sweepScenariosMax, type ToSession } from './protocol.ts'
 
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
-const request = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
+const index = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
+const request = index
 const at = v.pipe(v.number(), v.finite(), v.minValue(0))
 const milliseconds = v.pipe(v.number(), v.finite(), v.minValue(0), v.maxValue(3_600_000))
 
@@ -91,21 +92,9 @@ const schema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('undo'), request }),
   v.strictObject({ type: v.literal('redo'), request }),
-  v.strictObject({
-    type: v.literal('look'),
-    request,
-    step: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  }),
-  v.strictObject({
-    type: v.literal('tell'),
-    request,
-    row: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  }),
-  v.strictObject({
-    type: v.literal('message'),
-    request,
-    row: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  }),
+  v.strictObject({ type: v.literal('look'), request, step: index }),
+  v.strictObject({ type: v.literal('tell'), request, row: index }),
+  v.strictObject({ type: v.literal('message'), request, row: index }),
 ])
 
 /** A request's validation error. */

@@ -9,7 +9,7 @@ export class RowsBuilder {
   readonly #views: Views<unknown, unknown>
   readonly #ids = new Interner<NodeId>()
   #names = new Interner<string>()
-  #rows = columns(0)
+  #rows: Columns
 
   /** `from` is the number of the first row that will be added. */
   constructor(views: Views<unknown, unknown>, from: number) {

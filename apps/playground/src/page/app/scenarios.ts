@@ -9,8 +9,6 @@ import type { App } from './context.ts'
 import type { Model } from './model.ts'
 import { saveFile } from './save-file.ts'
 
-const seeds = 2 ** 32
-
 /**
  * Opens an address: the home page, an experiment, or the scenario of a link. The workbench without a run
  * opens the first experiment.
@@ -118,7 +116,7 @@ export function change(model: Model, by: Partial<Scenario>): void {
 /** Runs the same scenario with another seed. */
 export function newSeed(model: Model): void {
   const [seed = 0] = crypto.getRandomValues(new Uint32Array(1))
-  change(model, { seed: seed % seeds })
+  change(model, { seed })
 }
 
 /** Enables or disables a deliberate bug. */

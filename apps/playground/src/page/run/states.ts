@@ -31,7 +31,6 @@ export function linkKey(from: NodeId, to: NodeId): string {
 /** The state of nodes and links after each row, from the trace. */
 export class States {
   readonly statuses: ChangesByKey<NodeId, NodeStatus> = new ChangesByKey()
-  readonly incarnations: ChangesByKey<NodeId, number> = new ChangesByKey()
   readonly links: ChangesByKey<string, Link> = new ChangesByKey()
   /** Appends that are not durable, per node. */
   readonly unsynced: ChangesByKey<NodeId, number> = new ChangesByKey()
@@ -87,7 +86,6 @@ export class States {
   }
 
   #start(node: NodeId, row: number, incarnation: number): void {
-    this.incarnations.of(node).record(row, incarnation)
     this.statuses.of(node).record(row, 'up')
     if (incarnation === 1) {
       this.#appended.delete(node)

@@ -252,9 +252,9 @@ function backlogTrials(steady: Scenarios['steady']): readonly Trial[] {
       why: situations.overtaken,
       scenario: steady(
         backlog.slice(0, 5).map(([client, , op], at) => [client, 100 + 30 * at, op]),
-        [0, 1, 2, 3, 4].flatMap((at) => [
+        [0, 1, 2, 3, 4].map((at) =>
           delay('n1', 'n2', 90 - 20 * at + 30 * (4 - at), 110 + 30 * at, 139 + 30 * at),
-        ]),
+        ),
         earlyHeal,
       ),
     },
