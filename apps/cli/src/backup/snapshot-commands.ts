@@ -76,7 +76,7 @@ export function addSnapshotCommands<Options extends OutputOptions, Backup extend
   const start = `lockstep ${command} snapshot restore monday.backup`
   withPeers(restoring, 'its voters, as the nodes will be started', 'nodes')
     .option('--id <id>', "restore this node alone; --directory is then the node's own")
-    .option('--token <text>', 'with --id: any text that is new, and the same on all nodes')
+    .option('--token <text>', 'with --id: any string that is new, and the same on all nodes')
     .option('--json', 'print one JSON document')
     .addHelpText(
       'after',
@@ -149,7 +149,7 @@ function destinationOf({ directory, nodes, peers, id, token }: RestoreOptions): 
   if (id === undefined && token === undefined) return { directory: resolve(directory), members }
   if (id === undefined || token === undefined || token === '') {
     throw new UsageError(
-      '--id and --token go together. The token is any text that is the same on all nodes and new for each restore, such as the date and time.',
+      '--id and --token go together. The token is any string that is the same on all nodes and new for each restore, such as the date and time.',
     )
   }
   return { directory: resolve(directory), members, own: { id, token } }

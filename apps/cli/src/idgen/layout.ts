@@ -20,7 +20,7 @@ export function layout(text: string): LayoutOptions {
 
 function unreadable(): Error {
   return new InvalidArgumentError(
-    'Give the bits of time, worker and sequence, as in 41,10,12. A turn stands after the time, as in 41,2,5,3.',
+    'Give the bits of time, worker and sequence, as in 41,10,12. The clock sequence (turn) follows the time, as in 41,2,5,3.',
   )
 }
 

@@ -157,5 +157,5 @@ function initial(text: string): { readonly value: Value } {
 function total(text: string): bigint | number {
   if (/^-?\d{1,100}$/.test(text)) return BigInt(text)
   if (/^-?[\d.]{1,16}$/.test(text) && Number.isFinite(Number(text))) return Number(text)
-  throw new InvalidArgumentError('Give a whole number, or a decimal with at most 15 digits.')
+  throw new InvalidArgumentError('Give an integer, or a decimal with at most 15 digits.')
 }

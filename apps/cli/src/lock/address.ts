@@ -40,7 +40,7 @@ export function addressOf(text: string, files: TlsFiles): Address {
   const kind = kinds[scheme as keyof typeof kinds]
   if (kind === 'redis' && !URL.canParse(url)) {
     throw new UsageError(
-      '--at is no valid URL. Write special characters of a password as %2F and so on.',
+      '--at is not a valid URL. Write special characters of a password as %2F and so on.',
     )
   }
   const isTls = scheme === 'rediss' || scheme === 'etcds'

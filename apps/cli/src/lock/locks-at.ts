@@ -117,6 +117,6 @@ async function connectNow(locks: Locks): Promise<OpenedLocks> {
 }
 
 function withConnectTimeout<Result>(connecting: Promise<Result>): Promise<Result> {
-  const late = (): Error => new Error(`no answer came within ${responseTimeoutMs} ms`)
+  const late = (): Error => new Error(`no response within ${responseTimeoutMs} ms`)
   return withDeadline(connecting, { timeoutMs: responseTimeoutMs, late })
 }

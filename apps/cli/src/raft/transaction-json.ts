@@ -2,12 +2,12 @@ import { messageOf } from '@lockstep/process/async'
 import { type TxnOp, txnDepthMax } from '@lockstep/raft'
 import * as v from 'valibot'
 
-const text = v.string('expected a text')
+const text = v.string('expected a string')
 const flag = v.boolean('expected true or false')
 const count = v.pipe(
   v.number('expected a number'),
-  v.safeInteger('expected a whole number'),
-  v.minValue(0, 'expected a number from 0 on'),
+  v.safeInteger('expected an integer'),
+  v.minValue(0, 'expected a non-negative number'),
 )
 const keys = { key: text, end: v.exactOptional(text) }
 

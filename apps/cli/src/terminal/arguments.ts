@@ -7,7 +7,7 @@ export function integerBetween(min: number, max: number): (text: string) => numb
   return (text) => {
     const value = Number(text)
     if (!/^\d+$/.test(text) || value < min || value > max) {
-      throw new InvalidArgumentError(`Give a whole number from ${min} to ${max}.`)
+      throw new InvalidArgumentError(`Give an integer from ${min} to ${max}.`)
     }
     return value
   }

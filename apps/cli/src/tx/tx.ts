@@ -11,7 +11,7 @@ const database = [
 ] as const
 const service = [
   '--service <name=url>',
-  'a service, with the url that takes its orders; its secret is in LOCKSTEP_SECRET_<NAME>; may be given more than once',
+  'a service, with the url for phase-two requests; its secret is in LOCKSTEP_SECRET_<NAME>; may be given more than once',
   repeated,
 ] as const
 const name = ['--name <coordinator>', 'the name of the coordinator'] as const

@@ -38,7 +38,9 @@ async function recover(id: NodeId, options: RecoverOptions): Promise<void> {
     } else {
       for (const voter of others) await cp(directory, join(cluster, voter), { recursive: true })
     }
-    printLine(`${voters.join(', ')} are a new ensemble. Start the cluster. No old session goes on.`)
+    printLine(
+      `${voters.join(', ')} are a new ensemble. Start the cluster. Old sessions cannot resume.`,
+    )
   } finally {
     await lock?.release()
   }

@@ -20,6 +20,6 @@ export function addSnapshot(zk: Command): void {
     describeContent: ({ znodes, sessions }) =>
       `${counted(znodes, 'znode')} and ${counted(sessions, 'session')}`,
     describePosition: ({ at }) => `zxid ${zxidHex(at.zxid)}`,
-    restoreNotice: 'No old session goes on. Its ephemeral znodes disappear after its timeout.',
+    restoreNotice: 'Old sessions cannot resume. Their ephemeral znodes disappear when they expire.',
   })
 }

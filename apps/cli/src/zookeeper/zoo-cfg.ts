@@ -38,7 +38,7 @@ export class Settings {
     if (text === undefined || text === '-1') return undefined
     const value = Number(text)
     if (/^(\+?\d+|0x[\da-f]+)$/i.test(text) && value >= min && value <= max) return value
-    throw new UsageError(`${name} must be a whole number from ${min} to ${max}, and is '${text}'.`)
+    throw new UsageError(`${name} must be an integer from ${min} to ${max}, and is '${text}'.`)
   }
 
   /** Clamps a number for which ZooKeeper accepts a wider range. */
@@ -47,7 +47,7 @@ export class Settings {
     if (requested === undefined) return undefined
     const value = Math.min(max, Math.max(min, requested))
     if (value !== requested)
-      this.adjustments.push(`The setting ${name}=${requested} holds as ${value}.`)
+      this.adjustments.push(`The setting ${name}=${requested} is clamped to ${value}.`)
     return value
   }
 

@@ -78,7 +78,7 @@ describe('cluster', { timeout }, () => {
       expect(JSON.parse(read.stdout)).toMatchObject({ type: 'ok', value: { succeeded: true } })
       const bad = await lockstep(txn, { input: json.replace('"x"', '7') })
       expect(bad).toMatchObject({ code: 2, stdout: '' })
-      expect(bad.stderr).toContain('at success.0.key: expected a text.')
+      expect(bad.stderr).toContain('at success.0.key: expected a string.')
       expect((await kv('eat', 'x')).code).toBe(2)
       const second = await lockstep(['cluster', 'raft', '--dir', directory])
       expect(second.stderr).toContain('Choose another with --dir')

@@ -103,10 +103,10 @@ describe('lockstep id', () => {
     [['id', '--parse', 'nonsense'], /'nonsense' is not an id that this command knows. Give a UUID/],
     [['id', '--parse', '7', '--layout', '41,10'], /bits of time, worker and sequence/],
     [['id', '--parse', '7', '--layout', '41,10,99'], /sequenceBits/],
-    [['id', 'snowflake', '--worker', '1024'], /whole number from 0 to 1023/],
+    [['id', 'snowflake', '--worker', '1024'], /an integer from 0 to 1023/],
     [['id', 'ulid', '--format', 'bytes', '--json'], /Leave out --json/],
     [['id', 'ulid', '--format', 'decimal'], /text, hex, bytes/],
-    [['id', 'uuid7', '-n', '0'], /whole number from 1/],
+    [['id', 'uuid7', '-n', '0'], /an integer from 1/],
   ])('%j is refused, and says how to mend it', async ([args, says]) => {
     const { code, stdout, stderr } = await lockstep(args)
     expect(stderr).toMatch(says)

@@ -14,7 +14,7 @@ describe('bad usage ends with exit code 2, one sentence that says how to mend it
   test.for<[what: string, args: string[], says: RegExp]>([
     ['a command that does not exist', ['plai'], /play/],
     ['an option that does not exist', ['run', experiment, '--sede', '1'], /--seed/],
-    ['a seed that is not a number', ['run', experiment, '--seed', 'x'], /whole number/],
+    ['a seed that is not a number', ['run', experiment, '--seed', 'x'], /an integer/],
     ['a seed that is too large', ['run', experiment, '--seed', '4294967296'], /4294967295/],
     ['no target', ['run'], /missing required argument 'target'/],
     ['an experiment that does not exist', ['run', 'nothing'], /'lockstep list' shows/],
@@ -24,7 +24,7 @@ describe('bad usage ends with exit code 2, one sentence that says how to mend it
       /Choose one of: .*vote-twice/,
     ],
     ['a lab that does not exist', ['swarm', 'paxos'], /Choose one of: raft/],
-    ['no runs', ['swarm', 'raft', '--runs', '0'], /whole number from 1/],
+    ['no runs', ['swarm', 'raft', '--runs', '0'], /an integer from 1/],
     ['a link that is broken', ['run', 'http://127.0.0.1/#nonsense'], /a whole link/],
     ['an empty link', ['run', '#'], /a whole link/],
     ['a cluster that does not run', ['kv', 'get', 'x', '--cluster', '/nowhere'], /Start one with/],

@@ -51,8 +51,8 @@ test('values that ZooKeeper takes start the server, which says what holds', () =
     config: { sessionMinMs: 1 },
     ignored: [],
     said: [
-      'The setting minSessionTimeout=0 holds as 1.',
-      'The setting jute.maxbuffer=4194304 holds as 1048575.',
+      'The setting minSessionTimeout=0 is clamped to 1.',
+      'The setting jute.maxbuffer=4194304 is clamped to 1048575.',
     ],
   })
 })

@@ -75,7 +75,7 @@ function checkBounds(bounds: Bounds, known: readonly string[]): void {
     if (bound !== Infinity && !(Number.isInteger(bound) && bound >= 0 && bound <= boundMax)) {
       throw new ExploreError(
         'bad-search',
-        `The bound '${name}' must be a whole number from 0 to ${boundMax}.`,
+        `The bound '${name}' must be an integer from 0 to ${boundMax}.`,
       )
     }
   }

@@ -35,7 +35,10 @@ export class Phrase {
     this.#translated = translated
     this.fixedLength = this.#parts.join('').length
     assert(this.fixedLength > 0, `the phrase '${english}' has words of its own`)
-    assert(!this.#parts.slice(1, -1).includes(''), `the holes of '${english}' are apart`)
+    assert(
+      !this.#parts.slice(1, -1).includes(''),
+      `the placeholders of '${english}' are not adjacent`,
+    )
     // A word next to a placeholder may be part of a longer word in the input.
     this.words = wordsOf(english.replace(/[a-z]*\{#?\w+\}[a-z]*/gi, ' '))
   }

@@ -133,7 +133,7 @@ class Cases<Config, Op, Value> {
       const keeping = { rows: 'none', hash: 'data' } as const
       const passed = await run(this.#lab, { ...scenario, encodes: false }, { keeping })
       const encoded = await run(this.#lab, { ...scenario, encodes: true }, { keeping })
-      const text = `seed ${seed} runs otherwise once messages and writes are encoded`
+      const text = `seed ${seed} runs differently once messages and writes are encoded`
       must(passed.traceHash === encoded.traceHash, text)
     }
   }

@@ -57,7 +57,7 @@ describe('a lab is refused', () => {
         }),
     }
     const name = 'all that is sent and written survives a host'
-    await expect(refusal(careless, name)).rejects.toThrow('seed 0 runs otherwise')
+    await expect(refusal(careless, name)).rejects.toThrow('seed 0 runs differently')
     await expect(refusal(careless, 'equal seeds give equal runs')).resolves.toBeUndefined()
   })
 
