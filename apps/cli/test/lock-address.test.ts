@@ -13,7 +13,7 @@ test('an address may come from a file of secrets', () => {
 test.each([
   ['mysql://app:secret@db', {}, 'names no store'],
   ['constructor://app:secret@db', {}, 'names no store'],
-  ['redis://app:se/cret@cache', {}, 'no valid URL'],
+  ['redis://app:se/cret@cache', {}, 'not a valid URL'],
   ['etcd://app:secret@a:1', { cacert: 'ca.pem' }, 'need etcds://'],
   ['rediss://app:secret@cache', { cert: 'cert.pem' }, 'need each other'],
   ['rediss://app:secret@cache', { cacert: 'no-such.pem' }, '--cacert: ENOENT'],
