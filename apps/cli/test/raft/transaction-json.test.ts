@@ -119,7 +119,10 @@ describe('a transaction as JSON', () => {
     ['{"sucess": []}', /^The transaction cannot be read at sucess: /],
     ['{"success": {}}', /at success: expected a list of steps\.$/],
     ['{"success": [{"type": "eat", "key": "x"}]}', /at success\.0\.type: expected the type range,/],
-    ['{"success": [{"type": "put", "key": "x", "lease": -1}]}', /at success\.0\.lease: .* non-negative/],
+    [
+      '{"success": [{"type": "put", "key": "x", "lease": -1}]}',
+      /at success\.0\.lease: .* non-negative/,
+    ],
     [
       '{"compare": [{"key": "x", "is": "equal"}]}',
       /at compare\.0\.target: expected value, version/,

@@ -42,7 +42,7 @@ export function ShapeSample(props: { shape: Shape | 'down' | 'paused' }): JSX.El
             clients: new Map(),
           },
           readCanvasTheme(),
-          { pinned: false, hovered: false, bare: true },
+          { selected: false, hovered: false, bare: true },
         )
       }}
     />

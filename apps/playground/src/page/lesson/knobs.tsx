@@ -9,7 +9,7 @@ import { GuideText } from '../guide-text/guide-text.tsx'
 export function Knobs(): JSX.Element {
   const { model, guide } = useApp()
   const scenario = createMemo((): Scenario | undefined => model.run()?.header.scenario)
-  const stripOf = createKnobVerdicts(model, guide.knobs, scenario)
+  const verdictsOf = createKnobVerdicts(model, guide.knobs, scenario)
   const turn = async (knob: Knob, position: number): Promise<void> => {
     const { at } = model.player.moment
     const step = guide.steps()[guide.index()]?.id
@@ -26,7 +26,7 @@ export function Knobs(): JSX.Element {
               knob={knob}
               words={words()}
               position={knobPosition(scenario() as Scenario, knob)}
-              strip={stripOf(knob)}
+              strip={verdictsOf(knob)}
               turn={(position) => void turn(knob, position)}
             />
           )}
@@ -79,13 +79,13 @@ function KnobView(props: KnobProps): JSX.Element {
 
 function Slider(props: KnobProps & { label: string }): JSX.Element {
   /** The slider's position during a drag. The run updates on release. */
-  const [held, setHeld] = createSignal<number>()
+  const [dragged, setDragged] = createSignal<number>()
   const textAt = (position: number): string => {
     const value = props.knob.values.at(position)
     return `${typeof value === 'number' ? texts.count(value) : ''} ${props.words.unit ?? ''}`.trim()
   }
   const shown = (): string =>
-    props.position < 0 && held() === undefined ? '' : textAt(held() ?? props.position)
+    props.position < 0 && dragged() === undefined ? '' : textAt(dragged() ?? props.position)
   const red = (): readonly string[] =>
     props.strip.flatMap((is, i) => (is === 'violated' ? [textAt(i)] : []))
   return (
@@ -100,9 +100,9 @@ function Slider(props: KnobProps & { label: string }): JSX.Element {
         value={props.position}
         aria-labelledby={props.label}
         aria-valuetext={shown()}
-        onInput={(event) => setHeld(Number(event.currentTarget.value))}
+        onInput={(event) => setDragged(Number(event.currentTarget.value))}
         onChange={(event) => {
-          setHeld(undefined)
+          setDragged(undefined)
           props.turn(Number(event.currentTarget.value))
         }}
       />

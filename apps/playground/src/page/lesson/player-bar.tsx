@@ -50,7 +50,7 @@ export function PlayerBar(): JSX.Element {
             player.seek(scale().timeAt(Number(event.currentTarget.value)))
           }}
         />
-        <StepMarkers placeOf={(row) => scale().fractionOf(timeOf(row))} />
+        <StepMarkers fractionOfRow={(row) => scale().fractionOf(timeOf(row))} />
       </div>
       <Show when={model.run()}>
         <output class="time" data-testid="clock" aria-live="off">
@@ -69,7 +69,7 @@ export function PlayerBar(): JSX.Element {
 const numberPx = 16
 
 /** The numbers of the steps, where they are in the run. */
-function StepMarkers(props: { placeOf: (row: number) => number }): JSX.Element {
+function StepMarkers(props: { fractionOfRow: (row: number) => number }): JSX.Element {
   const { guide } = useApp()
   /** The number of earlier steps at the same row. Their markers are drawn side by side. */
   const before = (i: number): number => {
@@ -87,7 +87,7 @@ function StepMarkers(props: { placeOf: (row: number) => number }): JSX.Element {
               type="button"
               tabindex="-1"
               style={{
-                left: `calc(${100 * props.placeOf(position.row)}% + ${before(i()) * numberPx}px)`,
+                left: `calc(${100 * props.fractionOfRow(position.row)}% + ${before(i()) * numberPx}px)`,
               }}
               aria-label={texts.lesson.toStep(i() + 1)}
               aria-current={i() === guide.index() ? 'step' : undefined}

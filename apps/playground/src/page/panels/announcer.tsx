@@ -8,15 +8,15 @@ const pauseMs = 1200
 export function Announcer(): JSX.Element {
   const { model } = useApp()
   const [announcement, setAnnouncement] = createSignal('')
-  let waiting: ReturnType<typeof setTimeout> | undefined
+  let timer: ReturnType<typeof setTimeout> | undefined
   let last = -1
   createEffect(() => {
     const { row } = model.player.shown()
     const open = model.run() ?? model.traced()
     if (open === undefined || row === last) return
     last = row
-    waiting ??= setTimeout(() => {
-      waiting = undefined
+    timer ??= setTimeout(() => {
+      timer = undefined
       const now = model.player.moment.row
       setAnnouncement(sentenceAt(now))
     }, pauseMs)
@@ -28,7 +28,7 @@ export function Announcer(): JSX.Element {
       sentence ?? { text: model.traced()?.lines[row]?.trim() ?? '' },
     )
   }
-  onCleanup(() => clearTimeout(waiting))
+  onCleanup(() => clearTimeout(timer))
   return (
     <div class="for-ears" aria-live="polite">
       {announcement()}

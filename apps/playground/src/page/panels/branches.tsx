@@ -8,7 +8,7 @@ import { isEdited, openExperiment } from '../app/scenarios.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { texts } from '../texts.ts'
 
-/** The kept runs, and the buttons that undo and redo changes. */
+/** The bookmarked runs, and the buttons that undo and redo changes. */
 export function Branches(): JSX.Element {
   const { model } = useApp()
   const simulated = (): boolean => model.run()?.header.world === 'simulated'

@@ -9,8 +9,6 @@ import { translateMessage, texts } from '../texts.ts'
 import { CommandLine } from './command-line.tsx'
 import { outcomeOf } from './outcome.ts'
 
-const ownClient = personId
-
 /** A client console, in which the user types operations and sees their results. */
 export function Console(): JSX.Element {
   const { model } = useApp()
@@ -20,7 +18,7 @@ export function Console(): JSX.Element {
   /** Returns whether the line was accepted. */
   const submit = async (text: string): Promise<boolean> => {
     if (text.trim() === '') return false
-    const status = model.run()?.statusAt(ownClient, model.player.moment.row)
+    const status = model.run()?.statusAt(personId, model.player.moment.row)
     if (status === 'down' || status === 'paused') {
       setProblem({ text: texts.console.away[status] })
       return false
@@ -73,7 +71,7 @@ function OwnOperations(): JSX.Element {
   const { model } = useApp()
   const own = createMemo<readonly OperationCard[]>(() =>
     (model.run()?.operations ?? []).filter(
-      ({ client }) => client === ownClient || client.startsWith(`${ownClient}.`),
+      ({ client }) => client === personId || client.startsWith(`${personId}.`),
     ),
   )
   return (

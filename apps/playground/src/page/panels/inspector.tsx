@@ -12,7 +12,7 @@ import { VerdictPanel } from './verdict-panel.tsx'
 /** The details of the selection. Without a selection it shows the verdict. */
 export function Inspector(): JSX.Element {
   const { model } = useApp()
-  const pinned = <K extends Selection['kind']>(
+  const selected = <K extends Selection['kind']>(
     kind: K,
   ): Extract<Selection, { kind: K }> | undefined => {
     const selection = model.selection()
@@ -36,10 +36,12 @@ export function Inspector(): JSX.Element {
       <div class="part-body">
         <Show when={model.run()} fallback={<p class="empty">{texts.verdict.empty}</p>}>
           <Switch fallback={<VerdictPanel />}>
-            <Match when={pinned('node')}>{(it) => <NodeInspector id={it().id} />}</Match>
-            <Match when={pinned('message')}>{(it) => <MessageInspector row={it().row} />}</Match>
-            <Match when={pinned('operation')}>{(it) => <OperationInspector id={it().id} />}</Match>
-            <Match when={pinned('client')}>{(it) => <ClientInspector id={it().id} />}</Match>
+            <Match when={selected('node')}>{(it) => <NodeInspector id={it().id} />}</Match>
+            <Match when={selected('message')}>{(it) => <MessageInspector row={it().row} />}</Match>
+            <Match when={selected('operation')}>
+              {(it) => <OperationInspector id={it().id} />}
+            </Match>
+            <Match when={selected('client')}>{(it) => <ClientInspector id={it().id} />}</Match>
           </Switch>
         </Show>
       </div>

@@ -17,20 +17,20 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
   const node = createMemo<NodeView | undefined>(() =>
     views.nodes()?.find(({ id }) => id === props.id),
   )
-  const look = createMemo(() => {
+  const appearance = createMemo(() => {
     const run = model.run()
     return run === undefined ? undefined : appearanceAt(run, props.id, model.player.shown())
   })
   return (
     <>
-      <p class="lead" data-epoch={look()?.summary?.epoch}>
+      <p class="lead" data-epoch={appearance()?.summary?.epoch}>
         <code>{props.id}</code>
-        <Show when={look()?.status !== 'down' ? look()?.summary : undefined}>
+        <Show when={appearance()?.status !== 'down' ? appearance()?.summary : undefined}>
           <span class="meta">
-            {look()?.role}, {look()?.note}
+            {appearance()?.role}, {appearance()?.note}
           </span>
         </Show>
-        <span class="meta">{texts.stage.state[look()?.status ?? 'down']}</span>
+        <span class="meta">{texts.stage.state[appearance()?.status ?? 'down']}</span>
       </p>
       <NodeActions id={props.id} />
       <Show when={views.problem()}>
@@ -56,7 +56,7 @@ export function NodeInspector(props: { id: NodeId }): JSX.Element {
               <h3>{texts.inspector.log}</h3>
               <LogTable
                 rows={it().log}
-                log={look()?.summary?.log}
+                log={appearance()?.summary?.log}
                 epoch={model.run()?.header.epoch ?? ''}
               />
               <details class="state">

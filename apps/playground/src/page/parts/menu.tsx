@@ -5,7 +5,7 @@ export interface MenuItem {
   readonly title: string
   readonly run: () => void
   /** Whether a separator precedes it. */
-  readonly apart?: boolean
+  readonly hasSeparator?: boolean
 }
 
 /** A menu's position, heading and items. */
@@ -74,7 +74,7 @@ export function Menu(props: { at: PositionedMenu; close: () => void }): JSX.Elem
               type="button"
               role="menuitem"
               tabindex="-1"
-              classList={{ apart: item.apart === true }}
+              classList={{ apart: item.hasSeparator === true }}
               onClick={() => {
                 close()
                 item.run()

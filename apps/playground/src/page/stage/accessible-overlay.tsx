@@ -101,7 +101,7 @@ function OverlayButton(props: {
     } else return
     event.preventDefault()
   }
-  const isPinned = (): boolean => {
+  const isSelected = (): boolean => {
     const selection = model.selection()
     return selection?.kind === kind && selection.id === id
   }
@@ -114,7 +114,7 @@ function OverlayButton(props: {
         data-role={appearance()?.summary?.role ?? ''}
         data-state={appearance()?.status ?? 'down'}
         aria-label={label()}
-        aria-pressed={isPinned()}
+        aria-pressed={isSelected()}
         tabindex={props.tabbable ? 0 : -1}
         style={style()}
         onFocus={props.focused}

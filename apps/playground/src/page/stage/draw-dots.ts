@@ -23,7 +23,7 @@ export function drawDots(
   context: CanvasRenderingContext2D,
   dots: readonly Dot[],
   theme: CanvasTheme,
-  pinned: number | undefined,
+  selected: number | undefined,
   hovered: number | undefined,
 ): void {
   const isCrowded = dots.length > crowdMin
@@ -31,7 +31,7 @@ export function drawDots(
   for (const dot of dots) {
     const { glyph, row } = dot.flight
     const colour = epochColour(theme, glyph?.epoch)
-    if (row === pinned || row === hovered) drawHalo(context, dot, theme)
+    if (row === selected || row === hovered) drawHalo(context, dot, theme)
     if (dot.lost) drawCross(context, dot, colour)
     else if (!flying.get(colour)?.push(dot)) flying.set(colour, [dot])
   }

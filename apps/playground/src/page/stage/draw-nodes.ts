@@ -13,7 +13,7 @@ export function drawNode(
   appearance: NodeAppearance,
   layout: Layout,
   theme: CanvasTheme,
-  flags: { readonly pinned: boolean; readonly hovered: boolean; readonly bare?: boolean },
+  flags: { readonly selected: boolean; readonly hovered: boolean; readonly bare?: boolean },
 ): void {
   const at = layout.nodes.get(appearance.id)
   if (at === undefined) return
@@ -23,9 +23,9 @@ export function drawNode(
     ? theme.text3
     : epochColour(theme, appearance.summary?.colour ?? appearance.summary?.epoch)
   drawBody(context, appearance, at, r, colour, theme)
-  if (flags.pinned || flags.hovered) {
-    context.strokeStyle = flags.pinned ? theme.text : theme.text3
-    context.lineWidth = flags.pinned ? 2 : 1
+  if (flags.selected || flags.hovered) {
+    context.strokeStyle = flags.selected ? theme.text : theme.text3
+    context.lineWidth = flags.selected ? 2 : 1
     outline(context, appearance.summary?.shape, at, r + 13)
     context.stroke()
   }

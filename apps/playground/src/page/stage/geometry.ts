@@ -48,8 +48,8 @@ export function layOut(
   const radiusY = Math.max(wanted * 1.6, height / 2 - wanted - nodeMargin)
   const roomy = widthFor(nodes.length * (2 * wanted + gap), radiusY)
   const radiusX = Math.max(wanted * 1.6, Math.min(Math.max(radiusY * aspectRatio, roomy), roomX))
-  const apart = perimeterOf(radiusX, radiusY) / Math.max(2, nodes.length)
-  const nodeRadius = isRing ? Math.max(22, Math.min(wanted, apart / 2 - 24)) : wanted
+  const spacing = perimeterOf(radiusX, radiusY) / Math.max(2, nodes.length)
+  const nodeRadius = isRing ? Math.max(22, Math.min(wanted, spacing / 2 - 24)) : wanted
   return {
     width,
     height,
@@ -105,14 +105,14 @@ function ring(
 function grid(ids: readonly NodeId[], centre: Point, radius: number): Map<NodeId, Point> {
   const columns = Math.ceil(Math.sqrt(ids.length * 1.5))
   const rows = Math.ceil(ids.length / columns)
-  const apart = radius * 3.4
+  const spacing = radius * 3.4
   const positions = new Map<NodeId, Point>()
   ids.forEach((id, i) => {
     const row = Math.floor(i / columns)
     const column = i % columns
     positions.set(id, {
-      x: centre.x + (column - (columns - 1) / 2) * apart,
-      y: centre.y + (row - (rows - 1) / 2) * apart,
+      x: centre.x + (column - (columns - 1) / 2) * spacing,
+      y: centre.y + (row - (rows - 1) / 2) * spacing,
     })
   })
   return positions

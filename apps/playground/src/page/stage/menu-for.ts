@@ -21,7 +21,7 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
   const { row } = model.player.moment
   const operate: MenuItem = { title: texts.do.operate, run: () => openConsole(view) }
   const everywhere: readonly MenuItem[] = [
-    { title: texts.do.partition, run: () => view.setDialog('partition'), apart: true },
+    { title: texts.do.partition, run: () => view.setDialog('partition'), hasSeparator: true },
     { title: texts.do.heal, run: () => void model.fault({ do: 'heal' }) },
   ]
   switch (target.kind) {
@@ -35,8 +35,11 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
         },
       }
       const actions = toItems(model, nodeActions(run, id, row))
-      const members = memberActions(model, id).map((item, i) => ({ ...item, apart: i === 0 }))
-      return { label: id, items: [...actions, ...members, { ...inspect, apart: true }] }
+      const members = memberActions(model, id).map((item, i) => ({
+        ...item,
+        hasSeparator: i === 0,
+      }))
+      return { label: id, items: [...actions, ...members, { ...inspect, hasSeparator: true }] }
     }
     case 'link': {
       const { from, to } = target.route
@@ -48,7 +51,10 @@ export function menuFor(model: Model, view: View, target: Target): MenuContent |
     case 'client':
       return {
         label: target.id,
-        items: [...toItems(model, clientActions(run, target.id, row)), { ...operate, apart: true }],
+        items: [
+          ...toItems(model, clientActions(run, target.id, row)),
+          { ...operate, hasSeparator: true },
+        ],
       }
     case 'stage':
       return { label: '', items: [operate, ...additions(model), ...everywhere] }
@@ -97,7 +103,7 @@ function messageMenu(
     nodes.includes(from) && nodes.includes(to)
       ? toItems(model, linkActions(run, from, to, now)).map((item, i) => ({
           ...item,
-          apart: i === 0,
+          hasSeparator: i === 0,
         }))
       : []
   return {

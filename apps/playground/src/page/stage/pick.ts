@@ -30,16 +30,16 @@ export function pick(point: Point, layout: Layout, dots: readonly Dot[], routes:
 
 function nearest<T>(
   candidates: readonly T[],
-  distance: (candidate: T) => number,
+  distanceOf: (candidate: T) => number,
   reach: number,
 ): T | undefined {
   let best: T | undefined
-  let within = reach
+  let nearestDistance = reach
   for (const candidate of candidates) {
-    const away = distance(candidate)
-    if (away > within) continue
+    const distance = distanceOf(candidate)
+    if (distance > nearestDistance) continue
     best = candidate
-    within = away
+    nearestDistance = distance
   }
   return best
 }

@@ -67,7 +67,7 @@ export class PointerHandler {
 
   /** Only clicks of the mouse count here. A click by the keyboard belongs to the focused button. */
   clicked(event: MouseEvent): void {
-    if (event.detail > 0) this.#pin(this.#renderer.pick(pointerPosition(event)))
+    if (event.detail > 0) this.#select(this.#renderer.pick(pointerPosition(event)))
   }
 
   openMenu(event: MouseEvent): void {
@@ -87,7 +87,7 @@ export class PointerHandler {
     return run && describe(target, run, moment, (id) => appearanceAt(run, id, moment))
   }
 
-  #pin(target: Target): void {
+  #select(target: Target): void {
     const { select } = this.#model
     if (target.kind === 'node' || target.kind === 'client') select(target)
     else if (target.kind === 'message') select({ kind: 'message', row: target.dot.flight.row })

@@ -74,7 +74,7 @@ export class StageRenderer {
     this.#drawClients(context, run, moment.row, hovered.kind === 'client' ? hovered.id : undefined)
     for (const id of this.layout.nodes.keys())
       drawNode(context, appearanceAt(run, id, moment), this.layout, theme, {
-        pinned: selection?.kind === 'node' && selection.id === id,
+        selected: selection?.kind === 'node' && selection.id === id,
         hovered: hovered.kind === 'node' && hovered.id === id,
       })
     drawDots(

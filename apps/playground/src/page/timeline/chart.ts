@@ -28,7 +28,7 @@ export interface ChartInput {
   /** Whether messages and operations are shown. */
   readonly messages: boolean
   /** The row of the selected message. */
-  readonly pinned: number | undefined
+  readonly selectedRow: number | undefined
   /** The id of the selected operation. */
   readonly operation: number | undefined
 }
@@ -73,11 +73,11 @@ export class Chart {
   }
 
   #drawCached(input: ChartInput, width: number, height: number, canvas: HTMLCanvasElement): void {
-    const { run, revision, findings, messages, pinned, operation } = input
+    const { run, revision, findings, messages, selectedRow, operation } = input
     const { scale } = this.window
     const { from, to } = scale
     const size = [width, height, devicePixelRatio]
-    const key = [revision, from, to, ...size, messages, pinned, operation].join()
+    const key = [revision, from, to, ...size, messages, selectedRow, operation].join()
     if (key === this.#cacheKey) return
     this.#cacheKey = key
     if (this.#contentKey !== String(revision)) {
@@ -98,7 +98,7 @@ export class Chart {
     context.beginPath()
     context.rect(scale.left, 0, scale.width, height)
     context.clip()
-    drawLines(context, this.#lines, this.#theme, pinned)
+    drawLines(context, this.#lines, this.#theme, selectedRow)
     drawBars(context, this.#bars, scale, this.#theme, operation)
     context.restore()
   }

@@ -6,7 +6,7 @@ import { texts } from '../texts.ts'
 import { cutHeight, type RowLayout, type TimelineContent } from './lanes.ts'
 import { type Scale, ticks, toX } from './scale.ts'
 
-const tickApartPx = 110
+const tickSpacingPx = 110
 
 /** Draws axis, phases, faults, lanes, marks and violations. */
 export function drawBackground(
@@ -60,7 +60,7 @@ function drawAxis(
   context.font = `11px ${theme.mono}`
   context.textBaseline = 'middle'
   context.textAlign = 'left'
-  for (const at of ticks(scale, tickApartPx)) {
+  for (const at of ticks(scale, tickSpacingPx)) {
     const x = Math.round(toX(scale, at)) + 0.5
     tick(context, x, rows.bottom / 2, rows.bottom / 2, theme.faint, 1)
     const label = texts.duration(at)

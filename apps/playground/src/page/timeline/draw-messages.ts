@@ -33,13 +33,13 @@ export function linesIn(run: Run, scale: Scale, rows: RowLayout): readonly Line[
       lostEarly ? flight.sentAt + run.flights.typicalDelay * 0.4 : flight.endAt,
       run.trace.end,
     )
-    const share = lostEarly || flight.fate === 'cut' ? 0.4 : flight.fate === 'loss' ? 0.5 : 1
+    const fraction = lostEarly || flight.fate === 'cut' ? 0.4 : flight.fate === 'loss' ? 0.5 : 1
     lines.push({
       flight,
       x1: toX(scale, flight.sentAt),
       y1,
       x2: toX(scale, endAt),
-      y2: y1 + (y2 - y1) * share,
+      y2: y1 + (y2 - y1) * fraction,
     })
   })
   return thinned(lines)
@@ -56,7 +56,7 @@ export function drawLines(
   context: CanvasRenderingContext2D,
   lines: readonly Line[],
   theme: CanvasTheme,
-  pinned: number | undefined,
+  selectedRow: number | undefined,
 ): void {
   const paths = new Map<string, { lines: Path2D; glyphs: Path2D }>()
   const crosses = new Path2D()
@@ -78,7 +78,7 @@ export function drawLines(
       const y = y2 - back * Math.sin(heading)
       traceGlyph(known.glyphs, flight.glyph?.shape ?? 'disc', x, y, heading, 4)
     }
-    if (flight.row === pinned) drawPinned(context, x1, y1, x2, y2, theme)
+    if (flight.row === selectedRow) drawSelected(context, x1, y1, x2, y2, theme)
   }
   for (const [colour, path] of paths) {
     context.globalAlpha = lines.length > denseLinesMin ? 0.15 : 0.75
@@ -94,7 +94,7 @@ export function drawLines(
   context.stroke(crosses)
 }
 
-function drawPinned(
+function drawSelected(
   context: CanvasRenderingContext2D,
   x1: number,
   y1: number,
@@ -112,18 +112,18 @@ function drawPinned(
 
 /** The message whose line is nearest to a point, within a few pixels. */
 export function lineAt(lines: readonly Line[], x: number, y: number): Flight | undefined {
-  let within = 6
+  let nearestDistance = 6
   let found: Flight | undefined
   for (const { flight, x1, y1, x2, y2 } of lines) {
     const dx = x2 - x1
     const dy = y2 - y1
-    const share = Math.max(
+    const fraction = Math.max(
       0,
       Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)),
     )
-    const away = Math.hypot(x - x1 - share * dx, y - y1 - share * dy)
-    if (away >= within) continue
-    within = away
+    const distance = Math.hypot(x - x1 - fraction * dx, y - y1 - fraction * dy)
+    if (distance >= nearestDistance) continue
+    nearestDistance = distance
     found = flight
   }
   return found

@@ -41,7 +41,7 @@ export function Timeline(): JSX.Element {
       end: runEnd(model),
       findings: findings(),
       messages: view.spaceTime(),
-      pinned: selection?.kind === 'message' ? selection.row : undefined,
+      selectedRow: selection?.kind === 'message' ? selection.row : undefined,
       operation: selection?.kind === 'operation' ? selection.id : undefined,
     })
   }

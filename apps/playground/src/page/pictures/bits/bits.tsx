@@ -40,7 +40,7 @@ function Row(props: { row: ShownBits }): JSX.Element {
   )
   return (
     <div class="bit-row" classList={{ wrong: props.row.isWrong, dense: length() > digitsMax }}>
-      <Show when={props.row.isHeaded}>
+      <Show when={props.row.hasHeadings}>
         <p class="bit-headings">
           {fields((field) => (
             <Show when={field().bits.length >= headedBitsMin}>

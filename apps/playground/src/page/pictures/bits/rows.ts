@@ -11,7 +11,7 @@ export interface ShownBits {
   readonly note: string
   readonly fields: readonly ShownField[]
   /** Whether its fields differ from those of the row before, so that it needs headings. */
-  readonly isHeaded: boolean
+  readonly hasHeadings: boolean
   readonly isWrong: boolean
 }
 
@@ -41,7 +41,7 @@ export function bitRowsOf({ run, moment, cast }: PictureInput): readonly ShownBi
       size: texts.pictures.bitCount(field.bits.length),
       value: speaker.say(field.value),
     })),
-    isHeaded: layouts[i] !== layouts[i - 1],
+    hasHeadings: layouts[i] !== layouts[i - 1],
     isWrong: duplicates.has(unique),
   }))
 }
