@@ -13,7 +13,7 @@ import {
 import { BundleCache } from './bundle-cache.ts'
 import { HostClock } from './clock.ts'
 import { type Codec, codecOf } from './codec.ts'
-import { serveControl } from './control/serve.ts'
+import { type ControlledNode, serveControl } from './control/serve.ts'
 import type { NodeState } from './control/protocol.ts'
 import { Draws } from './draws.ts'
 import { badLimit, HostError } from './host-error.ts'
@@ -32,6 +32,7 @@ import {
   tlsRule,
 } from './links/tls.ts'
 import { linkPath, nameRule } from './links/wire.ts'
+import { joinHostPort } from './listen.ts'
 import { isLoopback } from './loopback.ts'
 import type { NodeFault } from './node-fault.ts'
 import type { Attachment } from './attachment.ts'
@@ -80,7 +81,13 @@ export interface NodeOptions {
   readonly messageBytesMax?: number
   /** New messages to a receiver are dropped while more than this is queued for it. Default: 32 MiB. */
   readonly queueBytesMax?: number
-  /** The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024. */
+  /**
+   * The maximum number of connected clients. Peers and control links have separate quotas. Default: 1,024.
+   *
+   * Further clients get `too-many-links`, as do control links and unknown nodes beyond 64 each. A known peer's
+   * fifth link closes its oldest. Pending handshakes have this limit too, but at least 64; beyond it, the oldest
+   * one of the busiest IP address is closed.
+   */
   readonly linksMax?: number
   /** The handshake timeout of a new connection. Default: 5,000. */
   readonly handshakeMs?: Milliseconds
@@ -308,7 +315,7 @@ class HostNode implements HostedNode {
   get url(): string {
     const host = this.#options.host ?? '127.0.0.1'
     const scheme = this.#options.tls === undefined ? 'ws' : 'wss'
-    return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${this.port}${linkPath}`
+    return `${scheme}://${joinHostPort(host, this.port)}${linkPath}`
   }
 
   async start(): Promise<void> {
@@ -412,7 +419,7 @@ class HostNode implements HostedNode {
     }
   }
 
-  #controlled(): Parameters<typeof serveControl>[0] {
+  #controlled(): ControlledNode {
     return {
       tracer: this.#tracer,
       look: () => this.look(),

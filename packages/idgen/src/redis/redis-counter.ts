@@ -22,7 +22,10 @@ export interface RedisCounterOptions {
   readonly redis: RedisClient
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
-  /** Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true. */
+  /**
+   * Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true.
+   * `no-appendfsync-on-rewrite yes` is rejected too.
+   */
   readonly checksServer?: boolean
 }
 
@@ -102,7 +105,7 @@ export class RedisCounter implements IdGenerator<bigint> {
 
   async #request(count: number, after: bigint): Promise<IdRange> {
     const key = this.#key
-    await this.#check?.before(key)?.catch((cause: unknown) => {
+    await this.#check?.beforeWrite(key)?.catch((cause: unknown) => {
       throw storeFailure(`Redis cannot count '${key}'`, cause)
     })
     try {

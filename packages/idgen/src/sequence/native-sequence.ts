@@ -1,7 +1,7 @@
 import { DurableSql } from '@lockstep/drivers/internal'
-import { type InterruptibleClock, orAborted, systemClock, throwIfAborted } from '@lockstep/process'
+import { type InterruptibleClock, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
-import { checkBatch, type IdGenerator, type NextOptions } from '../generator.ts'
+import { batchFromStore, type IdGenerator, type NextOptions } from '../generator.ts'
 import { storeBehind } from '../regression-guard.ts'
 import { IdError } from '../id-error.ts'
 import { guardedIdObserver, type IdObserver } from '../observer.ts'
@@ -53,6 +53,9 @@ const isMonotonic = `select (cache_size = 1 and increment > 0)::int::text as val
  * Other databases are refused. MariaDB has sequences too, but it does not wait until they are on the disk.
  * After a `kill -9`, MariaDB 10.11 reissued ids, even with NOCACHE, or it had lost the sequence. SQLite and
  * MySQL have no sequences.
+ *
+ * It flushes the WAL with an empty `pg_logical_emit_message`, which logical decoding shows with the prefix
+ * `lockstep`. Without that right it creates and removes a large object. A role that may do neither is refused.
  */
 export class NativeSequence implements IdGenerator<bigint> {
   readonly #database: DurableSql
@@ -90,18 +93,8 @@ export class NativeSequence implements IdGenerator<bigint> {
     return id as bigint
   }
 
-  async nextBatch(count: number, { signal }: NextOptions = {}): Promise<readonly bigint[]> {
-    checkBatch(count)
-    throwIfAborted(signal)
-    if (count === 0) return []
-    try {
-      const ids = await orAborted(this.#take(count), signal)
-      this.#observer?.issued?.(count)
-      return ids
-    } catch (error) {
-      if (error instanceof IdError) this.#observer?.refused?.(error.code)
-      throw error
-    }
+  nextBatch(count: number, options?: NextOptions): Promise<readonly bigint[]> {
+    return batchFromStore(() => this.#take(count), this.#observer, count, options)
   }
 
   async #take(count: number): Promise<readonly bigint[]> {

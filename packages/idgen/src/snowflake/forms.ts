@@ -1,5 +1,6 @@
 import { clipped } from '@lockstep/process/internal'
 import { areBytes } from '../bytes.ts'
+import { idMax } from '../generator.ts'
 import { IdError } from '../id-error.ts'
 
 /** An encoding of Snowflake ids. */
@@ -17,8 +18,6 @@ export interface SnowflakeForms {
   readonly base62: string
   readonly bytes: Uint8Array
 }
-
-const idMax = 2n ** 63n - 1n
 
 const bigint: SnowflakeForm<bigint> = { write: exactId, read: exactId }
 
@@ -59,7 +58,11 @@ const bytes: SnowflakeForm<Uint8Array> = {
   },
 }
 
-/** All forms by name. `read` reverses `write`. */
+/**
+ * All forms by name. `read` reverses `write`. The base 62 and byte forms sort like the numbers. A `bigint`, a
+ * decimal string and a safe integer are interchangeable as input. A larger number is refused, because it may have
+ * been rounded.
+ */
 export const snowflakeForms: {
   readonly [Name in keyof SnowflakeForms]: SnowflakeForm<SnowflakeForms[Name]>
 } = { bigint, decimal, base62, bytes }

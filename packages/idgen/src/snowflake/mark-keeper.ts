@@ -80,13 +80,14 @@ export class MarkKeeper {
     const loadedMs = await withDeadline(loading, deadline)
     const earlierMs = loadedMs ?? Number.NEGATIVE_INFINITY
     if (!(earlierMs < Number.POSITIVE_INFINITY)) {
-      const text = 'the high-water mark is not a time: check whose data is in its place'
+      const text =
+        'the high-water mark is not a time: check whether another application writes to its store'
       throw new IdError('unavailable', text, { kind: 'corrupt' })
     }
     const { layout, mark } = options
-    const isOver = layout.tickAt(Math.max(earlierMs, keeper.#wallMs)) > layout.tickMax
+    const isExhausted = layout.tickAt(Math.max(earlierMs, keeper.#wallMs)) > layout.tickMax
     if (mark.layouts !== undefined)
-      await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isOver), deadline)
+      await withDeadline(adoptLayout(mark.layouts, layout, loadedMs, isExhausted), deadline)
     keeper.#earlierMs = earlierMs
     keeper.savedMs = earlierMs
     if (earlierMs <= keeper.#nowMs() + options.borrowMs) await keeper.extend(earlierMs)

@@ -12,7 +12,10 @@ export interface ZooKeeperWorkerLeasesOptions {
   readonly zooKeeper: ZooKeeperClient
   /** The number of worker ids, counted from 0. Default: 1,024. */
   readonly workers?: number
-  /** The root znode. Default: `/lockstep/workers`. */
+  /**
+   * The root znode. Default: `/lockstep/workers`. The client needs all rights below its `leases` and `marks`, and
+   * none on it.
+   */
   readonly path?: string
 }
 
@@ -109,7 +112,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
 
   #markOf(workerId: number, holder: string): HighWaterMark {
     const path = `${this.#path}/marks/${workerId}`
-    // An ACL may allow nothing but `leases` and `marks`.
+    // Stored below `marks`, because an ACL may allow only `leases` and `marks`.
     const layouts = `${this.#path}/marks/layouts`
     return {
       load: () =>
@@ -144,7 +147,7 @@ export class ZooKeeperWorkerLeases implements WorkerLeases {
         const text = `ZooKeeper refuses: allow the client to read, write, create and delete below ${this.#leases} and ${this.#path}/marks`
         throw new IdError('unavailable', text, { kind: 'invalid', cause: error })
       }
-      throw storeFailure('ZooKeeper did not answer for worker ids', error)
+      throw storeFailure('ZooKeeper did not answer a request for worker ids', error)
     }
   }
 }

@@ -14,7 +14,12 @@ import { closedError } from '../core/lock-error.ts'
 import { clientOf, type LockAnswer, type LockClaim, type LockStore } from '../core/lock-store.ts'
 import type { Holder } from '../core/locks.ts'
 import { coalesce } from './coalesce.ts'
-import type { OpenQueueSession, QueueEntry, QueueSession } from './queue-session.ts'
+import {
+  noWatch,
+  type OpenQueueSession,
+  type QueueEntry,
+  type QueueSession,
+} from './queue-session.ts'
 import { blockersOf, capacityOf } from './capacity.ts'
 import { OrphanedEntries } from './orphaned-entries.ts'
 
@@ -38,10 +43,6 @@ interface Contender extends SharedSession {
 
 /** A waiter rechecks its entry after this fraction of the session timeout. */
 const recheckAfter = 1 / 3
-
-/** With this signal, a watch only reads. */
-const noWatch = new Cancellation()
-noWatch.cancel()
 
 /** The number of sessions that a caller tries, because one can expire just before its use. */
 const sessionsMax = 3
@@ -120,7 +121,7 @@ export class QueueLockStore implements LockStore {
     await shared?.session.close()
   }
 
-  /** Appends an entry. A mere read could not justify a refusal, because the server can be stale. */
+  /** Appends an entry, even for a try. A read could not prove that the lock is taken: the server can be stale. */
   async #enter(claim: LockClaim): Promise<Contender> {
     const { resource, holder } = claim
     for (let left = sessionsMax; left > 0; left--) {
@@ -138,7 +139,7 @@ export class QueueLockStore implements LockStore {
       try {
         if (await session.enter(resource, claim)) return contender
       } catch (error) {
-        shared.orphans.expect(claim)
+        shared.orphans.track(claim)
         throw error
       }
     }

@@ -1,13 +1,24 @@
-import { type AbortSignal, Cancellation, type Milliseconds } from '@lockstep/process'
+import type { AbortSignal, Milliseconds } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
 import { LockError, permanentFailure } from '../core/lock-error.ts'
 import { checkLockOptions } from '../core/options.ts'
 import { entryNameOf, entryOf, encodeName } from '../queue/names.ts'
-import type { OpenQueueSession, QueueEntry, QueueSession } from '../queue/queue-session.ts'
+import {
+  noWatch,
+  type OpenQueueSession,
+  type QueueEntry,
+  type QueueSession,
+} from '../queue/queue-session.ts'
 import type { TreeSession } from './tree-session.ts'
 import { TreeWatches } from './tree-watches.ts'
 
-/** The location of the locks in a znode tree. */
+/**
+ * The location of the locks in a znode tree.
+ *
+ * Each resource has a parent znode, marked `lockstep lock`. A session deletes empty ones after 64 other names and
+ * when it closes, so a crash leaves at most 64 unused ones. Your own znodes and data at `path` stay. A foreign
+ * sequential znode in a queue counts as a holder only if it is ephemeral.
+ */
 export interface TreeSettings {
   /** The root znode of the locks. `/lockstep/locks` by default. */
   readonly path?: string
@@ -147,9 +158,7 @@ class TreeQueues implements QueueSession {
 
   async #isOwn(parent: string): Promise<boolean> {
     if (this.#newParents.delete(parent) || this.#idleParents.has(parent)) return true
-    const onlyReads = new Cancellation()
-    onlyReads.cancel()
-    const reading = this.#tree.watch(parent, () => undefined, onlyReads.signal)
+    const reading = this.#tree.watch(parent, () => undefined, noWatch.signal)
     return (await reading.catch(() => undefined)) === ownParent
   }
 

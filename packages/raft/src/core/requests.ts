@@ -2,7 +2,7 @@ import { type Context, type Milliseconds, type NodeId, unreachable } from '@lock
 import type { Command, Session } from './command.ts'
 import type { Applied } from './commitment.ts'
 import type { RaftConfig } from './config.ts'
-import { type Configuration, isJoint } from './configuration.ts'
+import { isJoint } from './configuration.ts'
 import { bytesOf } from './entry-bytes.ts'
 import { Batcher } from './batcher.ts'
 import type {
@@ -134,20 +134,20 @@ export class Requests {
     return hasEnded ? Math.max(0, Math.floor(this.#raft.time - sessions.endedUse)) : 0
   }
 
-  #operate(from: NodeId, { id, session, op, founding }: ClientRequest): void {
+  #operate(from: NodeId, { id, session, op, founding: clusterId }: ClientRequest): void {
     const { machine, format } = this.#replica
     // Another cluster may have a session with the same ID, and results of other commands.
-    if (founding !== undefined && founding !== this.#clusterId)
+    if (clusterId !== undefined && clusterId !== this.#clusterId)
       return this.#reply(from, id, { type: 'session-expired' })
     const refused = machine.refuse?.(op)
     if (refused !== undefined) return this.#reply(from, id, { type: 'applied', value: refused })
     const request = { client: from, id, key: keyOf(session) }
     const query = this.#reads === 'log' ? undefined : format.queryIn(op)
     if (query !== undefined) return this.#read(request, query, op)
-    const settled = this.#replica.settled(session)
-    if (settled?.type === 'applied') {
+    const cached = this.#replica.settled(session)
+    if (cached?.type === 'applied') {
       this.#context.mark('answered a retry from the session', session)
-      return this.#reply(from, id, settled)
+      return this.#reply(from, id, cached)
     }
     this.#propose(request, { type: 'operate', session, op })
   }
@@ -175,7 +175,7 @@ export class Requests {
         for (const one of raft.takeApplied()) this.#onApplied(one)
         const { planned } = raft
         const refusal = raft.change(request.change)
-        if (planned !== undefined && planned !== raft.planned) this.#supersede()
+        if (planned !== undefined && planned !== raft.planned) this.#completeChange(superseded)
         if (refusal !== undefined) return { type: 'change-refused', ...refusal }
         this.#pendingChange = { client, id: request.id, text }
         return undefined
@@ -185,19 +185,12 @@ export class Requests {
     }
   }
 
-  /** Fails the deferred change. */
-  #supersede(): void {
-    if (this.#pendingChange !== undefined)
-      this.#reply(this.#pendingChange.client, this.#pendingChange.id, superseded)
-    this.#pendingChange = undefined
-  }
-
-  /** Responds to the pending membership change. */
-  #configured(configuration: Configuration): void {
-    if (this.#pendingChange === undefined || isJoint(configuration)) return
+  /** Responds to the pending membership change, if there is one. */
+  #completeChange(result: ClientResult): void {
+    if (this.#pendingChange === undefined) return
     const { client, id } = this.#pendingChange
     this.#pendingChange = undefined
-    this.#reply(client, id, { type: 'changed', configuration })
+    this.#reply(client, id, result)
   }
 
   /**
@@ -253,7 +246,8 @@ export class Requests {
 
   /** Responds to the client that waits for an applied entry, if any. */
   #onApplied({ entry: { index, term, command }, result }: Applied): void {
-    if (command.type === 'configure') this.#configured(command.configuration)
+    if (command.type === 'configure' && !isJoint(command.configuration))
+      this.#completeChange({ type: 'changed', configuration: command.configuration })
     if (index === this.#proposed) this.#proposalBatcher.done()
     if (result?.type === 'session-expired')
       this.#context.mark('refused an expired session', { index })
@@ -275,11 +269,7 @@ export class Requests {
   /** Responds to all pending requests after losing leadership. Their commands may or may not be applied. */
   #deposed(): void {
     this.#term = noTerm
-    if (this.#pendingChange !== undefined) {
-      const { client, id } = this.#pendingChange
-      this.#pendingChange = undefined
-      this.#reply(client, id, { type: 'deposed' })
-    }
+    this.#completeChange({ type: 'deposed' })
     for (const { request } of this.#proposalBatcher.clear()) {
       this.#reply(request.client, request.id, { type: 'not-leader', leader: null })
     }

@@ -13,7 +13,7 @@ import type { Branch, Mode, ResourceKind, Resources, SessionOf } from './resourc
 import type { TxRules, Vote } from './rules.ts'
 import { formatBranchId } from './transaction-id.ts'
 import { resourceDrivers } from './resource-drivers.ts'
-import { TxError } from './tx-error.ts'
+import { transactionOver, TxError } from './tx-error.ts'
 
 /** The handle that a transaction's work receives. */
 export interface GlobalTransaction<All extends Resources, In extends Mode = 'xa'> {
@@ -82,7 +82,7 @@ export class Participants<All extends Resources, In extends Mode>
   readonly #joined: ParticipantsOptions<In>['joined']
   readonly #vetoes = new Vetoes()
   #voters: readonly Enlisted[] = []
-  /** Only these steps exist: work → votes → commit, and from work or votes → rollback. */
+  /** The valid transitions: work → votes → commit, and from work or votes → rollback. */
   #phase: 'work' | 'votes' | 'commit' | 'rollback' = 'work'
 
   constructor(id: string, resources: All, options: ParticipantsOptions<In>) {
@@ -101,8 +101,7 @@ export class Participants<All extends Resources, In extends Mode>
 
   async on<Name extends keyof All & string>(name: Name): Promise<SessionOf<All[Name], In>> {
     throwIfAborted(this.#deadline)
-    if (this.#phase !== 'work')
-      throw new TxError('transaction-over', `${this.id} has ended already`)
+    if (this.#phase !== 'work') throw transactionOver(this.id)
     const enlisted =
       this.#enlisted.get(name) ?? this.#enlist(resourceIn(this.#resources, name, this.mode))
     this.#enlisted.set(name, enlisted)
@@ -124,7 +123,7 @@ export class Participants<All extends Resources, In extends Mode>
     return this.#phase === 'rollback'
   }
 
-  get isCallers(): boolean {
+  get isJoined(): boolean {
     return this.#joined !== undefined
   }
 
@@ -182,12 +181,12 @@ export class Participants<All extends Resources, In extends Mode>
     const written = inspected.flatMap(({ resource, kind, branch, key }) =>
       key === undefined ? [] : [{ branch, key: { resource, kind, ...key } }],
     )
-    const isAlone =
+    const isOnePhase =
       written.length === 1 &&
       inspected.every((one) => one.key === undefined || rules.mayCommitAlone(one))
-    const [last, rival] = written.filter(({ key }) => key.kind === 'last' || isAlone)
-    if (last !== undefined && rival !== undefined) {
-      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${rival.key.resource}'`
+    const [last, secondLast] = written.filter(({ key }) => key.kind === 'last' || isOnePhase)
+    if (last !== undefined && secondLast !== undefined) {
+      const text = `a transaction can have only one last resource, not '${last.key.resource}' and '${secondLast.key.resource}'`
       throw new TxError('invalid-option', text)
     }
     await tallyVotes(

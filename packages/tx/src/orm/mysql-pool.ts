@@ -1,20 +1,19 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
-import { markAsProxyOf, textIn, withReserve } from '@lockstep/drivers/internal'
+import { markAsProxyOf, sqlOf, withReserve } from '@lockstep/drivers/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
-import { bindingCallbacks, bound, withBoundCallback } from './bound-callbacks.ts'
+import { bindingCallbacks, bound, type Send, withBoundCallback } from './bound-callbacks.ts'
 import {
   BranchResolver,
-  type Following,
-  proxyPool,
-  noopEmitter,
+  type Callback,
   callbackOrPromise,
+  type Following,
+  noopEmitter,
+  proxyPool,
 } from './branch-resolver.ts'
 import { RoutedClient } from './routed-client.ts'
 
-type Callback = (error: unknown, ...results: readonly unknown[]) => void
-type Send = (...statement: readonly unknown[]) => unknown
 type Run = (method: Method, statement: readonly unknown[]) => Promise<unknown>
 type Options = Readonly<Record<string, unknown>>
 
@@ -199,7 +198,7 @@ function sequelizeConnection(
   const client = new RoutedClient(driver, resolver)
   let isNew = true
   const run: Run = (method, statement) => {
-    const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(textIn(statement)) : null) ?? []
+    const [, zone] = (isNew ? /^SET time_zone = '([^']*)'$/.exec(sqlOf(statement)) : null) ?? []
     isNew = false
     return zone === undefined ? client.run(method, statement) : checkZone(driver, zone)
   }

@@ -7,7 +7,7 @@ import {
 } from '@lockstep/process'
 import { backoffMs, endsWithin, guarded, option } from '@lockstep/process/async'
 import { jitterOf } from '../core/jitter.ts'
-import { clockRule, anyDuration, atLeast, checkTxOptions } from '../core/options.ts'
+import { clockRule, anyDuration, checkTxOptions } from '../core/options.ts'
 import type { SqlDatabase } from '../local/port.ts'
 import { type BatchResult, publishBatch } from './batch.ts'
 import type { OutgoingMessage, Publish } from './message.ts'
@@ -25,7 +25,10 @@ export interface RelayOptions {
   readonly deadLettered?: (error: unknown, message: OutgoingMessage) => void
   /** The timeout of one `publish` call. Default: 30 s. */
   readonly publishTimeoutMs?: Milliseconds
-  /** The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. */
+  /**
+   * The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. They end
+   * at 30 s.
+   */
   readonly pauseMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }
@@ -36,7 +39,7 @@ const pauseMsMax: Milliseconds = 30_000
 const lastBatchMs: Milliseconds = 1_000
 
 /** Publishes messages until the signal is aborted. Rejects only with `invalid-option`. */
-export async function relayFrom(
+export async function runRelay(
   database: SqlDatabase<unknown>,
   options: RelayOptions,
 ): Promise<void> {
@@ -82,7 +85,7 @@ function checkRelayOptions(options: RelayOptions): void {
     publish: option.required(option.callback),
     signal: option.required(option.having('addEventListener')),
     failed: option.callback,
-    attempts: atLeast(1),
+    attempts: option.number({ min: 1 }),
     deadLettered: option.callback,
     publishTimeoutMs: option.duration({ max: 86_400_000 }),
     pauseMs: anyDuration,

@@ -3,7 +3,7 @@ import { LockstepError, messageOf } from '@lockstep/process/async'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOver } from '../core/tx-error.ts'
 
 /** The logged state of an unfinished saga. */
 export interface UnfinishedSaga {
@@ -111,7 +111,7 @@ export class SagaLogFailure extends LockstepError<'log-failed'> {
   override readonly name = 'SagaLogFailure'
 
   constructor(cause: unknown) {
-    const text = `the log of the sagas failed: ${messageOf(cause)}`
+    const text = `the saga log failed: ${messageOf(cause)}`
     super('log-failed', text, { kind: 'unavailable', maybeApplied: true, cause })
   }
 }
@@ -145,7 +145,7 @@ export class SagaLog {
   /** A saga's logged state. It must not have ended. */
   saga(id: string): LoggedSaga {
     const saga = this.#sagas.get(id)
-    if (saga === undefined) throw new TxError('transaction-over', `${id} has ended already`)
+    if (saga === undefined) throw transactionOver(id)
     return saga
   }
 
@@ -234,5 +234,5 @@ export function applyRecord(
 }
 
 function read<Value>(schema: v.GenericSchema<Value>, input: unknown): Value {
-  return readStored('the log of the sagas', schema, input)
+  return readStored('the saga log', schema, input)
 }

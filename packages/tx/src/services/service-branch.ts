@@ -2,7 +2,8 @@ import type { AbortSignal, Clock } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
-import { TxError } from '../core/tx-error.ts'
+import { transactionOf } from '../core/transaction-id.ts'
+import { transactionOver, TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { type Key, messageIn } from './token.ts'
 import {
@@ -55,7 +56,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   constructor(options: BranchOptions, context: BranchContext<Session>) {
     this.#options = options
     this.#context = context
-    this.#tx = options.id.slice(0, options.id.lastIndexOf('/'))
+    this.#tx = transactionOf(options.id)
     this.session = context.sessionOf((send) => this.#call(send))
   }
 
@@ -90,7 +91,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   async #call<Value>(
     send: (token: string, signal: AbortSignal | undefined) => Promise<CallResponse<Value>>,
   ): Promise<Value> {
-    if (!this.#isOpen) throw this.#endedError()
+    if (!this.#isOpen) throw transactionOver(this.#tx)
     if (this.#rollbackOnly !== undefined) throw this.#rollbackOnly
     const token = this.#context.key.sign('join', this.#join())
     let response: CallResponse<Value>
@@ -115,8 +116,8 @@ export class ServiceBranch<Session> implements Branch<Session> {
   }
 
   #join(): Join {
-    const { passedOn, timeoutMs } = this.#options
-    const { mode = 'xa', hops = 0, deadline } = passedOn ?? {}
+    const { passedOn: propagated, timeoutMs } = this.#options
+    const { mode = 'xa', hops = 0, deadline } = propagated ?? {}
     if (hops >= hopsMax)
       throw new TxError(
         'invalid-option',
@@ -128,7 +129,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
 
   #voteIn(vote: string | undefined, token: string): Vote | undefined {
     if (vote === undefined || vote.length > headerLengthMax) return undefined
-    if (!this.#context.key.hasSigned({ answers: token }, vote)) return undefined
+    if (!this.#context.key.hasSigned({ respondsTo: token }, vote)) return undefined
     try {
       return messageIn(vote, voteSchema)
     } catch {
@@ -136,25 +137,25 @@ export class ServiceBranch<Session> implements Branch<Session> {
     }
   }
 
-  async #acceptVote({ parts, hasFailed }: Vote, isOk: boolean): Promise<void> {
+  async #acceptVote({ parts: branches, hasFailed }: Vote, isOk: boolean): Promise<void> {
     const { name, rules } = this.#context
     const action = rules.afterCall({ isOk, vote: hasFailed ? 'failed' : 'yes' })
-    let refusal = this.#isOpen ? undefined : this.#endedError()
-    if (action === 'doom')
+    let refusal = this.#isOpen ? undefined : transactionOver(this.#tx)
+    if (action === 'rollback-only')
       refusal ??= new TxError(
         'rolled-back',
         `'${name}' answered with success, but its work has failed`,
       )
     if (
-      action === 'count' &&
-      JSON.stringify([...this.#branches, ...parts]).length > branchesLengthMax
+      action === 'accept' &&
+      JSON.stringify([...this.#branches, ...branches]).length > branchesLengthMax
     ) {
-      const text = `the transaction has too many parts in '${name}'. Do more work in each call`
+      const text = `the transaction has too many branches in '${name}'. Do more work in each call`
       refusal ??= new TxError('invalid-option', text)
     }
     this.#rollbackOnly ??= refusal
-    if (action === 'count' && refusal === undefined) this.#branches.push(...parts)
-    else await this.#discard(parts)
+    if (action === 'accept' && refusal === undefined) this.#branches.push(...branches)
+    else await this.#discard(branches)
     if (refusal !== undefined) throw refusal
   }
 
@@ -163,18 +164,16 @@ export class ServiceBranch<Session> implements Branch<Session> {
     const failure = new TxError('rolled-back', `'${this.#context.name}' ${what}${warning}`, {
       cause,
     })
-    if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'doom')
+    if (this.#context.rules.afterCall({ isOk, vote: 'missing' }) === 'rollback-only')
       this.#rollbackOnly ??= failure
     return failure
   }
 
   /** Rolls branches back. Recovery handles any that this misses. */
-  async #discard(parts: readonly PreparedBranch[]): Promise<void> {
-    if (parts.length > 0)
-      await this.#context.end({ tx: this.#tx, decision: 'rollback', parts }).catch(() => undefined)
-  }
-
-  #endedError(): TxError {
-    return new TxError('transaction-over', `${this.#tx} has ended already`)
+  async #discard(branches: readonly PreparedBranch[]): Promise<void> {
+    if (branches.length > 0)
+      await this.#context
+        .end({ tx: this.#tx, decision: 'rollback', parts: branches })
+        .catch(() => undefined)
   }
 }

@@ -4,6 +4,7 @@ import { Batcher } from '../core/batcher.ts'
 import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
+import { coordinatorOf, transactionOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { newScan, type Scan } from './scans.ts'
@@ -88,38 +89,38 @@ export class ServiceResource<Session> implements Resource<Session> {
 
   /** One name for each transaction of a coordinator that has branches in this service, or behind it. */
   async prepared(prefix: string, unreached?: (error: unknown) => void): Promise<readonly string[]> {
-    const { parts, silent } = await this.inDoubt(prefix.split('/')[1] ?? '')
-    for (const reason of silent) {
+    const { parts: branches, silent: unreachable } = await this.inDoubt(coordinatorOf(prefix))
+    for (const reason of unreachable) {
       unreached?.(new TxError('outcome-unknown', `branches may be prepared in ${reason}`))
     }
-    const names = parts.map((branch) => `${branch.slice(0, branch.lastIndexOf('/'))}/*`)
+    const names = branches.map((branch) => `${transactionOf(branch)}/*`)
     return [...new Set(names)].filter((name) => name.startsWith(prefix))
   }
 
   /** The prepared branches of a coordinator in this service and behind it, and the resources that did not respond. */
   async inDoubt(coordinator: string): Promise<ListResponse> {
-    const parts: string[] = []
-    const silent = new Set<string>()
+    const branches: string[] = []
+    const unreachable = new Set<string>()
     for (let pages = 0; pages < pagesMax; pages++) {
       const page = await this.list(
         coordinator,
-        parts.at(-1) ?? '',
+        branches.at(-1) ?? '',
         newScan(this.#context.clock, this.#timeoutMs),
       )
-      parts.push(...page.parts)
-      for (const one of page.silent) silent.add(one)
+      branches.push(...page.parts)
+      for (const one of page.silent) unreachable.add(one)
       if (page.parts.length < pageMax) break
     }
-    return { parts, silent: [...silent] }
+    return { parts: branches, silent: [...unreachable] }
   }
 
   /** Without evidence, this is recovery's rollback of a transaction that has ended. It ends all its branches. */
   async finish({ id, evidence }: BranchKey, decision: 'commit' | 'rollback'): Promise<BranchEnd> {
-    const tx = id.slice(0, id.lastIndexOf('/'))
+    const tx = transactionOf(id)
     if (evidence === '' && decision === 'rollback')
       return await this.sweep(tx, newScan(this.#context.clock, this.#timeoutMs))
-    const parts = readStored('the decision log', branchesSchema, JSON.parse(evidence))
-    return await this.#end({ tx, decision, parts })
+    const branches = readStored('the decision log', branchesSchema, JSON.parse(evidence))
+    return await this.#end({ tx, decision, parts: branches })
   }
 
   /** Only the log knows how a service's branch ends, because it never commits in one phase. */
@@ -157,7 +158,10 @@ export class ServiceResource<Session> implements Resource<Session> {
     const { key } = this.#context
     const token = key.sign('order', request)
     const response = await this.#link.deliver(token, request)
-    if (key.hasSigned({ answers: token }, response)) return messageIn(response, schema)
-    throw new TxError('outcome-unknown', `the answer to an order was not signed by '${this.name}'`)
+    if (key.hasSigned({ respondsTo: token }, response)) return messageIn(response, schema)
+    throw new TxError(
+      'outcome-unknown',
+      `the response to a phase-two request was not signed by '${this.name}'`,
+    )
   }
 }

@@ -32,7 +32,7 @@ import type { Mode, Resource, Resources } from '../core/resource.ts'
 import { soundRules } from '../core/rules.ts'
 import { timeoutRule, deadlineOf } from '../core/timeout.ts'
 import { traced, type Tracer } from '../core/tracing.ts'
-import { checkResourceName } from '../core/transaction-id.ts'
+import { checkResourceName, coordinatorOf } from '../core/transaction-id.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type OrderBody, tokenIn } from './body.ts'
 import { headerOf, type IncomingRequest, type OutgoingResponse } from './headers.ts'
@@ -60,7 +60,10 @@ import {
 
 /** Options of a `Service`. */
 export interface ServiceOptions<All extends Resources> extends WithLabRules<ServiceRules> {
-  /** The same in all replicas, and different from that of every other service. It must never change. */
+  /**
+   * The same in all replicas, and different from that of every other service. It must never change. Up to 24
+   * letters, digits, `_` and `-`, and 42 together with a resource's name.
+   */
   readonly name: string
   /** Its databases, and the services that it calls, by names that never change. */
   readonly resources: All
@@ -151,7 +154,7 @@ export class Service<All extends Resources> {
     const join = messageIn(token, joinSchema)
     caller.authorize(coordinatorOf(join.tx))
     const requestVote = voteOf(request, response, (vote) =>
-      caller.key.sign({ answers: token }, vote),
+      caller.key.sign({ respondsTo: token }, vote),
     )
     const attributes = { transaction: join.tx, mode: join.mode, service: name }
     return await inTraceOf(traceContext, request, () =>
@@ -169,7 +172,7 @@ export class Service<All extends Resources> {
     const token = await tokenIn(body)
     const caller = this.#callers.signerOf('order', token, bodyLengthMax)
     const response = await this.#handle(messageIn(token, phaseTwoSchema), caller)
-    return { token: caller.key.sign({ answers: token }, response) }
+    return { token: caller.key.sign({ respondsTo: token }, response) }
   }
 
   async #prepare<Value>(
@@ -229,10 +232,6 @@ export class Service<All extends Resources> {
       ? await this.#phaseTwo.list(request.coordinator, request.after, scan)
       : [await this.#phaseTwo.sweep(request.tx, scan)]
   }
-}
-
-function coordinatorOf(transaction: string): string {
-  return transaction.split('/')[1] ?? ''
 }
 
 function checkResource(service: string, name: string, resource: Resource): void {

@@ -136,7 +136,7 @@ export class SqlSagas {
       engines: this.#engines,
       stalled: this.#stalled,
       parked: (id) => observer.parked(id),
-      left: (row) => this.#onLeft(row),
+      onReleased: (row) => this.#onReleased(row),
       incarnation,
       plans,
       clock,
@@ -305,7 +305,7 @@ export class SqlSagas {
 
   /** Waits for the steps that are running. Other processes then take over immediately. */
   close(): Promise<void> {
-    const reason = new TxError('closed', 'the engine of the sagas is closed')
+    const reason = new TxError('closed', 'the saga engine is closed')
     return (this.#closed ??= this.#worker.close(reason).finally(this.#database.close))
   }
 
@@ -367,7 +367,7 @@ export class SqlSagas {
       const text = `the id '${id}' belongs to a saga '${found.origin.saga}' with another input or name`
       throw new TxError('invalid-option', text, { transaction: id })
     }
-    if (!this.#worker.takesNew(id)) return await insert(row).then(() => this.#worker.queued())
+    if (!this.#worker.canAdmit(id)) return await insert(row).then(() => this.#worker.queued())
     const inFlight = soundSagaRules.ready(
       this.#plans.get(row.plan)?.definition.steps ?? [],
       new Set(),
@@ -421,7 +421,7 @@ export class SqlSagas {
     }
   }
 
-  #onLeft(row: SagaRow): void {
+  #onReleased(row: SagaRow): void {
     const watch = this.#watches.get(row.id)
     if (watch === undefined || !hasEnded(row)) return
     this.#watches.delete(row.id)

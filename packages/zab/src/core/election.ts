@@ -90,10 +90,10 @@ export class Election {
   }
 
   /** The leader begins an epoch. LOOKING servers must get the same epoch from all. */
-  enterEpoch(memory: EpochState): void {
-    const { currentEpoch: epoch } = memory
+  enterEpoch(epochState: EpochState): void {
+    const { currentEpoch: epoch } = epochState
     if (this.#vote === null || this.#vote.epoch === epoch) return
-    this.#vote = { ...this.#vote, epoch, founding: clusterIdOf(memory) }
+    this.#vote = { ...this.#vote, epoch, founding: clusterIdOf(epochState) }
   }
 
   /** This server follows a leader that others chose. */
@@ -106,8 +106,8 @@ export class Election {
   receive(from: NodeId, received: Notification): NodeId | undefined {
     const { voters } = this.#config
     if (!voters.includes(from) || received.vote === null) return undefined
-    const { leader, founding } = received.vote
-    const isSameCluster = this.#rules.isSameEnsemble(this.#own?.founding ?? null, founding)
+    const { leader, founding: clusterId } = received.vote
+    const isSameCluster = this.#rules.isSameEnsemble(this.#own?.founding ?? null, clusterId)
     if (!isSameCluster || !areSameVoters(voters, received.voters)) {
       if (!this.#foreignVoters.has(from)) this.#context.mark('met another ensemble', { from })
       this.#foreignVoters.add(from)
@@ -126,8 +126,8 @@ export class Election {
   }
 
   /** Sends this server's state and vote to another server. */
-  answer(to: NodeId, standing: Notification['standing']): void {
-    this.#context.send(to, this.#notification(standing))
+  answer(to: NodeId, serverState: Notification['standing']): void {
+    this.#context.send(to, this.#notification(serverState))
   }
 
   get #isAgreed(): boolean {
@@ -141,7 +141,7 @@ export class Election {
 
   #onVote(from: NodeId, { round, vote }: Notification): void {
     // A server without a vote only waits for servers that have a leader.
-    if (vote === null || this.#own === null || !this.#config.voters.includes(from)) return
+    if (vote === null || this.#own === null) return
     if (round < this.#round) return this.answer(from, 'looking')
     if (round > this.#round) {
       this.#enter(round, this.#isBetter(vote, this.#own) ? vote : this.#own)
@@ -167,10 +167,7 @@ export class Election {
     if (round === this.#round) this.#record(from, vote)
     const agrees = ({ vote: other }: Notification): boolean =>
       other?.leader === vote.leader && other.epoch === vote.epoch
-    const { voters } = this.#config
-    const agreeing = [...this.#outOfElection].filter(
-      ([id, one]) => voters.includes(id) && agrees(one),
-    )
+    const agreeing = [...this.#outOfElection.values()].filter(agrees)
     if (agreeing.length < this.needed) return undefined
     if (this.#outOfElection.get(vote.leader)?.standing !== 'leading') return undefined
     this.join(vote, round)
@@ -178,7 +175,7 @@ export class Election {
   }
 
   #record(from: NodeId, vote: Vote): void {
-    if (this.#own === null || !this.#config.voters.includes(from)) return
+    if (this.#own === null) return
     this.#votes.set(from, vote)
     if (this.#isAgreed) this.#context.setTimer(decideTimer, this.#config.finalizeWaitMs)
   }
@@ -209,10 +206,10 @@ export class Election {
     if (this.#isAgreed) this.#context.setTimer(decideTimer, finalizeWaitMs)
   }
 
-  #notification(standing: Notification['standing']): Notification {
+  #notification(serverState: Notification['standing']): Notification {
     return {
       type: 'Notification',
-      standing,
+      standing: serverState,
       round: this.#round,
       vote: this.#vote,
       voters: this.voters,

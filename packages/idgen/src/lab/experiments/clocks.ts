@@ -3,12 +3,12 @@ import {
   caller,
   type IdExperiment,
   type IdScenario,
-  own,
+  staticWorkers,
   steady,
   work,
   ruleKnob,
   source,
-  standard,
+  twitterLayout,
 } from './steady.ts'
 
 const snowflake: IdExperiment = {
@@ -38,7 +38,7 @@ const snowflake: IdExperiment = {
   scenario: {
     ...steady,
     nodes: 2,
-    config: standard,
+    config: twitterLayout,
     work: work(
       caller(0, 'n1', { count: 3, fromMs: 400, everyMs: 100, times: 3 }),
       caller(1, 'n2', { count: 2, fromMs: 500, everyMs: 100, times: 2 }),
@@ -69,7 +69,7 @@ const tickUsedUp: IdExperiment = {
   ],
   scenario: {
     ...steady,
-    config: own,
+    config: staticWorkers,
     work: work(caller(0, 'n1', { count: 20, times: 3, everyMs: 100 })),
     faults: [],
     healMs: 1000,
@@ -81,10 +81,17 @@ const tickUsedUp: IdExperiment = {
 /** The clock of a node is set back while clients ask the node. */
 const setBack: IdScenario = {
   ...steady,
-  config: standard,
+  config: twitterLayout,
   work: work(caller(0, 'n1')),
   faults: [{ at: 600, do: 'clock', node: 'n1', jump: -80 }],
 }
+
+const setBackView = {
+  chapter: 'clocks',
+  pictures: ['bits', 'chart'],
+  cast: ['c1', 'n1'],
+  windowMs: [480, 740],
+} as const
 
 const jump = { id: 'jump', path: 'faults.0.jump', values: evenly(-160, 0, 10) }
 /** The first ID after the jump has arrived. */
@@ -92,10 +99,7 @@ const afterJump = 'at >= 610'
 
 const clockSetBack: IdExperiment = {
   id: 'ids-clock-set-back',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##move'),
   knobs: [jump, ruleKnob('rollback-ignored')],
   minutes: 3,
@@ -140,10 +144,7 @@ const clockSetBack: IdExperiment = {
 
 const clockFollowedBack: IdExperiment = {
   id: 'ids-clock-followed-back',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/rules.ts#sound'),
   // Requests come every 20 ms, so these steps hit milliseconds that are used.
   knobs: [{ ...jump, values: evenly(-160, 0, 20) }, ruleKnob('rollback-ignored')],
@@ -183,10 +184,7 @@ const clockFollowedBack: IdExperiment = {
 
 const borrowedTime: IdExperiment = {
   id: 'ids-borrowed-time',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##borrow'),
   knobs: [jump],
   minutes: 2,
@@ -219,16 +217,13 @@ const borrowedTime: IdExperiment = {
       expect: { is: 'holds' },
     },
   ],
-  scenario: { ...setBack, config: { ...standard, clockBack: 'borrow', aheadMaxMs: 100 } },
+  scenario: { ...setBack, config: { ...twitterLayout, clockBack: 'borrow', aheadMaxMs: 100 } },
   expect: { is: 'holds' },
 }
 
 const reservedTurns: IdExperiment = {
   id: 'ids-reserved-turns',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'n1'],
-  windowMs: [480, 740],
+  ...setBackView,
   code: source('snowflake/ticks.ts##turnBack'),
   knobs: [jump],
   minutes: 3,
@@ -256,7 +251,7 @@ const reservedTurns: IdExperiment = {
   ],
   scenario: {
     ...setBack,
-    config: { ...standard, clockBack: 'reserve', turnBits: 2, workerBits: 8 },
+    config: { ...twitterLayout, clockBack: 'reserve', turnBits: 2, workerBits: 8 },
   },
   expect: { is: 'holds' },
 }

@@ -7,14 +7,14 @@ import {
   work,
   ruleKnob,
   source,
-  standard,
+  twitterLayout,
 } from './steady.ts'
 
 /** A node crashes, and its clock is set back before the node starts again. */
 const restartBehind: IdScenario = {
   ...steady,
   // The mark is near, so the node waits for a moment only.
-  config: { ...standard, markAheadMs: 100 },
+  config: { ...twitterLayout, markAheadMs: 100 },
   // The first client is still waiting for the crashed node, so another one calls after the restart.
   work: work(caller(0, 'n1', { times: 5 }), caller(1, 'n1', { fromMs: 660, times: 10 })),
   faults: [
@@ -25,8 +25,7 @@ const restartBehind: IdScenario = {
 
 const jump = { id: 'jump', path: 'faults.1.jump', values: evenly(-240, 0, 20) }
 
-const restartWithMark: IdExperiment = {
-  id: 'ids-restart-behind',
+const restartLesson = {
   chapter: 'clocks',
   pictures: ['bits', 'chart'],
   cast: ['c1', 'c2', 'n1'],
@@ -34,6 +33,11 @@ const restartWithMark: IdExperiment = {
   code: source('snowflake/rules.ts#sound'),
   knobs: [jump, ruleKnob('mark-ignored')],
   minutes: 3,
+} as const
+
+const restartWithMark: IdExperiment = {
+  id: 'ids-restart-behind',
+  ...restartLesson,
   after: ['ids-clock-set-back'],
   compare: ['ids-restart-forgetful'],
   steps: [
@@ -83,13 +87,7 @@ const restartWithMark: IdExperiment = {
 
 const restartForgetful: IdExperiment = {
   id: 'ids-restart-forgetful',
-  chapter: 'clocks',
-  pictures: ['bits', 'chart'],
-  cast: ['c1', 'c2', 'n1'],
-  windowMs: [480, 920],
-  code: source('snowflake/rules.ts#sound'),
-  knobs: [jump, ruleKnob('mark-ignored')],
-  minutes: 3,
+  ...restartLesson,
   after: ['ids-restart-behind'],
   compare: ['ids-restart-behind'],
   steps: [

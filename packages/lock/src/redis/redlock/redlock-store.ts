@@ -14,6 +14,7 @@
 import type { RedisClient } from '@lockstep/drivers'
 import { type InterruptibleClock, type Milliseconds, systemClock } from '@lockstep/process'
 import { option } from '@lockstep/process/async'
+import { majority } from '@lockstep/process/replication'
 import { ttlRule } from '../../core/claim.ts'
 import { isOutage, LockError, storeFailure } from '../../core/lock-error.ts'
 import {
@@ -27,8 +28,8 @@ import type { Holder } from '../../core/locks.ts'
 import { anyDuration, checkLockOptions } from '../../core/options.ts'
 import type { ScriptRunnerOptions } from '../script-runner.ts'
 import { type RequestMode, Master, type Vote } from './master.ts'
-import { type MasterRequest, broadcast, type RoundTimeout } from './round.ts'
-import { agreedToken, majorityOf, proposedToken } from './rules.ts'
+import { broadcast, type MasterRequest, responseCount, type RoundTimeout } from './round.ts'
+import { agreedToken, proposedToken } from './rules.ts'
 
 /** The options of locks by Redlock. */
 export interface RedlockStoreOptions extends Omit<ScriptRunnerOptions, 'redis'> {
@@ -63,7 +64,7 @@ export class RedlockStore implements LockStore {
     })
     const { masters, ttlMsMax = 10_000, clock = systemClock } = options
     this.#masters = masters.map((redis) => new Master({ ...options, redis }, ttlMsMax, clock))
-    this.#majority = majorityOf(masters.length)
+    this.#majority = majority(masters.length)
     this.#timeout = { clock, timeoutMs: options.masterAnswerMs ?? 50 }
     this.#ttlMsMax = ttlMsMax
   }
@@ -72,13 +73,13 @@ export class RedlockStore implements LockStore {
     this.#check(claim)
     const round = await this.#vote(claim, waits ? 'waiting' : 'once')
     const tokens = tokensOf(round)
-    if (tokens.length < this.#majority) return this.#stepBack(claim, waits, round)
+    if (tokens.length < this.#majority) return this.#releaseVotes(claim, waits, round)
     const { token, isKnown } = agreedToken(tokens, this.#masters.length)
     if (isKnown) return { is: 'granted', token }
     // Too few masters know this token, so a later holder could get a lower one.
     const again = await this.#vote(claim, waits ? 'waiting' : 'once', token)
     if (tokensOf(again).length >= this.#majority) return { is: 'granted', token }
-    return this.#stepBack(claim, waits, again)
+    return this.#releaseVotes(claim, waits, again)
   }
 
   async extend(claim: LockClaim): Promise<boolean> {
@@ -86,7 +87,7 @@ export class RedlockStore implements LockStore {
     const isOurs = this.#agreed(round)
     for (const { master, response } of round) {
       // Restore the lock on a restarted master, so that it survives a rolling restart.
-      if (isOurs && response === false) void master.ask(claim, 'holding').catch(() => undefined)
+      if (isOurs && response === false) void master.vote(claim, 'holding').catch(() => undefined)
     }
     return isOurs
   }
@@ -119,8 +120,7 @@ export class RedlockStore implements LockStore {
       if (tokens.length >= this.#majority)
         return { client: clientOf(holder), token: agreedToken(tokens, round.length).token }
     }
-    const responses = round.filter(({ response }) => response !== undefined).length
-    if (responses < this.#majority) throw this.#unavailable(round)
+    if (responseCount(round) < this.#majority) throw this.#unavailable(round)
     return undefined
   }
 
@@ -144,7 +144,10 @@ export class RedlockStore implements LockStore {
     tokenMin = 0,
   ): Promise<readonly MasterRequest<Vote>[]> {
     const proposal = proposedToken(this.#timeout.clock.wall())
-    return this.#broadcast((master) => master.ask(claim, mode, tokenMin, proposal), this.#isGranted)
+    return this.#broadcast(
+      (master) => master.vote(claim, mode, tokenMin, proposal),
+      this.#isGranted,
+    )
   }
 
   readonly #isGranted = (round: readonly MasterRequest<Vote>[]): boolean => {
@@ -156,7 +159,7 @@ export class RedlockStore implements LockStore {
     yesIn(round) >= this.#majority
 
   /** Releases minority votes, which would block others, and queues the holder at one position on all masters. */
-  async #stepBack(
+  async #releaseVotes(
     claim: LockClaim,
     waits: boolean,
     round: readonly MasterRequest<Vote>[],
@@ -171,7 +174,7 @@ export class RedlockStore implements LockStore {
     const stepBack = async (master: Master): Promise<boolean> => {
       // A vote can also come too late to count.
       const vote = await pendingOf.get(master)
-      // The later request may have come first, and its vote may count for a lock by now.
+      // The newer request may have run first, and its vote may count for a lock by now.
       if (vote?.is === 'outdated') return false
       return master.stepBack(claim, vote?.is === 'granted' ? vote.token : 0, position)
     }
@@ -205,19 +208,18 @@ export class RedlockStore implements LockStore {
   #agreed(round: readonly MasterRequest<boolean>[]): boolean {
     const yes = yesIn(round)
     if (yes >= this.#majority) return true
-    const silent = round.filter(({ response }) => response === undefined).length
+    const silent = round.length - responseCount(round)
     if (yes + silent < this.#majority) return false
     throw this.#unavailable(round)
   }
 
   /** If permanent failures rule out a majority, their error is the most useful one. */
   #unavailable(round: readonly MasterRequest<unknown>[]): LockError {
-    const responses = round.filter(({ response }) => response !== undefined).length
     const failures = round.flatMap(({ failure }) =>
       failure === undefined ? [] : [storeFailure('a master failed', failure)],
     )
     const refusals = failures.filter((failure) => !isOutage(failure))
-    const text = `only ${responses} of ${round.length} masters answered, and ${this.#majority} must`
+    const text = `only ${responseCount(round)} of ${round.length} masters answered, and ${this.#majority} must`
     return (
       refusals[round.length - this.#majority] ??
       new LockError('unavailable', text, { cause: failures[0] })

@@ -4,6 +4,7 @@ import type { LabOp } from '../judges.ts'
 import {
   figure2,
   get,
+  partition,
   put,
   type RaftExperiment,
   type RaftScenario,
@@ -20,8 +21,8 @@ const change = (...steps: readonly MembershipStep[]): LabOp => ({
   change: { steps, force: true },
 })
 
-/** A client that writes, another one that reads, and an administrator who changes the members. */
-const used = (
+/** The workload of a writer and a reader, plus an administrator's membership changes. */
+const workloadWith = (
   ...changes: readonly ScriptedOperation<LabOp>[]
 ): readonly ScriptedOperation<LabOp>[] => [...writerAndReader(100, 20), ...changes]
 
@@ -54,7 +55,7 @@ const learner: RaftExperiment = {
     nodes: 4,
     config: { ...config, voters: 3 },
     work: {
-      script: used(
+      script: workloadWith(
         [2, 800, { type: 'change', change: { steps: [{ type: 'add-learner', id: 'n4' }] } }],
         [2, 1200, { type: 'change', change: { steps: [{ type: 'promote', id: 'n4' }] } }],
       ),
@@ -96,7 +97,7 @@ const removedLeader: RaftExperiment = {
     ...steady,
     nodes: 3,
     config,
-    work: { script: used([2, 1003, removal]), timeoutMs: 2000 },
+    work: { script: workloadWith([2, 1003, removal]), timeoutMs: 2000 },
     faults: [],
     forced: { 'n1/election#0': 0, 'c3/first node#0': 0 },
     healMs: 2500,
@@ -106,7 +107,7 @@ const removedLeader: RaftExperiment = {
 }
 
 /** The voters change from n1, n2, n3 to n1, n4, n5. A partition interrupts the change at `cutAt`. */
-function exchange(cutAt: number): RaftScenario {
+function voterReplacement(cutAt: number): RaftScenario {
   return {
     ...steady,
     config: { ...config, voters: 3 },
@@ -131,17 +132,7 @@ function exchange(cutAt: number): RaftScenario {
       ],
       timeoutMs: 3000,
     },
-    faults: [
-      {
-        do: 'partition',
-        groups: [
-          ['n1', 'n4', 'n5'],
-          ['n2', 'n3'],
-        ],
-        at: cutAt,
-        for: 1000,
-      },
-    ],
+    faults: [partition(['n1', 'n4', 'n5'], ['n2', 'n3'], cutAt, cutAt + 1000)],
     forced: {
       'n1/election#0': 0,
       'c1/first node#0': 0,
@@ -173,7 +164,7 @@ const joint: RaftExperiment = {
     { id: 'left', when: { mark: 'left a joint configuration' }, look: ['next', 'logs'] },
   ],
   compare: ['raft-one-majority-of-two'],
-  scenario: exchange(713),
+  scenario: voterReplacement(713),
   expect: { is: 'holds' },
   marks: [
     'entered a joint configuration',
@@ -214,7 +205,7 @@ const oneMajority: RaftExperiment = {
     },
   ],
   compare: ['raft-joint-consensus'],
-  scenario: { ...exchange(702), flaws: ['one-majority-of-two'] },
+  scenario: { ...voterReplacement(702), flaws: ['one-majority-of-two'] },
   expect: { is: 'violated', by: 'leader completeness' },
   marks: ['entered a joint configuration', 'became leader'],
 }
@@ -235,25 +226,9 @@ const rivalChanges: RaftScenario = {
     timeoutMs: 3000,
   },
   faults: [
-    {
-      do: 'partition',
-      groups: [
-        ['n1', 'n5'],
-        ['n2', 'n3', 'n4'],
-      ],
-      at: 490,
-      for: 410,
-    },
+    partition(['n1', 'n5'], ['n2', 'n3', 'n4'], 490, 900),
     { do: 'cut', from: 'n2', to: 'n4', at: 680, for: 1220 },
-    {
-      do: 'partition',
-      groups: [
-        ['n2', 'n3'],
-        ['n1', 'n4', 'n5'],
-      ],
-      at: 900,
-      for: 1000,
-    },
+    partition(['n2', 'n3'], ['n1', 'n4', 'n5'], 900, 1900),
   ],
   forced: {
     'n1/election#0': 0,

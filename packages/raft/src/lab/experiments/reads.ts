@@ -3,6 +3,7 @@ import type { KvOp } from '../../store/operation.ts'
 import {
   figure2,
   get,
+  partition,
   put,
   type RaftExperiment,
   type RaftScenario,
@@ -56,7 +57,7 @@ const staleRead: RaftExperiment = {
       ],
       timeoutMs: 2000,
     },
-    faults: [{ do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 500, for: 1200 }],
+    faults: [partition(['n1'], ['n2', 'n3'], 500, 1700)],
     forced: { 'n1/election#0': 0, 'c1/first node#0': 0, 'c2/first node#0': 0 },
     healMs: 2000,
   },
@@ -90,7 +91,7 @@ const slowLeader: RaftScenario = {
     { do: 'clock', node: 'n1', rate: 0.5, at: 250 },
     { do: 'clock', node: 'n2', rate: 1.5, at: 250 },
     { do: 'clock', node: 'n3', rate: 1.5, at: 250 },
-    { do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 500, for: 1000 },
+    partition(['n1'], ['n2', 'n3'], 500, 1500),
   ],
   forced: {
     'n1/election#0': 0,
@@ -206,7 +207,7 @@ const threeReads: RaftScenario = {
   },
   faults: [
     { do: 'clock', node: 'n1', rate: 0.5, at: 300 },
-    { do: 'partition', groups: [['n1'], ['n2', 'n3']], at: 470, for: 1000 },
+    partition(['n1'], ['n2', 'n3'], 470, 1470),
   ],
   forced: {
     'n1/election#0': 0,
@@ -219,7 +220,10 @@ const threeReads: RaftScenario = {
   healMs: 2000,
 }
 
-/** The messages that the second read costs, and what the leader answers once it is cut off. */
+/**
+ * The steps of a read lesson. The arguments are the right quiz choices: the second read's cost in messages,
+ * and the partitioned leader's response.
+ */
 function readSteps(messages: string, answer: 'old' | 'nothing'): readonly Step[] {
   return [
     { id: 'clock', when: { kind: 'clock', as: 'leader' }, look: ['leader'], windowMs: [240, 400] },
@@ -283,7 +287,7 @@ const readByLease: RaftExperiment = {
   expect: { is: 'violated', by: 'linearizability' },
 }
 
-/** Experiments with reads that a leader answers from its own state. */
+/** Experiments with reads that a leader serves from its own state. */
 export const readExperiments: readonly RaftExperiment[] = [
   staleRead,
   readByLog,

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Gateway, GatewayNode, TlsOptions } from '@lockstep/host'
+import { joinHostPort } from '@lockstep/host/internal'
 import { assert, type Milliseconds } from '@lockstep/process'
 import { StoreNode } from '../../store/node.ts'
 import { checkQuota } from './memory.ts'
@@ -58,7 +59,7 @@ export class EtcdServer {
     const listener = new Listener(this.#state, tls, this.#gatewayNode.show)
     const bound = await listener.listen({ host, port })
     this.#listeners.push(listener)
-    return `${tls === undefined ? 'http' : 'https'}://${host.includes(':') ? `[${host}]` : host}:${bound}`
+    return `${tls === undefined ? 'http' : 'https'}://${joinHostPort(host, bound)}`
   }
 
   /** Sets this member's advertised URLs for the member list. */
@@ -92,7 +93,8 @@ export class EtcdServer {
     const { member, calls } = this.#state
     const { isStarting } = member
     member.tick()
-    if (member.isOutside) for (const call of calls) if (call.method.isStream) call.end(notAMember())
+    if (member.isNonMember)
+      for (const call of calls) if (call.method.isStream) call.end(notAMember())
     if (isStarting) for (const call of calls) call.awaitFirstLeader()
     this.#leaderlessTicks = member.hasLeader || isStarting ? 0 : this.#leaderlessTicks + 1
     const timeoutMs = leaderlessTimeouts * member.node.config.electionTimeoutMinMs
@@ -103,7 +105,17 @@ export class EtcdServer {
   }
 }
 
-/** Serves etcd's protocol from a node of the store, for `runNode` of `@lockstep/cluster`. */
+/**
+ * Serves etcd's protocol from a node of the store, for `runNode` of `@lockstep/cluster`.
+ *
+ * A serializable read needs no leader, unless the disk is empty. A member without a leader refuses calls with the
+ * header `hasleader`, and ends such streams after three election timeouts; just after its start, they first wait
+ * for one. A removed member refuses everything.
+ *
+ * Reads and writes that have to wait are served in turn by connection. Keep-alives wait behind no other write.
+ * Transactions that write and look at more than 1,000 keys go one at a time. A watcher has no buffer, only a
+ * position in the history. Node 20 closes a connection that cancels over 1,000 streams in a burst.
+ */
 export const etcdGateway: Gateway = {
   protocol: 'etcd',
   command: 'etcdctl --endpoints=ENDPOINTS put greeting hello',

@@ -12,6 +12,7 @@
 import type { TextRow } from '@lockstep/drivers'
 import type { OwnStatements } from '../../local/postgres/postgres-client.ts'
 import { TxError } from '../../core/tx-error.ts'
+import { groupBy } from '../group-by.ts'
 import { type Image, type RowChange, rowOf } from '../row-change.ts'
 import type { AtRules } from '../rules.ts'
 import { dirtyWrite, undoWithChildren } from '../undo.ts'
@@ -165,7 +166,7 @@ export class PostgresUndo {
   ): Promise<readonly UndoRecord[]> {
     let undone = 0
     for (const record of all) {
-      if (!(await this.#stepBack(record))) break
+      if (!(await this.#undoRecord(record))) break
       undone++
     }
     const records = all.slice(undone)
@@ -186,14 +187,14 @@ export class PostgresUndo {
     const skipped: UndoRecord[] = []
     const lastUndone = new Map<string, number>()
     for (const record of records) {
-      if (await this.#stepBack(record)) lastUndone.set(rowOf(record), skipped.length)
+      if (await this.#undoRecord(record)) lastUndone.set(rowOf(record), skipped.length)
       else skipped.push(record)
     }
     // A row that has reached an older image needs its newer ones no more.
     return skipped.filter((record, at) => at >= (lastUndone.get(rowOf(record)) ?? 0))
   }
 
-  async #stepBack(record: UndoRecord): Promise<boolean> {
+  async #undoRecord(record: UndoRecord): Promise<boolean> {
     const { before } = record
     const now = (await this.#rows.lock([record])).get(record) ?? null
     if (now === before) return true
@@ -237,13 +238,7 @@ function imagesBefore(records: readonly UndoRecord[], current: Images): Images {
 
 /** One change for each row, from its first image to its last. `records` has the latest first. */
 function netChanges(records: readonly UndoRecord[]): readonly UndoRecord[] {
-  const rows = new Map<string, { readonly latest: UndoRecord; readonly all: RowChange[] }>()
-  for (const record of records) {
-    const row = rows.get(rowOf(record)) ?? { latest: record, all: [] }
-    row.all.push(record)
-    rows.set(rowOf(record), row)
-  }
-  return Array.from(rows.values(), ({ latest, all }) => ({ ...latest, ...endsOf(all) }))
+  return Array.from(groupBy(records, rowOf).values(), (all) => ({ ...all[0], ...endsOf(all) }))
 }
 
 /**

@@ -2,17 +2,7 @@ import { evenly, type Scenario, type ScriptedOperation } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { automatic, globalLock } from './seata.ts'
-import {
-  ruleSwitch,
-  staged,
-  start,
-  steady,
-  transfer,
-  verdict,
-  type TxExperiment,
-} from './steady.ts'
-
-const atScenario: typeof steady = { ...steady, config: { ...steady.config, mode: 'at' } }
+import { inMode, ruleKnob, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 const deposit: ScriptedOperation<TxOp> = [
   1,
@@ -22,7 +12,7 @@ const deposit: ScriptedOperation<TxOp> = [
 
 /** Both branches have committed locally, and n1 is down. Then one of the accounts gets a deposit. */
 const disturbed: Scenario<TxLabConfig, TxOp> = {
-  ...atScenario,
+  ...inMode('at'),
   work: { script: [transfer(0, 0, 'n1'), deposit], timeoutMs: 800 },
   faults: [{ do: 'crash', node: 'n1', at: 130, for: 220 }],
 }
@@ -33,7 +23,7 @@ const dirtyWrite: TxExperiment = {
   chapter: 'at',
   code: 'packages/tx/src/at/rules.ts#soundAtRules',
   cast: ['n1', 'east', 'west', 'c2'],
-  knobs: [ruleSwitch('dirty-write-destroyed')],
+  knobs: [ruleKnob('dirty-write-destroyed')],
   minutes: 3,
   after: ['tx-global-lock'],
   compare: ['tx-dirty-write-destroyed'],
@@ -73,7 +63,7 @@ const destroyed: TxExperiment = {
   cast: ['n1', 'east', 'west', 'c2'],
   knobs: [
     { id: 'deposit', path: 'work.script.1.1', values: evenly(0, 560, 40) },
-    ruleSwitch('dirty-write-destroyed'),
+    ruleKnob('dirty-write-destroyed'),
   ],
   minutes: 2,
   after: ['tx-dirty-write'],

@@ -2,15 +2,7 @@ import { evenly, type Scenario } from '@lockstep/sim'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { seataXa } from './seata.ts'
-import {
-  ruleSwitch,
-  staged,
-  start,
-  steady,
-  transfer,
-  verdict,
-  type TxExperiment,
-} from './steady.ts'
+import { ruleKnob, staged, start, steady, transfer, verdict, type TxExperiment } from './steady.ts'
 
 const twoPhases: TxExperiment = {
   ...staged,
@@ -92,7 +84,7 @@ const completed: TxExperiment = {
   chapter: 'xa',
   code: 'packages/tx/src/core/recovery.ts#recoverOnce',
   cast: ['n1', 'east', 'west'],
-  knobs: [ruleSwitch('promise-given-up')],
+  knobs: [ruleKnob('promise-given-up')],
   minutes: 3,
   after: ['tx-blocked'],
   compare: ['tx-promise-given-up'],
@@ -112,12 +104,7 @@ const completed: TxExperiment = {
       ask: { choices: ['commit', 'rollback'], right: 'commit' },
     },
     { id: 'whole', when: { mark: 'committed', node: 'west' }, look: ['west', 'logs'] },
-    {
-      id: 'break',
-      when: { kind: 'phase', name: 'final' },
-      look: ['verdict'],
-      ask: { task: { violated: 'atomicity' } },
-    },
+    { ...verdict, id: 'break', ask: { task: { violated: 'atomicity' } } },
   ],
   outcomes: [
     {
@@ -141,7 +128,7 @@ const givenUp: TxExperiment = {
   cast: ['n1', 'east', 'west'],
   knobs: [
     { id: 'downtime', path: 'faults.0.for', values: evenly(40, 400, 40) },
-    ruleSwitch('promise-given-up'),
+    ruleKnob('promise-given-up'),
   ],
   minutes: 2,
   after: ['tx-half-told'],

@@ -1,4 +1,3 @@
-import { once } from 'node:events'
 import { createServer as createHttp1 } from 'node:http'
 import {
   type Http2Session,
@@ -6,19 +5,13 @@ import {
   performServerHandshake,
   type ServerHttp2Stream,
 } from 'node:http2'
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
+import { createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls'
-import {
-  type GatewayNode,
-  HostError,
-  isAdmitted,
-  listeningOptions,
-  type TlsOptions,
-} from '@lockstep/host'
-import { followRenewals } from '@lockstep/host/internal'
+import { type GatewayNode, isAdmitted, listeningOptions, type TlsOptions } from '@lockstep/host'
+import { followRenewals, listenOn } from '@lockstep/host/internal'
 import type { Milliseconds } from '@lockstep/process'
 import type { ServerState } from './call.ts'
-import { Connection, heldBytesMax } from './connection.ts'
+import { bufferedBytesMax, Connection } from './connection.ts'
 import { withAuthorityFilter } from './filtered-socket.ts'
 import { serveGrpc } from './grpc.ts'
 import { serveHttp } from './http.ts'
@@ -36,7 +29,7 @@ const http1Options = { keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: h
 const http2Options = {
   settings: { maxConcurrentStreams: 4096, initialWindowSize: windowBytes },
   // In megabytes. Node's own limit must not end streams before ours does.
-  maxSessionMemory: (4 * heldBytesMax) / 2 ** 20,
+  maxSessionMemory: (4 * bufferedBytesMax) / 2 ** 20,
   // Clients end every watch with a reset, and Node closes a connection after 1,000 of them by default.
   streamResetBurst: 100_000,
   streamResetRate: 10_000,
@@ -47,7 +40,7 @@ const preface = 'PRI '
 /** One port that serves gRPC and JSON. The first bytes of a connection determine the HTTP version. */
 export class Listener {
   readonly #state: ServerState
-  readonly #show: GatewayNode['show']
+  readonly #monitorClient: GatewayNode['show']
   readonly #server: Server
   readonly #http1 = createHttp1(http1Options)
   readonly #sockets = new Set<Socket>()
@@ -56,7 +49,7 @@ export class Listener {
 
   constructor(state: ServerState, tls: TlsOptions | undefined, show: GatewayNode['show']) {
     this.#state = state
-    this.#show = show
+    this.#monitorClient = show
     this.#server =
       tls === undefined
         ? createServer((socket) => this.#detectProtocol(socket))
@@ -84,19 +77,13 @@ export class Listener {
    * @throws `HostError` with code `port-taken`.
    */
   async listen({ host, port }: GatewayNode['listen']): Promise<number> {
-    try {
-      await once(this.#server.listen(port, host), 'listening')
-    } catch (cause) {
-      if ((cause as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw cause
-      const text = `port ${port} of ${host} is in use. Choose another port, or 0 for any free port.`
-      throw new HostError('port-taken', text, { cause })
-    }
+    const boundPort = await listenOn(this.#server, { host, port })
     this.#server.on('error', ({ message }) =>
       this.#state.warn('could not accept a client', { why: message }),
     )
     // Only this starts the timer that enforces `headersTimeout`.
     this.#http1.emit('listening')
-    return (this.#server.address() as AddressInfo).port
+    return boundPort
   }
 
   /** Stops accepting connections, and tells clients to start no new calls. */
@@ -139,7 +126,7 @@ export class Listener {
       if (first.length < preface.length) return void socket.destroy()
       clearTimeout(timer)
       socket.off('readable', sniff).unshift(first)
-      const connection = new Connection(socket, this.#show)
+      const connection = new Connection(socket, this.#monitorClient)
       if (first.toString() === preface) return this.#serveHttp2(socket, connection)
       this.#connections.set(socket, connection)
       this.#http1.emit('connection', socket)
