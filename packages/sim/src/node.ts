@@ -13,11 +13,11 @@ import type { Draws, Stream } from './draws.ts'
 import type { EventKey } from './heap.ts'
 import type { Network } from './network.ts'
 import type { Arrival, Endpoint, Link } from './topology.ts'
-import { rows, type Trace } from './trace.ts'
+import { rows } from './trace.ts'
 
 /**
- * A timer that was set. `at <= due`: a timer that is set to a later time stays where it is in the heap,
- * and goes back into the heap when it comes out too early. It is stale once another of its name replaced it.
+ * A pending timer. `at <= due`: a postponed timer keeps its position in the heap, and is requeued if it is
+ * popped early. It is stale once another timer of the same name has replaced it.
  */
 export interface TimerEvent extends EventKey {
   readonly kind: 'alarm'
@@ -73,18 +73,16 @@ export const emptyDisk: DetachedDisk = {
 /** The part of the simulator that a node uses. */
 export interface NodeRuntime {
   readonly now: number
-  readonly steps: number
-  readonly cause: number
-  readonly trace: Trace
   readonly draws: Draws
   readonly network: Network
   readonly isScheduled: boolean
-  alarm(at: number, running: Incarnation, name: string, row: number): TimerEvent
+  scheduleTimer(at: number, running: Incarnation, name: string, row: number): TimerEvent
   accept(node: SimNode, arrival: Arrival): void
-  marked(node: SimNode, name: string, data: unknown): void
+  record(kind: number, node: number, name: string, value: number, data?: unknown): number
+  recordMark(node: SimNode, name: string, data: unknown): void
   freeze(value: unknown): void
   /** Returns a value as the disk stores it. */
-  written<Value>(value: Value): Value
+  toStored<Value>(value: Value): Value
 }
 
 /** A simulated server: the state that outlives its incarnations. */
@@ -110,7 +108,7 @@ export class SimNode implements Endpoint {
   backlog: NodeEvent[] = []
   /** Extra latency of each sync, in microseconds. */
   stall = 0
-  /** Microseconds that the process works for each unit of work. */
+  /** The processing delay per unit of `Lab.effort`, in microseconds. */
   throttle = 0
   /** When the process will have handled all events received so far. */
   freeAt = 0
@@ -176,7 +174,7 @@ export class Incarnation implements Context {
   effectsLeft: number = Number.POSITIVE_INFINITY
   /** Whether a graceful shutdown was requested. */
   isStopping = false
-  /** How many writes must be durable before a process that has finished is ended; `undefined` until it has. */
+  /** The number of writes that must be durable before the process exits; `undefined` until its shutdown is done. */
   finishedWrites: number | undefined
   readonly #world: NodeRuntime
   readonly #startedAt: number
@@ -243,19 +241,10 @@ export class Incarnation implements Context {
     const world = this.#world
     const span = this.node.clock.trueSpan(Math.max(0, after) * 1000)
     const at = Math.ceil(world.now + span)
-    const row = world.trace.add(
-      world.now,
-      world.steps,
-      rows.arm,
-      this.node.index,
-      -1,
-      world.cause,
-      name,
-      at,
-    )
+    const row = world.record(rows.arm, this.node.index, name, at)
     const set = this.timers.get(name)
     if (set === undefined || set.at > at) {
-      this.timers.set(name, world.alarm(at, this, name, row))
+      this.timers.set(name, world.scheduleTimer(at, this, name, row))
       return
     }
     set.due = at
@@ -267,31 +256,21 @@ export class Incarnation implements Context {
     if (--this.effectsLeft < 0) return
     const world = this.#world
     if (!this.timers.delete(name)) return
-    world.trace.add(world.now, world.steps, rows.disarm, this.node.index, -1, world.cause, name, 0)
+    world.record(rows.disarm, this.node.index, name, 0)
   }
 
   append(entry: unknown): number {
     const { disk, index } = this.node
     if (--this.effectsLeft < 0) return disk.durablePosition + disk.unsynced + 1
     const world = this.#world
-    const position = disk.append(world.written(entry))
-    world.trace.add(
-      world.now,
-      world.steps,
-      rows.append,
-      index,
-      -1,
-      world.cause,
-      '',
-      position,
-      entry,
-    )
+    const position = disk.append(world.toStored(entry))
+    world.record(rows.append, index, '', position, entry)
     return position
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
     if (--this.effectsLeft < 0) return
-    this.node.disk.save(this.#world.written(snapshot), keepFrom)
+    this.node.disk.save(this.#world.toStored(snapshot), keepFrom)
     this.#saved(snapshot, keepFrom)
   }
 
@@ -299,32 +278,21 @@ export class Incarnation implements Context {
     if (--this.effectsLeft < 0) return
     const drawn = this.#world.isScheduled ? 0 : this.#world.draws.next(`compact ${this.id}`)
     const syncs = 1 + Math.floor(compactSyncsMax * drawn)
-    this.node.disk.compact(this.#world.written(snapshot), keepFrom, syncs)
+    this.node.disk.compact(this.#world.toStored(snapshot), keepFrom, syncs)
     this.#saved(snapshot, keepFrom)
   }
 
   #saved(snapshot: unknown, keepFrom: number): void {
-    const world = this.#world
-    world.trace.add(
-      world.now,
-      world.steps,
-      rows.save,
-      this.node.index,
-      -1,
-      world.cause,
-      '',
-      keepFrom,
-      snapshot,
-    )
+    this.#world.record(rows.save, this.node.index, '', keepFrom, snapshot)
   }
 
-  /** The process has finished: it ends once all that it wrote by now is durable. */
+  /** Called when the process has shut down. It exits once its writes so far are durable. */
   finished(): void {
     this.finishedWrites ??= this.node.disk.writes
   }
 
   mark(name: string, data?: unknown): void {
     if (this.effectsLeft < 0) return
-    this.#world.marked(this.node, name, data)
+    this.#world.recordMark(this.node, name, data)
   }
 }

@@ -3,7 +3,7 @@ import { rangesInOrder } from '../swarm-pool.ts'
 import { type TaskExecutor, withFailure } from '../swarm-task.ts'
 import type { Campaign } from './records.ts'
 
-/** The maximum number of ranges in flight, and so of threads that one campaign can keep busy. */
+/** The maximum number of ranges in flight, which also limits the threads that one campaign can keep busy. */
 const rangesAhead = 1024
 
 /**
@@ -15,7 +15,7 @@ const rangesAhead = 1024
 export class Coordinator {
   readonly #executor: TaskExecutor
   /** One for each failure, in their order. */
-  readonly #shrinkings: Promise<void>[] = []
+  readonly #shrinkTasks: Promise<void>[] = []
   #campaign: Campaign
 
   constructor(campaign: Campaign, executor: TaskExecutor) {
@@ -30,27 +30,32 @@ export class Coordinator {
   /** Resolves when nothing is left to do. Rejects with the error of a task. */
   async run(): Promise<void> {
     const { plan, report: done } = this.#campaign
-    const left = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
+    const remaining = { firstSeed: plan.firstSeed + done.runs, runs: plan.runs - done.runs }
     this.#shrinkNew()
-    const ranges = rangesInOrder(this.#executor, { ...plan, ...left, goesOn: true, rangesAhead })
+    const ranges = rangesInOrder(this.#executor, {
+      ...plan,
+      ...remaining,
+      goesOn: true,
+      rangesAhead,
+    })
     for await (const { report, failures } of ranges) {
       const before = this.#campaign
       this.#campaign = {
         ...before,
         report: { ...mergeSwarms(before.report, report), violation: undefined },
-        failures: failures.reduce(withFailure, before.failures),
+        failures: failures.reduce((all, one) => withFailure(all, one), before.failures),
       }
       this.#shrinkNew()
     }
-    await Promise.all(this.#shrinkings)
+    await Promise.all(this.#shrinkTasks)
   }
 
   #shrinkNew(): void {
-    while (this.#shrinkings.length < this.#campaign.failures.length) {
-      const shrinking = this.#shrink(this.#shrinkings.length)
+    while (this.#shrinkTasks.length < this.#campaign.failures.length) {
+      const task = this.#shrink(this.#shrinkTasks.length)
       // The search continues, and `run` throws this error at its end.
-      shrinking.catch(() => {})
-      this.#shrinkings.push(shrinking)
+      task.catch(() => {})
+      this.#shrinkTasks.push(task)
     }
   }
 
@@ -61,7 +66,7 @@ export class Coordinator {
     const shrunk = await this.#executor.shrink({ type: 'shrink', link, cause })
     if (shrunk === null) return
     const failures = this.#campaign.failures.map((one, at) =>
-      at === index ? { ...one, ...shrunk, isShrunk: true } : one,
+      at === index ? { ...one, ...shrunk, zh: shrunk.zh, isShrunk: true } : one,
     )
     this.#campaign = { ...this.#campaign, failures }
   }

@@ -4,7 +4,7 @@ import { counted } from '@lockstep/process/internal'
 import { decodeLink, swarmVerdict } from '@lockstep/sim'
 import { faultRows } from '../fault-rows.ts'
 import { pageUrl } from '../page-url.ts'
-import { document, say, table } from '../terminal/output.ts'
+import { labelled, printJson, printTable } from '../terminal/output.ts'
 import type { Campaign } from './records.ts'
 import type { Results } from './results.ts'
 
@@ -75,7 +75,7 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
   if (json === true) {
     const failures = card.failures.map((one) => ({ ...one, scenario: decodeLink(one.link) }))
     const seconds = campaign.elapsedMs / 1000
-    document({ ...card, verdict, steps, operations, seconds, faults, failures })
+    printJson({ ...card, verdict, steps, operations, seconds, faults, failures })
     return
   }
   const rows = [
@@ -88,10 +88,10 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       : [['Unknown', `${counted(unknown.runs, 'run')}: ${unknown.text}`]]),
     ['Speed', `${card.runsPerSecond} runs per second`],
     ...faultRows(campaign.report),
-    ...card.marks.map(({ mark, count }, index) => [
-      index === 0 ? 'Marks' : '',
-      `${mark}: ${count || 'never'}`,
-    ]),
+    ...labelled(
+      'Marks',
+      card.marks.map(({ mark, count }) => `${mark}: ${count || 'never'}`),
+    ),
     ...card.failures.flatMap(({ by, cause, count, firstSeed, text, link, isShrunk }) => [
       ['Failure', `${by}: ${cause}`],
       ['', `${counted(count, 'run')}, first at seed ${firstSeed}${isShrunk ? '' : ', not shrunk'}`],
@@ -99,5 +99,5 @@ export function printStatus(campaign: Campaign, { json }: { readonly json?: bool
       ['', pageUrl(link)],
     ]),
   ]
-  for (const line of table(rows)) say(line)
+  printTable(rows)
 }

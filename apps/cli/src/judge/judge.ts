@@ -11,9 +11,9 @@ import {
 import { isolationLevels } from '@lockstep/check/isolation'
 import { messageOf } from '@lockstep/process/async'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { wholeNumber } from '../terminal/arguments.ts'
-import { say } from '../terminal/output.ts'
-import { exit, UsageError } from '../terminal/usage.ts'
+import { integerBetween } from '../terminal/arguments.ts'
+import { printLine } from '../terminal/output.ts'
+import { exitByVerdict, UsageError } from '../terminal/usage.ts'
 import type { Job, Outcome } from './judge-worker.ts'
 
 interface JudgeOptions extends Omit<ModelOptions, 'initial'> {
@@ -63,7 +63,7 @@ export function addJudge(program: Command): void {
     .option(
       '--steps-max <steps>',
       'how long to search; by default 10000000, and 1000 more for each operation',
-      wholeNumber(1, 1e12),
+      integerBetween(1, 1e12),
     )
     .option(
       '--ignore-fields <names>',
@@ -101,10 +101,9 @@ async function judge(path: string, given: JudgeOptions): Promise<void> {
     wantsPage: html !== undefined,
   })
   if (outcome.is === 'refused') throw new UsageError(outcome.text, { cause: outcome.stack })
-  say(outcome.text)
+  printLine(outcome.text)
   if (html !== undefined) await writePage(html, outcome.page)
-  const codes = { holds: exit.expected, violated: exit.unexpected, unknown: exit.undecided }
-  process.exitCode = codes[outcome.is]
+  process.exitCode = exitByVerdict[outcome.is]
 }
 
 /**
@@ -158,5 +157,5 @@ function initial(text: string): { readonly value: Value } {
 function total(text: string): bigint | number {
   if (/^-?\d{1,100}$/.test(text)) return BigInt(text)
   if (/^-?[\d.]{1,16}$/.test(text) && Number.isFinite(Number(text))) return Number(text)
-  throw new InvalidArgumentError('Give a whole number, or a decimal with at most 15 digits.')
+  throw new InvalidArgumentError('Give an integer, or a decimal with at most 15 digits.')
 }

@@ -1,15 +1,15 @@
 /** Writes a human-readable line to stdout. */
-export function say(line = ''): void {
+export function printLine(line = ''): void {
   process.stdout.write(`${line}\n`)
 }
 
 /** Writes a diagnostic line to stderr, where it does not mix with results. */
-export function note(line: string): void {
+export function printDiagnostic(line: string): void {
   process.stderr.write(`${line}\n`)
 }
 
 /** Writes the one JSON document of a command that was called with `--json`. */
-export function document(value: unknown): void {
+export function printJson(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value, null, 2)}\n`)
 }
 
@@ -37,4 +37,13 @@ export function table(rows: readonly (readonly string[])[]): string[] {
       .join('  ')
       .trimEnd(),
   )
+}
+
+export function printTable(rows: readonly (readonly string[])[]): void {
+  for (const line of table(rows)) printLine(line)
+}
+
+/** One table row for each line, with the label in the first. */
+export function labelled(label: string, lines: readonly string[]): string[][] {
+  return lines.map((line, index) => [index === 0 ? label : '', line])
 }

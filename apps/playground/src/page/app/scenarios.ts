@@ -9,8 +9,6 @@ import type { App } from './context.ts'
 import type { Model } from './model.ts'
 import { saveFile } from './save-file.ts'
 
-const seeds = 2 ** 32
-
 /**
  * Opens an address: the home page, an experiment, or the scenario of a link. The workbench without a run
  * opens the first experiment.
@@ -86,7 +84,7 @@ export async function openFile(model: Model, file: File): Promise<void> {
 
 /** Saves the scenario of the run as a JSON file, with its guide, so that a teacher can change both. */
 export function saveScenario(model: Model): void {
-  const opened = model.run()?.opening.scenario
+  const opened = model.run()?.header.scenario
   if (opened === undefined) return
   const guide = opened.guide ?? writtenGuide(model)
   const scenario = guide === undefined ? opened : { ...opened, guide }
@@ -118,7 +116,7 @@ export function change(model: Model, by: Partial<Scenario>): void {
 /** Runs the same scenario with another seed. */
 export function newSeed(model: Model): void {
   const [seed = 0] = crypto.getRandomValues(new Uint32Array(1))
-  change(model, { seed: seed % seeds })
+  change(model, { seed })
 }
 
 /** Enables or disables a deliberate bug. */
@@ -131,7 +129,7 @@ export function toggleFlaw(model: Model, flaw: string): void {
 
 /** The title of the run: that of its experiment, or of its lab. */
 export function runTitle(model: Model): string | undefined {
-  const { lab, guide } = model.run()?.opening.scenario ?? {}
+  const { lab, guide } = model.run()?.header.scenario ?? {}
   if (guide !== undefined) return guide.title
   const card = model.experiment()
   if (card !== undefined) return titleOf(model, card)
@@ -147,7 +145,7 @@ export function titleOf(model: Model, { id }: ExperimentCard): string {
 /** Whether the run's scenario differs from its experiment's. */
 export function isEdited(model: Model): boolean {
   const card = model.experiment()
-  const scenario = model.run()?.opening.scenario
+  const scenario = model.run()?.header.scenario
   return (
     card?.kind === 'simulated' &&
     scenario !== undefined &&
@@ -158,7 +156,7 @@ export function isEdited(model: Model): boolean {
 /** Whether the run differs from its experiment by more than its knobs, so that the guide no longer describes it. */
 export function isOffGuide(model: Model): boolean {
   const card = model.experiment()
-  const scenario = model.run()?.opening.scenario
+  const scenario = model.run()?.header.scenario
   if (card?.kind !== 'simulated' || scenario === undefined || model.isSwitching()) return false
   return canonical(withKnobsOf(card.scenario, scenario, card.staging)) !== canonical(scenario)
 }

@@ -1,15 +1,15 @@
 import { type Knob, knobPosition, type KnobWords, type Scenario, withKnob } from '@lockstep/sim'
 import { createMemo, createSignal, createUniqueId, For, Index, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { createStrips, type Strip } from '../app/strips.ts'
+import { createKnobVerdicts, type KnobVerdicts } from '../app/knob-verdicts.ts'
 import { texts } from '../texts.ts'
 import { GuideText } from '../guide-text/guide-text.tsx'
 
 /** The experiment's adjustable parameters, with the verdict for each value. */
 export function Knobs(): JSX.Element {
   const { model, guide } = useApp()
-  const scenario = createMemo((): Scenario | undefined => model.run()?.opening.scenario)
-  const stripOf = createStrips(model, guide.knobs, scenario)
+  const scenario = createMemo((): Scenario | undefined => model.run()?.header.scenario)
+  const verdictsOf = createKnobVerdicts(model, guide.knobs, scenario)
   const turn = async (knob: Knob, position: number): Promise<void> => {
     const { at } = model.player.moment
     const step = guide.steps()[guide.index()]?.id
@@ -26,7 +26,7 @@ export function Knobs(): JSX.Element {
               knob={knob}
               words={words()}
               position={knobPosition(scenario() as Scenario, knob)}
-              strip={stripOf(knob)}
+              strip={verdictsOf(knob)}
               turn={(position) => void turn(knob, position)}
             />
           )}
@@ -40,7 +40,7 @@ interface KnobProps {
   knob: Knob
   words: KnobWords
   position: number
-  strip: Strip
+  strip: KnobVerdicts
   turn: (position: number) => void
 }
 
@@ -79,13 +79,13 @@ function KnobView(props: KnobProps): JSX.Element {
 
 function Slider(props: KnobProps & { label: string }): JSX.Element {
   /** The slider's position during a drag. The run updates on release. */
-  const [held, setHeld] = createSignal<number>()
+  const [dragged, setDragged] = createSignal<number>()
   const textAt = (position: number): string => {
     const value = props.knob.values.at(position)
     return `${typeof value === 'number' ? texts.count(value) : ''} ${props.words.unit ?? ''}`.trim()
   }
   const shown = (): string =>
-    props.position < 0 && held() === undefined ? '' : textAt(held() ?? props.position)
+    props.position < 0 && dragged() === undefined ? '' : textAt(dragged() ?? props.position)
   const red = (): readonly string[] =>
     props.strip.flatMap((is, i) => (is === 'violated' ? [textAt(i)] : []))
   return (
@@ -100,9 +100,9 @@ function Slider(props: KnobProps & { label: string }): JSX.Element {
         value={props.position}
         aria-labelledby={props.label}
         aria-valuetext={shown()}
-        onInput={(event) => setHeld(Number(event.currentTarget.value))}
+        onInput={(event) => setDragged(Number(event.currentTarget.value))}
         onChange={(event) => {
-          setHeld(undefined)
+          setDragged(undefined)
           props.turn(Number(event.currentTarget.value))
         }}
       />

@@ -41,7 +41,7 @@ export function Timeline(): JSX.Element {
       end: runEnd(model),
       findings: findings(),
       messages: view.spaceTime(),
-      pinned: selection?.kind === 'message' ? selection.row : undefined,
+      selectedRow: selection?.kind === 'message' ? selection.row : undefined,
       operation: selection?.kind === 'operation' ? selection.id : undefined,
     })
   }
@@ -68,7 +68,7 @@ export function Timeline(): JSX.Element {
 function runEnd(model: Model): number {
   const run = model.run()
   if (run === undefined) return 1
-  const { world, scenario } = run.opening
+  const { world, scenario } = run.header
   if (world === 'live' || model.recording.judged() !== undefined)
     return Math.max(run.trace.end, model.player.moment.at)
   return Math.max(run.trace.end, (scenario.healMs + scenario.quietMs) * 1000)
