@@ -27,6 +27,13 @@ const recordings = new WeakMap<HistoryFile, Recording>()
  * Reads Jepsen's EDN or `history.txt`, elle-cli's JSON, or JSON Lines with one `HistoryEvent` in each line.
  * `text` is the whole text, or its chunks.
  *
+ * Integers and decimals stay exact, and a keyword equals its name. Balances and counter values may be numbers in
+ * strings. Any other value, key or id that occurs both as a string and in another type is refused.
+ *
+ * `:node`, `:thread`, `:op-index`, `:latency`, `:error`, `:exception`, `:debug` and `:comment` are skipped.
+ * `ignoreFields` also takes `index`, `time`, `key`, `final?`, a transaction's `f`, and `op.NAME` in Lockstep's
+ * format. A transaction's `:f` is `txn`, `read`, `write`, `append`, or one other name in the whole file.
+ *
  * @throws `HistoryFileError` with the line of the first error.
  */
 export async function readHistory(

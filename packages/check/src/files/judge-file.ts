@@ -25,6 +25,15 @@ const ignorableFields: readonly string[] = [
 /**
  * Checks a history file against a model.
  *
+ * A read is invoked with nil, 0, `""` or an empty collection. An update responds with nil, true, `OK`, its own
+ * value or a positive number; `write` also with the previous value, and `add` with the total or the set. `cas`
+ * responds with always `FROM` or always `TO` instead of a number, or false if it did not swap. Anything else may
+ * mean a failure, and is refused.
+ *
+ * A violation must also stand if an `:ok` read without a value (or with nil and an `:error`) has an unknown
+ * outcome, if an `:info`, `write` or `add` wrote the unexpected value that it returned, and if in `history.txt`
+ * each client's last read after the last `add` is final.
+ *
  * @throws `HistoryFileError` if an event does not fit the model, and `InvalidOptionError` if an option does
  * not.
  */

@@ -87,7 +87,10 @@ export function requestBody<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async (exchange) => validated(schema, await exchange.readBody()))
 }
 
-/** The fields of a form, validated by a schema. A repeated field is an array, and an upload is a `File`. */
+/**
+ * The fields of a form, validated by a schema. A repeated field is an array, and an upload is a `File`. A
+ * URL-encoded form may name a `charset`, such as GBK; a multipart form must be UTF-8, like a query.
+ */
 export function requestForm<T>(schema: StandardSchema<T>): Argument<T> {
   return new Argument(async ({ request }) => validated(schema, await formOf(request)))
 }

@@ -2,7 +2,10 @@
 
 import { type GivenHeaders, type Head, mergeHeads } from './headers.ts'
 
-/** A body with its status and headers. */
+/**
+ * A body with its status and headers. A `content-type` header chooses the converter. Otherwise `Accept` does, and
+ * the response has `Vary: Accept`. A bigint in JSON becomes a string.
+ */
 export class ResponseEntity {
   readonly status: number
   readonly body: unknown

@@ -43,6 +43,10 @@ type Send = (response: WebAnswer) => Promise<void> | undefined
 /**
  * Adapts a dispatcher to a `node:http` request listener.
  *
+ * A streamed body is always closed, even if it is not sent or the client disconnects. A failure before its first
+ * chunk gives status 500, or that of a `ResponseStatusError`, and a later one drops the connection. The head of a
+ * `text/event-stream` is sent at once.
+ *
  * @example
  * createServer(requestListener(context.getBean(DispatcherServlet))).listen(8080)
  */

@@ -31,6 +31,12 @@ export interface JoiningService {
  * methods join it. Other requests are handled as usual. Coordinators send their phase-two requests to
  * `orderPath`.
  *
+ * The service votes when the handler returns. A streamed body or a timer runs later, so a transactional method is
+ * refused there, unless it is `requires-new` or `not-supported`. An interceptor's `preHandle`, `postHandle` and
+ * `afterCompletion`, exception handlers and views run outside of the caller's transaction. A method that would
+ * begin its own there must be `requires-new` or read-only. An ORM's plain statements commit by themselves there, as
+ * does all work in the server's `around` and in the destructors of request beans.
+ *
  * @throws {InvalidOptionError} if that is not a path.
  */
 export function joinCallers<T>(

@@ -8,7 +8,13 @@ import type { MadeSingleton, SmartInitializingSingleton } from '../ioc/callbacks
 import { TransactionError } from './transaction-error.ts'
 import type { TransactionAttributes, Transactions } from './transactions.ts'
 
-/** Marks methods that run in a transaction: `transactional.on(Orders, 'place', {})`. */
+/**
+ * Marks methods that run in a transaction: `transactional.on(Orders, 'place', {})`.
+ *
+ * A generator may join a transaction but not begin one, because its body runs after it has returned. A lazy
+ * singleton's timers do not belong to the transaction that created it, and singletons are created outside of global
+ * transactions.
+ */
 export const transactional: Annotation<TransactionAttributes> = new Annotation('transactional')
 
 /**

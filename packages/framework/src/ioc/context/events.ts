@@ -1,7 +1,10 @@
 import { EventBus, type Unsubscribe } from '@lockstep/patterns/behavioral/observer'
 import { type BeanClass, Token } from '../bean-type.ts'
 
-/** Receives the events of one class and its subclasses. */
+/**
+ * Receives the events of one class and its subclasses. A listener bean is created for the first event of any class,
+ * because only the bean knows its `eventType`.
+ */
 export interface ApplicationListener {
   readonly eventType: BeanClass<object>
   onApplicationEvent(event: object): void | Promise<void>
