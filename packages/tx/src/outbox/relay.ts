@@ -25,10 +25,7 @@ export interface RelayOptions {
   readonly deadLettered?: (error: unknown, message: OutgoingMessage) => void
   /** The timeout of one `publish` call. Default: 30 s. */
   readonly publishTimeoutMs?: Milliseconds
-  /**
-   * The pause after an empty outbox. The pauses after failures begin with it, and double. Default: 200 ms. They end
-   * at 30 s.
-   */
+  /** The pause after an empty outbox, and the first backoff, which doubles up to 30 s. Default: 200 ms. */
   readonly pauseMs?: Milliseconds
   readonly clock?: InterruptibleClock
 }

@@ -49,8 +49,12 @@ export function RunFacts(): JSX.Element {
 function CopyHash(props: { hash: string | undefined }): JSX.Element {
   const { model } = useApp()
   const copy = async (hash: string): Promise<void> => {
-    await navigator.clipboard.writeText(hash)
-    model.notices.show(texts.rail.hashCopied)
+    try {
+      await navigator.clipboard.writeText(hash)
+      model.notices.show(texts.rail.hashCopied)
+    } catch {
+      model.notices.show(texts.share.copyFailed(hash), 'error')
+    }
   }
   return (
     <Show when={props.hash}>
