@@ -5,8 +5,8 @@ import { isMember } from './configuration.ts'
 import type { ClusterIdentity } from './cluster-identity.ts'
 import type { MarkContext } from './marks.ts'
 import type { Members, PeerMessage } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
-import type { PersistentState } from './persistent-state.ts'
 import type { Refusal } from './refusals.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
@@ -42,23 +42,14 @@ export class Admission {
   readonly #reported = new Set<NodeId>()
   readonly #termJumps: Leaps
 
-  constructor(
-    context: Runtime,
-    rules: Rules,
-    parts: {
-      readonly persistent: PersistentState
-      readonly identity: ClusterIdentity
-      readonly replication: Replication
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#rules = rules
+  constructor(parts: NodeParts, replication: Replication) {
+    this.#context = parts.context
+    this.#rules = parts.rules
     this.#identity = parts.identity
-    this.#replication = parts.replication
+    this.#replication = replication
     this.#state = parts.state
-    this.#termJumps = new Leaps(context, rules)
-    this.secondCluster = new SplitBrainGuard(context, parts.persistent, parts.identity, parts.state)
+    this.#termJumps = new Leaps(parts.context, parts.rules)
+    this.secondCluster = new SplitBrainGuard(parts)
   }
 
   /** Why a message is rejected; `undefined` if it is admitted. */

@@ -1,8 +1,8 @@
 import { assert, type NodeId, type RecoveredState } from '@lockstep/process'
 import type { Entry } from './command.ts'
-import { Compaction, type SnapshotDisk } from './compaction.ts'
-import type { RaftConfig } from './config.ts'
+import { Compaction } from './compaction.ts'
 import type { ClientResult } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState, WalEntry } from './persistent-state.ts'
 import type { Replica } from './replica.ts'
@@ -33,21 +33,12 @@ export class Commitment {
   #applied: LogIndex = noIndex
   #results: Applied[] = []
 
-  constructor(
-    context: SnapshotDisk,
-    config: RaftConfig,
-    parts: {
-      readonly persistent: PersistentState
-      readonly replica: Replica
-      readonly replication: Replication
-      readonly state: NodeState
-    },
-  ) {
+  constructor(parts: NodeParts, replication: Replication) {
     this.#persistent = parts.persistent
     this.#replica = parts.replica
-    this.#replication = parts.replication
+    this.#replication = replication
     this.#state = parts.state
-    this.#compaction = new Compaction(context, config, parts)
+    this.#compaction = new Compaction(parts)
   }
 
   /** Everything up to here is committed, as far as this node knows. */

@@ -18,6 +18,7 @@ import type { Context, NodeId } from '@lockstep/process'
 import { type RaftConfig, logBytesMaxOf } from './config.ts'
 import type { MarkContext } from './marks.ts'
 import type { RaftMessage } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState, WalEntry } from './persistent-state.ts'
 import type { Replica } from './replica.ts'
@@ -33,7 +34,7 @@ import { SnapshotAssembly } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
 /** The part of the runtime that writes snapshots. */
-export type SnapshotDisk = Pick<
+type SnapshotDisk = Pick<
   Context<RaftMessage, WalEntry, SavedSnapshot>,
   'saveSnapshot' | 'compact' | 'savesIterators'
 > &
@@ -58,21 +59,13 @@ export class Compaction {
   readonly #appliedBytes = { sinceTaken: 0, sinceWritten: 0 }
   #assembly: SnapshotAssembly | undefined
 
-  constructor(
-    context: SnapshotDisk,
-    config: RaftConfig,
-    parts: {
-      readonly persistent: PersistentState
-      readonly replica: Replica
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#config = config
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
     this.#state = parts.state
     this.#replica = parts.replica
     this.#persistent = parts.persistent
-    this.#interval = config.snapshotEntries
+    this.#interval = parts.config.snapshotEntries
   }
 
   /** The newest snapshot that was taken or installed here. */

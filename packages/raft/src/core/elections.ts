@@ -16,6 +16,7 @@ import type { LastLeader } from './last-leader.ts'
 import { markLostQuorum } from './lost-quorum.ts'
 import type { MarkContext } from './marks.ts'
 import type { PreVote, RequestPreVote, RequestVote, TimeoutNow, Vote } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import { Ballot } from './ballot.ts'
 import type { Rules } from './rules.ts'
@@ -59,20 +60,10 @@ export class Elections {
   /** The term in which the connection to a leader closed last. */
   #disconnectTerm: Term | undefined
 
-  constructor(
-    context: Runtime,
-    config: RaftConfig,
-    rules: Rules,
-    parts: {
-      readonly contact: ContactTracker
-      readonly identity: ClusterIdentity
-      readonly lastLeader: LastLeader
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
     this.#contact = parts.contact
     this.#identity = parts.identity
     this.#lastLeader = parts.lastLeader

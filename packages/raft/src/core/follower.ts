@@ -15,6 +15,7 @@ import type {
   LeaderConfirmed,
   SnapshotResult,
 } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Rules } from './rules.ts'
@@ -36,22 +37,12 @@ export class Follower {
   /** The id of this blank disk. After a restart it has another one, and the leader admits it again. */
   #diskId: number | undefined
 
-  constructor(
-    context: Runtime,
-    rules: Rules,
-    parts: {
-      readonly persistent: PersistentState
-      readonly commitment: Commitment
-      readonly membership: Membership
-      readonly identity: ClusterIdentity
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#rules = rules
+  constructor(parts: NodeParts, commitment: Commitment, membership: Membership) {
+    this.#context = parts.context
+    this.#rules = parts.rules
     this.#persistent = parts.persistent
-    this.#commitment = parts.commitment
-    this.#membership = parts.membership
+    this.#commitment = commitment
+    this.#membership = membership
     this.#identity = parts.identity
     this.#state = parts.state
   }

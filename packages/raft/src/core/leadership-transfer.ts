@@ -5,6 +5,7 @@ import { isVoter } from './configuration.ts'
 import type { ContactTracker } from './contact.ts'
 import type { MarkContext } from './marks.ts'
 import type { TimeoutNow } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { Progress } from './progress.ts'
 import type { Replication } from './replication.ts'
@@ -35,18 +36,12 @@ export class LeadershipTransfer {
   #durable = 0
   #advancedAt: Milliseconds = 0
 
-  constructor(
-    context: Runtime,
-    config: RaftConfig,
-    contact: ContactTracker,
-    replication: Replication,
-    state: NodeState,
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#contact = contact
+  constructor(parts: NodeParts, replication: Replication) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#contact = parts.contact
     this.#replication = replication
-    this.#state = state
+    this.#state = parts.state
   }
 
   /** The next leader; `undefined` without a transfer. */

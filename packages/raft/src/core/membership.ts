@@ -43,6 +43,7 @@ import {
 import type { ContactTracker } from './contact.ts'
 import type { LastLeader } from './last-leader.ts'
 import type { MarkContext } from './marks.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
@@ -71,22 +72,12 @@ export class Membership {
   #settled: LogIndex | undefined
   #planned: Configuration | undefined
 
-  constructor(
-    context: Runtime,
-    config: RaftConfig,
-    rules: Rules,
-    parts: {
-      readonly contact: ContactTracker
-      readonly lastLeader: LastLeader
-      readonly replication: Replication
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
+  constructor(parts: NodeParts, replication: Replication) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
     this.#contact = parts.contact
-    this.#replication = parts.replication
+    this.#replication = replication
     this.#lastLeader = parts.lastLeader
     this.#state = parts.state
   }

@@ -95,25 +95,21 @@ export class Raft implements NodeState {
     const persistent = new PersistentState(context, this.log)
     const contact = new ContactTracker(context, config.electionTimeoutMinMs)
     const lastLeader = new LastLeader(context.id, rules, persistent, this)
-    const base = { persistent, contact, lastLeader, replica, state: this }
-    const replication = new Replication(context, config, rules, base)
+    const base = { context, config, rules, persistent, replica, state: this }
     const identity = new ClusterIdentity(context, config, { ...base, limits: replica.settings })
-    const transfer = new LeadershipTransfer(context, config, contact, replication, this)
-    const parts = { ...base, replication, identity, transfer }
-    const commitment = new Commitment(context, config, parts)
-    const membership = new Membership(context, config, rules, parts)
+    const parts = { ...base, contact, lastLeader, identity }
     this.#persistent = persistent
     this.#contact = contact
-    this.#replication = replication
     this.#identity = identity
-    this.#transfer = transfer
-    this.#commitment = commitment
-    this.#membership = membership
-    this.admission = new Admission(context, rules, parts)
-    this.#elections = new Elections(context, config, rules, parts)
+    this.#replication = new Replication(parts)
+    this.#transfer = new LeadershipTransfer(parts, this.#replication)
+    this.#commitment = new Commitment(parts, this.#replication)
+    this.#membership = new Membership(parts, this.#replication)
+    this.admission = new Admission(parts, this.#replication)
+    this.#elections = new Elections(parts)
     this.#forwarded = new ForwardedReads(context, rules, this, config.electionTimeoutMinMs)
-    this.#reads = new Reads(context, config, rules, parts)
-    this.#follower = new Follower(context, rules, { ...parts, commitment, membership })
+    this.#reads = new Reads(parts, this.#replication, this.#transfer)
+    this.#follower = new Follower(parts, this.#commitment, this.#membership)
   }
 
   get term(): Term {

@@ -32,6 +32,7 @@ import type { ContactTracker } from './contact.ts'
 import type { LeadershipTransfer } from './leadership-transfer.ts'
 import type { Mark } from './marks.ts'
 import type { ConfirmLeader, LeaderConfirmed, ReadIndex, ReadIndexResult } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { Replication } from './replication.ts'
 import type { Rules } from './rules.ts'
@@ -78,23 +79,13 @@ export class Reads {
   /** No other leader can be elected before this, unless this one transferred leadership. */
   #leaseEnd: Milliseconds = 0
 
-  constructor(
-    context: Runtime,
-    config: RaftConfig,
-    rules: Rules,
-    parts: {
-      readonly contact: ContactTracker
-      readonly replication: Replication
-      readonly transfer: LeadershipTransfer
-      readonly state: NodeState
-    },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
+  constructor(parts: NodeParts, replication: Replication, transfer: LeadershipTransfer) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
     this.#contact = parts.contact
-    this.#replication = parts.replication
-    this.#transfer = parts.transfer
+    this.#replication = replication
+    this.#transfer = transfer
     this.#state = parts.state
   }
 

@@ -19,12 +19,12 @@ import type { LastLeader } from './last-leader.ts'
 import { markLostQuorum } from './lost-quorum.ts'
 import type { MarkContext } from './marks.ts'
 import type { AppendEntries, AppendResult, InstallSnapshot, SnapshotResult } from './messages.ts'
-import type { NodeState } from './node-state.ts'
+import type { NodeParts } from './node-parts.ts'
 import { Progress, type WindowLimits } from './progress.ts'
 import type { Replica } from './replica.ts'
 import { retainedBase } from './retention.ts'
 import type { Rules } from './rules.ts'
-import { probeChunkOf, type Snapshot } from './snapshot.ts'
+import { probeChunkOf } from './snapshot.ts'
 import { SnapshotTransfer } from './snapshot-transfer.ts'
 import { asIndex, type LogIndex, noIndex } from './term.ts'
 
@@ -61,7 +61,7 @@ export class Replication {
   readonly #contact: ContactTracker
   readonly #lastLeader: LastLeader
   readonly #replica: Pick<Replica, 'format' | 'limits' | 'machine'>
-  readonly #state: NodeState & { readonly snapshot: Snapshot | undefined }
+  readonly #state: NodeParts['state']
   readonly #disks = new FollowerDisks()
   #followers: readonly Progress[] = []
   /** The last batch sent. Another follower at the same index gets the same object. */
@@ -76,23 +76,13 @@ export class Replication {
   #hasUnsent = false
   #isTimerSet = false
 
-  constructor(
-    context: Runtime,
-    config: RaftConfig,
-    rules: Rules,
-    parts: {
-      readonly contact: ContactTracker
-      readonly lastLeader: LastLeader
-      readonly replica: Pick<Replica, 'format' | 'limits' | 'machine'>
-      readonly state: NodeState & { readonly snapshot: Snapshot | undefined }
-    },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
     this.#limits = {
-      messagesMax: config.inFlightMessagesMax,
-      bytesMax: config.inFlightBytesMax,
+      messagesMax: parts.config.inFlightMessagesMax,
+      bytesMax: parts.config.inFlightBytesMax,
     }
     this.#contact = parts.contact
     this.#replica = parts.replica

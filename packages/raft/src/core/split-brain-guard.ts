@@ -10,6 +10,7 @@ import { type Configuration, isVoter } from './configuration.ts'
 import type { ClusterIdentity } from './cluster-identity.ts'
 import type { MarkContext } from './marks.ts'
 import type { Members, PeerMessage } from './messages.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import { noIndex } from './term.ts'
@@ -23,16 +24,11 @@ export class SplitBrainGuard {
   readonly #identity: ClusterIdentity
   readonly #state: NodeState
 
-  constructor(
-    context: Runtime,
-    persistent: PersistentState,
-    identity: ClusterIdentity,
-    state: NodeState,
-  ) {
-    this.#context = context
-    this.#persistent = persistent
-    this.#identity = identity
-    this.#state = state
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#persistent = parts.persistent
+    this.#identity = parts.identity
+    this.#state = parts.state
   }
 
   /**

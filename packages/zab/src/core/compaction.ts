@@ -1,5 +1,6 @@
 import type { ZabConfig } from './config.ts'
 import type { NodeContext } from './node-context.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { Replica } from './replica.ts'
 import type { Storage } from './storage.ts'
 
@@ -23,15 +24,11 @@ export class Compaction {
   /** How many transactions were applied since the in-memory history was last trimmed. */
   #sinceTrim = 0
 
-  constructor(
-    context: Pick<NodeContext, 'mark'>,
-    config: ZabConfig,
-    { storage, replica }: { readonly storage: Storage; readonly replica: Replica },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#storage = storage
-    this.#replica = replica
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#storage = parts.storage
+    this.#replica = parts.replica
   }
 
   /**

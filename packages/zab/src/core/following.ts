@@ -4,9 +4,10 @@ import type { Channel } from './channel.ts'
 import type { ZabConfig } from './config.ts'
 import { clusterIdOf } from './epoch-state.ts'
 import type { Position } from './history.ts'
-import type { ExitReason, Components } from './leading.ts'
+import type { ExitReason } from './leading.ts'
 import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { IncomingState, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import { NonTxnOutcomes } from './non-txn-outcomes.ts'
@@ -53,23 +54,17 @@ export class Following {
   #earlyCommit = 0
   #needsSnapshot: boolean
 
-  constructor(
-    context: NodeContext,
-    config: ZabConfig,
-    rules: Rules,
-    { storage, replica, epochJumps }: Components,
-    { channel, needsSnapshot }: { readonly channel: Channel; readonly needsSnapshot: boolean },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
-    this.#storage = storage
-    this.#replica = replica
-    this.#epochJumps = epochJumps
+  constructor(parts: NodeParts, channel: Channel, needsSnapshot: boolean) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
+    this.#storage = parts.storage
+    this.#replica = parts.replica
+    this.#epochJumps = parts.epochJumps
     this.channel = channel
     this.#needsSnapshot = needsSnapshot
-    this.#committed = replica.applied.index
-    channel.send({ type: 'FollowerInfo', ...storage.memory })
+    this.#committed = parts.replica.applied.index
+    channel.send({ type: 'FollowerInfo', ...parts.storage.memory })
   }
 
   /** The commit index, as far as this server knows. */

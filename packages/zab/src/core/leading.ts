@@ -8,6 +8,7 @@ import { resetForEpoch, type Follower, type FollowerView, viewOfFollower } from 
 import { awaitsObservers, clusterIdOf, observerHistoryReason } from './epoch-state.ts'
 import type { AckEpoch, FollowerInfo, Packet, RefusalCode, Request } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
+import type { NodeParts } from './node-parts.ts'
 import { Proposer } from './proposer.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
@@ -24,13 +25,6 @@ export type Phase = 'discovery' | 'synchronization' | 'broadcast'
 
 /** Why a server must stop following or leading; `undefined` if it can continue. */
 export type ExitReason = string | undefined
-
-/** The server components that leaders and followers use. */
-export interface Components {
-  readonly storage: Storage
-  readonly replica: Replica
-  readonly epochJumps: Leaps
-}
 
 /** The LEADING state, including discovery and synchronization. */
 export class Leading {
@@ -61,22 +55,17 @@ export class Leading {
   /** When the epoch ran out of zxid counters. */
   #exhaustedAt: Milliseconds | undefined
 
-  constructor(
-    context: NodeContext,
-    config: ZabConfig & ZabOptions,
-    rules: Rules,
-    { storage, replica, epochJumps }: Components,
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
-    this.#storage = storage
-    this.#replica = replica
-    this.#epochJumps = epochJumps
-    this.#proposer = new Proposer(context, config, rules, { storage, replica })
-    this.#isBootstrap = clusterIdOf(storage.memory) === null
-    this.#phaseAt = context.elapsed()
-    this.#committed = replica.applied.index
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
+    this.#storage = parts.storage
+    this.#replica = parts.replica
+    this.#epochJumps = parts.epochJumps
+    this.#proposer = new Proposer(parts)
+    this.#isBootstrap = clusterIdOf(parts.storage.memory) === null
+    this.#phaseAt = parts.context.elapsed()
+    this.#committed = parts.replica.applied.index
   }
 
   /** The commit index when this leader was established. Once that is applied, it may serve clients. */

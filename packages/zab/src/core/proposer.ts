@@ -2,6 +2,7 @@ import { assert, type NodeId } from '@lockstep/process'
 import { Backlog } from './backlog.ts'
 import type { ZabConfig } from './config.ts'
 import type { NodeContext } from './node-context.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { NonTxnOutcome } from './non-txn-outcomes.ts'
@@ -40,19 +41,14 @@ export class Proposer {
   /** Whether the machine may have operations that are due. */
   #isDue = false
 
-  constructor(
-    context: NodeContext,
-    config: ZabConfig,
-    rules: Rules,
-    { storage, replica }: { readonly storage: Storage; readonly replica: Replica },
-  ) {
-    this.#context = context
-    this.#config = config
-    this.#rules = rules
-    this.#storage = storage
-    this.#replica = replica
-    this.#backlog = new Backlog(config)
-    this.#pauses = new PauseDetector(config.tickMs)
+  constructor(parts: NodeParts) {
+    this.#context = parts.context
+    this.#config = parts.config
+    this.#rules = parts.rules
+    this.#storage = parts.storage
+    this.#replica = parts.replica
+    this.#backlog = new Backlog(parts.config)
+    this.#pauses = new PauseDetector(parts.config.tickMs)
   }
 
   /** Whether another zxid is available. */

@@ -25,7 +25,7 @@ import { areSameVoters, isMember, type ZabConfig, type ZabOptions } from './conf
 import { decideTimer, Election, voteTimer } from './election.ts'
 import { Following } from './following.ts'
 import { clusterIdOf } from './epoch-state.ts'
-import { type ExitReason, Leading, type Components } from './leading.ts'
+import { type ExitReason, Leading } from './leading.ts'
 import type {
   Link,
   ChannelMessage,
@@ -35,6 +35,7 @@ import type {
   Vote,
 } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
+import type { NodeParts } from './node-parts.ts'
 import type { Delivered, Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { NonTxnOutcome } from './non-txn-outcomes.ts'
@@ -55,9 +56,8 @@ export class Zab {
   readonly election: Election
   readonly #context: NodeContext
   readonly #config: ZabConfig & ZabOptions
-  readonly #rules: Rules
   readonly #replica: Replica
-  readonly #epochJumps: Leaps
+  readonly #parts: NodeParts
   readonly #compaction: Compaction
   /** The current role; `undefined` while LOOKING. */
   #role: Leading | Following | undefined
@@ -77,11 +77,11 @@ export class Zab {
   ) {
     this.#context = context
     this.#config = config
-    this.#rules = rules
     this.#replica = replica
-    this.#epochJumps = new Leaps(context, rules)
+    const epochJumps = new Leaps(context, rules)
     this.storage = new Storage(context, config.voters)
-    this.#compaction = new Compaction(context, config, { storage: this.storage, replica })
+    this.#parts = { context, config, rules, storage: this.storage, replica, epochJumps }
+    this.#compaction = new Compaction(this.#parts)
     this.election = new Election(context, config, rules)
     // Incarnation numbers restart after disk loss, so each incarnation starts at a random offset.
     const first = Math.floor((context.random('channels') * channelsMax) / 2)
@@ -235,10 +235,6 @@ export class Zab {
     return this.#config.voters.includes(this.#context.id)
   }
 
-  get #components(): Components {
-    return { storage: this.storage, replica: this.#replica, epochJumps: this.#epochJumps }
-  }
-
   #startElection(): void {
     const { currentEpoch: epoch, history, memory } = this.storage
     const { zxid } = history.last
@@ -255,7 +251,7 @@ export class Zab {
     this.#context.mark('chose a leader', { leader, round: this.election.round })
     this.#context.setTimer(tickTimer, this.#config.tickMs)
     if (leader === this.#context.id) {
-      this.#role = new Leading(this.#context, this.#config, this.#rules, this.#components)
+      this.#role = new Leading(this.#parts)
       if (this.#isRetired) this.#role.retire()
       // A sole voter is a quorum by itself.
       this.#leaveRole(this.#role.begin())
@@ -263,8 +259,7 @@ export class Zab {
       return
     }
     const channel = this.#open(leader, 0)
-    const link = { channel, needsSnapshot: this.#needsSnapshot }
-    this.#role = new Following(this.#context, this.#config, this.#rules, this.#components, link)
+    this.#role = new Following(this.#parts, channel, this.#needsSnapshot)
   }
 
   /** Leaves the leader, or stops leading, and looks for a leader again. */
