@@ -16,7 +16,7 @@ import type { SessionId } from '../znode.ts'
 import { backoffMs, ClientConnection, type OutgoingRequest } from './connection.ts'
 import type { Listeners } from './listeners.ts'
 import { validateRequest } from './validate.ts'
-import type { ConnectionState } from './options.ts'
+import type { TreeClientOptions } from './options.ts'
 import {
   failed,
   isTransient,
@@ -35,15 +35,7 @@ const messageBytes = 256 * 1024
 const inFlightBytesMax = 4 * 1024 * 1024
 
 /** The options of a client, with their defaults. */
-export interface SessionSettings {
-  readonly nodes: readonly NodeId[]
-  readonly sessionTimeoutMs: Milliseconds
-  readonly timeoutMs: Milliseconds
-  readonly attemptTimeoutMs: Milliseconds
-  readonly secret: string
-  readonly credentials: readonly string[]
-  readonly onStateChange: (state: ConnectionState) => void
-}
+export type SessionSettings = Required<Omit<TreeClientOptions, 'signal' | 'onError'>>
 
 /** Called with a request's outcome, before any later event. */
 type OnOutcome = (outcome: TreeOutcome<TreeResponse>) => void

@@ -59,48 +59,38 @@ const keepAlive: Implementation = {
   open: ({ member }, channel) => new KeepAlives(member, channel),
 }
 
-/** The gRPC service and method, the stem of the message names, the implementation, and the JSON paths. */
-const table: readonly (readonly [string, string, Implementation, ...string[]])[] = [
-  ['KV/Range', 'Range', unaryMethod(unary.range), 'kv/range'],
-  ['KV/Put', 'Put', unaryMethod(unary.put), 'kv/put'],
-  ['KV/DeleteRange', 'DeleteRange', unaryMethod(unary.deleteRange), 'kv/deleterange'],
-  ['KV/Txn', 'Txn', unaryMethod(unary.txn), 'kv/txn'],
-  ['KV/Compact', 'Compaction', unaryMethod(unary.compact), 'kv/compaction'],
-  ['Watch/Watch', 'Watch', watch, 'watch'],
-  ['Lease/LeaseGrant', 'LeaseGrant', unaryMethod(unary.grant), 'lease/grant'],
-  [
-    'Lease/LeaseRevoke',
-    'LeaseRevoke',
-    unaryMethod(unary.revoke),
-    'lease/revoke',
-    'kv/lease/revoke',
-  ],
-  ['Lease/LeaseKeepAlive', 'LeaseKeepAlive', keepAlive, 'lease/keepalive'],
+/** The gRPC service and method, the implementation, and the JSON paths. */
+const table: readonly (readonly [string, Implementation, ...string[]])[] = [
+  ['KV/Range', unaryMethod(unary.range), 'kv/range'],
+  ['KV/Put', unaryMethod(unary.put), 'kv/put'],
+  ['KV/DeleteRange', unaryMethod(unary.deleteRange), 'kv/deleterange'],
+  ['KV/Txn', unaryMethod(unary.txn), 'kv/txn'],
+  ['KV/Compact', unaryMethod(unary.compact), 'kv/compaction'],
+  ['Watch/Watch', watch, 'watch'],
+  ['Lease/LeaseGrant', unaryMethod(unary.grant), 'lease/grant'],
+  ['Lease/LeaseRevoke', unaryMethod(unary.revoke), 'lease/revoke', 'kv/lease/revoke'],
+  ['Lease/LeaseKeepAlive', keepAlive, 'lease/keepalive'],
   [
     'Lease/LeaseTimeToLive',
-    'LeaseTimeToLive',
     unaryMethod(unary.timeToLive),
     'lease/timetolive',
     'kv/lease/timetolive',
   ],
-  [
-    'Lease/LeaseLeases',
-    'LeaseLeases',
-    unaryMethod(unary.leases),
-    'lease/leases',
-    'kv/lease/leases',
-  ],
-  ['Cluster/MemberList', 'MemberList', unaryMethod(unary.memberList), 'cluster/member/list'],
-  ['Maintenance/Status', 'Status', unaryMethod(unary.status), 'maintenance/status'],
-  ['Maintenance/Alarm', 'Alarm', unaryMethod(unary.alarm), 'maintenance/alarm'],
-  ['Auth/AuthStatus', 'AuthStatus', unaryMethod(unary.authStatus), 'auth/status'],
+  ['Lease/LeaseLeases', unaryMethod(unary.leases), 'lease/leases', 'kv/lease/leases'],
+  ['Cluster/MemberList', unaryMethod(unary.memberList), 'cluster/member/list'],
+  ['Maintenance/Status', unaryMethod(unary.status), 'maintenance/status'],
+  ['Maintenance/Alarm', unaryMethod(unary.alarm), 'maintenance/alarm'],
+  ['Auth/AuthStatus', unaryMethod(unary.authStatus), 'auth/status'],
 ]
 
 const byGrpcPath = new Map<string, Method>()
 const byJsonPath = new Map<string, Method>()
-for (const [path, stem, implementation, ...jsonPaths] of table) {
+for (const [path, implementation, ...jsonPaths] of table) {
+  const name = path.slice(path.indexOf('/') + 1)
+  // etcd names the messages after their method, with one exception.
+  const stem = name === 'Compact' ? 'Compaction' : name
   const [request, response] = [new Codec(`${stem}Request`), new Codec(`${stem}Response`)]
-  const method = { name: path.slice(path.indexOf('/') + 1), request, response, ...implementation }
+  const method = { name, request, response, ...implementation }
   byGrpcPath.set(`/etcdserverpb.${path}`, method)
   for (const one of jsonPaths) byJsonPath.set(`/v3/${one}`, method).set(`/v3beta/${one}`, method)
 }

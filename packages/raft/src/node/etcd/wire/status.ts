@@ -25,30 +25,8 @@ export class StatusError extends Error {
   }
 }
 
-type EtcdErrorCode =
-  | 'compacted'
-  | 'future-revision'
-  | 'ttl-too-large'
-  | 'lease-not-found'
-  | 'lease-exists'
-  | 'empty-key'
-  | 'key-not-found'
-  | 'value-provided'
-  | 'lease-provided'
-  | 'duplicate-key'
-  | 'too-many-operations'
-  | 'too-large'
-  | 'invalid-sort'
-  | 'no-auth'
-  | 'no-space'
-  | 'overloaded'
-  | 'timeout'
-  | 'not-leader'
-  | 'dropped'
-  | 'closed'
-
 /** etcd's errors by our codes. Clients recognize an error by its exact text. */
-const etcdErrors: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> = {
+const etcdErrors = {
   compacted: ['outOfRange', 'mvcc: required revision has been compacted'],
   'future-revision': ['outOfRange', 'mvcc: required revision is a future revision'],
   'ttl-too-large': ['outOfRange', 'too large lease TTL'],
@@ -69,7 +47,9 @@ const etcdErrors: Readonly<Record<EtcdErrorCode, readonly [CodeName, string]>> =
   'not-leader': ['unavailable', 'no leader'],
   dropped: ['unavailable', 'leader changed'],
   closed: ['unavailable', 'server stopped'],
-}
+} as const
+
+type EtcdErrorCode = keyof typeof etcdErrors
 
 /** The error that etcd gives for one of our codes. */
 export function etcdError(code: EtcdErrorCode): StatusError {
