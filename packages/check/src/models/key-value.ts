@@ -36,20 +36,7 @@ export const keyValue: Model<KvOp, KvValue, string | null> = {
   partition: { noun: 'key', of: ({ key }) => key },
   effect: effectOf,
   overwrites: {
-    result(op) {
-      switch (op.type) {
-        case 'get':
-          return undefined
-        case 'put':
-          return op.value
-        case 'delete':
-          return null
-        case 'cas':
-          return op.to
-        default:
-          return unreachable(op)
-      }
-    },
+    result: valueWrittenBy,
     isBlind: (op, outcome) => op.type === 'put' || (op.type === 'delete' && !outcome.known),
   },
   needs: { reads: kvReads, writes: kvWrites },
@@ -88,10 +75,13 @@ export function kvReads(op: KvOp, response: KvValue): readonly Cell[] {
 
 /** The cells that an operation may write. */
 export function kvWrites(op: KvOp): readonly Cell[] {
-  const { key } = op
-  if (op.type === 'get') return []
-  if (op.type === 'delete') return [{ key, value: null }]
-  return [{ key, value: op.type === 'put' ? op.value : op.to }]
+  return op.type === 'get' ? [] : [{ key: op.key, value: valueWrittenBy(op) }]
+}
+
+function valueWrittenBy(op: KvOp): string | null | undefined {
+  if (op.type === 'get') return undefined
+  if (op.type === 'delete') return null
+  return op.type === 'put' ? op.value : op.to
 }
 
 type Response = KvValue | { readonly type: 'value'; readonly value: unknown }

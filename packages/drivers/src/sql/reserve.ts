@@ -11,6 +11,7 @@
 import { Cancellation, type Milliseconds, systemClock } from '@lockstep/process'
 import { hasMethods } from '../methods.ts'
 import { CommonDriver } from './common-driver.ts'
+import { connectionOf } from './connections.ts'
 import type { SqlConnection, SqlDriver } from './port.ts'
 import { type SqlClient, sqlDriver } from './sql-driver.ts'
 import { unwrappedDriver } from './client-proxy.ts'
@@ -85,21 +86,17 @@ class Reserve {
   async connect(): Promise<SqlConnection> {
     const open = (this.#open ??= { pool: this.#clonePool(), users: 0 })
     open.users++
-    let isReleased = false
     const releasePool = (): void => {
-      if (isReleased) return
-      isReleased = true
       if (--open.users > 0) return
       this.#open = undefined
       open.pool.end(() => undefined)
     }
     try {
       const connection = await sqlDriver(open.pool as object as SqlClient).connect()
-      const release = (isBroken?: boolean): void => {
+      return connectionOf(connection, connection.client, (isBroken) => {
         connection.release(isBroken)
         releasePool()
-      }
-      return { ...connection, release }
+      })
     } catch (error) {
       releasePool()
       throw error
