@@ -28,51 +28,27 @@ type Around = Pick<Advice, 'around'>
 function interceptorsOf(advice: Advice): readonly Around[] {
   const interceptors: Interceptor[] = []
   if (advice.before !== undefined)
-    interceptors.push((call, proceed) =>
-      andThen(
-        () => advice.before?.(call),
-        () => proceed(),
-      ),
-    )
+    interceptors.push((call, proceed) => whenDone(advice.before?.(call), () => proceed()))
   if (advice.after !== undefined) {
     interceptors.push((call, proceed) =>
       andThen(
-        () => proceed(),
-        (result) =>
-          andThen(
-            () => advice.after?.(call),
-            () => result,
-          ),
-        (error) =>
-          andThen(
-            () => advice.after?.(call),
-            () => raise(error),
-          ),
+        proceed,
+        (result) => whenDone(advice.after?.(call), () => result),
+        (error) => whenDone(advice.after?.(call), () => raise(error)),
       ),
     )
   }
   if (advice.afterReturning !== undefined) {
     interceptors.push((call, proceed) =>
-      andThen(
-        () => proceed(),
-        (result) =>
-          andThen(
-            () => advice.afterReturning?.(call, result),
-            () => result,
-          ),
-      ),
+      andThen(proceed, (result) => whenDone(advice.afterReturning?.(call, result), () => result)),
     )
   }
   if (advice.afterThrowing !== undefined) {
     interceptors.push((call, proceed) =>
       andThen(
-        () => proceed(),
+        proceed,
         (result) => result,
-        (error) =>
-          andThen(
-            () => advice.afterThrowing?.(call, error),
-            () => raise(error),
-          ),
+        (error) => whenDone(advice.afterThrowing?.(call, error), () => raise(error)),
       ),
     )
   }
@@ -137,6 +113,11 @@ function andThen(
     return onError(error)
   }
   return result instanceof Promise ? result.then(onResult, onError) : onResult(result)
+}
+
+/** Runs `rest` after an advice, and waits only if the advice returned a promise. */
+function whenDone(returned: unknown, rest: () => unknown): unknown {
+  return returned instanceof Promise ? returned.then(rest) : rest()
 }
 
 function raise(error: unknown): never {

@@ -4,15 +4,18 @@ import type { Cache } from './cache.ts'
 
 /** Keeps the `sizeMax` most recently used keys. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function lruCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
-  return evicting(delegate, new KeyQueue(sizeMax), true)
+  return evicting(delegate, sizeMax, true)
 }
 
 /** Keeps the `sizeMax` most recently added keys. @throws {InvalidOptionError} if `sizeMax` is below 1. */
 export function fifoCache<V>(delegate: Cache<V>, sizeMax: number): Cache<V> {
-  return evicting(delegate, new KeyQueue(sizeMax), false)
+  return evicting(delegate, sizeMax, false)
 }
 
-function evicting<V>(delegate: Cache<V>, keys: KeyQueue, isRenewedByUse: boolean): Cache<V> {
+function evicting<V>(delegate: Cache<V>, sizeMax: number, isRenewedByUse: boolean): Cache<V> {
+  if (!(sizeMax >= 1)) throw new InvalidOptionError(`sizeMax must be at least 1, not ${sizeMax}`)
+  // In insertion order. A key that is added again keeps its position.
+  const keys = new Set<string>()
   return {
     get(key) {
       if (isRenewedByUse && keys.delete(key)) keys.add(key)
@@ -20,7 +23,9 @@ function evicting<V>(delegate: Cache<V>, keys: KeyQueue, isRenewedByUse: boolean
     },
     async put(key, value) {
       if (isRenewedByUse) keys.delete(key)
-      const evicted = keys.add(key)
+      keys.add(key)
+      const evicted = keys.size > sizeMax ? [keys.values().next().value as string] : []
+      for (const old of evicted) keys.delete(old)
       await Promise.all([delegate.put(key, value), ...evicted.map((old) => delegate.remove(old))])
     },
     remove(key) {
@@ -31,33 +36,6 @@ function evicting<V>(delegate: Cache<V>, keys: KeyQueue, isRenewedByUse: boolean
       keys.clear()
       return delegate.clear()
     },
-  }
-}
-
-/** Keys in insertion order. */
-class KeyQueue {
-  readonly #keys = new Set<string>()
-  readonly #sizeMax: number
-
-  constructor(sizeMax: number) {
-    if (!(sizeMax >= 1)) throw new InvalidOptionError(`sizeMax must be at least 1, not ${sizeMax}`)
-    this.#sizeMax = sizeMax
-  }
-
-  /** Returns the eldest key if it was evicted. An existing key keeps its position. */
-  add(key: string): readonly string[] {
-    if (this.#keys.add(key).size <= this.#sizeMax) return []
-    const [eldest = key] = this.#keys
-    this.#keys.delete(eldest)
-    return [eldest]
-  }
-
-  delete(key: string): boolean {
-    return this.#keys.delete(key)
-  }
-
-  clear(): void {
-    this.#keys.clear()
   }
 }
 
