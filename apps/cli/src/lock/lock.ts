@@ -120,7 +120,7 @@ async function openWithRetry(
     try {
       return await openLocks(address, connectOptions)
     } catch (cause) {
-      const error = storeFailure('the store of the locks cannot be used', cause)
+      const error = storeFailure('the lock store cannot be used', cause)
       const pauseMs = backoffMs({ firstMs: 100, longestMs: 1_000 }, retries, Math.random())
       if (error.kind !== 'unavailable' || performance.now() + pauseMs > untilMs) throw error
       await sleep(pauseMs)

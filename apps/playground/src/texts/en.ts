@@ -57,7 +57,7 @@ export const en = {
   share: {
     copyLink: 'Copy link to this run',
     copied: 'Link copied. It opens the same run for everybody.',
-    copyFailed: (link: string) => `The browser refused to copy. The link: ${link}`,
+    copyFailed: (value: string) => `The browser refused to copy. Copy it yourself: ${value}`,
     copyTraced: 'Copy link to this experiment',
     save: 'Save scenario as a file',
     open: 'Open a scenario file…',

@@ -67,7 +67,7 @@ export const zh: Texts = {
   share: {
     copyLink: '复制这次运行的链接',
     copied: '链接已复制。任何人打开它，看到的都是同一次运行。',
-    copyFailed: (link) => `浏览器拒绝了复制。链接是：${link}`,
+    copyFailed: (value) => `浏览器拒绝了复制，请手动复制：${value}`,
     copyTraced: '复制这个实验的链接',
     save: '把场景保存为文件',
     open: '打开场景文件…',

@@ -42,10 +42,10 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
     await page.getByText(en.stage.startingProcesses).waitFor({ state: 'detached' })
 
     // On the ring, or in whatever picture the lesson has chosen.
-    const victim = (life: string) =>
+    const victim = (status: string) =>
       page
         .locator(
-          `[data-node="${last}"][data-state="${life}"], [data-participant="${last}"][data-life="${life}"]`,
+          `[data-node="${last}"][data-state="${status}"], [data-participant="${last}"][data-status="${status}"]`,
         )
         .first()
     await victim('up').click({ button: 'right' })

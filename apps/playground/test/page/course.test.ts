@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { labs, tracedAreas } from '../../src/areas.ts'
 import { chapters, coreLessons, nextLesson } from '../../src/page/app/course.ts'
 import { progressText, readProgress } from '../../src/page/app/progress-file.ts'
-import { openQuestions, taughtQuestions } from '../../src/page/review/question.ts'
+import { openQuestions, unlockedQuestions } from '../../src/page/review/question.ts'
 import { questions, questionsAmong } from '../../src/page/review/questions.ts'
 import { experimentCards, wordsIn } from '../../src/session/cards.ts'
 
@@ -87,7 +87,7 @@ describe('the review', () => {
 
   test('asks about an optional lesson only once that is finished, or its question was missed', () => {
     const held = (finished: string[], wrong: string[]) => {
-      const taught = taughtQuestions(all, new Set(finished), new Set(wrong))
+      const taught = unlockedQuestions(all, new Set(finished), new Set(wrong))
       return all.filter((question) => !taught.includes(question)).map(({ id }) => id)
     }
     expect(held([], [])).toEqual(['cycles', 'propagation', 'suspension'])

@@ -1,10 +1,6 @@
+import type { AsyncVariable } from '@lockstep/process/internal'
 import { expect, test, vi } from 'vitest'
-import {
-  type AsyncVariable,
-  asyncVariable,
-  CallVariable,
-  requireAsyncVariable,
-} from '../../src/ioc/async-variable.ts'
+import { asyncVariable, CallVariable, requireAsyncVariable } from '../../src/ioc/async-variable.ts'
 
 const kinds = {
   'of the platform': asyncVariable<string>(),

@@ -97,7 +97,7 @@ function Goals(props: Omit<Props, 'source'>): JSX.Element {
       <ul>
         <For each={props.card.goals}>
           {({ id }) => (
-            <li data-standing={stateOf(id)}>
+            <li data-grade={stateOf(id)}>
               <span aria-hidden="true">{{ met: '✓', missed: '✕', open: '·' }[stateOf(id)]}</span>
               {wordsOf(props.card).goals[id]}
             </li>

@@ -65,7 +65,7 @@ export function StepQuestion(): JSX.Element {
       <button
         type="button"
         class="button choice"
-        data-standing={stateOf()}
+        data-grade={stateOf()}
         aria-pressed={guide.answer() === props.choice}
         onClick={() => guide.choose(props.choice)}
       >

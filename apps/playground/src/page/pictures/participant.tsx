@@ -26,10 +26,10 @@ export function Participant(props: {
         type="button"
         class="participant"
         classList={{
-          pointed: view.screen() === 'lesson' && guide.targets().includes(props.participant.id),
+          highlighted: view.screen() === 'lesson' && guide.targets().includes(props.participant.id),
         }}
         data-participant={props.participant.id}
-        data-life={props.participant.status}
+        data-status={props.participant.status}
         aria-haspopup="menu"
         style={props.style}
         onClick={open}

@@ -110,12 +110,12 @@ function Picture(props: { kind: PictureKind; setup: PictureSetup; isMain: boolea
   onCleanup(model.frames.paint(() => setExact(player.moment)))
   const perFrameInput = (): PictureInput => ({ ...props.setup, moment: exact() })
   const throttledInput = (): PictureInput => ({ ...props.setup, moment: player.shown() })
-  const isPointed = (): boolean =>
+  const isHighlighted = (): boolean =>
     view.screen() === 'lesson' && !props.isMain && guide.targets().includes('logs')
   return (
     <div
       class="picture"
-      classList={{ pointed: isPointed() }}
+      classList={{ highlighted: isHighlighted() }}
       data-kind={props.kind}
       role="group"
       aria-label={texts.pictures.kinds[props.kind]}

@@ -21,7 +21,7 @@ export interface ReviewQuestion extends Readonly<Record<Language, QuestionWords>
  * The questions that a quiz may ask. Those on an optional lesson appear once it is finished, or if they were
  * missed before.
  */
-export function taughtQuestions(
+export function unlockedQuestions(
   questions: readonly ReviewQuestion[],
   finished: ReadonlySet<string>,
   wrong: ReadonlySet<string>,

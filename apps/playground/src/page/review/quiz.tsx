@@ -103,7 +103,7 @@ function Turn(props: {
           <button
             type="button"
             class="button large choice"
-            data-standing={stateOf(choice)}
+            data-grade={stateOf(choice)}
             disabled={chosen() !== undefined}
             onClick={() => choose(choice)}
           >

@@ -3,7 +3,7 @@ import { useApp } from '../app/context.ts'
 import { chapters } from '../app/course.ts'
 import { Link } from '../parts/link.tsx'
 import { texts } from '../texts.ts'
-import { taughtQuestions } from './question.ts'
+import { unlockedQuestions } from './question.ts'
 import { questions, questionsAmong } from './questions.ts'
 import { Quiz } from './quiz.tsx'
 import { Sheet } from './sheet.tsx'
@@ -27,7 +27,7 @@ export function Review(): JSX.Element {
             <>
               <h1>{texts.course.quizOf(texts.course.chapters[id])}</h1>
               <Quiz
-                questions={taughtQuestions(questions[id], finished.ids(), answered.wrong.ids())}
+                questions={unlockedQuestions(questions[id], finished.ids(), answered.wrong.ids())}
                 chapter={id}
               />
             </>

@@ -1,6 +1,6 @@
 /** The canvas colours and fonts of the current theme. */
 export interface CanvasTheme {
-  readonly ground: string
+  readonly background: string
   readonly panel: string
   readonly raised: string
   readonly line: string
@@ -26,7 +26,7 @@ export function readCanvasTheme(): CanvasTheme {
   const style = getComputedStyle(document.documentElement)
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
   return {
-    ground: read('ground'),
+    background: read('background'),
     panel: read('panel'),
     raised: read('raised'),
     line: read('line'),

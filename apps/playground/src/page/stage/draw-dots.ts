@@ -41,7 +41,7 @@ export function drawDots(
     for (const { x, y, heading, flight } of same)
       traceGlyph(context, flight.glyph?.shape ?? 'disc', x, y, heading, sizePx)
     context.lineWidth = 1
-    context.strokeStyle = theme.ground
+    context.strokeStyle = theme.background
     if (!isCrowded) context.stroke()
     context.fillStyle = colour
     context.fill()
@@ -80,7 +80,7 @@ export function drawDotLabels(
   context.textBaseline = 'middle'
   context.lineJoin = 'round'
   context.lineWidth = 4
-  context.strokeStyle = theme.ground
+  context.strokeStyle = theme.background
   context.fillStyle = theme.text
   for (const { x, y, text } of captions.all) {
     context.strokeText(text, x + widthOf(text) / 2, y)

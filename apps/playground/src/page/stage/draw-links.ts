@@ -99,7 +99,7 @@ function drawLinkFaults(
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   const width = context.measureText(text).width + 8
-  context.fillStyle = theme.ground
+  context.fillStyle = theme.background
   context.fillRect(x - width / 2, y - 8, width, 16)
   context.fillStyle = theme.text2
   context.fillText(text, x, y)

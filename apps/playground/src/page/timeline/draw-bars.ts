@@ -81,7 +81,7 @@ function drawLabels(
       const end = x2 === lastEnd ? x2 : right - padding
       const x = Math.max(scale.left, Math.min(x1, end - width))
       const below = y + height + textHeight / 2 + 3
-      context.fillStyle = theme.ground
+      context.fillStyle = theme.background
       context.fillRect(x - 1, below - textHeight / 2 - 1, width + 2, textHeight + 2)
       context.fillStyle = theme.violation
       context.fillText(operation.text, x, below)

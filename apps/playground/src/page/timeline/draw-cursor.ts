@@ -13,7 +13,7 @@ export function drawCursor(
   const right = scale.left + scale.width
   const x = Math.round(Math.max(scale.left, Math.min(right, toX(scale, at)))) + 0.5
   context.globalAlpha = 0.5
-  context.fillStyle = theme.ground
+  context.fillStyle = theme.background
   context.fillRect(x, 0, width - x, height)
   context.globalAlpha = 1
   context.strokeStyle = theme.text

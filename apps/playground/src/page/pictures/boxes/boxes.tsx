@@ -31,7 +31,7 @@ function CardView(props: { card: Card; isBrief: boolean }): JSX.Element {
   return (
     <div
       class="holder"
-      data-life={props.card.status}
+      data-status={props.card.status}
       style={{ '--epoch': epochVariable(props.card.colour) }}
     >
       <Participant participant={props.card} />

@@ -77,7 +77,7 @@ function Line(props: { line: LogLine; progress: FollowerLog | undefined }): JSX.
     return props.progress?.next === column ? 'next' : undefined
   }
   return (
-    <div class="log" role="row" data-life={props.line.status}>
+    <div class="log" role="row" data-status={props.line.status}>
       <span role="rowheader">
         <Participant participant={props.line} />
       </span>
