@@ -20,7 +20,7 @@ export const field = {
   why: 13,
 } as const
 
-/** Finds the fields of one event after another on a tape. */
+/** Finds the fields of one event after another on a tape, which encodes values as tagged 32-bit words. */
 export class EventFields {
   /** The offset of each field's value, or 0, which holds nil. */
   readonly offsets: Int32Array = new Int32Array(Object.keys(field).length)

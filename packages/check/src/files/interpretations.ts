@@ -38,6 +38,7 @@ function rowsOf(calls: CallTable, isWanted: (row: number) => boolean): readonly 
 /** Treats reads without a value as indeterminate: the value may be an omitted null, or never recorded. */
 function withoutEmptyReads({ calls }: Recording): Interpretation | undefined {
   const { tape } = calls
+  // Names are compared by their 32-bit encoding.
   const reads = [tape.wordOf('read'), tape.wordOf('r')]
   const lacksValue = (row: number): boolean => {
     const response = calls.response[row]!

@@ -35,6 +35,7 @@ export function checkByKey(calls: CallTable, model: ObjectModel, options: ModelO
   const { starts, members } = groupsOf(numbers, names.length)
   const guessed = isPaired && options.independent === undefined
   const notes = new Set(guessed ? ['Each value is [key value], so each key was judged alone.'] : [])
+  // Names are compared by their 32-bit encoding.
   const read = calls.tape.wordOf('read')
   const hasFinal = calls.isFinal.some((isFinal, row) => isFinal === 1 && calls.f[row] === read)
   let [violation, unknown]: (Judgement | undefined)[] = []

@@ -59,6 +59,7 @@ export class Admission {
     this.secondCluster.heard(from, message)
     if (!this.#isAllowedSender(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
+    // An implausibly large jump could exhaust the terms.
     if (!this.#termJumps.believes(message.term, this.#state.term)) return 'a leap in terms'
     if (message.type === 'InstallSnapshot' && !isIntact(message)) return 'a damaged snapshot'
     return undefined

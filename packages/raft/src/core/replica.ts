@@ -138,6 +138,7 @@ export class Replica {
   /** Without limits, the configuration tells the older versions apart. */
   #setLimits(limits: ReplicaLimits | undefined, configuration?: Configuration): void {
     this.#limits = limits
+    // Version 1 had no cluster ID (`founding`).
     if (limits !== undefined || configuration === undefined) this.#olderVersion = undefined
     else this.#olderVersion = configuration.founding === undefined ? 1 : 2
     this.#useLimits()

@@ -59,6 +59,7 @@ const configuration = where(
     outgoing: names,
     learners: names,
     addresses: listOf(record({ id: name, address }), 2 * membersMax),
+    // `founding` is the cluster ID.
     founding: optional(positive),
   }),
   ({ voters, learners }) => {

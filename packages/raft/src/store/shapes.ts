@@ -22,6 +22,7 @@ type Keys<T> = readonly KeyOf<T>[]
 
 /** The objects in puts, reads, transactions and snapshots, with their keys in the order of the code. */
 export const storeShapes: Shapes = [
+  // `founding` is the cluster ID.
   ['type', 'session', 'op', 'founding', 'id'] satisfies Keys<ClientRequest>,
   ['client', 'seq', 'received'] satisfies Keys<Session>,
   ['type', 'key', 'value'] satisfies Keys<StoreOp>,

@@ -28,6 +28,7 @@ const watch: Check = oneOfTypes({
     more: optional(listOf(watchedRange, moreMax)),
     filter: watchFilter,
     fromRevision: positive,
+    // `founding` is the cluster ID.
     founding: optional(positive),
     skip: optional(count),
     waitMs: count,

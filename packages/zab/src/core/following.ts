@@ -182,6 +182,7 @@ export class Following {
     if (!this.#rules.isSameEnsemble(clusterIdOf(epochState), clusterId)) {
       return 'its leader belongs to another ensemble'
     }
+    // An implausibly large jump could exhaust the epochs.
     if (!this.#epochJumps.believes(epoch, acceptedEpoch))
       return `it does not believe epoch ${epoch}`
     const isNew = this.#rules.mayAcceptEpoch(epoch, acceptedEpoch)

@@ -285,6 +285,7 @@ export class Leading {
     const { acceptedEpoch, currentEpoch, founding: clusterId } = info
     const own = this.#storage.memory
     const isSame = this.#rules.isSameEnsemble(clusterIdOf(own), clusterIdOf(info))
+    // An implausibly large jump could exhaust the epochs.
     if (!isSame || !this.#epochJumps.believes(acceptedEpoch, own.acceptedEpoch)) {
       this.#context.mark('refused a follower', { follower: follower.id })
       this.close(follower.id)

@@ -57,6 +57,7 @@ const fromServer = oneOfTypes({
   Notification: {
     standing: oneOf('looking', 'following', 'leading', 'observing'),
     round: count,
+    // `founding` is the cluster ID.
     vote: orNull(record({ leader: name, epoch: uint32, zxid, founding: orNull(count) })),
     voters: listOf(name),
   },

@@ -77,7 +77,7 @@ function Entry(props: { card: ChallengeCard }): JSX.Element {
             fallback={card.id === 'blank' ? '+' : cards.indexOf(card) + 1}
           >
             <span aria-hidden="true">✓</span>
-            <span class="for-ears">{texts.challenge.results.passed}</span>
+            <span class="sr-only">{texts.challenge.results.passed}</span>
           </Show>
         </span>
         <span class="what">

@@ -12,7 +12,7 @@ export interface LineNote {
 /** The colours of the lessons' code. */
 const token = (epoch: number): string =>
   `color-mix(in srgb, var(--epoch-${epoch}) 70%, var(--text))`
-const wash = 'color-mix(in srgb, var(--violation) 9%, var(--raised))'
+const errorBackground = 'color-mix(in srgb, var(--violation) 9%, var(--raised))'
 
 const colours = HighlightStyle.define([
   { tag: tags.keyword, color: token(7) },
@@ -29,10 +29,10 @@ const theme = EditorView.theme({
   '.cm-content': { caretColor: 'var(--text)', padding: '8px 0' },
   '.cm-gutters': { border: '0', background: 'var(--raised)', color: 'var(--text-3)' },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '36px', paddingRight: '8px' },
-  '.wrong': { background: wash },
+  '.wrong': { background: errorBackground },
   '.note': {
     padding: '0 12px 4px 22px',
-    background: wash,
+    background: errorBackground,
     color: 'var(--violation)',
     font: '12px / 1.45 var(--sans)',
     whiteSpace: 'pre-wrap',

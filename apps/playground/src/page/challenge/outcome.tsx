@@ -59,9 +59,7 @@ export function Outcome(props: {
       <Show when={goal()}>{(line) => <p>{texts.challenge.missed(line())}</p>}</Show>
       <Show when={verdictOf(report())}>{(line) => <p>{texts.challenge.stop(line())}</p>}</Show>
       {/* The editor shows a note that has a line, for as long as the code is the same. */}
-      <p classList={{ 'for-ears': report().note?.line !== undefined && !props.isStale }}>
-        {note()}
-      </p>
+      <p classList={{ 'sr-only': report().note?.line !== undefined && !props.isStale }}>{note()}</p>
       <Show when={why()}>{(line) => <p class="why">{texts.challenge.stop(line())}</p>}</Show>
       <p class="hint">
         {originOf(report())} {props.attempt.isPictureLost === true && texts.challenge.noPicture}{' '}

@@ -45,9 +45,9 @@ export function Replay(props: {
       if (whole === undefined) return
       // Lanes scroll with the cursor. If only the final reads reveal the violation, show its cause instead.
       const endMs = windowMs[0] + (windowMs[1] - windowMs[0]) * 0.82
-      const isInSight =
+      const isInView =
         row !== undefined && (pictures[0] !== 'lanes' || whole.timeOf(row) <= windowMs[1] * 1000)
-      if (isInSight) model.player.pauseAt(row)
+      if (isInView) model.player.pauseAt(row)
       else model.player.seek(endMs * 1000)
     }),
   )

@@ -40,7 +40,7 @@ export function Workspace(props: { card: ChallengeCard }): JSX.Element {
   return (
     <>
       <Task card={card} source={source} report={current()?.report} />
-      <main class="desk" data-shows-run={current()?.report.recording !== undefined}>
+      <main class="workspace" data-shows-run={current()?.report.recording !== undefined}>
         <div class="sheet">
           <EditorToolbar card={card} source={source} />
           <Show when={source.kind()} keyed>

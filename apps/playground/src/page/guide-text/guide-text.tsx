@@ -36,7 +36,7 @@ function Participant(props: { id: string; name: string }): JSX.Element {
   return (
     <button
       type="button"
-      class="said-node"
+      class="guide-node"
       style={{ '--epoch': epochVariable(summary()?.colour ?? summary()?.epoch) }}
       onClick={() => model.select({ kind: 'node', id: props.id })}
     >
@@ -50,7 +50,7 @@ function Word(props: { text: string; name: string }): JSX.Element {
   const { model } = useApp()
   const entry = () => model.words().glossary?.[props.name]
   return (
-    <button type="button" class="said-word">
+    <button type="button" class="guide-term">
       {props.text}
       <span role="tooltip">{entry()?.text}</span>
     </button>

@@ -45,7 +45,7 @@ function Entry(props: { card: ExperimentCard; number: number }): JSX.Element {
         <span class="number">
           <Show when={finished.ids().has(props.card.id)} fallback={props.number}>
             <span aria-hidden="true">✓</span>
-            <span class="for-ears">{texts.home.done}</span>
+            <span class="sr-only">{texts.home.done}</span>
           </Show>
         </span>
         <span class="what">

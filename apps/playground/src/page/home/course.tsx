@@ -112,7 +112,7 @@ function Lessons(props: { cards: readonly ExperimentCard[] }): JSX.Element {
               <span class="tick">
                 <Show when={finished.ids().has(card.id)}>
                   <span aria-hidden="true">✓</span>
-                  <span class="for-ears">{texts.home.done}</span>
+                  <span class="sr-only">{texts.home.done}</span>
                 </Show>
               </span>
               <span class="what">{titleOf(model, card)}</span>

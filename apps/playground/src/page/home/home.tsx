@@ -53,7 +53,7 @@ export function Home(): JSX.Element {
                   ‹ {texts.course.tabs.map}
                 </Link>
                 <h1>{shown().title}</h1>
-                <div class="ways-in">
+                <div class="quick-starts">
                   <Search />
                 </div>
                 <Area group={shown()} />
@@ -83,7 +83,7 @@ function Overview(): JSX.Element {
     <>
       <h1>{texts.home.title}</h1>
       <p class="lead">{texts.home.lead}</p>
-      <div class="ways-in">
+      <div class="quick-starts">
         <Search />
         <Continue />
         <QuickStarts />

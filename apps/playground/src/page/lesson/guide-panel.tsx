@@ -76,7 +76,7 @@ export function GuidePanel(): JSX.Element {
 function StepButtons(props: { isLast: boolean }): JSX.Element {
   const { guide } = useApp()
   return (
-    <div class="row story-ways">
+    <div class="row story-actions">
       <button
         type="button"
         class="button large"

@@ -35,7 +35,7 @@ export function PlayerBar(): JSX.Element {
       <button type="button" class="button large" onClick={() => player.step(1)}>
         {texts.lesson.step} ›
       </button>
-      <div class="way">
+      <div class="seek-bar">
         <input
           type="range"
           data-testid="scrubber"

@@ -9,7 +9,7 @@ export function RunActions(): JSX.Element {
   const { model, view } = useApp()
   return (
     <Show when={model.run()}>
-      <ul class="deeds">
+      <ul class="run-actions">
         <Show when={isEdited(model)}>
           <li>
             <button

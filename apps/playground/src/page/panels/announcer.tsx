@@ -30,7 +30,7 @@ export function Announcer(): JSX.Element {
   }
   onCleanup(() => clearTimeout(timer))
   return (
-    <div class="for-ears" aria-live="polite">
+    <div class="sr-only" aria-live="polite">
       {announcement()}
     </div>
   )

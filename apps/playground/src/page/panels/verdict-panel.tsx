@@ -28,7 +28,7 @@ export function VerdictPanel(): JSX.Element {
             </p>
             <Expectation is={current().verdict.is} />
             <Show when={current().verdict.is === 'violated'}>
-              <div class="row wrap ways">
+              <div class="row wrap verdict-actions">
                 <button
                   type="button"
                   class="button primary"

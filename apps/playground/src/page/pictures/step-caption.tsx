@@ -18,7 +18,7 @@ export function StepCaption(): JSX.Element {
     return traced === undefined ? caption() : stepText(traced, shown().row)
   }
   return (
-    <p class="telling" data-testid="telling">
+    <p class="step-caption" data-testid="telling">
       <Show when={model.traced() === undefined && shown().row >= 0}>
         <time>{texts.duration(shown().at)}</time>
       </Show>

@@ -58,7 +58,7 @@ function Picture(props: { picture: ClassPicture; width: number }): JSX.Element {
         <For each={layout().links}>{(link) => <Line kind={link.kind} points={link.points} />}</For>
         <For each={layout().boxes}>{(type) => <TypeBox type={type} />}</For>
       </svg>
-      <ul class="for-ears" aria-label={texts.sequence.relations}>
+      <ul class="sr-only" aria-label={texts.sequence.relations}>
         <For each={props.picture.relations}>
           {({ from, kind, to }) => <li>{texts.sequence.relation(from, kind, to)}</li>}
         </For>
@@ -130,7 +130,7 @@ function Line(props: { kind: Relation['kind']; points: Link['points'] }): JSX.El
   const inherits = (): boolean => props.kind === 'extends' || props.kind === 'implements'
   return (
     <g class="relation" data-kind={props.kind}>
-      <path class="way" d={pathData()} />
+      <path class="connector" d={pathData()} />
       <Show when={props.kind === 'has'}>
         <path class="solid" d="M0 0l-6 -3.5l-6 3.5l6 3.5Z" transform={at(0, 1)} />
       </Show>

@@ -37,7 +37,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
     sizes.observe(box)
     onCleanup(() => sizes.disconnect())
   })
-  createEffect(on([row, layout], ([now, placed]) => keepInSight(box, props.run, placed, now)))
+  createEffect(on([row, layout], ([now, placed]) => keepInView(box, props.run, placed, now)))
   return (
     <div
       class="sequence"
@@ -65,7 +65,7 @@ export function Sequence(props: { run: TracedRun }): JSX.Element {
 }
 
 /** Scrolls to the current step. Of a step that is wider than the box, the beginning stays in sight. */
-function keepInSight(box: HTMLElement, run: TracedRun, layout: SequenceLayout, row: number): void {
+function keepInView(box: HTMLElement, run: TracedRun, layout: SequenceLayout, row: number): void {
   const y = layout.rows[row] ?? 0
   // Nothing is drawn below the current step, so scroll it to the bottom edge.
   const lowest = y + belowPx + 3 - (box.clientHeight - layout.headPx)
@@ -200,8 +200,8 @@ function ArrowMark(props: { arrow: Arrow; type: Step['type'] }): JSX.Element {
     const { from, to, y, loops } = props.arrow
     const back = to > from && !loops ? -1 : 1
     if (props.type === 'throw') return `M${to + back * 4} ${y - 4}l8 8m0 -8l-8 8`
-    const wing = `M${to + back * 8} ${y - 4}L${to} ${y}L${to + back * 8} ${y + 4}`
-    return props.type === 'call' ? `${wing}Z` : wing
+    const arrowhead = `M${to + back * 8} ${y - 4}L${to} ${y}L${to + back * 8} ${y + 4}`
+    return props.type === 'call' ? `${arrowhead}Z` : arrowhead
   }
   return (
     <>

@@ -43,13 +43,13 @@ export function describe(
     }
     case 'message': {
       const { flight } = target.dot
-      const fate =
-        flight.fate === 'delivered'
+      const outcome =
+        flight.outcome === 'delivered'
           ? tip.flightTook(flight.endAt - flight.sentAt)
-          : texts.fate[flight.fate]
+          : texts.outcome[flight.outcome]
       return {
         heading: flight.name,
-        lines: [tip.link(flight.from, flight.to), fate],
+        lines: [tip.link(flight.from, flight.to), outcome],
       }
     }
     case 'link': {

@@ -19,6 +19,7 @@ const functions = [null, 'txn', 'read', 'write', 'append']
 export function refuseOtherFunctions(calls: CallTable, { ignoreFields = [] }: ModelOptions): void {
   const names = calls.f.subarray(0, calls.count)
   if (ignoreFields.includes('f') || names.every((name) => name === names[0])) return
+  // Names are compared by their 32-bit encoding.
   const known = functions.map((name) => calls.tape.wordOf(name))
   const row = names.findIndex((name, at) => !known.includes(name) && calls.status[at] !== fail)
   if (row === -1) return
