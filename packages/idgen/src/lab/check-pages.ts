@@ -1,6 +1,6 @@
 import type { History, Verdict } from '@lockstep/process'
 import { leafMax } from './index-pages.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
 /** The total insert cost of one UUID version. */
@@ -22,8 +22,8 @@ export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined
     if (event.type !== 'ok' || event.value.type !== 'inserted' || op?.type !== 'insert') continue
     const { touched } = event.value
     if (op.version === 7 && touched > pagesMax(op.count)) {
-      const message = english.stated({ say: 'too-many-pages', count: op.count, touched })
-      return { is: 'violated', by: 'index pages', ...message, operations: [event.id] }
+      const fact = { say: 'too-many-pages', count: op.count, touched }
+      return verdicts.violated('index pages', fact, [event.id])
     }
     const cost = costs.get(op.version) ?? { inserts: 0, touched: 0 }
     costs.set(op.version, cost)
@@ -38,7 +38,7 @@ export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined
       version,
       pages: (touched / inserts).toFixed(1),
     }))
-  return { is: 'holds', ...english.stated({ say: 'page-costs', costs: pages }) }
+  return verdicts.holds({ say: 'page-costs', costs: pages })
 }
 
 /** The most pages that adjacent keys can touch: half-full ones after splits, plus two partial ones. */

@@ -8,7 +8,7 @@ import type { Judge } from '@lockstep/sim'
 import { SnowflakeLayout } from '../snowflake/layout.ts'
 import { checkPages } from './check-pages.ts'
 import type { IssuedBatch } from './messages.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
 
 /** The lab's checkers, most important first. */
@@ -44,7 +44,7 @@ function checkUniqueness(all: readonly Response[]): Verdict | undefined {
     const duplicates = uniqueness.duplicates()
     if (duplicates > 0) return notUnique(responses, duplicates, uniqueness.count)
   }
-  return count === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'unique', count }) }
+  return count === 0 ? undefined : verdicts.holds({ say: 'unique', count })
 }
 
 /** Reports the first duplicate id, with both responses that contain it. */
@@ -58,12 +58,8 @@ function notUnique(responses: readonly Response[], duplicates: number, count: nu
         continue
       }
       const fact = { ...duplicateFact(before.batch, response.batch), id, duplicates, count }
-      return {
-        is: 'violated',
-        by: 'uniqueness',
-        ...english.stated(fact),
-        operations: [...new Set([before.operation, response.operation])],
-      }
+      const operations = [...new Set([before.operation, response.operation])]
+      return verdicts.violated('uniqueness', fact, operations)
     }
   }
   throw new Error(`${duplicates} duplicates, and no id comes twice`)
@@ -101,20 +97,15 @@ function checkOrder(history: History<IdOp, IdValue>): Verdict | undefined {
     if (last !== undefined || ids.length > 1) count += ids.length
     for (const id of ids.map(BigInt)) {
       if (last !== undefined && id <= last.id) {
-        const message = english.stated({
-          say: 'unordered',
-          node,
-          id: `${id}`,
-          before: `${last.id}`,
-        })
+        const fact = { say: 'unordered', node, id: `${id}`, before: `${last.id}` }
         const operations = [...new Set([last.operation, operation])]
-        return { is: 'violated', by: 'order', ...message, operations }
+        return verdicts.violated('order', fact, operations)
       }
       last = { id, operation }
     }
     if (last !== undefined && last.id > (highest.get(source)?.id ?? -1n)) highest.set(source, last)
   }
-  return count === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'ordered', count }) }
+  return count === 0 ? undefined : verdicts.holds({ say: 'ordered', count })
 }
 
 /** Each id names the worker that made it, and a time that the clock showed while it was made. */
@@ -141,9 +132,5 @@ function checkFields(all: readonly Response[]): Verdict | undefined {
   const verdict = truth.verdict()
   if (verdict.is === 'violated') return { ...verdict, operations: offending.slice(0, 1) }
   if (undecodable === 0) return responses.length === 0 ? undefined : verdict
-  return {
-    is: 'unknown',
-    by: 'field truth',
-    ...english.stated({ say: 'unread-ids', count: undecodable }),
-  }
+  return verdicts.unknown('field truth', { say: 'unread-ids', count: undecodable })
 }

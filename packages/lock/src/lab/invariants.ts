@@ -2,7 +2,7 @@ import type { NodeId, Process } from '@lockstep/process'
 import type { Invariants, InvariantViolation } from '@lockstep/sim'
 import { BoxOffice } from './box-office.ts'
 import type { LockLabConfig } from './config.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 import { PlainOffice } from './textbook/plain-office.ts'
 import type { Attempt } from './observed-store.ts'
 
@@ -40,7 +40,7 @@ export class LockInvariants implements Invariants {
         for (const one of locks) {
           if (one === lock || one.resource !== lock.resource || !one.isHeld()) continue
           const fact = { say: 'two-holders', nodes: [other, id], show: lock.resource }
-          return { invariant: 'one holder', ...english.stated(fact) }
+          return verdicts.broken('one holder', fact)
         }
       }
     }
@@ -56,7 +56,7 @@ export class LockInvariants implements Invariants {
       const overtaken = ahead.find((other) => other.isQueued())?.node
       if (overtaken === undefined) continue
       const fact = { say: 'overtaken', node: id, overtaken, show: attempt.resource }
-      return { invariant: 'fairness', ...english.stated(fact) }
+      return verdicts.broken('fairness', fact)
     }
     return undefined
   }
@@ -67,7 +67,7 @@ export class LockInvariants implements Invariants {
     const first = this.#woken.get(wokenBy) ?? id
     this.#woken.set(wokenBy, first)
     if (first === id) return undefined
-    return { invariant: 'no herd', ...english.stated({ say: 'herd', nodes: [first, id] }) }
+    return verdicts.broken('no herd', { say: 'herd', nodes: [first, id] })
   }
 
   #noteAhead(attempt: Attempt): readonly Attempt[] {

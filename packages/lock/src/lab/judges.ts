@@ -2,7 +2,7 @@
 import type { History, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { noToken, type Show, shows } from './messages.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 import type { LockOp, LockValue } from './work.ts'
 
 /** The lab's checkers, most important first. */
@@ -40,13 +40,13 @@ function checkExclusion(history: History<LockOp, LockValue>): Verdict | undefine
     const name = `${show} ${seat}`
     const before = first.get(name)
     if (before !== undefined) {
-      const message = english.stated({ say: 'sold-twice', seat, show })
-      return { is: 'violated', by: 'exclusion', ...message, operations: [before, operation] }
+      const fact = { say: 'sold-twice', seat, show }
+      return verdicts.violated('exclusion', fact, [before, operation])
     }
     first.set(name, operation)
   }
   if (bookings.length === 0) return undefined
-  return { is: 'holds', ...english.stated({ say: 'exclusive' }) }
+  return verdicts.holds({ say: 'exclusive' })
 }
 
 /** If a sale began after another one of its show had ended, its token must be higher. */
@@ -62,11 +62,11 @@ function checkTokens(history: History<LockOp, LockValue>): Verdict | undefined {
         if (highest === undefined || one.token > highest.token) highest = one
       }
       if (highest === undefined || later.token > highest.token) continue
-      const message = english.stated({ say: 'token-fell', show })
+      const fact = { say: 'token-fell', show }
       const operations = [highest.operation, later.operation]
-      return { is: 'violated', by: 'order of tokens', ...message, operations }
+      return verdicts.violated('order of tokens', fact, operations)
     }
   }
   if (bookings.length === 0) return undefined
-  return { is: 'holds', ...english.stated({ say: 'tokens-rise', sales: bookings.length }) }
+  return verdicts.holds({ say: 'tokens-rise', sales: bookings.length })
 }

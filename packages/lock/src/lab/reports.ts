@@ -1,11 +1,14 @@
 import type { Fact, TraceEvent } from '@lockstep/process'
 import { commonReport, Speaker } from '@lockstep/sim'
+import { VerdictFactory } from '@lockstep/sim/internal'
 import { tokenNumber } from './short-token.ts'
 import { textbookCodes } from './textbook/views.ts'
 import { sentences } from './words/en/sentences.ts'
 
 /** Formats the lab's facts in English. */
 export const english: Speaker = new Speaker({ sentences })
+
+export const verdicts: VerdictFactory = new VerdictFactory(english)
 
 /** The sentence code of each mark. The other marks of ZAB and Raft are reported in their own labs. */
 const codes: ReadonlyMap<string, string> = new Map([

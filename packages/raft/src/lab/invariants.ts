@@ -29,7 +29,7 @@ import type { WalEntry } from '../core/persistent-state.ts'
 import type { Raft } from '../core/raft.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
 import { DiskFaults } from './disk-faults.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 import { digestOf } from './state-digest.ts'
 
 /** The state of a node at the last check. */
@@ -130,7 +130,7 @@ export class RaftInvariants implements Invariants {
       fact = { say: 'restarted-in-earlier-term', node: id, term, before }
     }
     this.#diskTerms.set(id, term)
-    return fact && this.#reportOnce(violationOf('terms never go back on disk', fact))
+    return fact && this.#reportOnce(verdicts.broken('terms never go back on disk', fact))
   }
 
   given(id: NodeId, disk: GivenDisk): void {
@@ -174,7 +174,7 @@ export class RaftInvariants implements Invariants {
 
   #checkTerm(lastCheck: LastCheck, raft: Raft, id: NodeId): InvariantViolation | undefined {
     if (raft.term >= lastCheck.term) return undefined
-    return violationOf('a term never goes back', {
+    return verdicts.broken('a term never goes back', {
       say: 'term-went-back',
       node: id,
       before: lastCheck.term,
@@ -189,7 +189,7 @@ export class RaftInvariants implements Invariants {
     const other = this.#leaders.get(term)
     if (other !== undefined && (other.id !== id || other.raft !== raft)) {
       const say = other.id === id ? 'led-twice' : 'two-leaders'
-      return violationOf('election safety', { say, node: id, other: other.id, term })
+      return verdicts.broken('election safety', { say, node: id, other: other.id, term })
     }
     this.#leaders.set(term, { id, raft })
     if (term > this.#newestTerm) this.#newestTerm = term
@@ -215,7 +215,7 @@ export class RaftInvariants implements Invariants {
       lastCheck.role === 'leader' &&
       lastCheck.term === raft.term
     ) {
-      return violationOf('leader append-only', {
+      return verdicts.broken('leader append-only', {
         say: 'leader-truncated',
         node: id,
         term: raft.term,
@@ -228,7 +228,7 @@ export class RaftInvariants implements Invariants {
       seen.push(entry)
       const differs = this.#differs(entry, previous)
       if (differs !== undefined) {
-        return violationOf('log matching', {
+        return verdicts.broken('log matching', {
           ...differs,
           node: id,
           index: entry.index,
@@ -246,7 +246,7 @@ export class RaftInvariants implements Invariants {
     const { role, term: led, log } = leader.raft
     if (role !== 'leader' || led !== term || log.termAt(cut.index) !== cut.term) return undefined
     const fact = { say: 'needless-truncation', node: id, index: cut.index, term: cut.term }
-    return violationOf('cut at a conflict', { ...fact, leader: leader.id })
+    return verdicts.broken('cut at a conflict', { ...fact, leader: leader.id })
   }
 
   /** Drops the entries that the log has dropped. */
@@ -262,7 +262,7 @@ export class RaftInvariants implements Invariants {
     const applied = this.#applied[base - 1]
     if (applied === undefined || applied.term === baseTerm) return undefined
     const fact = { say: 'compacted-another', node: id, index: base, term: baseTerm }
-    return violationOf('log matching', { ...fact, other: applied.term })
+    return verdicts.broken('log matching', { ...fact, other: applied.term })
   }
 
   /** Says how an entry differs from the first one with the same index and term. */
@@ -287,7 +287,7 @@ export class RaftInvariants implements Invariants {
     const { commit, term, log } = raft
     if (commit === lastCheck.commit) return undefined
     if (commit < lastCheck.commit) {
-      return violationOf('a commit index never goes back', {
+      return verdicts.broken('a commit index never goes back', {
         say: 'commit-went-back',
         node: id,
         commit,
@@ -320,7 +320,7 @@ export class RaftInvariants implements Invariants {
           index: lastCheck.applied,
           term: entry.term,
         }
-        return violationOf('state-machine safety', { ...fact, other: first.term })
+        return verdicts.broken('state-machine safety', { ...fact, other: first.term })
       }
     }
     return undefined
@@ -336,7 +336,7 @@ export class RaftInvariants implements Invariants {
     const state = digestOf(store.state, node.replica.sessions.table)
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined
-    return violationOf('equal states', { say: 'state-differs', node: id, index: applied })
+    return verdicts.broken('equal states', { say: 'state-differs', node: id, index: applied })
   }
 
   #reportOnce(found: InvariantViolation | undefined): InvariantViolation | undefined {
@@ -352,7 +352,7 @@ function lacks(raft: Raft, { index, entryTerm }: Committed): boolean {
 
 function incomplete(id: NodeId, term: Term, since: Term, committed: Committed): InvariantViolation {
   const { index } = committed
-  return violationOf('leader completeness', {
+  return verdicts.broken('leader completeness', {
     say: 'leader-incomplete',
     node: id,
     term,
@@ -368,8 +368,4 @@ function isSame(a: Entry, b: Entry): boolean {
     a.time === b.time &&
     JSON.stringify(a.command) === JSON.stringify(b.command)
   )
-}
-
-export function violationOf(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...english.stated(fact) }
 }

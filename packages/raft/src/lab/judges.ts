@@ -13,7 +13,7 @@ import type { Revision } from '../store/key-value.ts'
 import type { KvOp, KvValue, StoreOp, StoreValue, TxnOp } from '../store/operation.ts'
 import { isIn, type KeyRange } from '../store/range.ts'
 import { revisionOf, type WatchEvent } from '../store/watch-event.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 
 /** A client asks its watcher for the next events. */
 interface WatchOp extends KeyRange {
@@ -62,11 +62,7 @@ function checkStore(history: History<LabOp, LabValue>): Verdict | undefined {
   for (const event of history) for (const key of keysIn(event)) if (!isLeased(key)) keys.add(key)
   const [unsupported] = [...ops].find(([, op]) => op.type === 'txn' && !isModelled(op)) ?? []
   if (unsupported !== undefined) {
-    return {
-      is: 'unknown',
-      by: 'linearizability',
-      ...english.stated({ say: 'txn-not-judged', id: unsupported }),
-    }
+    return verdicts.unknown('linearizability', { say: 'txn-not-judged', id: unsupported })
   }
   const modelOps = new Map<number, SeveralKeysOp>()
   for (const [id, op] of ops) {
@@ -205,10 +201,7 @@ function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
     }
   }
   if (spans.length === 0) return undefined
-  return {
-    is: 'holds',
-    ...english.stated({ say: 'watches-complete', answers: spans.length, revisions: seen.size }),
-  }
+  return verdicts.holds({ say: 'watches-complete', answers: spans.length, revisions: seen.size })
 }
 
 /**
@@ -251,10 +244,5 @@ function listOf({ text }: ObservedEvent): readonly string[] {
 }
 
 function violated(fact: Fact, operations: readonly number[]): Verdict {
-  return {
-    is: 'violated',
-    by: 'watches',
-    ...english.stated(fact),
-    operations: [...new Set(operations)],
-  }
+  return verdicts.violated('watches', fact, [...new Set(operations)])
 }

@@ -1,11 +1,14 @@
 import { type Fact, factOf } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import { type Label, Speaker } from '@lockstep/sim'
+import { VerdictFactory } from '@lockstep/sim/internal'
 import { TxError } from '../core/tx-error.ts'
 import { sentences } from './words/en/sentences.ts'
 
 /** Puts the lab's facts into English. */
 export const english: Speaker = new Speaker({ sentences })
+
+export const verdicts: VerdictFactory = new VerdictFactory(english)
 
 /** The fields of a bank's refusal for an error. */
 export function reasonOf(error: unknown): { readonly text: string; readonly fact?: Fact } {

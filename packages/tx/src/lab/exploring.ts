@@ -1,5 +1,5 @@
 /** The setup of `lockstep explore tx` for two-phase commit: bounds, stimuli, and pure invariants. */
-import type { Fact, Process } from '@lockstep/process'
+import type { Process } from '@lockstep/process'
 import type {
   Exploring,
   InvariantViolation,
@@ -9,7 +9,7 @@ import type {
 } from '@lockstep/sim'
 import { BankServer, type Outcomes } from './bank.ts'
 import type { TxLabConfig } from './config.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 import { flaws } from './flaws.ts'
 import type { Booking, Read, Statement, Transfer, Transferred } from './messages.ts'
 import { TxNode } from './tx-node.ts'
@@ -19,10 +19,6 @@ import { banks } from './work.ts'
 export type TxLook = Outcomes | null
 
 type CheckerState = Map<string, unknown>
-
-function violated(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...english.stated(fact) }
-}
 
 function judge(
   { node, look, replies }: Observation<TxLook>,
@@ -38,7 +34,7 @@ function judge(
     // A read changes no bank. Without this trace, a search would report that it never read.
     state.set('was read', true)
     if ((reply as Statement).transactions.some((one) => !has(look?.committed ?? [], one))) {
-      return violated('anomalies', { say: 'saw-uncommitted' })
+      return verdicts.broken('anomalies', { say: 'saw-uncommitted' })
     }
   }
   const all = banks.flatMap((bank) => (state.get(bank) as Outcomes | undefined) ?? [])
@@ -68,7 +64,7 @@ function atomicity(
     )
     if (sum === 0) continue
     const say = sum < 0 ? 'only-debited' : 'only-credited'
-    return violated('atomicity', { say, amount: Math.abs(sum) })
+    return verdicts.broken('atomicity', { say, amount: Math.abs(sum) })
   }
   return undefined
 }
@@ -81,7 +77,7 @@ function truth(
 ): InvariantViolation | undefined {
   for (const [transaction, isCommitted] of Object.entries(reported)) {
     if (isCommitted ? has(kept, transaction) : !has(committed, transaction)) continue
-    return violated('truth', { say: isCommitted ? 'false-commit' : 'false-rollback' })
+    return verdicts.broken('truth', { say: isCommitted ? 'false-commit' : 'false-rollback' })
   }
   return undefined
 }

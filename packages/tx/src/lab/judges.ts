@@ -1,8 +1,8 @@
-import type { Fact, History, Verdict } from '@lockstep/process'
+import type { History, Verdict } from '@lockstep/process'
 import { finalReaderId, type Judge } from '@lockstep/sim'
 import { anomaliesIn } from './anomalies.ts'
 import { accounts, openingBalance } from './bank.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 import type { Audit, Booking, Transferred } from './messages.ts'
 import { banks, type TxOp, type TxValue } from './work.ts'
 
@@ -45,26 +45,18 @@ function sumsOf(bookings: readonly Booking[]): ReadonlyMap<string, number> {
   return sums
 }
 
-function holds(fact: Fact): Verdict {
-  return { is: 'holds', ...english.stated(fact) }
-}
-
-function violated(by: string, fact: Fact, operations: readonly number[]): Verdict {
-  return { is: 'violated', by, ...english.stated(fact), operations }
-}
-
 /** A transfer takes as much from one bank as it gives to the other, or it does nothing. */
 function checkAtomicity(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const sums = sumsOf(last.audit.bookings)
   const half = [...sums].find(([, sum]) => sum !== 0)
-  if (half === undefined) return holds({ say: 'atomic', count: sums.size })
+  if (half === undefined) return verdicts.holds({ say: 'atomic', count: sums.size })
   const [transaction, sum] = half
   const reported = reportedIn(history).find((one) => one.transaction === transaction)
   const fact = { say: sum < 0 ? 'only-debited' : 'only-credited', amount: Math.abs(sum) }
   const operations = [...(reported === undefined ? [] : [reported.operation]), last.operation]
-  return violated('atomicity', fact, operations)
+  return verdicts.violated('atomicity', fact, operations)
 }
 
 /** A transfer reported as committed is in the banks, and one reported as rolled back is in none. */
@@ -77,9 +69,9 @@ function checkReportedOutcomes(history: TxHistory): Verdict | undefined {
   const wrong = reported.find(({ transaction, isCommitted, at }) =>
     isCommitted ? at < last.from && !booked.has(transaction) : booked.has(transaction),
   )
-  if (wrong === undefined) return holds({ say: 'truthful', count: reported.length })
+  if (wrong === undefined) return verdicts.holds({ say: 'truthful', count: reported.length })
   const say = wrong.isCommitted ? 'false-commit' : 'false-rollback'
-  return violated('truth', { say }, [wrong.operation, last.operation])
+  return verdicts.violated('truth', { say }, [wrong.operation, last.operation])
 }
 
 /** No money appears or disappears. */
@@ -88,10 +80,9 @@ function checkTotalMoney(history: TxHistory): Verdict | undefined {
   if (last === undefined) return undefined
   const { money, deposited } = last.audit
   const expectedMoney = banks.length * accounts * openingBalance + deposited
-  if (money === expectedMoney) return holds({ say: 'money-kept', money })
-  return violated('money', { say: 'money-changed', expected: expectedMoney, money }, [
-    last.operation,
-  ])
+  if (money === expectedMoney) return verdicts.holds({ say: 'money-kept', money })
+  const fact = { say: 'money-changed', expected: expectedMoney, money }
+  return verdicts.violated('money', fact, [last.operation])
 }
 
 /** Nothing stays reserved for a transaction that has ended. */
@@ -99,8 +90,8 @@ function checkReservations(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   const reserved = last?.audit.reserved
   if (last === undefined || reserved === undefined) return undefined
-  if (reserved === 0) return holds({ say: 'nothing-reserved' })
-  return violated('reservations', { say: 'left-reserved', reserved }, [last.operation])
+  if (reserved === 0) return verdicts.holds({ say: 'nothing-reserved' })
+  return verdicts.violated('reservations', { say: 'left-reserved', reserved }, [last.operation])
 }
 
 /** No transaction changes what another one may still undo. */
@@ -108,8 +99,9 @@ function checkDirtyWrites(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   const overwritten = last?.audit.overwritten
   if (last === undefined || overwritten === undefined) return undefined
-  if (overwritten === 0) return holds({ say: 'isolated-writes' })
-  return violated('isolation', { say: 'overwritten', count: overwritten }, [last.operation])
+  if (overwritten === 0) return verdicts.holds({ say: 'isolated-writes' })
+  const fact = { say: 'overwritten', count: overwritten }
+  return verdicts.violated('isolation', fact, [last.operation])
 }
 
 /** Readers see only the anomalies that the mode allows. */
@@ -117,8 +109,8 @@ function checkAnomalies(history: TxHistory): Verdict | undefined {
   const seen = anomaliesIn(history)
   if (seen === undefined) return undefined
   return seen.culprits === undefined
-    ? holds(seen.fact)
-    : violated('anomalies', seen.fact, seen.culprits)
+    ? verdicts.holds(seen.fact)
+    : verdicts.violated('anomalies', seen.fact, seen.culprits)
 }
 
 /** After recovery no bank waits for a decision. */
@@ -126,8 +118,8 @@ function checkDecisions(history: TxHistory): Verdict | undefined {
   const last = lastAuditOf(history)
   if (last === undefined) return undefined
   const { length } = last.audit.prepared
-  if (length === 0) return holds({ say: 'none-in-doubt' })
-  return violated('decisions', { say: 'left-in-doubt', count: length }, [last.operation])
+  if (length === 0) return verdicts.holds({ say: 'none-in-doubt' })
+  return verdicts.violated('decisions', { say: 'left-in-doubt', count: length }, [last.operation])
 }
 
 /** The lab's checkers, most important first. */

@@ -11,8 +11,9 @@ import type {
 import { voteTimer } from '../core/election.ts'
 import type { Position } from '../core/history.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
-import { primaryOrderViolation, totalOrderViolation, violationOf } from './invariants.ts'
+import { primaryOrderViolation, totalOrderViolation } from './invariants.ts'
 import type { LabServer, Submit } from './lab-server.ts'
+import { verdicts } from './reports.ts'
 import type { ZabLabConfig } from './work.ts'
 
 /** The part of a server's state that the search's checker needs. */
@@ -88,7 +89,7 @@ function checkLeadership(
   const other = past.get(`leader ${epoch}`)
   if (typeof other === 'string') {
     const fact = { say: 'two-leaders', nodes: [other, node], epoch }
-    return violationOf('one leader for each epoch', fact)
+    return verdicts.broken('one leader for each epoch', fact)
   }
   past.set(`leader ${epoch}`, node)
   const lacking = deliveredIn(past)
@@ -96,7 +97,7 @@ function checkLeadership(
     .find((one) => one !== null && one.epoch < epoch && !zxids.some((own) => isSameZxid(own, one)))
   if (!lacking) return undefined
   const fact = { say: 'leads-without', node, epoch, zxid: zxidText(lacking) }
-  return violationOf('primary integrity', fact)
+  return verdicts.broken('primary integrity', fact)
 }
 
 /** All servers deliver the same transactions in the same order, and have equal states after them. */
@@ -107,7 +108,7 @@ function checkDelivery(
   const { index, zxid: last } = now.applied
   if (before !== undefined && index < before.applied.index) {
     const fact = { say: 'went-back', node, before: before.applied.index, applied: index }
-    return violationOf('integrity', fact)
+    return verdicts.broken('integrity', fact)
   }
   if (!now.isServing || index === 0) return undefined
   for (let at = Math.min(index, now.compacted + 1); at <= index; at++) {
@@ -118,7 +119,7 @@ function checkDelivery(
   const state = past.get(`state ${index}`) ?? now.state
   past.set(`state ${index}`, state)
   if (state === now.state) return undefined
-  return violationOf('equal states', { say: 'other-state', node, index })
+  return verdicts.broken('equal states', { say: 'other-state', node, index })
 }
 
 function deliver(
@@ -141,7 +142,7 @@ function deliver(
   if (previous && !follows(own, previous)) return primaryOrderViolation(node, own, previous)
   if (past.has(`leader ${own.epoch}`)) return undefined
   const fact = { say: 'no-leader', node, zxid: zxidText(own), epoch: own.epoch }
-  return violationOf('integrity', fact)
+  return verdicts.broken('integrity', fact)
 }
 
 /** The durable part of a server's history. */
@@ -166,7 +167,7 @@ function checkDurability(
   })
   if (holders.length >= majority(voters.length)) return undefined
   const fact = { say: 'not-durable', node, zxid: zxidText(applied.zxid) }
-  return violationOf('durability', fact)
+  return verdicts.broken('durability', fact)
 }
 
 /** Each write has a key of its own, so a state shows every write that went into it. */

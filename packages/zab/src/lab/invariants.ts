@@ -14,12 +14,12 @@
  * Two more are about this implementation. An epoch has at most one established leader. Servers that
  * delivered equally many transactions have equal states.
  */
-import type { Fact, NodeId, Process } from '@lockstep/process'
+import type { NodeId, Process } from '@lockstep/process'
 import type { InvariantViolation, Invariants } from '@lockstep/sim'
 import { ZabNode } from '../core/node.ts'
 import type { Txn } from '../core/txn.ts'
 import { follows, isSameZxid, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 
 /** A server at the last check. */
 interface LastCheck {
@@ -76,11 +76,11 @@ export class ZabInvariants implements Invariants {
       const isCovered = count <= storage.history.base.index
       if (last !== undefined && !isCovered && storage.history.placeOf(last.zxid) === undefined) {
         const fact = { say: 'leads-without', node: id, epoch, zxid: zxidText(last.zxid) }
-        return violationOf('primary integrity', fact)
+        return verdicts.broken('primary integrity', fact)
       }
     } else if (other !== own) {
       const fact = { say: 'two-leaders', nodes: [other.split(' ')[0] ?? '', id], epoch }
-      return violationOf('one leader for each epoch', fact)
+      return verdicts.broken('one leader for each epoch', fact)
     }
     return undefined
   }
@@ -93,7 +93,7 @@ export class ZabInvariants implements Invariants {
     const { index: applied, zxid } = replica.applied
     if (applied < lastCheck.compared) {
       const fact = { say: 'went-back', node: id, before: lastCheck.compared, applied }
-      return violationOf('integrity', fact)
+      return verdicts.broken('integrity', fact)
     }
     if (!zab.isServing || applied === lastCheck.applied) return undefined
     const from = Math.max(lastCheck.applied, history.base.index)
@@ -122,7 +122,7 @@ export class ZabInvariants implements Invariants {
     }
     if (this.#leaders.has(txn.zxid.epoch)) return undefined
     const fact = { say: 'no-leader', node: id, zxid: zxidText(txn.zxid), epoch: txn.zxid.epoch }
-    return violationOf('integrity', fact)
+    return verdicts.broken('integrity', fact)
   }
 
   #checkState({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
@@ -133,14 +133,14 @@ export class ZabInvariants implements Invariants {
     const first = (this.#states[index] ??= state)
     if (first === state) return undefined
     const fact = { say: 'other-state', node: id, index }
-    return violationOf('equal states', fact)
+    return verdicts.broken('equal states', fact)
   }
 }
 
 export function primaryOrderViolation(node: NodeId, own: Zxid, previous: Zxid): InvariantViolation {
   const order = own.epoch === previous.epoch ? 'local primary order' : 'global primary order'
   const fact = { say: 'out-of-order', node, zxid: zxidText(own), previous: zxidText(previous) }
-  return violationOf(order, fact)
+  return verdicts.broken(order, fact)
 }
 
 export function totalOrderViolation(
@@ -150,9 +150,5 @@ export function totalOrderViolation(
   first: Zxid,
 ): InvariantViolation {
   const fact = { say: 'other-txn', node, zxid: zxidText(own), index, first: zxidText(first) }
-  return violationOf('total order', fact)
-}
-
-export function violationOf(invariant: string, fact: Fact): InvariantViolation {
-  return { invariant, ...english.stated(fact) }
+  return verdicts.broken('total order', fact)
 }

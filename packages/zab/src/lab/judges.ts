@@ -2,7 +2,7 @@ import { judgeLinearizable, keyValue, type KvOp, type KvValue } from '@lockstep/
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../core/zxid.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 import { type Access, withStaleReads } from './stale-reads.ts'
 import type { LabOp, LabValue } from './work.ts'
 
@@ -52,17 +52,10 @@ function checkClientOrder(history: History<LabOp, LabValue>): Verdict | undefine
         before: zxidText(before.zxid),
         zxid: zxidText(value.zxid),
       }
-      return {
-        is: 'violated',
-        by: 'client order',
-        ...english.stated(fact),
-        operations: [before.id, id],
-      }
+      return verdicts.violated('client order', fact, [before.id, id])
     }
     seen.set(client, { id, zxid: value.zxid })
     answers++
   }
-  return answers === 0
-    ? undefined
-    : { is: 'holds', ...english.stated({ say: 'in-order', answers }) }
+  return answers === 0 ? undefined : verdicts.holds({ say: 'in-order', answers })
 }

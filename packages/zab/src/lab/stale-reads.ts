@@ -1,6 +1,6 @@
 import type { History, Verdict } from '@lockstep/process'
 import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
-import { english } from './reports.ts'
+import { verdicts } from './reports.ts'
 
 /** A write that changed a key, or a local read, with its response's zxid. */
 export interface Access {
@@ -41,5 +41,5 @@ export function withStaleReads<Op, Value>(
   }
   if (reads === 0) return verdict
   const fact = stale === 0 ? { say: 'no-stale-read' } : { say: 'stale-reads', stale }
-  return { is: 'holds', ...english.stated(fact) }
+  return verdicts.holds(fact)
 }

@@ -16,7 +16,7 @@ import type { NodeId } from '@lockstep/process'
 import type { InvariantViolation, Observation } from '@lockstep/sim'
 import type { ClientReply, ClientRequest } from '../../core/messages.ts'
 import type { StoreOp, StoreValue } from '../../store/operation.ts'
-import { violationOf } from '../invariants.ts'
+import { verdicts } from '../english.ts'
 import type { RaftLook } from './look.ts'
 import { plainId } from './requests.ts'
 
@@ -65,7 +65,7 @@ function checkMonotonicity({ node, look, before }: Step): MaybeViolation {
   if (before === undefined) return undefined
   const { term, commit } = look
   if (term < before.term) {
-    return violationOf('a term never goes back', {
+    return verdicts.broken('a term never goes back', {
       say: 'term-went-back',
       node,
       before: before.term,
@@ -73,7 +73,7 @@ function checkMonotonicity({ node, look, before }: Step): MaybeViolation {
     })
   }
   if (commit < before.commit) {
-    return violationOf('a commit index never goes back', {
+    return verdicts.broken('a commit index never goes back', {
       say: 'commit-went-back',
       node,
       commit,
@@ -83,7 +83,7 @@ function checkMonotonicity({ node, look, before }: Step): MaybeViolation {
   const last = before.base + before.entries.length
   const isCut = last >= look.base && termAt(look, last) !== termAt(before, last)
   if (!isCut || !leads(before, term) || !leads(look, term)) return undefined
-  return violationOf('leader append-only', { say: 'leader-truncated', node, term })
+  return verdicts.broken('leader append-only', { say: 'leader-truncated', node, term })
 }
 
 function checkLeadership({ node, look, before }: Step, past: CheckerState): MaybeViolation {
@@ -92,7 +92,7 @@ function checkLeadership({ node, look, before }: Step, past: CheckerState): Mayb
   const other = past.get(`leader ${term}`) as Leader | undefined
   if (other !== undefined) {
     const say = other.node === node ? 'led-twice' : 'two-leaders'
-    return violationOf('election safety', { say, node, other: other.node, term })
+    return verdicts.broken('election safety', { say, node, other: other.node, term })
   }
   past.set(`leader ${term}`, { node, base, terms: [baseTerm, ...entries.map((one) => one.term)] })
   return checkCompleteness(past)
@@ -112,7 +112,7 @@ function checkCompleteness(past: CheckerState): MaybeViolation {
     for (const [since, committed] of byTerm(past, 'commit ')) {
       const { index, entryTerm } = committed as Committed
       if (since >= term || index < base || terms[index - base] === entryTerm) continue
-      return violationOf('leader completeness', {
+      return verdicts.broken('leader completeness', {
         say: 'leader-incomplete',
         node,
         term,
@@ -135,11 +135,11 @@ function checkLogMatching({ node, look }: Step, past: CheckerState): MaybeViolat
     const own = { command: JSON.stringify(command), before: termAt(look, index - 1) ?? 0 }
     const known = putIfAbsent(past, `entry ${index} ${term}`, own)
     if (known.command !== own.command) {
-      return violationOf('log matching', { say: 'entry-differs', node, index, term })
+      return verdicts.broken('log matching', { say: 'entry-differs', node, index, term })
     }
     if (known.before !== own.before) {
       const terms = { term, before: own.before, other: known.before }
-      return violationOf('log matching', { say: 'predecessor-differs', node, index, ...terms })
+      return verdicts.broken('log matching', { say: 'predecessor-differs', node, index, ...terms })
     }
   }
   return undefined
@@ -151,10 +151,16 @@ function checkStateMachine({ node, look }: Step, past: CheckerState): MaybeViola
     const term = termAt(look, index) ?? 0
     const other = putIfAbsent(past, `applied ${index}`, term)
     if (other === term) continue
-    return violationOf('state-machine safety', { say: 'applied-another', node, index, term, other })
+    return verdicts.broken('state-machine safety', {
+      say: 'applied-another',
+      node,
+      index,
+      term,
+      other,
+    })
   }
   if (applied === 0 || putIfAbsent(past, `state ${applied}`, state) === state) return undefined
-  return violationOf('equal states', { say: 'state-differs', node, index: applied })
+  return verdicts.broken('equal states', { say: 'state-differs', node, index: applied })
 }
 
 /** A read returns no value that is older than a put which was acknowledged before the read began. */

@@ -2,11 +2,10 @@ import type { History, NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
 import {
   type CompletedOperation,
-  holds,
   type InvokedOperation,
-  unexpectedType,
   operationsIn,
-  violated,
+  unexpectedType,
+  verdicts,
 } from './operations.ts'
 
 /** Broadcasts a unique `value` from a node. Without one it reads the list of values that the node has delivered. */
@@ -48,10 +47,10 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
         const isSent = (sent.get(value)?.invokeIndex ?? read.responseIndex) < read.responseIndex
         if (isSent && read.value.indexOf(value) === at) continue
         const say = isSent ? 'delivered-twice' : 'never-broadcast'
-        return violated('integrity', { say, node: read.op.node, value }, read)
+        return verdicts.violated('integrity', { say, node: read.op.node, value }, [read.id])
       }
     }
-    return holds({ say: 'deliveries-true', count: reads.length })
+    return verdicts.holds({ say: 'deliveries-true', count: reads.length })
   },
 }
 
@@ -76,9 +75,10 @@ export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
     for (const read of finals) {
       const value = [...due].find((one) => !read.value.includes(one))
       if (value === undefined) continue
-      return violated('delivery', { say: 'never-delivered', node: read.op.node, value }, read)
+      const fact = { say: 'never-delivered', node: read.op.node, value }
+      return verdicts.violated('delivery', fact, [read.id])
     }
-    return holds({ say: 'all-delivered', count: due.size })
+    return verdicts.holds({ say: 'all-delivered', count: due.size })
   },
 }
 
@@ -113,15 +113,17 @@ export const causalOrder: Judge<BroadcastOperation, unknown> = {
         const earlier = read.value.slice(0, at)
         const cause = [...(causes.get(value) ?? [])].find((one) => !earlier.includes(one))
         if (cause === undefined) continue
-        return violated('causal order', { say: 'before-its-cause', node, value, cause }, read)
+        const fact = { say: 'before-its-cause', node, value, cause }
+        return verdicts.violated('causal order', fact, [read.id])
       }
       const reordered = before(reads, read).find(({ value }) =>
         value.some((one, at) => read.value[at] !== one),
       )
       if (reordered !== undefined) {
-        return violated('causal order', { say: 'order-changed', node }, reordered, read)
+        const fact = { say: 'order-changed', node }
+        return verdicts.violated('causal order', fact, [reordered.id, read.id])
       }
     }
-    return holds({ say: 'causally-ordered', count: reads.length })
+    return verdicts.holds({ say: 'causally-ordered', count: reads.length })
   },
 }

@@ -1,12 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import type { Judge } from '../../lab/lab.ts'
-import {
-  holds,
-  type InvokedOperation,
-  unexpectedType,
-  operationsIn,
-  violated,
-} from './operations.ts'
+import { type InvokedOperation, operationsIn, unexpectedType, verdicts } from './operations.ts'
 
 /** Adds a positive `amount` at a node. Without one it reads the counter there. */
 export interface CounterOperation {
@@ -53,12 +47,13 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
       const requested = invoked.filter(({ invokeIndex }) => invokeIndex < read.responseIndex)
       const [least, most, value] = [sumOf(own), sumOf(requested), Number(read.value)]
       if (!(value >= least && value <= most)) {
-        return violated('bounds', { say: 'out-of-bounds', node, value, least, most }, read)
+        const fact = { say: 'out-of-bounds', node, value, least, most }
+        return verdicts.violated('bounds', fact, [read.id])
       }
       if (isSum(value, own, requested)) continue
-      return violated('bounds', { say: 'count-impossible', node, value }, read)
+      return verdicts.violated('bounds', { say: 'count-impossible', node, value }, [read.id])
     }
-    return holds({ say: 'within-bounds', count: reads.length })
+    return verdicts.holds({ say: 'within-bounds', count: reads.length })
   },
 }
 
@@ -76,13 +71,14 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
     const least = sumOf(acknowledged)
     const [node, value] = [first.op.node, Number(first.value)]
     if (value < least) {
-      return violated('convergence', { say: 'count-short', node, value, least }, first)
+      const fact = { say: 'count-short', node, value, least }
+      return verdicts.violated('convergence', fact, [first.id])
     }
     if (!isSum(value, acknowledged, invoked)) {
-      return violated('convergence', { say: 'count-impossible', node, value }, first)
+      return verdicts.violated('convergence', { say: 'count-impossible', node, value }, [first.id])
     }
     const mismatch = reads.find((read) => read.value !== value)
-    if (mismatch === undefined) return holds({ say: 'converged', value })
+    if (mismatch === undefined) return verdicts.holds({ say: 'converged', value })
     const fact = {
       say: 'diverged',
       node,
@@ -90,7 +86,7 @@ export const counterConvergence: Judge<CounterOperation, unknown> = {
       peer: mismatch.op.node,
       other: Number(mismatch.value),
     }
-    return violated('convergence', fact, first, mismatch)
+    return verdicts.violated('convergence', fact, [first.id, mismatch.id])
   },
 }
 
@@ -111,8 +107,9 @@ export const countedOnce: Judge<{ readonly node: NodeId }, number> = {
       const least = 1 + Math.max(0, ...earlier.map((other) => other.value))
       const most = invoked.filter(({ invokeIndex }) => invokeIndex < one.responseIndex).length
       if (Number.isInteger(value) && value >= least && value <= most) continue
-      return violated('bounds', { say: 'out-of-bounds', node: op.node, value, least, most }, one)
+      const fact = { say: 'out-of-bounds', node: op.node, value, least, most }
+      return verdicts.violated('bounds', fact, [one.id])
     }
-    return holds({ say: 'within-bounds', count: completed.length })
+    return verdicts.holds({ say: 'within-bounds', count: completed.length })
   },
 }

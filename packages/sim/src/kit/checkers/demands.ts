@@ -1,6 +1,6 @@
 import { microseconds } from '../../clock.ts'
 import type { Demand } from '../../lab/lab.ts'
-import { holds, operationsIn, unknown, violated } from './operations.ts'
+import { operationsIn, verdicts } from './operations.ts'
 
 /** Liveness: after the heal, no operation waits a full timeout without a response. */
 export const answersAfterHeal: Demand = {
@@ -19,8 +19,8 @@ export const answersAfterHeal: Demand = {
         )
       return type === 'info' && at >= (due.get(id) ?? Number.POSITIVE_INFINITY)
     })
-    if (late === undefined) return holds({ say: 'progressed' })
-    return violated('progress', { say: 'no-progress', ms: work.timeoutMs }, late)
+    if (late === undefined) return verdicts.holds({ say: 'progressed' })
+    return verdicts.violated('progress', { say: 'no-progress', ms: work.timeoutMs }, [late.id])
   },
 }
 
@@ -35,12 +35,12 @@ export function answersDespiteFaults<Value = unknown>(
     judge(history, scenario) {
       const early = history.filter(({ at }) => at < microseconds(scenario.healMs))
       const { invoked, completed } = operationsIn(early)
-      if (invoked.length === 0) return unknown('availability', { say: 'nothing-asked' })
+      if (invoked.length === 0) return verdicts.unknown('availability', { say: 'nothing-asked' })
       const done = new Set(completed.flatMap(({ id, value }) => (isSuccess(value) ? [id] : [])))
-      const failed = invoked.filter(({ id }) => !done.has(id))
-      if (failed.length === 0) return holds({ say: 'available', count: invoked.length })
+      const failed = invoked.map(({ id }) => id).filter((id) => !done.has(id))
+      if (failed.length === 0) return verdicts.holds({ say: 'available', count: invoked.length })
       const fact = { say: 'unavailable-for', count: failed.length, all: invoked.length }
-      return violated('availability', fact, ...failed)
+      return verdicts.violated('availability', fact, failed)
     },
   }
 }
@@ -51,8 +51,8 @@ export function messageBudget(perOperation: number): Demand {
     judge(history, _scenario, messages) {
       const budget = perOperation * operationsIn(history).invoked.length
       return messages <= budget
-        ? holds({ say: 'within-budget', messages, budget })
-        : violated('budget', { say: 'over-budget', messages, budget })
+        ? verdicts.holds({ say: 'within-budget', messages, budget })
+        : verdicts.violated('budget', { say: 'over-budget', messages, budget }, [])
     },
   }
 }

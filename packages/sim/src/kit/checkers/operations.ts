@@ -1,6 +1,7 @@
-import type { Fact, History, Verdict } from '@lockstep/process'
+import type { History, Verdict } from '@lockstep/process'
 import { finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
+import { VerdictFactory } from '../verdict-factory.ts'
 
 /** One operation of a history, from its request to its end. */
 export interface InvokedOperation<Op> {
@@ -39,15 +40,7 @@ export function operationsIn<Op, Value>(
   return { invoked: [...invoked.values()], completed }
 }
 
-const english = new Speaker()
-
-export function holds(fact: Fact): Verdict {
-  return { is: 'holds', ...english.stated(fact) }
-}
-
-export function unknown(by: string, fact: Fact): Verdict {
-  return { is: 'unknown', by, ...english.stated(fact) }
-}
+export const verdicts: VerdictFactory = new VerdictFactory(new Speaker())
 
 /** A canonical string, for comparing responses by value. */
 export function canonicalString(value: unknown): string {
@@ -76,9 +69,5 @@ export function unexpectedType(
   const mismatch = responses.find(({ value }) => !types[type](value))
   if (mismatch === undefined) return undefined
   const value = canonicalString(mismatch.value).slice(0, 60)
-  return unknown(by, { say: 'not-understood', id: mismatch.id, value, type })
-}
-
-export function violated(by: string, fact: Fact, ...culprits: { readonly id: number }[]): Verdict {
-  return { is: 'violated', by, ...english.stated(fact), operations: culprits.map(({ id }) => id) }
+  return verdicts.unknown(by, { say: 'not-understood', id: mismatch.id, value, type })
 }

@@ -1,11 +1,5 @@
 import type { Judge } from '../../lab/lab.ts'
-import {
-  type CompletedOperation,
-  holds,
-  operationsIn,
-  canonicalString,
-  violated,
-} from './operations.ts'
+import { canonicalString, type CompletedOperation, operationsIn, verdicts } from './operations.ts'
 
 const displayValue = (value: string | number): string | number =>
   typeof value === 'string' || typeof value === 'number' ? value : canonicalString(value)
@@ -19,16 +13,14 @@ export const uniqueAnswers: Judge<unknown, string | number> = {
       const text = canonicalString(one.value)
       const before = first.get(text)
       if (before !== undefined) {
-        return violated(
-          'uniqueness',
-          { say: 'answered-twice', value: displayValue(one.value) },
-          before,
-          one,
-        )
+        const fact = { say: 'answered-twice', value: displayValue(one.value) }
+        return verdicts.violated('uniqueness', fact, [before.id, one.id])
       }
       first.set(text, one)
     }
-    return first.size === 0 ? undefined : holds({ say: 'answers-unique', count: first.size })
+    return first.size === 0
+      ? undefined
+      : verdicts.holds({ say: 'answers-unique', count: first.size })
   },
 }
 
@@ -46,11 +38,11 @@ export const agreement: Judge<{ readonly value: string }, string> = {
           canonicalString(op.value) === chosen && invokeIndex < first.responseIndex,
       )
     ) {
-      return violated('agreement', { say: 'never-proposed', value }, first)
+      return verdicts.violated('agreement', { say: 'never-proposed', value }, [first.id])
     }
     const other = completed.find((one) => canonicalString(one.value) !== chosen)
-    if (other === undefined) return holds({ say: 'agreed', value })
+    if (other === undefined) return verdicts.holds({ say: 'agreed', value })
     const fact = { say: 'disagreed', one: value, other: displayValue(other.value) }
-    return violated('agreement', fact, first, other)
+    return verdicts.violated('agreement', fact, [first.id, other.id])
   },
 }

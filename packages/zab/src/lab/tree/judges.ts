@@ -4,7 +4,7 @@ import type { Judge } from '@lockstep/sim'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import { type Access, withStaleReads } from '../stale-reads.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 import { nodeModel, type OrderedOp } from './model.ts'
 import type { SeenNode, TreeLabOp, TreeLabValue } from './work.ts'
 
@@ -91,7 +91,7 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
     const before = last.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
       const fact = { say: 'saw-older', client, before: zxidText(before.zxid), zxid: zxidText(zxid) }
-      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
+      return verdicts.violated(by, fact, [before.id, id])
     }
     last.set(client, { id, zxid })
   }
@@ -112,12 +112,12 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
     const before = written.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
       const fact = { say: 'overtaken', client, data: op.data }
-      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
+      return verdicts.violated(by, fact, [before.id, id])
     }
     written.set(client, { id, zxid })
   }
   if (completed.length === 0) return undefined
-  return { is: 'holds', ...english.stated({ say: 'in-order', answers: completed.length }) }
+  return verdicts.holds({ say: 'in-order', answers: completed.length })
 }
 
 interface KnownWrite extends SeenNode {
@@ -152,9 +152,9 @@ function checkReads(history: LabHistory): Verdict | undefined {
       data: missing.data,
       written: zxidText(missing.mzxid),
     }
-    return { is: 'violated', by, ...english.stated(fact), operations: [missing.id, id] }
+    return verdicts.violated(by, fact, [missing.id, id])
   }
-  return reads === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'one-history', reads }) }
+  return reads === 0 ? undefined : verdicts.holds({ say: 'one-history', reads })
 }
 
 /** A client gets the watch event before it sees the new state. */
@@ -173,12 +173,7 @@ function checkWatches(history: LabHistory): Verdict | undefined {
     const watch = watching.get(name)
     if (watch !== undefined && compareZxids(value.node.mzxid, watch.node.mzxid) > 0) {
       const fact = { say: 'no-event', client, data: value.node.data, path: op.path }
-      return {
-        is: 'violated',
-        by: 'watch order',
-        ...english.stated(fact),
-        operations: [watch.id, id],
-      }
+      return verdicts.violated('watch order', fact, [watch.id, id])
     }
     if (op.type === 'watch') {
       watches++
@@ -186,7 +181,5 @@ function checkWatches(history: LabHistory): Verdict | undefined {
     }
     for (const event of value.events) if (isLater(event)) forget(event)
   }
-  return watches === 0
-    ? undefined
-    : { is: 'holds', ...english.stated({ say: 'events-first', watches }) }
+  return watches === 0 ? undefined : verdicts.holds({ say: 'events-first', watches })
 }
