@@ -1,4 +1,5 @@
 import type { History, Verdict } from '@lockstep/process'
+import { operationsIn } from '@lockstep/sim/internal'
 import { leafMax } from './index-pages.ts'
 import { verdicts } from './reports.ts'
 import type { IdOp, IdValue } from './work.ts'
@@ -14,16 +15,13 @@ interface Cost {
  * so an insert touches few pages. Random UUIDs of version 4 guarantee nothing, so alone they get no verdict.
  */
 export function checkPages(history: History<IdOp, IdValue>): Verdict | undefined {
-  const invoked = new Map<number, IdOp>()
   const costs = new Map<number, Cost>()
-  for (const event of history) {
-    if (event.type === 'invoke') invoked.set(event.id, event.op)
-    const op = invoked.get(event.id)
-    if (event.type !== 'ok' || event.value.type !== 'inserted' || op?.type !== 'insert') continue
-    const { touched } = event.value
+  for (const { id, op, value } of operationsIn(history).completed) {
+    if (value.type !== 'inserted' || op.type !== 'insert') continue
+    const { touched } = value
     if (op.version === 7 && touched > pagesMax(op.count)) {
       const fact = { say: 'too-many-pages', count: op.count, touched }
-      return verdicts.violated('index pages', fact, [event.id])
+      return verdicts.violated('index pages', fact, [id])
     }
     const cost = costs.get(op.version) ?? { inserts: 0, touched: 0 }
     costs.set(op.version, cost)

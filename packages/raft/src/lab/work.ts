@@ -4,8 +4,8 @@ import {
   type Draw,
   finalReaderId,
   type GeneratedWork,
-  type ScriptedOperation,
   type ScriptedWork,
+  spread,
 } from '@lockstep/sim'
 import { StoreConnection } from '../store/client/connection.ts'
 import { TryStoreClient } from '../store/client/try-client.ts'
@@ -67,34 +67,26 @@ export function generateWork(
   config?: RaftLabConfig,
 ): ScriptedWork<LabOp> {
   const work = drawSize({ ...knobs, ...given }, draw)
-  const { clients, thinkMs, timeoutMs, keys, severalShare } = work
+  const { timeoutMs, keys, severalShare } = work
   const mayChange = config === undefined || survivesChanges(config)
-  const at = new Map<number, number>()
   const written = new Map<string, string>()
   const isMultiKey = draw('several keys') < severalShare
   // All keys are then checked together, which is slow if many outcomes are unknown.
   const operations = isMultiKey ? Math.ceil(work.operations / 2) : work.operations
   const leases = new Map<number, number>()
-  const script = Array.from({ length: operations }, (_, index): ScriptedOperation<LabOp> => {
-    const client = index % clients
-    const notBefore = (at.get(client) ?? 0) + thinkMs * 2 * draw('think')
-    at.set(client, notBefore)
+  const { script } = spread({ ...work, operations }, draw, ({ index, client }): LabOp => {
     const key = String.fromCharCode(120 + Math.floor(draw('key') * keys))
     const value = String(index + 1)
     const multiKeyOp = isMultiKey
       ? drawMultiKeyOp({ index, client, keys, written, leases }, draw)
       : undefined
-    if (multiKeyOp !== undefined) return [client, Math.round(notBefore), multiKeyOp]
-    if (draw('read') < (client % 2 === 0 ? 0.15 : 0.85)) {
-      return [client, Math.round(notBefore), { type: 'get', key }]
-    }
+    if (multiKeyOp !== undefined) return multiKeyOp
+    if (draw('read') < (client % 2 === 0 ? 0.15 : 0.85)) return { type: 'get', key }
     const kind = draw('kind')
-    if (kind > 0.94) return [client, Math.round(notBefore), { type: 'delete', key }]
+    if (kind > 0.94) return { type: 'delete', key }
     const from = written.get(key) ?? null
     written.set(key, value)
-    const op: LabOp =
-      kind > 0.7 ? { type: 'cas', key, from, to: value } : { type: 'put', key, value }
-    return [client, Math.round(notBefore), op]
+    return kind > 0.7 ? { type: 'cas', key, from, to: value } : { type: 'put', key, value }
   })
   // Removing a member leaves many outcomes unknown, which slows down the multi-key checker.
   if (isMultiKey || !mayChange) return { script, timeoutMs }

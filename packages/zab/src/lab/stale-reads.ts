@@ -1,4 +1,5 @@
 import type { History, Verdict } from '@lockstep/process'
+import { operationsIn } from '@lockstep/sim/internal'
 import { compareZxids, noZxid, type Zxid } from '../core/zxid.ts'
 import { verdicts } from './reports.ts'
 
@@ -19,24 +20,21 @@ export function withStaleReads<Op, Value>(
   accessOf: (op: Op, value: Value) => Access | undefined,
 ): Verdict {
   if (verdict.is !== 'holds') return verdict
-  const begun = new Map<number, { readonly op: Op; readonly position: number }>()
   const writes = new Map<string, { readonly zxid: Zxid; readonly position: number }[]>()
   let reads = 0
   let stale = 0
-  for (const [position, event] of history.entries()) {
-    if (event.type === 'invoke') begun.set(event.id, { op: event.op, position })
-    const call = begun.get(event.id)
-    const access = event.type === 'ok' && call ? accessOf(call.op, event.value) : undefined
-    if (call === undefined || access === undefined) continue
+  for (const { op, value, invokeIndex, responseIndex } of operationsIn(history).completed) {
+    const access = accessOf(op, value)
+    if (access === undefined) continue
     // Each entry has the largest zxid that was acknowledged up to its position.
     const known = writes.get(access.key) ?? []
     writes.set(access.key, known)
     if (access.is === 'read') {
-      const due = known.findLast((write) => write.position < call.position)?.zxid ?? noZxid
+      const due = known.findLast((write) => write.position < invokeIndex)?.zxid ?? noZxid
       reads++
       if (compareZxids(access.zxid, due) < 0) stale++
     } else if (compareZxids(access.zxid, known.at(-1)?.zxid ?? noZxid) > 0) {
-      known.push({ zxid: access.zxid, position })
+      known.push({ zxid: access.zxid, position: responseIndex })
     }
   }
   if (reads === 0) return verdict

@@ -1,4 +1,4 @@
-import type { History, Verdict } from '@lockstep/process'
+import type { History, NodeId, Verdict } from '@lockstep/process'
 import { finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
 import { VerdictFactory } from '../verdict-factory.ts'
@@ -14,6 +14,7 @@ export interface InvokedOperation<Op> {
 
 /** An operation that succeeded. */
 export interface CompletedOperation<Op, Value> extends InvokedOperation<Op> {
+  readonly client: NodeId
   readonly value: Value
   /** The index of its response in the history. */
   readonly responseIndex: number
@@ -34,7 +35,7 @@ export function operationsIn<Op, Value>(
     if (event.type === 'invoke') invoked.set(id, { id, op: event.op, isFinal, invokeIndex: at })
     const request = invoked.get(id)
     if (event.type === 'ok' && request !== undefined) {
-      completed.push({ ...request, value: event.value, responseIndex: at })
+      completed.push({ ...request, client, value: event.value, responseIndex: at })
     }
   }
   return { invoked: [...invoked.values()], completed }

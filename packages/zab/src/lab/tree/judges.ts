@@ -1,6 +1,7 @@
 import { judgeLinearizable } from '@lockstep/check'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
+import { operationsIn } from '@lockstep/sim/internal'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import { type Access, withStaleReads } from '../stale-reads.ts'
@@ -17,23 +18,6 @@ export const judges: readonly Judge<TreeLabOp, TreeLabValue>[] = [
 ]
 
 type LabHistory = History<TreeLabOp, TreeLabValue>
-
-/** A successful operation and its result. */
-interface CompletedOperation {
-  readonly id: number
-  readonly client: NodeId
-  readonly op: TreeLabOp
-  readonly value: TreeLabValue
-}
-
-function completedIn(history: LabHistory): readonly CompletedOperation[] {
-  const ops = new Map(history.flatMap((one) => (one.type === 'invoke' ? [[one.id, one.op]] : [])))
-  return history.flatMap((one) => {
-    const op = ops.get(one.id)
-    if (one.type !== 'ok' || op === undefined) return []
-    return [{ id: one.id, client: one.client, op, value: one.value }]
-  })
-}
 
 /** Writes and `latest` reads are linearizable. */
 function checkLinearizability(history: LabHistory): Verdict | undefined {
@@ -83,7 +67,7 @@ function accessOf(
 /** A client never sees an older state than before, and its writes take effect in their order. */
 function checkClientOrder(history: LabHistory): Verdict | undefined {
   const by = 'client order'
-  const completed = completedIn(history)
+  const { completed } = operationsIn(history)
   const last = new Map<NodeId, { readonly id: number; readonly zxid: Zxid }>()
   for (const { client, id, value } of completed) {
     const { zxid } = value
@@ -127,7 +111,7 @@ interface KnownWrite extends SeenNode {
 /** Every response reflects the ensemble's state at its zxid, however old. */
 function checkReads(history: LabHistory): Verdict | undefined {
   const by = 'one history'
-  const completed = completedIn(history)
+  const { completed } = operationsIn(history)
   const writes = new Map<string, KnownWrite[]>()
   for (const { id, op, value } of completed) {
     if (!('data' in op) || value.refused !== null || value.zxid === null) continue
@@ -162,7 +146,7 @@ function checkWatches(history: LabHistory): Verdict | undefined {
   /** By client and path: the read that set the watch, and what it saw. */
   const watching = new Map<string, { readonly id: number; readonly node: SeenNode }>()
   let watches = 0
-  for (const { id, client, op, value } of completedIn(history)) {
+  for (const { id, client, op, value } of operationsIn(history).completed) {
     // Some events may have arrived just after the response.
     const isLater = (event: TreeEvent): boolean =>
       value.zxid !== null && compareZxids(event.zxid, value.zxid) > 0
