@@ -1,35 +1,29 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
+import { glyphOf, type Glyphs, quietGlyph } from '@lockstep/sim/internal'
 import { take } from '../redis/scripts.ts'
 import type { EvalReply, IssuedBatch, LabMessage } from './messages.ts'
 import { countedText, numberOfDay, rangeText } from './counter-numbers.ts'
 
-type Glyphs = {
-  readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph
+function colourOf(workerId: number | undefined): number | undefined {
+  return workerId === undefined ? undefined : workerId + 1
 }
 
-function glyphOf(shape: Glyph['shape'], label: Label, workerId?: number): Glyph {
-  return { shape, label, epoch: workerId === undefined ? undefined : workerId + 1 }
-}
-
-function quiet(label: Label, workerId?: number): Glyph {
-  return { ...glyphOf('dot', label, workerId), isQuiet: true }
-}
-
-const glyphs: Glyphs = {
+const glyphs: Glyphs<LabMessage> = {
   Next: ({ count }) => glyphOf('chevron', count === 1 ? 'nextId' : `nextId ×${count}`),
-  Ids: ({ given }) => glyphOf('chevron', idsLabel(given), given.workerId),
+  Ids: ({ given }) => glyphOf('chevron', idsLabel(given), colourOf(given.workerId)),
   NoIds: () => glyphOf('chevron', { say: 'error' }),
   Insert: ({ version }) => glyphOf('chevron', `INSERT v${version}`),
   InsertKeys: ({ version }) => glyphOf('square', `INSERT v${version}`),
   Inserted: () => glyphOf('chevron', 'OK'),
   Lend: () => glyphOf('triangle', { say: 'lease-request' }),
-  Lent: ({ workerId }) => glyphOf('triangle', { say: 'worker', worker: workerId }, workerId),
+  Lent: ({ workerId }) =>
+    glyphOf('triangle', { say: 'worker', worker: workerId }, colourOf(workerId)),
   AllLent: () => glyphOf('triangle', { say: 'none-free' }),
-  Release: ({ workerId }) => glyphOf('triangle', { say: 'release' }, workerId),
-  Renew: ({ workerId }) => quiet({ say: 'renew' }, workerId),
-  SaveMark: ({ workerId }) => quiet({ say: 'mark' }, workerId),
-  Kept: ({ isOurs }) => quiet(isOurs ? 'OK' : { say: 'error' }),
+  Release: ({ workerId }) => glyphOf('triangle', { say: 'release' }, colourOf(workerId)),
+  Renew: ({ workerId }) => quietGlyph('dot', { say: 'renew' }, colourOf(workerId)),
+  SaveMark: ({ workerId }) => quietGlyph('dot', { say: 'mark' }, colourOf(workerId)),
+  Kept: ({ isOurs }) => quietGlyph('dot', isOurs ? 'OK' : { say: 'error' }),
   TakeSegment: ({ size }) => glyphOf('square', size === 1 ? 'nextval' : { say: 'segment-request' }),
   SegmentTaken: ({ first, end }) => glyphOf('square', rangeText(first, end)),
   Eval: ({ script, values }) =>
@@ -38,7 +32,7 @@ const glyphs: Glyphs = {
   BeginEra: () => glyphOf('dot', { say: 'read-bound' }),
   EraBegun: ({ bound }) => glyphOf('dot', { say: 'bound', bound: numberOfDay(bound) }),
   RaiseFloor: ({ bound }) => glyphOf('dot', { say: 'raise-bound', bound: numberOfDay(bound) }),
-  FloorRaised: ({ isRaised }) => quiet(isRaised ? 'OK' : { say: 'error' }),
+  FloorRaised: ({ isRaised }) => quietGlyph('dot', isRaised ? 'OK' : { say: 'error' }),
 }
 
 /** How a message is drawn. A worker id gives the colour. */

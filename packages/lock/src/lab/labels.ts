@@ -1,32 +1,21 @@
 import type { Message } from '@lockstep/process'
-import type { Glyph, Label } from '@lockstep/sim'
+import type { Glyph } from '@lockstep/sim'
+import { glyphOf, type Glyphs, quietGlyph } from '@lockstep/sim/internal'
 import { replyFields } from '../redis/scripts.ts'
 import { ensembleGlyph } from './ensemble/labels.ts'
 import type { Eval, EvalReply, LabMessage } from './messages.ts'
 import { tokenNumber } from './short-token.ts'
 import { textbookGlyph } from './textbook/views.ts'
 
-type Glyphs = {
-  readonly [Type in LabMessage['type']]: (m: Extract<LabMessage, { type: Type }>) => Glyph
-}
-
-function glyphOf(shape: Glyph['shape'], label: Label): Glyph {
-  return { shape, label, epoch: undefined }
-}
-
-function quiet(shape: Glyph['shape'], label: Label): Glyph {
-  return { ...glyphOf(shape, label), isQuiet: true }
-}
-
-const glyphs: Glyphs = {
+const glyphs: Glyphs<LabMessage> = {
   Book: () => glyphOf('chevron', { say: 'book' }),
   Booked: ({ seat }) => glyphOf('chevron', { say: 'seat', seat }),
   NotBooked: () => glyphOf('chevron', { say: 'refused' }),
   InDoubt: () => glyphOf('chevron', { say: 'in-doubt' }),
   Eval: scriptGlyph,
   Evaled: replyGlyph,
-  Subscribe: () => quiet('triangle', 'SUBSCRIBE'),
-  Subscribed: () => quiet('triangle', 'OK'),
+  Subscribe: () => quietGlyph('triangle', 'SUBSCRIBE'),
+  Subscribed: () => quietGlyph('triangle', 'OK'),
   Published: ({ text }) => {
     const [, token] = text.split(' ')
     if (token === undefined) return glyphOf('disc', { say: 'your-turn' })
@@ -55,7 +44,7 @@ function scriptGlyph({ script, values: [, ttl = ''] }: Eval): Glyph {
   if (script === 'extend') return glyphOf('triangle', { say: 'renew' })
   return script === 'leave'
     ? glyphOf('triangle', { say: 'release' })
-    : quiet('triangle', { say: 'return-vote' })
+    : quietGlyph('triangle', { say: 'return-vote' })
 }
 
 function replyGlyph({ answer }: EvalReply): Glyph {
@@ -63,5 +52,5 @@ function replyGlyph({ answer }: EvalReply): Glyph {
   if (status === 'granted') return glyphOf('triangle', 'OK')
   return status === 'taken'
     ? glyphOf('triangle', { say: 'taken' })
-    : quiet('triangle', status === '1' ? 'OK' : { say: 'refused' })
+    : quietGlyph('triangle', status === '1' ? 'OK' : { say: 'refused' })
 }

@@ -1,62 +1,46 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
+import { glyphOf, quietGlyph } from '@lockstep/sim/internal'
 import type { AppendEntries, ClientMessage, ClientResult, RaftMessage } from '../core/messages.ts'
 import type { StoreValue } from '../store/operation.ts'
 import { isRequest, requestLabel } from './labels.ts'
 
 /** Draws a message, with the name that the paper gives it. */
 export function glyph(message: Message): Glyph {
-  if (isRequest(message))
-    return { shape: 'chevron', epoch: undefined, label: requestLabel(message) }
+  if (isRequest(message)) return glyphOf('chevron', requestLabel(message))
   const m = message as Exclude<RaftMessage, ClientMessage>
   const epoch = 'term' in m ? m.term : undefined
   switch (m.type) {
     case 'TimeoutNow':
     case 'RequestVote':
-      return { shape: 'triangle', epoch, label: m.type }
+      return glyphOf('triangle', m.type, epoch)
     case 'RequestPreVote':
-      return { shape: 'triangle', epoch, label: 'PreVote' }
+      return glyphOf('triangle', 'PreVote', epoch)
     case 'PreVote':
-      return {
-        shape: 'triangle',
-        epoch,
-        label: { say: m.granted ? 'pre-vote-granted' : 'pre-vote-denied' },
-      }
+      return glyphOf('triangle', { say: m.granted ? 'pre-vote-granted' : 'pre-vote-denied' }, epoch)
     case 'Vote':
-      return {
-        shape: 'triangle',
-        epoch,
-        label: { say: m.granted ? 'vote-granted' : 'vote-denied' },
-      }
+      return glyphOf('triangle', { say: m.granted ? 'vote-granted' : 'vote-denied' }, epoch)
     case 'AppendEntries':
       return appendGlyph(m)
     case 'AppendResult':
-      return {
-        shape: 'square',
-        epoch,
-        label: m.success ? `ACK ${m.match}` : { say: 'append-rejected' },
-      }
+      return glyphOf('square', m.success ? `ACK ${m.match}` : { say: 'append-rejected' }, epoch)
     case 'InstallSnapshot':
-      return { shape: 'diamond', epoch, label: m.type }
+      return glyphOf('diamond', m.type, epoch)
     case 'SnapshotResult':
-      return { shape: 'diamond', epoch, label: 'ACK' }
+      return glyphOf('diamond', 'ACK', epoch)
     case 'ConfirmLeader':
-      return { shape: 'dot', epoch, label: { say: 'confirm-leader' } }
+      return glyphOf('dot', { say: 'confirm-leader' }, epoch)
     case 'LeaderConfirmed':
-      return {
-        shape: 'dot',
-        epoch,
-        label: { say: m.round === 0 ? 'not-leader' : 'leader-confirmed' },
-      }
+      return glyphOf('dot', { say: m.round === 0 ? 'not-leader' : 'leader-confirmed' }, epoch)
     case 'ReadIndex':
-      return { shape: 'dot', epoch, label: m.type }
+      return glyphOf('dot', m.type, epoch)
     case 'ReadIndexResult':
-      return { shape: 'dot', epoch, label: `ReadIndex ${m.index}` }
+      return glyphOf('dot', `ReadIndex ${m.index}`, epoch)
     case 'RequestVersion':
     case 'Version':
-      return { shape: 'dot', epoch, label: { say: 'version' }, isQuiet: true }
+      return quietGlyph('dot', { say: 'version' }, epoch)
     case 'ClientReply':
-      return { shape: 'chevron', epoch, label: replyLabel(m.result) }
+      return glyphOf('chevron', replyLabel(m.result), epoch)
     default:
       return { shape: 'disc', epoch: undefined }
   }
@@ -64,18 +48,11 @@ export function glyph(message: Message): Glyph {
 
 /** An append without entries is a heartbeat. */
 function appendGlyph({ term: epoch, entries, prevIndex, prevTerm }: AppendEntries): Glyph {
-  if (entries.length === 0)
-    return { shape: 'dot', epoch, label: { say: 'heartbeat' }, isQuiet: true }
+  if (entries.length === 0) return quietGlyph('dot', { say: 'heartbeat' }, epoch)
   const last = prevIndex + entries.length
   const indexes = entries.length === 1 ? last : `${prevIndex + 1}–${last}`
-  return {
-    shape: 'square',
-    epoch,
-    label:
-      prevIndex === 0
-        ? `AppendEntries ${indexes}`
-        : { say: 'append-after', indexes, prevIndex, prevTerm },
-  }
+  if (prevIndex === 0) return glyphOf('square', `AppendEntries ${indexes}`, epoch)
+  return glyphOf('square', { say: 'append-after', indexes, prevIndex, prevTerm }, epoch)
 }
 
 function replyLabel(result: ClientResult): Label {

@@ -1,5 +1,6 @@
 import type { Message } from '@lockstep/process'
-import type { Glyph, GlyphShape, Label } from '@lockstep/sim'
+import type { Glyph, Label } from '@lockstep/sim'
+import { glyphOf, quietGlyph } from '@lockstep/sim/internal'
 import type { BranchEnd } from '../../core/resource.ts'
 import type { LabMessage, ServiceMessage } from '../messages.ts'
 import { textbookGlyph } from './textbook.ts'
@@ -7,10 +8,6 @@ import { signed } from '../transaction-text.ts'
 import { colours } from '../views.ts'
 
 const { first, second } = colours
-
-function glyphOf(shape: GlyphShape, label: Label, epoch?: number): Glyph {
-  return { shape, label, epoch }
-}
 
 const ends: Readonly<Record<BranchEnd, Label>> = {
   committed: 'ACK',
@@ -36,10 +33,7 @@ function serviceGlyph(message: ServiceMessage): Glyph {
   }
   const isRequest = message.type === 'Order'
   if (message.kind === 'list')
-    return {
-      ...glyphOf('dot', { say: isRequest ? 'recovery-scan' : 'scan-result' }),
-      isQuiet: true,
-    }
+    return quietGlyph('dot', { say: isRequest ? 'recovery-scan' : 'scan-result' })
   const decision = message.kind === 'commit' ? 'COMMIT' : 'ROLLBACK'
   return glyphOf('diamond', isRequest ? decision : 'ACK', second)
 }
@@ -90,12 +84,9 @@ function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {
     case 'EndOf':
       return glyphOf('dot', { say: 'ask-status' })
     case 'FindPrepared':
-      return { ...glyphOf('dot', { say: 'recovery-scan' }), isQuiet: true }
+      return quietGlyph('dot', { say: 'recovery-scan' })
     case 'Found':
-      return {
-        ...glyphOf('dot', { say: 'open-branches', count: message.branches.length }),
-        isQuiet: true,
-      }
+      return quietGlyph('dot', { say: 'open-branches', count: message.branches.length })
     case 'Statement':
       return glyphOf('dot', `${message.balance}`)
     case 'Read':
@@ -104,6 +95,6 @@ function bankGlyph(message: Exclude<LabMessage, ServiceMessage>): Glyph {
     case 'Counted':
       return glyphOf('dot', { say: 'total', money: message.money })
     default:
-      return { ...glyphOf('dot', { say: 'log-message' }), isQuiet: true }
+      return quietGlyph('dot', { say: 'log-message' })
   }
 }

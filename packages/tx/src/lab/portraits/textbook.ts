@@ -1,6 +1,7 @@
 /** How the textbook protocols are drawn. Each function returns `undefined` for the library's own protocols. */
 import type { Fact, Message, NodeId, TraceEvent } from '@lockstep/process'
 import type { Glyph, Label, Portrait, Span, Summary } from '@lockstep/sim'
+import { glyphOf } from '@lockstep/sim/internal'
 import { modeOf, type TxLabConfig } from '../config.ts'
 import { brokerId, type Consumed, type Credit } from '../outbox/messages.ts'
 import type { OutboxBankView } from '../outbox/outbox-bank.ts'
@@ -31,41 +32,37 @@ export function textbookGlyph(any: Message): Glyph | undefined {
   const message = any as SeataRequest | Result | Credit | Consumed
   switch (message.type) {
     case 'GlobalBegin':
-      return { shape: 'square', label: { say: 'global-begin' }, epoch: work }
+      return glyphOf('square', { say: 'global-begin' }, work)
     case 'BusinessCall': {
       const { mode, step, amount } = message.branch
       const label = { say: `call-${mode === 'xa' ? 'at' : mode}`, step, amount: signed(amount) }
-      return { shape: 'square', label, epoch: first }
+      return glyphOf('square', label, first)
     }
     case 'BranchRegister':
-      return { shape: 'triangle', label: { say: 'register' }, epoch: first }
+      return glyphOf('triangle', { say: 'register' }, first)
     case 'GlobalCommit':
     case 'GlobalRollback':
-      return {
-        shape: 'diamond',
-        label: { say: message.type === 'GlobalCommit' ? 'global-commit' : 'global-rollback' },
-        epoch: second,
-      }
+      return glyphOf(
+        'diamond',
+        { say: message.type === 'GlobalCommit' ? 'global-commit' : 'global-rollback' },
+        second,
+      )
     case 'BranchCommit':
     case 'BranchRollback': {
       const { mode, step } = message.branch
-      return {
-        shape: 'diamond',
-        label: mode === 'saga' ? { say: 'call-compensation', step } : phaseTwo[message.type][mode],
-        epoch: second,
-      }
+      return glyphOf(
+        'diamond',
+        mode === 'saga' ? { say: 'call-compensation', step } : phaseTwo[message.type][mode],
+        second,
+      )
     }
     case 'Result':
-      return { shape: 'dot', label: { say: `result-${message.is}`, xid: message.xid }, epoch: work }
+      return glyphOf('dot', { say: `result-${message.is}`, xid: message.xid }, work)
     case 'Publish':
     case 'Deliver':
-      return {
-        shape: 'square',
-        label: { say: 'credit', amount: signed(message.credit.amount) },
-        epoch: first,
-      }
+      return glyphOf('square', { say: 'credit', amount: signed(message.credit.amount) }, first)
     case 'Consumed':
-      return { shape: 'diamond', label: 'ACK', epoch: second }
+      return glyphOf('diamond', 'ACK', second)
     default:
       return undefined
   }

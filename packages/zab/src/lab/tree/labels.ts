@@ -1,22 +1,23 @@
 import type { Message } from '@lockstep/process'
 import type { Glyph, Label } from '@lockstep/sim'
+import { glyphOf, quietGlyph } from '@lockstep/sim/internal'
 import type { Request } from '../../core/messages.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import type { SessionRequest, TreeReply, TreeRequest, TreeResult } from '../../tree/messages.ts'
 import { shortLabel } from '../lab-view.ts'
-import { failureGlyph, glyph as glyphOfZab, plainGlyph, quietGlyph } from '../labels.ts'
+import { failureGlyph, glyph as glyphOfZab } from '../labels.ts'
 
 /** How a message is drawn. Calls and events have the names of ZooKeeper's Java client. */
 export function glyph(message: Message): Glyph {
   const m = message as TreeRequest | TreeReply | Request
-  if (m.type === 'TreeConnect') return plainGlyph('chevron', { say: 'connect' })
+  if (m.type === 'TreeConnect') return glyphOf('chevron', { say: 'connect' })
   if (m.type === 'TreeListen') return quietGlyph('chevron', 'PING')
-  if (m.type === 'TreeAsk') return plainGlyph('chevron', requestLabel(m.asks[0]))
+  if (m.type === 'TreeAsk') return glyphOf('chevron', requestLabel(m.asks[0]))
   if (m.type === 'TreeReply') return replyGlyph(m)
   if (m.type !== 'Request') return glyphOfZab(message)
   const types = m.requests.map(({ op }) => (op as Partial<Message> | null)?.type)
   if (types.every((type) => type === 'touch')) return quietGlyph('square', 'PING')
-  return plainGlyph('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
+  return glyphOf('square', types.includes('sync') ? 'SYNC' : 'REQUEST')
 }
 
 function requestLabel(request: SessionRequest | undefined): Label {
@@ -41,7 +42,7 @@ const events: Readonly<Record<TreeEvent['type'], Label>> = {
 }
 
 function replyGlyph({ result, news: [first] }: TreeReply): Glyph {
-  if (first?.type === 'event') return plainGlyph('chevron', events[first.event.type])
+  if (first?.type === 'event') return glyphOf('chevron', events[first.event.type])
   const outcome = first?.result ?? result
   return outcome === null ? quietGlyph('chevron', 'PING') : resultGlyph(outcome)
 }
@@ -57,9 +58,9 @@ function resultGlyph(result: TreeResult): Glyph {
   if (result.type !== 'ok')
     return failureGlyph(result.type === 'refused' ? result.code : 'in-doubt')
   const { answer } = result
-  if (answer.type === 'node') return plainGlyph('chevron', shortLabel(answer.data))
+  if (answer.type === 'node') return glyphOf('chevron', shortLabel(answer.data))
   if (answer.type === 'session')
-    return plainGlyph('chevron', { say: 'session', session: answer.session })
-  if (answer.type !== 'refused') return plainGlyph('chevron', 'OK')
-  return plainGlyph('chevron', refusals.get(answer.code) ?? { say: 'refused' })
+    return glyphOf('chevron', { say: 'session', session: answer.session })
+  if (answer.type !== 'refused') return glyphOf('chevron', 'OK')
+  return glyphOf('chevron', refusals.get(answer.code) ?? { say: 'refused' })
 }
