@@ -2,3 +2,6 @@
 export { type CompletedOperation, operationsIn } from './kit/checkers/operations.ts'
 export { glyphOf, type Glyphs, quietGlyph } from './kit/glyphs.ts'
 export { VerdictFactory } from './kit/verdict-factory.ts'
+export { ruleKnob } from './lab/knob.ts'
+export { gauge } from './lab/measures.ts'
+export { refuseTextbookFlaws } from './scenario-error.ts'

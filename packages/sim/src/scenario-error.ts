@@ -28,3 +28,10 @@ export class ScenarioError extends LockstepError {
 export function oneOf(names: readonly string[]): WordedFact {
   return worded('scenario.one-of', 'one of {names}', { names })
 }
+
+/** Throws if a scenario has flaws although it runs a textbook's protocol. */
+export function refuseTextbookFlaws(flaws: readonly string[]): void {
+  if (flaws.length === 0) return
+  const expected = worded('scenario.no-flaws', 'no flaws in the protocol of a textbook')
+  throw new ScenarioError('flaws', expected, flaws)
+}

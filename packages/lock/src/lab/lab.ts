@@ -1,14 +1,14 @@
-import { type Build, type Context, worded } from '@lockstep/process'
+import type { Build, Context } from '@lockstep/process'
 import {
   brokenContext,
   defineLab,
   type Lab,
   nodeIds,
   type ResolvedScenario,
-  ScenarioError,
   type ServerDefinition,
   withServers,
 } from '@lockstep/sim'
+import { refuseTextbookFlaws } from '@lockstep/sim/internal'
 import { BoxOffice } from './box-office.ts'
 import { type LockLabConfig, lockLabConfig } from './config.ts'
 import { raftMember, treeMember } from './ensemble/members.ts'
@@ -72,14 +72,10 @@ function servers(
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
   const { nodes, config, flaws } = scenario
-  if (config.textbook !== undefined && flaws.length > 0) {
-    throw new ScenarioError(
-      'flaws',
-      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
-      flaws,
-    )
+  if (config.textbook !== undefined) {
+    refuseTextbookFlaws(flaws)
+    return textbookServers(nodes, config)
   }
-  if (config.textbook !== undefined) return textbookServers(nodes, config)
   const rules = rulesWith(flaws, replaced)
   const database: Build<never, SeatRow, readonly SeatRow[]> = (context) =>
     new SeatDatabase(context, rules.seats)

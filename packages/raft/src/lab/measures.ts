@@ -1,4 +1,5 @@
 import type { Measure, Measures } from '@lockstep/sim'
+import { gauge } from '@lockstep/sim/internal'
 import type { Role } from '../core/node-state.ts'
 import type { StoreView } from '../store/view.ts'
 
@@ -49,8 +50,4 @@ export function measuresOf(untyped: unknown): Measures {
       ),
     ],
   }
-}
-
-function gauge(name: string, text: string, value: number, labels?: Measure['labels']): Measure {
-  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
 }

@@ -1,5 +1,6 @@
-import { type NodeId, worded } from '@lockstep/process'
-import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
+import type { NodeId } from '@lockstep/process'
+import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import { refuseTextbookFlaws } from '@lockstep/sim/internal'
 import type { RaftConfig } from '../core/config.ts'
 import { paper, type Rules } from '../core/rules.ts'
 import type { StoreConfig, StoreOptions } from '../store/config.ts'
@@ -43,14 +44,10 @@ const bootstrapDelayMs = 500
 /** Builds the nodes and the spare ones, each for its first disk and for a later one. */
 export function servers(scenario: Scenario, overrides: Partial<Rules> = {}): ServerDefinition[] {
   const { nodes, config, flaws } = scenario
-  if (config.textbook !== undefined && flaws.length > 0) {
-    throw new ScenarioError(
-      'flaws',
-      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
-      flaws,
-    )
+  if (config.textbook !== undefined) {
+    refuseTextbookFlaws(flaws)
+    return textbookServers(nodeIds(nodes), config)
   }
-  if (config.textbook !== undefined) return textbookServers(nodeIds(nodes), config)
   const initialMembers = initialMembersOf(scenario)
   const store = storeWith(flaws)
   const rules = { ...(config.foundedBy === 'majority' ? majorityBootstrap : paper), ...overrides }

@@ -33,6 +33,11 @@ export function evenly(from: number, to: number, step: number): readonly number[
   return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, i) => from + i * step)
 }
 
+/** A switch between a flaw and the correct rule. */
+export function ruleKnob(flaw: string): Knob {
+  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
+}
+
 function fieldOf(whole: unknown, name: string): unknown {
   return typeof whole === 'object' && whole !== null ? Reflect.get(whole, name) : undefined
 }

@@ -17,3 +17,13 @@ export interface Measures {
   readonly isReady: boolean
   readonly values: readonly Measure[]
 }
+
+/** A metric that can go up and down. */
+export function gauge(
+  name: string,
+  text: string,
+  value: number,
+  labels?: Measure['labels'],
+): Measure {
+  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
+}

@@ -1,6 +1,7 @@
-import { type Build, type Message, type NodeId, type Port, worded } from '@lockstep/process'
+import type { Build, Message, NodeId, Port } from '@lockstep/process'
 import { replicatedStore } from '@lockstep/raft'
-import { nodeIds, type ResolvedScenario, ScenarioError, type ServerDefinition } from '@lockstep/sim'
+import { nodeIds, type ResolvedScenario, type ServerDefinition } from '@lockstep/sim'
+import { refuseTextbookFlaws } from '@lockstep/sim/internal'
 import type { LogRecord, LogSnapshot } from '../log/log-record.ts'
 import type { SagaRecord, UnfinishedSaga } from '../saga/saga-log.ts'
 import { BankServer } from './bank.ts'
@@ -25,14 +26,10 @@ export function servers(
   { nodes, config, flaws }: ResolvedScenario<TxLabConfig, TxOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
-  if (config.textbook !== undefined && flaws.length > 0) {
-    throw new ScenarioError(
-      'flaws',
-      worded('scenario.no-flaws', 'no flaws in the protocol of a textbook'),
-      flaws,
-    )
+  if (config.textbook !== undefined) {
+    refuseTextbookFlaws(flaws)
+    return textbookServers(nodes, config)
   }
-  if (config.textbook !== undefined) return textbookServers(nodes, config)
   const { mode, idleMs, timeoutMs } = config
   const rules = rulesWith(flaws, replaced)
   const isShared = isLogShared(config)

@@ -1,4 +1,5 @@
 import type { Journal, Measure, Measures } from '@lockstep/sim'
+import { gauge } from '@lockstep/sim/internal'
 import type { Mark } from '../core/marks.ts'
 import type { ServerState } from '../core/messages.ts'
 import type { ZabView } from '../core/view.ts'
@@ -72,10 +73,6 @@ function leaderMeasures({ followers, voters, leader, last, spare }: ZabView): re
       ),
     ]),
   ]
-}
-
-function gauge(name: string, text: string, value: number, labels?: Measure['labels']): Measure {
-  return { name, text, type: 'gauge', value, ...(labels && { labels }) }
 }
 
 /** The marks that the log of a live server shows. Marks of single votes are left out. */

@@ -1,4 +1,5 @@
 import { evenly } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import {
   caller,
   type IdExperiment,
@@ -6,7 +7,6 @@ import {
   staticWorkers,
   steady,
   work,
-  ruleKnob,
   source,
   twitterLayout,
 } from './steady.ts'

@@ -1,3 +1,4 @@
+import { ruleKnob } from '@lockstep/sim/internal'
 import {
   caller,
   type IdExperiment,
@@ -5,7 +6,6 @@ import {
   staticWorkers,
   steady,
   work,
-  ruleKnob,
   source,
 } from './steady.ts'
 

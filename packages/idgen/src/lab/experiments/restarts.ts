@@ -1,11 +1,11 @@
 import { evenly } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import {
   caller,
   type IdExperiment,
   type IdScenario,
   steady,
   work,
-  ruleKnob,
   source,
   twitterLayout,
 } from './steady.ts'

@@ -1,4 +1,4 @@
-import type { Experiment, Knob, Scenario, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, Scenario, ScriptedOperation } from '@lockstep/sim'
 import type { IdLabConfig } from '../config.ts'
 import type { IdKind } from '../messages.ts'
 import type { IdOp } from '../work.ts'
@@ -51,11 +51,6 @@ export const twitterLayout: Partial<IdLabConfig> = {
   ...staticWorkers,
   workerBits: 10,
   sequenceBits: 12,
-}
-
-/** A switch between a flaw and the correct rule. */
-export function ruleKnob(flaw: string): Knob {
-  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 
 /** Names a declaration of this package for the tab with the code. */

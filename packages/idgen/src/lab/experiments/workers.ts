@@ -1,13 +1,6 @@
 import { evenly } from '@lockstep/sim'
-import {
-  caller,
-  type IdExperiment,
-  type IdScenario,
-  steady,
-  work,
-  ruleKnob,
-  source,
-} from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { caller, type IdExperiment, type IdScenario, steady, work, source } from './steady.ts'
 
 /** Three nodes and two worker ids. Without high-water marks, only the lease keeps two nodes apart. */
 const crowded: Omit<IdScenario, 'work' | 'faults'> = {

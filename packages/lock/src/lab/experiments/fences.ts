@@ -1,12 +1,6 @@
 import { evenly } from '@lockstep/sim'
-import {
-  booking,
-  type LockExperiment,
-  type LockScenario,
-  readable,
-  ruleKnob,
-  source,
-} from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { booking, type LockExperiment, type LockScenario, readable, source } from './steady.ts'
 
 /** n1 is paused in the middle of a sale, for longer than its lock lasts. */
 const paused: LockScenario = {

@@ -1,5 +1,6 @@
 import { evenly } from '@lockstep/sim'
-import { booking, type LockExperiment, readable, ruleKnob, source } from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { booking, type LockExperiment, readable, source } from './steady.ts'
 
 const turns: LockExperiment = {
   id: 'lock-turns',

@@ -1,12 +1,6 @@
 import { evenly } from '@lockstep/sim'
-import {
-  booking,
-  type LockExperiment,
-  type LockScenario,
-  readable,
-  ruleKnob,
-  source,
-} from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { booking, type LockExperiment, type LockScenario, readable, source } from './steady.ts'
 
 const three: LockScenario = {
   ...readable,

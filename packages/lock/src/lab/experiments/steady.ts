@@ -1,4 +1,4 @@
-import type { Experiment, Knob, Scenario, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, Scenario, ScriptedOperation } from '@lockstep/sim'
 import type { LockLabConfig } from '../config.ts'
 import type { LockOp } from '../work.ts'
 
@@ -26,11 +26,6 @@ export function booking(client: number, atMs: number, node: string): ScriptedOpe
 
 /** Messages take 15 ms, so that their arrows can be read beside a time to live. */
 export const readable: typeof steady = { ...steady, net: { ...steady.net, delayMinMs: 15 } }
-
-/** A switch between a flaw and the correct rule. */
-export function ruleKnob(flaw: string): Knob {
-  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
-}
 
 /** Names a declaration of this package for the tab with the code. */
 export function source(declaration: string): string {

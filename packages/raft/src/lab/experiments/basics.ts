@@ -1,13 +1,7 @@
 import type { ScriptedOperation } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { KvOp } from '../../store/operation.ts'
-import {
-  figure2,
-  put,
-  type RaftExperiment,
-  type RaftScenario,
-  ruleSwitch,
-  steady,
-} from './steady.ts'
+import { figure2, put, type RaftExperiment, type RaftScenario, steady } from './steady.ts'
 
 /** Three nodes without a fault. n1 leads first, and the client knows that. */
 export const faultFree: Omit<RaftScenario, 'work'> = {
@@ -102,7 +96,7 @@ export const electionRestriction: RaftExperiment = {
   pictures: ['lanes', 'logs'],
   cast: ['n1', 'n2', 'n3'],
   code: 'packages/raft/src/core/elections.ts#votesFor',
-  knobs: [ruleSwitch('vote-for-stale-log')],
+  knobs: [ruleKnob('vote-for-stale-log')],
   minutes: 3,
   after: ['raft-log-replication'],
   windowMs: [270, 590],

@@ -1,12 +1,5 @@
-import {
-  figure2,
-  get,
-  put,
-  type RaftExperiment,
-  ruleSwitch,
-  steady,
-  writerAndReader,
-} from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { figure2, get, put, type RaftExperiment, steady, writerAndReader } from './steady.ts'
 
 /** A leader whose disk hangs transfers its leadership (thesis §3.10). */
 export const transfer: RaftExperiment = {
@@ -52,7 +45,7 @@ export const voteWithoutSync: RaftExperiment = {
   code: 'packages/raft/src/core/raft.ts##onRequestVote',
   cast: ['n1', 'n2', 'n3'],
   windowMs: [600, 705],
-  knobs: [ruleSwitch('vote-without-sync')],
+  knobs: [ruleKnob('vote-without-sync')],
   minutes: 4,
   after: ['raft-election'],
   steps: [
@@ -125,7 +118,7 @@ export const lostDisk: RaftExperiment = {
   pictures: ['lanes', 'logs'],
   cast: ['n1', 'n2', 'n3'],
   code: 'packages/raft/src/core/rules.ts#paper',
-  knobs: [ruleSwitch('count-lost-disks')],
+  knobs: [ruleKnob('count-lost-disks')],
   minutes: 4,
   after: ['raft-election-restriction'],
   windowMs: [270, 470],

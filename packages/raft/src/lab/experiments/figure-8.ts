@@ -1,3 +1,4 @@
+import { ruleKnob } from '@lockstep/sim/internal'
 import {
   figure2,
   get,
@@ -5,7 +6,6 @@ import {
   put,
   type RaftExperiment,
   type RaftScenario,
-  ruleSwitch,
   steady,
 } from './steady.ts'
 
@@ -46,7 +46,7 @@ export const figure8Flawed: RaftExperiment = {
   chapter: 'replication',
   pictures: ['logs'],
   code: 'packages/raft/src/core/raft.ts##advanceCommit',
-  knobs: [ruleSwitch('commit-older-term')],
+  knobs: [ruleKnob('commit-older-term')],
   minutes: 7,
   after: ['raft-partitioned-leader'],
   compare: ['raft-figure-8-safe'],
@@ -104,7 +104,7 @@ export const figure8Safe: RaftExperiment = {
   chapter: 'replication',
   pictures: ['logs'],
   code: 'packages/raft/src/core/raft.ts##advanceCommit',
-  knobs: [ruleSwitch('commit-older-term')],
+  knobs: [ruleKnob('commit-older-term')],
   minutes: 4,
   after: ['raft-figure-8'],
   compare: ['raft-figure-8'],

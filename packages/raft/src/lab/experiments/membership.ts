@@ -1,4 +1,5 @@
 import type { ScriptedOperation } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { MembershipStep } from '../../core/configuration.ts'
 import type { LabOp } from '../judges.ts'
 import {
@@ -8,7 +9,6 @@ import {
   put,
   type RaftExperiment,
   type RaftScenario,
-  ruleSwitch,
   steady,
   writerAndReader,
 } from './steady.ts'
@@ -179,7 +179,7 @@ const oneMajority: RaftExperiment = {
   chapter: 'membership',
   pictures: ['ring', 'logs'],
   code: 'packages/raft/src/core/configuration.ts#groupsOf',
-  knobs: [ruleSwitch('one-majority-of-two')],
+  knobs: [ruleKnob('one-majority-of-two')],
   minutes: 4,
   after: ['raft-joint-consensus'],
   steps: [
@@ -253,7 +253,7 @@ const rivalChangesFlawed: RaftExperiment = {
   chapter: 'membership',
   pictures: ['ring', 'logs'],
   code: 'packages/raft/src/core/membership.ts##plan',
-  knobs: [ruleSwitch('change-before-own-commit')],
+  knobs: [ruleKnob('change-before-own-commit')],
   minutes: 6,
   after: ['raft-learner'],
   steps: [
@@ -293,7 +293,7 @@ const rivalChangesSafe: RaftExperiment = {
   chapter: 'membership',
   pictures: ['ring', 'logs'],
   code: 'packages/raft/src/core/membership.ts##plan',
-  knobs: [ruleSwitch('change-before-own-commit')],
+  knobs: [ruleKnob('change-before-own-commit')],
   minutes: 4,
   after: ['raft-rival-changes'],
   steps: [

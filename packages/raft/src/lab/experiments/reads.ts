@@ -1,4 +1,5 @@
 import type { ScriptedOperation, Step } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { KvOp } from '../../store/operation.ts'
 import {
   figure2,
@@ -7,7 +8,6 @@ import {
   put,
   type RaftExperiment,
   type RaftScenario,
-  ruleSwitch,
   steady,
 } from './steady.ts'
 import { readByIndex } from './textbook.ts'
@@ -19,7 +19,7 @@ const staleRead: RaftExperiment = {
   code: 'packages/raft/src/core/reads.ts##settle',
   cast: ['c2', 'n1', 'n2', 'c1'],
   windowMs: [450, 1500],
-  knobs: [ruleSwitch('stale-read')],
+  knobs: [ruleKnob('stale-read')],
   minutes: 4,
   after: ['raft-election'],
   steps: [
@@ -109,7 +109,7 @@ const lostLease: RaftExperiment = {
   code: 'packages/raft/src/core/reads.ts##renewLease',
   cast: ['c2', 'n1', 'n2', 'c3'],
   windowMs: [470, 730],
-  knobs: [ruleSwitch('lease-with-drift')],
+  knobs: [ruleKnob('lease-with-drift')],
   minutes: 4,
   after: ['raft-read-lease'],
   steps: [
@@ -148,7 +148,7 @@ const lostLeaseSafe: RaftExperiment = {
   code: 'packages/raft/src/core/reads.ts##renewLease',
   cast: ['c2', 'n1', 'n2', 'c3'],
   windowMs: [470, 830],
-  knobs: [ruleSwitch('lease-with-drift')],
+  knobs: [ruleKnob('lease-with-drift')],
   minutes: 3,
   after: ['raft-lost-lease'],
   steps: [

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId, TimedFault } from '@lockstep/process'
-import type { Experiment, Knob, ScriptedOperation } from '@lockstep/sim'
+import type { Experiment, ScriptedOperation } from '@lockstep/sim'
 import type { KvOp } from '../../store/operation.ts'
 import type { LabOp } from '../judges.ts'
 import type { RaftLabConfig } from '../work.ts'
@@ -28,11 +28,6 @@ export const steady: Omit<RaftScenario, 'work' | 'faults' | 'healMs'> = {
   clocks: { skewMs: 0, drift: 0 },
   config: figure2,
   quietMs: 1000,
-}
-
-/** A switch between a flaw and the sound rule. */
-export function ruleSwitch(flaw: string): Knob {
-  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 
 /** Writes a value to a key. */

@@ -1,7 +1,8 @@
 import type { ScriptedOperation } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import { everyKey } from '../../store/range.ts'
 import type { LabOp } from '../judges.ts'
-import { put, type RaftExperiment, ruleSwitch, steady } from './steady.ts'
+import { put, type RaftExperiment, steady } from './steady.ts'
 
 /** Three nodes with all additions of the thesis. */
 const three: typeof steady = { ...steady, nodes: 3, config: {} }
@@ -106,7 +107,7 @@ const watchSkips: RaftExperiment = {
   chapter: 'store',
   pictures: ['boxes', 'logs'],
   code: 'packages/raft/src/store/watch-server.ts##respond',
-  knobs: [ruleSwitch('watch-skips-a-revision')],
+  knobs: [ruleKnob('watch-skips-a-revision')],
   minutes: 3,
   after: ['raft-watch-across-crash'],
   steps: [

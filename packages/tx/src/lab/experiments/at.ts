@@ -1,8 +1,9 @@
 import { evenly, type Scenario, type ScriptedOperation } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { automatic, globalLock } from './seata.ts'
-import { inMode, ruleKnob, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
+import { inMode, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 const deposit: ScriptedOperation<TxOp> = [
   1,

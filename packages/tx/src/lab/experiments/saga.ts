@@ -1,8 +1,9 @@
 import type { Scenario } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { backward, outbox, steps } from './textbook-sagas.ts'
-import { inMode, ruleKnob, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
+import { inMode, staged, start, transfer, type TxExperiment, verdict } from './steady.ts'
 
 /** The orchestrator crashes after both banks have moved the money, while their responses are in flight. */
 const forward: TxExperiment = {

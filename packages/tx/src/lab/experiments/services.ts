@@ -1,4 +1,5 @@
-import { ruleKnob, staged, start, steady, transfer, type TxExperiment, verdict } from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { staged, start, steady, transfer, type TxExperiment, verdict } from './steady.ts'
 
 const acrossServices: TxExperiment = {
   ...staged,

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/process'
-import type { Experiment, Knob, Scenario, ScriptedOperation, Step } from '@lockstep/sim'
+import type { Experiment, Scenario, ScriptedOperation, Step } from '@lockstep/sim'
 import type { LabMode, TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 
@@ -39,11 +39,6 @@ export const verdict: Step = {
   id: 'verdict',
   when: { kind: 'phase', name: 'final' },
   look: ['verdict'],
-}
-
-/** A switch between a flaw and the sound rule. */
-export function ruleKnob(flaw: string): Knob {
-  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 
 /** A client wants to move 10 from the first account in the east to the one in the west. */

@@ -1,17 +1,9 @@
 import { evenly, type Scenario } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { tryConfirm } from './seata.ts'
-import {
-  inMode,
-  ruleKnob,
-  staged,
-  start,
-  steady,
-  transfer,
-  type TxExperiment,
-  verdict,
-} from './steady.ts'
+import { inMode, staged, start, steady, transfer, type TxExperiment, verdict } from './steady.ts'
 
 /** The first Try is delayed. The coordinator times out, and its Cancel overtakes the Try. */
 const overtaken: Scenario<TxLabConfig, TxOp> = {

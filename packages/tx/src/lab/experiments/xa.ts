@@ -1,8 +1,9 @@
 import { evenly, type Scenario } from '@lockstep/sim'
+import { ruleKnob } from '@lockstep/sim/internal'
 import type { TxLabConfig } from '../config.ts'
 import type { TxOp } from '../work.ts'
 import { seataXa } from './seata.ts'
-import { ruleKnob, staged, start, steady, transfer, verdict, type TxExperiment } from './steady.ts'
+import { staged, start, steady, transfer, verdict, type TxExperiment } from './steady.ts'
 
 const twoPhases: TxExperiment = {
   ...staged,

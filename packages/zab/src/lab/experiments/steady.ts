@@ -1,5 +1,5 @@
 import type { KvOp } from '@lockstep/check'
-import type { Experiment, Knob } from '@lockstep/sim'
+import type { Experiment } from '@lockstep/sim'
 import type { LabOp, ZabLabConfig } from '../work.ts'
 
 export type ZabExperiment = Experiment<ZabLabConfig, LabOp>
@@ -29,11 +29,6 @@ export function writes(
     { length: last - first + 1 },
     (_, i) => [0, atMs + i * everyMs, put('x', `${first + i}`)] as const,
   )
-}
-
-/** A switch between a flaw and the correct rule. */
-export function ruleKnob(flaw: string): Knob {
-  return { id: 'rule', path: 'flaws', values: [[flaw], []] }
 }
 
 /** Names a declaration of this package for the tab with the code. */

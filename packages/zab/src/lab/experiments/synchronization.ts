@@ -1,4 +1,5 @@
-import { put, ruleKnob, source, steady, writes, type ZabExperiment } from './steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { put, source, steady, writes, type ZabExperiment } from './steady.ts'
 
 const decision = source('core/rules.ts#chooseSynchronization')
 

@@ -1,5 +1,6 @@
 import type { Experiment } from '@lockstep/sim'
-import { ruleKnob, source, steady as steadyZab } from '../experiments/steady.ts'
+import { ruleKnob } from '@lockstep/sim/internal'
+import { source, steady as steadyZab } from '../experiments/steady.ts'
 import type { TreeLabConfig, TreeLabOp } from './work.ts'
 
 type TreeExperiment = Experiment<TreeLabConfig, TreeLabOp>
