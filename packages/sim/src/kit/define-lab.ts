@@ -17,6 +17,7 @@ import type { ExperimentWords, Words } from '../lab/words.ts'
 import type {
   ClockSettings,
   DiskSettings,
+  FaultProfile,
   NetworkSettings,
   ResolvedScenario,
   Scenario,
@@ -127,6 +128,21 @@ const net: NetworkSettings = {
 const disk: DiskSettings = { syncMinMs: 1, syncSpreadMs: 5, loseAll: 0.3 }
 const clocks: ClockSettings = { skewMs: 50, drift: 0.0001 }
 
+/** How often the default scenario draws each kind of fault. */
+export const defaultFaultWeights: FaultProfile['kinds'] = {
+  crash: 3,
+  stop: 1,
+  pause: 1,
+  cut: 1,
+  'cut-one-way': 1,
+  isolate: 1,
+  partition: 1,
+  slow: 1,
+  lose: 1,
+  stall: 1,
+  clock: 1,
+}
+
 /** The default scenario: a light workload with occasional faults. */
 const scenario: Omit<Scenario, 'lab'> = {
   v: 1,
@@ -135,19 +151,7 @@ const scenario: Omit<Scenario, 'lab'> = {
   work: { clients: 3, operations: 60, thinkMs: 40, timeoutMs: 2000 },
   faults: {
     everyMs: 150,
-    kinds: {
-      crash: 3,
-      stop: 1,
-      pause: 1,
-      cut: 1,
-      'cut-one-way': 1,
-      isolate: 1,
-      partition: 1,
-      slow: 1,
-      lose: 1,
-      stall: 1,
-      clock: 1,
-    },
+    kinds: defaultFaultWeights,
     encodedShare: 0.25,
     settings: true,
   },

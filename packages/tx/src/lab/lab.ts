@@ -1,4 +1,5 @@
 import { defineLab, type Lab, withServers } from '@lockstep/sim'
+import { defaultFaultWeights } from '@lockstep/sim/internal'
 import {
   configSchema,
   layouts,
@@ -44,21 +45,7 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
     work: { clients: 4, operations: 48, thinkMs: 50, timeoutMs: 1_200 },
     faults: {
       everyMs: 150,
-      kinds: {
-        crash: 3,
-        stop: 1,
-        pause: 1,
-        cut: 1,
-        'cut-one-way': 1,
-        isolate: 1,
-        partition: 1,
-        slow: 1,
-        lose: 1,
-        stall: 1,
-        clock: 1,
-        throttle: 1,
-        'lose-disk': 1,
-      },
+      kinds: { ...defaultFaultWeights, throttle: 1, 'lose-disk': 1 },
       encodedShare: 0.25,
       settings: true,
     },

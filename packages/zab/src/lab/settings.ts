@@ -1,24 +1,11 @@
 import type { Draw, FaultProfile, GeneratedSettings } from '@lockstep/sim'
+import { defaultFaultWeights } from '@lockstep/sim/internal'
 import type { ZabLabConfig } from './work.ts'
 
 /** The faults that `docs/zab.md` guarantees to tolerate. Swapped disks and forged messages are not among them. */
 export const faults: FaultProfile = {
   everyMs: 150,
-  kinds: {
-    crash: 3,
-    stop: 1,
-    pause: 1,
-    cut: 1,
-    'cut-one-way': 1,
-    isolate: 1,
-    partition: 1,
-    slow: 1,
-    lose: 1,
-    stall: 1,
-    clock: 1,
-    throttle: 1,
-    'lose-disk': 1,
-  },
+  kinds: { ...defaultFaultWeights, throttle: 1, 'lose-disk': 1 },
   clientShare: 0.15,
   encodedShare: 0.25,
   settings: true,

@@ -168,13 +168,17 @@ const redisFailOver: IdScenario = {
   healMs: 1500,
 }
 
-const redisLosesIncrements: IdExperiment = {
-  id: 'ids-redis-loses-increments',
+const redisStaging = {
   chapter: 'counters',
   pictures: ['boxes', 'lanes'],
   cast: ['n1', 'redis', 'db', 'n2'],
   code: source('redis/redis-sequence.ts##take'),
   knobs: [ruleKnob('redis-floor-unchecked')],
+} as const
+
+const redisLosesIncrements: IdExperiment = {
+  id: 'ids-redis-loses-increments',
+  ...redisStaging,
   minutes: 4,
   compare: ['ids-redis-floor-unchecked'],
   steps: [
@@ -205,11 +209,7 @@ const redisLosesIncrements: IdExperiment = {
 
 const redisFloorUnchecked: IdExperiment = {
   id: 'ids-redis-floor-unchecked',
-  chapter: 'counters',
-  pictures: ['boxes', 'lanes'],
-  cast: ['n1', 'redis', 'db', 'n2'],
-  code: source('redis/redis-sequence.ts##take'),
-  knobs: [ruleKnob('redis-floor-unchecked')],
+  ...redisStaging,
   minutes: 3,
   after: ['ids-redis-loses-increments'],
   compare: ['ids-redis-loses-increments'],

@@ -74,13 +74,17 @@ const workerShared: IdExperiment = {
   expect: { is: 'violated', by: 'uniqueness' },
 }
 
-const leaseLost: IdExperiment = {
-  id: 'ids-lease-lost-in-a-pause',
+const pauseStaging = {
   chapter: 'workers',
   pictures: ['lanes', 'bits'],
   cast: ['n1', 'lender', 'n3'],
   code: source('snowflake/ticks.ts##checkOwnership'),
   knobs: [pause, ruleKnob('lease-not-fenced')],
+} as const
+
+const leaseLost: IdExperiment = {
+  id: 'ids-lease-lost-in-a-pause',
+  ...pauseStaging,
   minutes: 4,
   after: ['ids-worker-shared'],
   compare: ['ids-lease-not-fenced'],
@@ -139,11 +143,7 @@ const leaseLost: IdExperiment = {
 
 const leaseNotFenced: IdExperiment = {
   id: 'ids-lease-not-fenced',
-  chapter: 'workers',
-  pictures: ['lanes', 'bits'],
-  cast: ['n1', 'lender', 'n3'],
-  code: source('snowflake/ticks.ts##checkOwnership'),
-  knobs: [pause, ruleKnob('lease-not-fenced')],
+  ...pauseStaging,
   minutes: 3,
   after: ['ids-lease-lost-in-a-pause'],
   compare: ['ids-lease-lost-in-a-pause'],

@@ -9,18 +9,20 @@ const paused: LockScenario = {
   faults: [{ at: 410, do: 'pause', node: 'n1', for: 700 }],
 }
 
-const pauseKnobs = [
-  { id: 'pause', path: 'faults.0.for', values: evenly(50, 900, 50) },
-  ruleKnob('fence-ignored'),
-]
-
-const pause: LockExperiment = {
-  id: 'lock-pause',
+const pauseStaging = {
   chapter: 'expiry',
   pictures: ['lanes'],
   cast: ['n1', 'redis', 'n2', 'db'],
   code: source('core/rules.ts#mayPass'),
-  knobs: pauseKnobs,
+  knobs: [
+    { id: 'pause', path: 'faults.0.for', values: evenly(50, 900, 50) },
+    ruleKnob('fence-ignored'),
+  ],
+} as const
+
+const pause: LockExperiment = {
+  id: 'lock-pause',
+  ...pauseStaging,
   minutes: 4,
   after: ['lock-turns'],
   compare: ['lock-pause-fenced'],
@@ -68,11 +70,7 @@ const pause: LockExperiment = {
 
 const fenced: LockExperiment = {
   id: 'lock-pause-fenced',
-  chapter: 'expiry',
-  pictures: ['lanes'],
-  cast: ['n1', 'redis', 'n2', 'db'],
-  code: source('core/rules.ts#mayPass'),
-  knobs: pauseKnobs,
+  ...pauseStaging,
   minutes: 3,
   after: ['lock-pause'],
   compare: ['lock-pause'],

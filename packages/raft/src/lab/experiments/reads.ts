@@ -102,14 +102,18 @@ const slowLeader: RaftScenario = {
   healMs: 2500,
 }
 
-const lostLease: RaftExperiment = {
-  id: 'raft-lost-lease',
+const leaseStaging = {
   chapter: 'reads',
   pictures: ['lanes', 'logs'],
   code: 'packages/raft/src/core/reads.ts##renewLease',
   cast: ['c2', 'n1', 'n2', 'c3'],
-  windowMs: [470, 730],
   knobs: [ruleKnob('lease-with-drift')],
+} as const
+
+const lostLease: RaftExperiment = {
+  id: 'raft-lost-lease',
+  ...leaseStaging,
+  windowMs: [470, 730],
   minutes: 4,
   after: ['raft-read-lease'],
   steps: [
@@ -143,12 +147,8 @@ const lostLease: RaftExperiment = {
 
 const lostLeaseSafe: RaftExperiment = {
   id: 'raft-lost-lease-safe',
-  chapter: 'reads',
-  pictures: ['lanes', 'logs'],
-  code: 'packages/raft/src/core/reads.ts##renewLease',
-  cast: ['c2', 'n1', 'n2', 'c3'],
+  ...leaseStaging,
   windowMs: [470, 830],
-  knobs: [ruleKnob('lease-with-drift')],
   minutes: 3,
   after: ['raft-lost-lease'],
   steps: [

@@ -3,13 +3,17 @@ import { put, source, steady, writes, type ZabExperiment } from './steady.ts'
 
 const decision = source('core/rules.ts#chooseSynchronization')
 
-/** A follower misses two writes, and later so many that its leader has compacted the first of them. */
-const diffThenSnap: ZabExperiment = {
-  id: 'zab-away',
+const syncStaging = {
   cast: ['n2', 'n3'],
   chapter: 'synchronization',
   pictures: ['logs'],
   code: decision,
+} as const
+
+/** A follower misses two writes, and later so many that its leader has compacted the first of them. */
+const diffThenSnap: ZabExperiment = {
+  id: 'zab-away',
+  ...syncStaging,
   minutes: 3,
   after: ['zab-election'],
   expect: { is: 'holds' },
@@ -61,10 +65,7 @@ const rejoining = { pictures: ['logs', 'lanes'], windowMs: [1446, 1498] } as con
 /** A leader alone with its proposal, and the new leader that never received it. */
 const surplus: ZabExperiment = {
   id: 'zab-surplus',
-  cast: ['n2', 'n3'],
-  chapter: 'synchronization',
-  pictures: ['logs'],
-  code: decision,
+  ...syncStaging,
   minutes: 3,
   after: ['zab-away'],
   expect: { is: 'holds' },
@@ -105,10 +106,7 @@ const surplus: ZabExperiment = {
 /** An old leader has one write too many, and lacks another one. */
 const surplusAndGap: ZabExperiment = {
   id: 'zab-surplus-and-gap',
-  cast: ['n2', 'n3'],
-  chapter: 'synchronization',
-  pictures: ['logs'],
-  code: decision,
+  ...syncStaging,
   minutes: 2,
   after: ['zab-surplus'],
   expect: { is: 'holds' },
