@@ -16,5 +16,6 @@ export {
 export { Wakeup } from './async/wakeup.ts'
 export { clipped, clippedToFit, counted } from './format.ts'
 export { platform } from './platform.ts'
+export { drawAt, streamSeed } from './random-stream.ts'
 export { refusal } from './refusal.ts'
 export { snapshotList } from './replication/snapshot-list.ts'

@@ -1,3 +1,5 @@
+import { drawAt, streamSeed } from '@lockstep/process/internal'
+
 /**
  * Named random streams: the k-th draw is a pure function of the seed, the stream's name and k. A stream is
  * unaffected by extra draws elsewhere, an added node or a removed fault, and a replay can force any draw by
@@ -24,7 +26,7 @@ export class Draws {
   stream(name: string): Stream {
     let stream = this.#streams.get(name)
     if (stream === undefined) {
-      stream = new Stream(name, mixName(this.#seed, name), this.#forced.get(name))
+      stream = new Stream(name, streamSeed(this.#seed, name), this.#forced.get(name))
       this.#streams.set(name, stream)
     }
     return stream
@@ -57,7 +59,7 @@ export class Stream {
   /** Returns a number in [0, 1). */
   next(): number {
     const k = this.#count++
-    return this.#forced?.get(k) ?? mix(this.#base + Math.imul(k, 0x9e3779b9)) / 0x1_0000_0000
+    return this.#forced?.get(k) ?? drawAt(this.#base, k)
   }
 
   /** Returns true with that probability. A draw forced to 0 always does, even at probability 0. */
@@ -69,20 +71,4 @@ export class Stream {
     const drawn = this.next()
     return drawn < probability || (drawn === 0 && this.#forced?.get(this.#count - 1) === 0)
   }
-}
-
-function mixName(seed: number, name: string): number {
-  let hash = seed ^ 0x811c9dc5
-  for (let i = 0; i < name.length; i++) {
-    hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193)
-  }
-  return mix(hash)
-}
-
-/** A bijective 32-bit mixer with full avalanche. */
-function mix(value: number): number {
-  let x = value
-  x = Math.imul(x ^ (x >>> 16), 0x21f0aaad)
-  x = Math.imul(x ^ (x >>> 15), 0x735a2d97)
-  return (x ^ (x >>> 15)) >>> 0
 }
