@@ -65,6 +65,7 @@ describe('a search with a flaw', () => {
     async (flaw) => {
       const { verdict, counterexample } = await explore(raftLab, { flaws: [flaw], ...patient })
       if (verdict.is !== 'violated' || counterexample === undefined) throw new Error(verdict.text)
+      expect(verdict.fact?.say === 'read-missed-put').toBe(verdict.by === 'linearizability')
       const { scenario } = counterexample
       expect((await run(raftLab, { ...scenario, flaws: [] })).verdict.is).not.toBe('violated')
       // The lab's own invariants know nothing of the replies to a schedule, but must confirm all else.

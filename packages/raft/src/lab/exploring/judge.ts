@@ -174,9 +174,8 @@ function checkReads({ node, request, replies }: Step, past: CheckerState): Maybe
     if (result.value.type !== 'value') continue
     const least = (past.get(`read ${node}`) as number | undefined) ?? 0
     if (Number(result.value.value) < least) {
-      const value = result.value.value ?? 'nothing'
-      const text = `Not linearizable: key x: get by c0 returned ${value} after put ${least} by c0`
-      return { invariant: 'linearizability', text }
+      const value = result.value.value ?? { say: 'op-nothing' }
+      return verdicts.broken('linearizability', { say: 'read-missed-put', value, put: least })
     }
     past.delete(`read ${node}`)
   }

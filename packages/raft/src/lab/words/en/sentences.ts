@@ -237,6 +237,7 @@ const verdicts: Sentences = {
   'commit-went-back': 'The commit index of {@node} went back to {commit} in term {term}',
   'applied-another': '{@node} applied entry {index} of term {term}, others one of term {other}',
   'state-differs': '{@node} has another state after entry {index} than others had',
+  'read-missed-put': 'Not linearizable: key x: get by c0 returned {value} after put {put} by c0',
   'leader-incomplete':
     '{@node} led term {term} without entry {index}, which was committed in term {since}',
   'watches-complete':

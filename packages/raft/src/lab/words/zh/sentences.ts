@@ -220,6 +220,7 @@ const verdicts: Sentences = {
   'commit-went-back': '{@node} 的提交索引在任期 {term} 退回到了 {commit}',
   'applied-another': '{@node} 应用的条目 {index} 属于任期 {term}，其他节点应用的属于任期 {other}',
   'state-differs': '{@node} 在应用条目 {index} 之后的状态与其他节点不同',
+  'read-missed-put': '不满足线性一致：键 x：get（c0）返回 {value}；此前有 put {put}（c0）',
   'leader-incomplete':
     '{@node} 成为任期 {term} 的 Leader，却缺少在任期 {since} 已提交的条目 {index}',
   'watches-complete': '监听完整：{answers} 次应答，包含 {revisions} 个版本',
