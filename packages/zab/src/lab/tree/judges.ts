@@ -1,10 +1,11 @@
 import { judgeLinearizable } from '@lockstep/check'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
+import { operationsIn } from '@lockstep/sim/internal'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import { type Access, withStaleReads } from '../stale-reads.ts'
-import { english } from './english.ts'
+import { verdicts } from './english.ts'
 import { nodeModel, type OrderedOp } from './model.ts'
 import type { SeenNode, TreeLabOp, TreeLabValue } from './work.ts'
 
@@ -17,23 +18,6 @@ export const judges: readonly Judge<TreeLabOp, TreeLabValue>[] = [
 ]
 
 type LabHistory = History<TreeLabOp, TreeLabValue>
-
-/** A successful operation and its result. */
-interface CompletedOperation {
-  readonly id: number
-  readonly client: NodeId
-  readonly op: TreeLabOp
-  readonly value: TreeLabValue
-}
-
-function completedIn(history: LabHistory): readonly CompletedOperation[] {
-  const ops = new Map(history.flatMap((one) => (one.type === 'invoke' ? [[one.id, one.op]] : [])))
-  return history.flatMap((one) => {
-    const op = ops.get(one.id)
-    if (one.type !== 'ok' || op === undefined) return []
-    return [{ id: one.id, client: one.client, op, value: one.value }]
-  })
-}
 
 /** Writes and `latest` reads are linearizable. */
 function checkLinearizability(history: LabHistory): Verdict | undefined {
@@ -83,7 +67,7 @@ function accessOf(
 /** A client never sees an older state than before, and its writes take effect in their order. */
 function checkClientOrder(history: LabHistory): Verdict | undefined {
   const by = 'client order'
-  const completed = completedIn(history)
+  const { completed } = operationsIn(history)
   const last = new Map<NodeId, { readonly id: number; readonly zxid: Zxid }>()
   for (const { client, id, value } of completed) {
     const { zxid } = value
@@ -91,7 +75,7 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
     const before = last.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
       const fact = { say: 'saw-older', client, before: zxidText(before.zxid), zxid: zxidText(zxid) }
-      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
+      return verdicts.violated(by, fact, [before.id, id])
     }
     last.set(client, { id, zxid })
   }
@@ -112,12 +96,12 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
     const before = written.get(client)
     if (before !== undefined && compareZxids(zxid, before.zxid) < 0) {
       const fact = { say: 'overtaken', client, data: op.data }
-      return { is: 'violated', by, ...english.stated(fact), operations: [before.id, id] }
+      return verdicts.violated(by, fact, [before.id, id])
     }
     written.set(client, { id, zxid })
   }
   if (completed.length === 0) return undefined
-  return { is: 'holds', ...english.stated({ say: 'in-order', answers: completed.length }) }
+  return verdicts.holds({ say: 'in-order', answers: completed.length })
 }
 
 interface KnownWrite extends SeenNode {
@@ -127,7 +111,7 @@ interface KnownWrite extends SeenNode {
 /** Every response reflects the ensemble's state at its zxid, however old. */
 function checkReads(history: LabHistory): Verdict | undefined {
   const by = 'one history'
-  const completed = completedIn(history)
+  const { completed } = operationsIn(history)
   const writes = new Map<string, KnownWrite[]>()
   for (const { id, op, value } of completed) {
     if (!('data' in op) || value.refused !== null || value.zxid === null) continue
@@ -152,9 +136,9 @@ function checkReads(history: LabHistory): Verdict | undefined {
       data: missing.data,
       written: zxidText(missing.mzxid),
     }
-    return { is: 'violated', by, ...english.stated(fact), operations: [missing.id, id] }
+    return verdicts.violated(by, fact, [missing.id, id])
   }
-  return reads === 0 ? undefined : { is: 'holds', ...english.stated({ say: 'one-history', reads }) }
+  return reads === 0 ? undefined : verdicts.holds({ say: 'one-history', reads })
 }
 
 /** A client gets the watch event before it sees the new state. */
@@ -162,7 +146,7 @@ function checkWatches(history: LabHistory): Verdict | undefined {
   /** By client and path: the read that set the watch, and what it saw. */
   const watching = new Map<string, { readonly id: number; readonly node: SeenNode }>()
   let watches = 0
-  for (const { id, client, op, value } of completedIn(history)) {
+  for (const { id, client, op, value } of operationsIn(history).completed) {
     // Some events may have arrived just after the response.
     const isLater = (event: TreeEvent): boolean =>
       value.zxid !== null && compareZxids(event.zxid, value.zxid) > 0
@@ -173,12 +157,7 @@ function checkWatches(history: LabHistory): Verdict | undefined {
     const watch = watching.get(name)
     if (watch !== undefined && compareZxids(value.node.mzxid, watch.node.mzxid) > 0) {
       const fact = { say: 'no-event', client, data: value.node.data, path: op.path }
-      return {
-        is: 'violated',
-        by: 'watch order',
-        ...english.stated(fact),
-        operations: [watch.id, id],
-      }
+      return verdicts.violated('watch order', fact, [watch.id, id])
     }
     if (op.type === 'watch') {
       watches++
@@ -186,7 +165,5 @@ function checkWatches(history: LabHistory): Verdict | undefined {
     }
     for (const event of value.events) if (isLater(event)) forget(event)
   }
-  return watches === 0
-    ? undefined
-    : { is: 'holds', ...english.stated({ say: 'events-first', watches }) }
+  return watches === 0 ? undefined : verdicts.holds({ say: 'events-first', watches })
 }
