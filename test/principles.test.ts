@@ -65,7 +65,7 @@ describe('single responsibility', () => {
 })
 
 describe('composite reuse', () => {
-  test.for([...classesIn])('in %s only errors extend a class of ours', ([, all]) => {
+  test.for([...classesIn])('in %s only errors extend a class of the same package', ([, all]) => {
     // A class gets the methods of an earlier release by inheritance, so that they stay out of its file.
     const classes = all.filter(({ path }) => !path.endsWith('/deprecated.ts'))
     const { depths, diamonds } = inheritanceReport(classes)

@@ -21,14 +21,14 @@ export const soundScripts: CounterScriptRules = {
 export class CounterData {
   readonly #states: Map<string, NameState>
   readonly #counters: Map<string, string>
-  /** The field `born` of each state. */
+  /** When each state was created: its field `born`. */
   readonly #born: Map<string, number>
   readonly #rules: CounterScriptRules
-  #births: number
+  #createdCount: number
 
   constructor(from?: CounterData, rules: CounterScriptRules = soundScripts) {
     this.#rules = rules
-    this.#births = from === undefined ? 0 : from.#births
+    this.#createdCount = from === undefined ? 0 : from.#createdCount
     this.#born = new Map(from === undefined ? [] : from.#born)
     this.#states = new Map(from === undefined ? [] : from.#states)
     this.#counters = new Map(from === undefined ? [] : from.#counters)
@@ -57,7 +57,7 @@ export class CounterData {
   }
 
   #identityOf(run: string, stateKey: string): string {
-    const born = this.#born.get(stateKey) ?? ++this.#births
+    const born = this.#born.get(stateKey) ?? ++this.#createdCount
     this.#born.set(stateKey, born)
     return `${run} ${born}`
   }

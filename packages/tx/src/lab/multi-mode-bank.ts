@@ -34,7 +34,7 @@ export interface MultiModeBankView {
 }
 
 /** Builds the bank of one mode. */
-export type BookBuild = (context: Context, others: OtherModes) => Process
+export type LedgerBuild = (context: Context, others: OtherModes) => Process
 
 /**
  * A bank with a book (a ledger) for each mode of the run. Each book is the bank of its mode, and all share
@@ -53,7 +53,7 @@ export class MultiModeBank implements Process<Message, ModeEntry> {
   constructor(
     context: Context<Message, ModeEntry>,
     mode: TxLabConfig['mode'],
-    builds: Readonly<Record<LabMode, BookBuild>>,
+    builds: Readonly<Record<LabMode, LedgerBuild>>,
   ) {
     this.#context = context
     this.#mode = mode

@@ -8,7 +8,7 @@ import { BankServer } from './bank.ts'
 import { type LabMode, modeOf, modesIn, type TxLabConfig } from './config.ts'
 import { FencedBank } from './fenced-bank.ts'
 import { type ReplacedRules, rulesWith } from './flaws.ts'
-import { type BookBuild, MultiModeBank } from './multi-mode-bank.ts'
+import { type LedgerBuild, MultiModeBank } from './multi-mode-bank.ts'
 import { AtBank } from './at-bank.ts'
 import { RemoteBank } from './remote-bank.ts'
 import { RemoteFencedBank } from './remote-fenced-bank.ts'
@@ -50,10 +50,10 @@ export function servers(
   const sagaNode: Build<Message, SagaRecord, readonly UnfinishedSaga[]> = (context) =>
     new SagaNode(context, { config, rules: rules.saga })
   const fenced =
-    (own: 'tcc' | 'saga'): BookBuild =>
+    (own: 'tcc' | 'saga'): LedgerBuild =>
     (context, others) =>
       new FencedBank(context, own, rules.tcc, others)
-  const books: Readonly<Record<LabMode, BookBuild>> = {
+  const ledgers: Readonly<Record<LabMode, LedgerBuild>> = {
     xa: (context, others) => new BankServer(context, idleMs, rules.bank, others),
     at: (context, others) => new AtBank(context, idleMs, rules.at, others),
     tcc: fenced('tcc'),
@@ -61,8 +61,8 @@ export function servers(
   }
   const bank: Build = (context) =>
     modesIn(mode).length > 1
-      ? new MultiModeBank(context, mode, books)
-      : books[modeOf('n1', mode)](context, noOtherModes)
+      ? new MultiModeBank(context, mode, ledgers)
+      : ledgers[modeOf('n1', mode)](context, noOtherModes)
   const log = replicatedStore({ nodes: logNodes })
   return [
     ...nodeIds(nodes).map((id) => ({ id, build: modeOf(id, mode) === 'saga' ? sagaNode : node })),
