@@ -94,7 +94,9 @@ export function inlineExecutor(lab: Lab, scenario: Scenario): TaskExecutor {
       const onViolation = (failed: Run, by: string): void => {
         const cause = causeOfViolation(failed.verdict, lab.words)
         const first = { by, ...cause, firstSeed: failed.scenario.seed, count: 1, isShrunk: false }
-        failures = withFailure(failures, { ...first, ...exampleOf(lab, failed) }, isIdentical)
+        // The messages of one code must leave room for other causes.
+        const isSame = failures.length < causesMax / 2 ? isIdentical : isSameCause
+        failures = withFailure(failures, { ...first, ...exampleOf(lab, failed) }, isSame)
       }
       const options = { firstSeed, runs, guided, ...(goesOn && { onViolation }) }
       const report = await swarm(lab, scenario, options)

@@ -1,11 +1,11 @@
 /** What a campaign keeps of a violation: its cause, by which it is grouped, and its message. */
-import type { Fact, Verdict } from '@lockstep/process'
+import type { Fact, FactValue, Verdict } from '@lockstep/process'
 import { commonSentencesZh, commonTranslationsZh, Speaker, type Words } from '@lockstep/sim'
 
 export const textLengthMax = 1000
 
 export interface Cause {
-  /** The code of the verdict's fact. Absent for free text, and in the results of earlier releases. */
+  /** The codes of the verdict's fact and its clauses. Absent for free text, and in the results of earlier releases. */
   readonly code?: string | undefined
   /** The message without numbers and quoted text. It labels the group, and stands in for a missing code. */
   readonly cause: string
@@ -18,9 +18,33 @@ export interface ViolationMessage {
 }
 
 export function causeOfViolation(verdict: Verdict, words: Words): Cause {
-  const code = factOfMessage(verdict, words)?.say.slice(0, textLengthMax)
-  // All exceptions share one code, so only their messages tell them apart.
-  return { cause: maskedMessage(verdict), code: code === 'sim.threw' ? undefined : code }
+  const { text } = verdict
+  // After the colon, a history checker lists the operations involved.
+  const [claim = ''] = 'operations' in verdict ? text.split(': ') : [text]
+  const fact = factOfMessage(verdict, words)
+  return { cause: masked(claim), code: fact && codeOfClaim(fact, claim, words) }
+}
+
+/**
+ * One code can wrap the reasons of different bugs, so the facts nested in the claim count too. Only the
+ * messages tell apart reasons in free text, such as those of exceptions.
+ */
+function codeOfClaim(
+  fact: Fact,
+  claim: string,
+  { en: { sentences = {} } }: Words,
+): string | undefined {
+  const speaker = new Speaker({ sentences })
+  const valuesIn = ({ say, text = [], ...fields }: Fact): readonly FactValue[] =>
+    // Without a sentence, `text` is the fact's own English.
+    [...Object.values(fields), say in sentences ? text : []]
+      .flat()
+      .flatMap((value) => (typeof value === 'object' ? [value, ...valuesIn(value)] : [value]))
+  const values = valuesIn(fact).filter((value) => claim.includes(speaker.say(value)))
+  const hasFreeText = values.some((value) => typeof value === 'string' && /\s/.test(value))
+  if (hasFreeText || fact.say === 'sim.threw') return undefined
+  const nested = values.filter((value) => typeof value === 'object').map(({ say }) => say)
+  return [fact.say, ...new Set(nested.sort())].join(' ').slice(0, textLengthMax)
 }
 
 export function isSameCause(a: Cause, b: Cause): boolean {
@@ -49,10 +73,7 @@ function factOfMessage(
   return fact && new Speaker({ sentences }).say(fact) === text ? fact : undefined
 }
 
-function maskedMessage(verdict: Verdict): string {
-  const { text } = verdict
-  // After the colon, a history checker lists the operations involved.
-  const [claim = ''] = 'operations' in verdict ? text.split(': ') : [text]
+function masked(claim: string): string {
   return claim
     .slice(0, textLengthMax)
     .replaceAll(/"[^"]*"|[\w.-]*\d\w*/g, '…')

@@ -1,3 +1,4 @@
+import { FieldTruth } from '@lockstep/check'
 import { type Verdict, worded } from '@lockstep/process'
 import { encodeLink, type Lab, Speaker, type Words } from '@lockstep/sim'
 import { expect, test } from 'vitest'
@@ -5,7 +6,7 @@ import { Coordinator } from '../../src/campaign/coordinator.ts'
 import { campaignSchema, readJson } from '../../src/campaign/records.ts'
 import { newCampaign } from '../../src/campaign/start.ts'
 import { type Failure, inlineExecutor } from '../../src/swarm-task.ts'
-import { causeOfViolation, messageOfViolation } from '../../src/violation.ts'
+import { causeOfViolation, isSameCause, messageOfViolation } from '../../src/violation.ts'
 import { cheapLab } from './cheap-lab.ts'
 
 const sentences = { oversold: 'The {show} is oversold' }
@@ -86,4 +87,42 @@ test('a fact is ignored if the lab has replaced its message', () => {
   const own = { ...verdict, text: 'Seat 3 is lost' }
   expect(causeOfViolation(own, words)).toEqual({ cause: 'Seat … is lost' })
   expect(messageOfViolation(own, words)).toEqual({ text: own.text })
+})
+
+const areOneCause = (a: Verdict, b: Verdict) =>
+  isSameCause(causeOfViolation(a, words), causeOfViolation(b, words))
+
+test('different reasons nested in one code are different causes', () => {
+  const untrue = (workerId: number, timeMs: number) => {
+    const truth = new FieldTruth(() => ({ workerId, timeMs }), { behindMs: 0, aheadMs: 0 })
+    truth.add(7, { workerId: 1, fromMs: 100, toMs: 100 })
+    return truth.verdict()
+  }
+  expect(areOneCause(untrue(2, 100), untrue(3, 100))).toBe(true)
+  expect(areOneCause(untrue(2, 100), untrue(1, 900))).toBe(false)
+  expect(areOneCause(untrue(1, 0), untrue(1, 900))).toBe(false)
+})
+
+function broken(why: string, say = 'broken'): Verdict & { is: 'violated' } {
+  const stated = new Speaker().stated(worded(say, 'Broken: {why}', { why }))
+  return { is: 'violated', by: 'seats', ...stated }
+}
+
+test('reasons in free text are different causes, unless they only describe the operations', () => {
+  const [lost, sold] = [broken('seat 1 is lost'), broken('seat 1 is sold twice')]
+  expect(areOneCause(lost, sold)).toBe(false)
+  expect(areOneCause(lost, broken('seat 2 is lost'))).toBe(true)
+  expect(areOneCause({ ...lost, operations: [1] }, { ...sold, operations: [2] })).toBe(true)
+})
+
+test('a cause with many messages does not crowd out a rare one', async () => {
+  const judge: Lab['judges'][number]['judge'] = (history) => {
+    const seed = Number(history.find((event) => event.type === 'ok')?.value)
+    return broken('x'.repeat(seed), seed === 55 ? 'rare' : 'common')
+  }
+  const { failures } = await inlineExecutor(
+    { ...lab, judges: [{ name: 'seats', judge }] },
+    lab.scenario,
+  ).range({ type: 'range', firstSeed: 10, runs: 46, guided: false, goesOn: true })
+  expect(failures.at(-1)).toMatchObject({ code: 'rare', count: 1 })
 })
