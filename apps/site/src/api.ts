@@ -55,12 +55,17 @@ function withNamesake(value: Declaration): Declaration {
 /** Inherited members are shown too, because a parent need not be exported. A type's signature has its own. */
 function shownMembers(declaration: Declaration, reader: ModuleReader): readonly Member[] {
   const { kind, members } = declaration
-  const inherited = reader
-    .membersOf(declaration)
-    .filter(({ name }) => !members.some((own) => own.name === name))
+  const inherited = reader.inheritedBy(declaration).map(withOptionalMark)
   return [...(kind === 'type' ? [] : members), ...inherited].filter(
     ({ comment }) => comment?.isHidden !== true,
   )
+}
+
+/** `Partial` and `Required` change whether a member is optional, but not its source. */
+function withOptionalMark(member: Member): Member {
+  const mark = member.isOptional ? '?' : ''
+  const signature = member.signature.replace(/^((?:readonly )?\w+)\??(?=[:(<])/, `$1${mark}`)
+  return { ...member, signature }
 }
 
 /** Finds the API entry of a name that a source file declares. */

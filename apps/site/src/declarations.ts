@@ -9,7 +9,7 @@ import { type Parent, parentsIn, writtenMembersOf } from './type-parts.ts'
 export interface Declaration {
   readonly name: string
   readonly kind: 'class' | 'function' | 'constant' | 'interface' | 'type'
-  /** Without bodies and values. */
+  /** Without bodies and values, except for default settings. */
   readonly signature: string
   readonly comment: DocComment | undefined
   /** The non-private members of a class, an interface or an object type. */
@@ -85,6 +85,17 @@ export class ModuleReader {
       return parent === undefined ? [] : select(this.membersOf(parent))
     })
     return [...declaration.members, ...inherited]
+  }
+
+  /** The inherited members that are not overridden. Of several parents with one member, the first counts. */
+  inheritedBy({ file, members, parents }: Declaration): readonly Member[] {
+    const all = [...members]
+    for (const { name, select } of parents) {
+      const parent = this.#typeNamed(file, name)
+      const offered = parent ? select([...parent.members, ...this.inheritedBy(parent)]) : []
+      all.push(...offered.filter((one) => !all.some((known) => known.name === one.name)))
+    }
+    return all.slice(members.length)
   }
 
   /** The types outside of the repository from which a declaration inherits, such as `AsyncDisposable`. */
@@ -279,8 +290,8 @@ function declarationsIn(
   if (node.type !== 'VariableDeclaration') return []
   return node.declarations.flatMap(({ id, end }) => {
     if (id.type !== 'Identifier') return []
-    const typed = id.typeAnnotation !== null && id.typeAnnotation !== undefined
-    return [make(id, 'constant', `const ${source.slice(id.start, typed ? id.end : end)}`)]
+    const showsValue = !id.typeAnnotation || id.name.endsWith('Defaults')
+    return [make(id, 'constant', `const ${source.slice(id.start, showsValue ? end : id.end)}`)]
   })
 }
 

@@ -18,9 +18,12 @@ export function inlineHtml(markdown: string, resolve: Resolve): string {
   return renderer(resolve).parseInline(markdown, { async: false })
 }
 
+/** A comment matches whole, so that its words get no links. Nor do those of a code such as `no-such-key`. */
+const commentOrName = /\/\*[^]*?\*\/|\/\/.*|(?<![\w.'$&-])[A-Za-z_$][\w$]*(?![\w$'-]|\??:)/g
+
 /** Turns code into HTML, with links for the names in it. A name before a colon is a member. */
 export function linkedCode(code: string, resolve: Resolve): string {
-  return escaped(code).replaceAll(/(?<![\w.'$&])[A-Za-z_$][\w$]*(?![\w$']|\??:)/g, (name) => {
+  return escaped(code).replaceAll(commentOrName, (name) => {
     const address = resolve(name)
     return address === undefined ? name : `<a href="${address}">${name}</a>`
   })

@@ -106,7 +106,7 @@ function layout(
 <body>
 <main>
 <nav lang="en">${back}<a href="${up}index.html">Guides and API</a></nav>
-<search lang="en"><label>Search <input type="search"></label> <output></output><ol></ol></search>
+<search lang="en"><label>Search <input type="search"></label> <output>The search needs scripts and a web server.</output><ol></ol></search>
 ${body}
 </main>
 </body>

@@ -1,3 +1,4 @@
+import type { Member } from './declarations.ts'
 import { anchorOf, type Guide } from './guides.ts'
 import { type DocumentedPackage, pageOf } from './pages.ts'
 
@@ -27,12 +28,17 @@ export function passagesOf(
   const ofExports = packages
     .flatMap(({ modules }) => [...modules])
     .flatMap(([within, { declarations }]) =>
-      declarations.map(({ name, comment, members }) => ({
+      declarations.map(({ name, signature, comment, members }) => ({
         address: `${pageOf(within)}#${name}`,
         title: name,
         within,
-        text: [comment?.text, ...members.map(({ signature }) => signature)].join('\n'),
+        text: [{ signature, comment }, ...members].flatMap(textsOf).join('\n'),
       })),
     )
   return [...ofGuides, ...ofExports]
+}
+
+/** Error codes stand in signatures and `@throws`, and limits in the comments of options. */
+function textsOf({ signature, comment }: Pick<Member, 'signature' | 'comment'>): readonly string[] {
+  return [signature, ...(comment ? [comment, ...comment.tags] : []).map(({ text }) => text)]
 }

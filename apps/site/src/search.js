@@ -6,12 +6,14 @@ const field = document.querySelector('search input')
 const status = document.querySelector('search output')
 const list = document.querySelector('search ol')
 let loading
+// Browsers load no modules from `file:` addresses, where the page's notice therefore stays.
+status.value = ''
 
 async function load() {
   const passages = await (await fetch(new URL('passages.json', import.meta.url))).json()
   const index = new MiniSearch({
     fields: ['title', 'within', 'text'],
-    storeFields: ['address', 'title', 'within'],
+    storeFields: ['address', 'title', 'within', 'text'],
     // Chinese has no spaces, so each of its characters counts as a word.
     tokenize: (text) => text.match(/\p{Script=Han}|\w+/gu) ?? [],
     searchOptions: { prefix: true, combineWith: 'AND', boost: { title: 5 } },
@@ -30,7 +32,11 @@ function itemOf({ address, title, within }) {
 }
 
 function show(index) {
-  const found = index.search(field.value).slice(0, resultsMax)
+  // An error code or a flag consists of common words, so the passages that have it whole come first.
+  const query = field.value.trim().toLowerCase()
+  const boostDocument = (_id, _term, { title, text }) =>
+    query.includes('-') && `${title} ${text}`.toLowerCase().includes(query) ? 10 : 1
+  const found = index.search(query, { boostDocument }).slice(0, resultsMax)
   list.replaceChildren(...found.map(itemOf))
   status.value = found.length === 0 && field.value !== '' ? 'No page has all of these words.' : ''
 }

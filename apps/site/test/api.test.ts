@@ -8,6 +8,7 @@ import { firstSentence } from '../src/doc-comment.ts'
 import { documentsOf, guidesOf } from '../src/guides.ts'
 import { escaped, linkedCode } from '../src/markdown.ts'
 import { pageOf, pagesOf } from '../src/pages.ts'
+import { passagesOf } from '../src/passages.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 const packages = documentedPackages(root)
@@ -78,6 +79,29 @@ test.each([
 ])('an entry shows the members of %s', (_, page, name, member) => {
   const section = new RegExp(`<section id="${name}">[^]*?</section>`).exec(pages.get(page) ?? '')
   expect(section?.[0]).toContain(member)
+})
+
+const passages = passagesOf(packages, [])
+const entryText = (name: string) => passages.find(({ title }) => title === name)?.text ?? ''
+
+test.each([
+  ['TxErrorCode', 'log-unreadable'],
+  ['NodeOptions', 'too-many-links'],
+  ['LeafSegments', 'no-such-sequence'],
+  ['etcdDefaults', 'quotaBytes: 256'],
+])('the search finds %s by "%s"', (name, words) => {
+  expect(entryText(name)).toContain(words)
+})
+
+test('an inherited member is shown once, and is optional after `Partial`', () => {
+  expect(entryText('StartRaftOptions').match(/readonly peers\S+/g)).toEqual(['readonly peers:'])
+  expect(entryText('StartEtcdOptions').match(/readonly peers\S+/g)).toEqual(['readonly peers?:'])
+  expect(entryText('SqlDriver').match(/^query\(/gm)).toHaveLength(1)
+})
+
+test('the words of comments and error codes are not linked as exports', () => {
+  const code = "/** It is not there. */ 'no-such-key' // or not"
+  expect(linkedCode(code, (name) => (['not', 'such'].includes(name) ? '#' : undefined))).toBe(code)
 })
 
 test('every example parses', () => {

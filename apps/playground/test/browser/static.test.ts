@@ -70,6 +70,7 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
 
   test.each([
     ['judgeLinear', 'judgeLinearizable'],
+    ['no-answer', 'ZabErrorCode'],
     ['path of one write', 'The path of one write'],
   ])('finds "%s" in the guides and the API pages', async (typed, name) => {
     const { page, errors } = await site.open('api/raft/index.html')
@@ -79,6 +80,13 @@ describe.skipIf(!findChromium())('the page on a static host', () => {
     await page.getByRole('search').getByRole('link', { name }).first().click()
     await page.getByRole('heading', { name }).waitFor()
     expect(errors).toEqual([])
+    await page.close()
+  })
+
+  test.each(['idgen/index.html', 'guides/docs/ids.html'])('fits %s on a phone', async (path) => {
+    const { page } = await site.open(`api/${path}`)
+    await page.setViewportSize({ width: 375, height: 800 })
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375)
     await page.close()
   })
 
