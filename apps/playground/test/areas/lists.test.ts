@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
+import { cards } from '../../src/challenges/cards.ts'
 import { lazyLabs } from '../../src/node/lazy-labs.ts'
-import { command, foldersWith, gatewayNames, lists, sourceUrl } from './lists.ts'
+import { aliasOf, command, gatewayNames, lists, sourceUrl } from './lists.ts'
 
 test.for(Object.entries(lists))('%s lists the registered areas', ([path, contents]) => {
   expect(readFileSync(new URL(path, sourceUrl), 'utf8'), `Run: ${command}`).toBe(contents)
@@ -12,7 +13,15 @@ test.for(labs)('$name has a loader of its own', async (lab) => {
   expect(await lazyLabs.get(lab.name)?.(), `Run: ${command}`).toBe(lab)
 })
 
-test('every area with exams has cards, and every gateway belongs to a lab', () => {
-  expect(foldersWith('exams.ts')).toEqual(foldersWith('cards.ts'))
+test('a folder may have a name that is no identifier', () => {
+  expect(['2pc', 'multi-paxos'].map(aliasOf)).toEqual(['_2pcArea', 'multi_paxosArea'])
+})
+
+test('no two challenges share an id', () => {
+  const ids = cards.map(({ id }) => id)
+  expect(ids).toEqual([...new Set(ids)])
+})
+
+test('every gateway belongs to a lab', () => {
   expect(labs.map(({ name }) => name)).toEqual(expect.arrayContaining(gatewayNames))
 })

@@ -9,7 +9,7 @@ import { lazyImportOf } from '../../src/page/split/lazy-import.ts'
 export const sourceUrl = new URL('../../src/', import.meta.url)
 export const command = 'npm run areas -w apps/playground'
 
-export function foldersWith(file: string): readonly string[] {
+function foldersWith(file: string): readonly string[] {
   return readdirSync(new URL('challenges/areas', sourceUrl))
     .filter((name) => existsSync(new URL(`challenges/areas/${name}/${file}`, sourceUrl)))
     .sort()
@@ -19,12 +19,21 @@ export const gatewayNames = readdirSync(new URL('node/gateways', sourceUrl))
   .flatMap((file) => /^(.+)\.ts$/.exec(file)?.[1] ?? [])
   .sort()
 
+const [withCards, withExams] = [foldersWith('cards.ts'), foldersWith('exams.ts')]
+for (const name of [...withCards, ...withExams]) {
+  if (!withCards.includes(name) || !withExams.includes(name))
+    throw new Error(`challenges/areas/${name} needs both cards.ts and exams.ts.`)
+}
+
+/** The identifier under which a list imports a folder's module. */
+export const aliasOf = (name: string): string => `${name.replaceAll(/\W|^(?=\d)/g, '_')}Area`
+
 const challengeAreas = await Promise.all(
-  foldersWith('cards.ts').map(async (name) => {
+  withCards.map(async (name) => {
     const { difficulty } = await import(`../../src/challenges/areas/${name}/cards.ts`)
     if (typeof difficulty !== 'number')
       throw new Error(`${name}/cards.ts must export a difficulty.`)
-    return { name, difficulty, alias: `${name.replaceAll('-', '_')}Area` }
+    return { name, difficulty, alias: aliasOf(name) }
   }),
 )
 challengeAreas.sort((a, b) => a.difficulty - b.difficulty)
