@@ -20,9 +20,9 @@ export type IdErrorCode =
   | 'store-behind'
   /** The sequence has reached its end and will never have more ids. */
   | 'sequence-exhausted'
-  /** The bits, the tick or the epoch of the layout are not valid. */
+  /** The bits, the tick or the epoch of the layout are not valid, or conflict with an earlier layout. */
   | 'invalid-layout'
-  /** An option or an argument is out of its bounds. */
+  /** An option or an argument is out of its bounds, or the store could lose a write. */
   | 'invalid-option'
 
 const kinds: Readonly<Record<IdErrorCode, ErrorKind>> = {

@@ -73,7 +73,7 @@ interface TakenIds {
   readonly era: number
 }
 
-/** Issues ids from a counter in Redis. */
+/** Issues ids such as 20261124_0000000001 from a daily counter. Any Redis will do: data loss only skips ids. */
 export class RedisSequence implements IdGenerator<bigint> {
   readonly #redis: RedisCommands
   readonly #floor: RedisFloor

@@ -8,13 +8,13 @@ import { remedyFor } from './permanent-failures.ts'
 
 /** Why a lock was not granted, or cannot be used. */
 export type LockErrorCode =
-  /** Others held the lock until the caller's wait timed out. */
+  /** The wait timed out: others held the lock, or the masters of Redlock were too new to grant it. */
   | 'timeout'
   /** The store did not respond, or rejected the request. The lock may stay taken until its TTL expires. */
   | 'unavailable'
   /** The lock was held and does not belong to its holder any more. */
   | 'lost'
-  /** An option or an argument is out of its bounds. */
+  /** An option or an argument is out of its bounds, or the server is too old or unsafe for locks. */
   | 'invalid-option'
 
 const kinds: Readonly<Record<LockErrorCode, ErrorKind>> = {

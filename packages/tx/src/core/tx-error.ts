@@ -27,7 +27,7 @@ export type TxErrorCode =
   | 'taken-over'
   /** The decision log failed. No transaction can commit before the coordinator is opened again. */
   | 'log-failed'
-  /** Too many transactions wait for a participant that does not respond. */
+  /** Too many transactions or sagas are unfinished, or they wait for each other's connections. */
   | 'overloaded'
   /** The coordinator is closed. */
   | 'closed'
