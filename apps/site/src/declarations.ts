@@ -272,7 +272,9 @@ function declarationsIn(
     return [make(node.id, 'function', headOf(node.start, node.body, node.end))]
   }
   if (node.type === 'ClassDeclaration') {
-    const members = node.body.body.flatMap((member) => classMember(context, member))
+    const members = node.body.body
+      .filter((member, at, all) => isOverload(member) || !isOverload(all[at - 1]))
+      .flatMap((member) => classMember(context, member))
     return [
       make(node.id, 'class', headOf(node.start, node.body, node.end), members, [node.superClass]),
     ]
@@ -293,6 +295,11 @@ function declarationsIn(
     const showsValue = !id.typeAnnotation || id.name.endsWith('Defaults')
     return [make(id, 'constant', `const ${source.slice(id.start, showsValue ? end : id.end)}`)]
   })
+}
+
+/** A method's overloads are followed by its implementation, whose signature callers cannot use. */
+function isOverload(member: ESTree.ClassElement | undefined): boolean {
+  return member?.type === 'MethodDefinition' && member.value.body === null && !member.optional
 }
 
 /** A member of a class that is not private. */

@@ -99,6 +99,10 @@ test('an inherited member is shown once, and is optional after `Partial`', () =>
   expect(entryText('SqlDriver').match(/^query\(/gm)).toHaveLength(1)
 })
 
+test('an overloaded method is shown without its implementation', () => {
+  expect(entryText('ApplicationContext').match(/^getBean[<(]/gm)).toHaveLength(2)
+})
+
 test('the words of comments and error codes are not linked as exports', () => {
   const code = "/** It is not there. */ 'no-such-key' // or not"
   expect(linkedCode(code, (name) => (['not', 'such'].includes(name) ? '#' : undefined))).toBe(code)
