@@ -69,14 +69,14 @@ export const commonTranslationsZh: Sentences = {
   'check.stopped': '搜索被要求停止',
   'ids.none': '无法判定：没有生成任何 id',
   'ids.true': '字段真实：{ids}',
-  'ids.untrue': '字段不真实：{id} 中写着{lie}；{ids}中有 {n} 个如此',
+  'ids.untrue': '字段不真实：{id} 中写着{lie}；{ids} 中有 {n} 个如此',
   'ids.worker': '机器号 {n}，但它由机器号 {maker} 生成',
-  'ids.ahead': '比时钟早到 {n} 毫秒的时间',
+  'ids.ahead': '比时钟超前 {n} 毫秒的时间',
   'ids.behind': '比时钟落后 {n} 毫秒的时间',
   'ids.unordered':
-    '无序：{source} 先给出 {before}，后给出 {id}；{sources}的 {ids}中有 {inversions}',
+    '无序：{source} 先给出 {before}，后给出 {id}；{sources}的 {ids} 中有 {inversions}',
   'ids.ordered': '有序：{sources}的 {ids}',
   'ids.unique': '唯一：{sources}的 {ids}',
-  'ids.repeated': '不唯一：{sources}的 {ids}中有 {duplicates}，第一个是 {id}，由 {givers} 给出',
+  'ids.repeated': '不唯一：{sources}的 {ids} 中有 {duplicates}，第一个是 {id}，由 {givers} 给出',
   'ids.times': '{name}（{times} 次）',
 }
