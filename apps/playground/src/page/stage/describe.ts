@@ -43,13 +43,13 @@ export function describe(
     }
     case 'message': {
       const { flight } = target.dot
-      const outcome =
-        flight.outcome === 'delivered'
+      const fate =
+        flight.fate === 'delivered'
           ? tip.flightTook(flight.endAt - flight.sentAt)
-          : texts.outcome[flight.outcome]
+          : texts.fate[flight.fate]
       return {
         heading: flight.name,
-        lines: [tip.link(flight.from, flight.to), outcome],
+        lines: [tip.link(flight.from, flight.to), fate],
       }
     }
     case 'link': {
