@@ -9,7 +9,7 @@ import {
   type Scenario,
   type Summary,
 } from '@lockstep/sim'
-import { nodeScene, type Scene } from './scene.ts'
+import { nodeVariables, type Variables } from './variables.ts'
 
 /** The first step after which a condition held. */
 export interface FirstHold {
@@ -38,21 +38,21 @@ export async function runUntil(
   // Step 0 is the start of the nodes.
   for (let steps = 0; !ended && first === undefined; steps++) {
     ended = await execution.advance({ steps })
-    const scene = sceneOf(execution, summaries, lab.views.legend.epoch)
-    if (condition.holds(scene)) first = { step: scene.step, atMs: scene.at }
+    const variables = variablesOf(execution, summaries, lab.views.legend.epoch)
+    if (condition.holds(variables)) first = { step: variables.step, atMs: variables.at }
   }
   await execution.advance()
   return { result: execution.finish(), first }
 }
 
-function sceneOf(
+function variablesOf(
   execution: Execution<Lab['config'], unknown, unknown>,
   summaries: ReadonlyMap<NodeId, Summary>,
   epochName: string,
-): Scene {
+): Variables {
   const nodes = execution
     .states()
-    .map(({ id, state }) => [id, nodeScene(id, state, summaries.get(id), epochName)] as const)
+    .map(({ id, state }) => [id, nodeVariables(id, state, summaries.get(id), epochName)] as const)
   return {
     at: execution.now / 1000,
     step: execution.steps,

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import { runUntil } from '../../src/conditions/run-until.ts'
-import { sceneAt } from '../../src/page/conditions/scene-at.ts'
+import { variablesAt } from '../../src/page/conditions/variables-at.ts'
 import { nextStop, previousStop } from '../../src/page/conditions/stops.ts'
 import { Run } from '../../src/page/run/run.ts'
 import { Page } from '../session/page.ts'
@@ -63,9 +63,9 @@ test('forward and backward there are the same stops, and at each the condition h
         if (stop === undefined) break
         at = stop.row
         forward.push(at)
-        expect(condition.holds(sceneAt(run, at))).toBe(true)
+        expect(condition.holds(variablesAt(run, at))).toBe(true)
         const before = run.eventFrom(at, -1)
-        expect(before >= 0 && condition.holds(sceneAt(run, before))).toBe(false)
+        expect(before >= 0 && condition.holds(variablesAt(run, before))).toBe(false)
       }
       const backward: number[] = []
       for (let at = run.length - 1; ; ) {
@@ -91,8 +91,8 @@ test('a condition that cannot be evaluated is not a stop, and hides no other sto
 test('a node that crashed is down, and leads nothing', () => {
   const crash = run.trace.kind.indexOf('crash')
   const id = run.trace.node[crash] ?? ''
-  const before = sceneAt(run, crash - 1).nodes[id]
-  const after = sceneAt(run, run.eventEnd(crash)).nodes[id]
+  const before = variablesAt(run, crash - 1).nodes[id]
+  const after = variablesAt(run, run.eventEnd(crash)).nodes[id]
   expect(before).toMatchObject({ state: 'up', role: 'leader' })
   expect(after).toMatchObject({ state: 'down', role: 'down', epoch: before?.epoch })
 })

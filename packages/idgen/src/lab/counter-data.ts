@@ -3,6 +3,7 @@ import { take } from '../redis/scripts.ts'
 /** The scripts' state for one counter name. */
 interface NameState {
   readonly run: string
+  /** The counter's generation. */
   readonly era: string
   readonly day: string
   readonly last: string

@@ -33,7 +33,7 @@ export type DatabaseEntry =
 
 /** The database's safety rules, which keep segments and counter values unique. */
 export interface DatabaseRules {
-  /** The upper bound of issued ids that is reported to a client that begins a new era. */
+  /** The upper bound of issued ids that is reported to a client that begins a new era (generation). */
   boundToTell(bound: string): string
   /** When it responds: once the write is durable, or immediately. */
   whenToAnswer(): 'synced' | 'now'

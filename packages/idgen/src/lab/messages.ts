@@ -153,7 +153,7 @@ export interface EvalReply extends Message {
   readonly answer: readonly string[]
 }
 
-/** A request about a counter's floor in the database: begins an era, or raises its bound. */
+/** A request about a counter's floor in the database: begins an era (generation), or raises its bound. */
 export type FloorRequest =
   | { readonly type: 'BeginEra'; readonly id: number; readonly name: string }
   | {

@@ -130,7 +130,7 @@ export class RemoteRedis implements RedisCommands {
   }
 }
 
-/** Keeps floors in the lab's database. */
+/** Keeps each counter's floor (high-water mark) and era (generation) in the lab's database. */
 export class RemoteFloor implements RedisFloor {
   readonly #port: Port
   readonly #checks: ServerChecks

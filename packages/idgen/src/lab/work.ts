@@ -93,15 +93,15 @@ export function needsRedis(op: IdOp): boolean {
 /** The final reader's timeout per attempt. */
 const attemptMs: Milliseconds = 500
 
-export async function runClient(seat: ClientSeat<IdLabConfig, IdOp, IdValue>): Promise<void> {
-  const { nodes, operations, port, scenario } = seat
+export async function runClient(context: ClientSeat<IdLabConfig, IdOp, IdValue>): Promise<void> {
+  const { nodes, operations, port, scenario } = context
   // Its reads need the database, and the nodes must refuse one that never flushes.
   if (port.id === finalReaderId && scenario.config.commits === 'unflushed') return
   // A workload written for more nodes fails on the missing ones. The final reader must skip those.
   const known = operations.filter(
     ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
   )
-  await pacedClient({ ...seat, operations: known })
+  await pacedClient({ ...context, operations: known })
 }
 
 const pacedClient = paced<IdLabConfig, IdOp, IdValue>(async (op, { nodes, port, scenario }) => {

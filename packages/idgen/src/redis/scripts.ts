@@ -6,7 +6,7 @@
  * |---|---|
  * | `run` | the server process on which the counters are known to be complete |
  * | `born` | when this hash was created; an eviction or a flush changes it |
- * | `era` | the era of the floor in which this was found |
+ * | `era` | the generation of the floor in which this was found |
  * | `day` | the last day for which ids were taken |
  * | `last` | the counter of that day |
  */

@@ -61,13 +61,15 @@ export function finalReads(work: readonly LockOp[]): readonly LockOp[] {
   return nodes.flatMap((node) => wanted.map((show) => ({ type: 'book', show, node }) as const))
 }
 
-export async function runClient(seat: ClientSeat<LockLabConfig, LockOp, LockValue>): Promise<void> {
-  const { nodes, operations, port } = seat
+export async function runClient(
+  context: ClientSeat<LockLabConfig, LockOp, LockValue>,
+): Promise<void> {
+  const { nodes, operations, port } = context
   // A workload written for more nodes fails on the missing ones. The final reader must skip those.
   const known = operations.filter(
     ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
   )
-  await pacedClient({ ...seat, operations: known })
+  await pacedClient({ ...context, operations: known })
 }
 
 const pacedClient = paced<LockLabConfig, LockOp, LockValue>(

@@ -44,7 +44,7 @@ export function labOf(state: TestState, build: Build): Lab<object, Operation, Js
         }),
       ),
     ],
-    client: (seat) => clients.run(seat),
+    client: (context) => clients.run(context),
     net: { tailShare: 0 },
     clocks: { skewMs: 0, drift: 0 },
     delayOf: (from, to, drawn, atMs) =>

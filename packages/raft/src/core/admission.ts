@@ -32,7 +32,7 @@ type Runtime = Pick<Context<Members>, 'id' | 'elapsed' | 'send'> & MarkContext
 /** One node's filter for peer messages. */
 export class Admission {
   /** The split-brain guard. */
-  readonly secondCluster: SplitBrainGuard
+  readonly splitBrainGuard: SplitBrainGuard
   readonly #context: Runtime
   readonly #rules: Rules
   readonly #identity: ClusterIdentity
@@ -49,14 +49,14 @@ export class Admission {
     this.#replication = replication
     this.#state = parts.state
     this.#termJumps = new Leaps(parts.context, parts.rules)
-    this.secondCluster = new SplitBrainGuard(parts)
+    this.splitBrainGuard = new SplitBrainGuard(parts)
   }
 
   /** Why a message is rejected; `undefined` if it is admitted. */
   refusalOf(from: NodeId, message: PeerMessage): Refusal | undefined {
     if (this.#isLeaderAppend(from, message)) return undefined
     // Even a message that is rejected below can reveal a split brain.
-    this.secondCluster.heard(from, message)
+    this.splitBrainGuard.onMessage(from, message)
     if (!this.#isAllowedSender(from, message)) return 'not a member'
     if (this.#isForeign(from, message)) return 'of another cluster'
     // An implausibly large jump could exhaust the terms.

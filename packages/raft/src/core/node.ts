@@ -105,7 +105,7 @@ export class RaftNode implements Process<Message, WalEntry, SavedSnapshot> {
     const result =
       message.type === 'ClientReply' ? resultIn(message as Reply, this.replica.format) : undefined
     if (result?.type === 'members')
-      return this.raft.admission.secondCluster.heardMembers(from, result.configuration)
+      return this.raft.admission.splitBrainGuard.onMembers(from, result.configuration)
     this.raft.refusals.refuse('malformed')
     const refusal = refusalOf(message, this.replica.format)
     if (refusal !== undefined) this.#context.send(from, refusal)

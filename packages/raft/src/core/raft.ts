@@ -172,7 +172,7 @@ export class Raft implements NodeState {
 
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     this.#commitment.start(saved)
-    this.admission.secondCluster.check()
+    this.admission.splitBrainGuard.check()
     this.#elections.drawTimeout()
     this.#elections.resetTimer()
   }
@@ -230,7 +230,7 @@ export class Raft implements NodeState {
 
   synced(position: number): void {
     this.#persistent.synced(position)
-    this.admission.secondCluster.check()
+    this.admission.splitBrainGuard.check()
     if (this.#role === 'leader') this.#advanceCommit()
     else this.#onElectionResult(this.#elections.synced(position))
     this.#appendPlanned()

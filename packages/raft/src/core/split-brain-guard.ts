@@ -35,7 +35,7 @@ export class SplitBrainGuard {
    * Inspects a peer's message. A candidate asks only its voters, but may merely have a wrong disk, so it is
    * not trusted once this cluster has changed its voters. A leader is asked for its members first.
    */
-  heard(from: NodeId, message: PeerMessage): void {
+  onMessage(from: NodeId, message: PeerMessage): void {
     if (message.type === 'RequestVote' || message.type === 'RequestPreVote') {
       const isTrusted = message.lastIndex > noIndex && this.#identity.hasInitialVoters
       if (isTrusted && this.#isRival(from, message.founding))
@@ -51,7 +51,7 @@ export class SplitBrainGuard {
    * Handles a leader's member list. A learner that was added with an address is not an initial voter: that
    * cluster was given a wrong address, which must not stop this one.
    */
-  heardMembers(from: NodeId, configuration: Configuration): void {
+  onMembers(from: NodeId, configuration: Configuration): void {
     const { id } = this.#context
     const { founding: clusterId, learners, addresses } = configuration
     const isInitialMember = learners.includes(id) && !addresses.some((one) => one.id === id)

@@ -9,21 +9,21 @@ export type OperationOutcome<Value> =
 /** Executes one client operation. */
 export type Perform<Config, Op, Value> = (
   op: Op,
-  seat: ClientSeat<Config, Op, Value>,
+  context: ClientSeat<Config, Op, Value>,
 ) => Promise<OperationOutcome<Value>>
 
 /** Creates a client that runs and records its operations sequentially, none before its planned time. */
 export function paced<Config, Op, Value>(
   perform: Perform<Config, Op, Value>,
 ): Lab<Config, Op, Value>['client'] {
-  return async (seat) => {
-    const { port, operations, record } = seat
+  return async (context) => {
+    const { port, operations, record } = context
     const began = port.elapsed()
     for (const [notBefore, op] of operations) {
       const wait = began + notBefore - port.elapsed()
       if (wait > 0) await port.sleep(wait)
       const id = record.invoke(op)
-      const outcome = await perform(op, seat)
+      const outcome = await perform(op, context)
       if (outcome.type === 'ok') record.ok(id, outcome.value)
       else record[outcome.type](id, outcome.why, outcome.fact)
     }

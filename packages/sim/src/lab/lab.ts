@@ -146,7 +146,7 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /** All participants: nodes, auxiliary services and clients. This is the only source of their names. */
   processes(scenario: ResolvedScenario<Config, Op>): readonly Participant<Op>[]
   /** Runs the operations of one client, and returns when all of them ended. */
-  client(seat: ClientSeat<Config, Op, Value>): Promise<void>
+  client(context: ClientSeat<Config, Op, Value>): Promise<void>
   /** Role names that faults can aim at, as in `@leader`. */
   readonly roles: readonly string[]
   /** Finds the participant that currently has a role, given the views of the running processes. */

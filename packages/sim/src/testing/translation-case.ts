@@ -46,13 +46,13 @@ async function checkRun<Config, Op, Value>(
 ): Promise<void> {
   const { views } = lab
   // A history keeps only the English of a failure.
-  const client: typeof lab.client = ({ record, ...seat }) => {
+  const client: typeof lab.client = ({ record, ...context }) => {
     const ending = (type: 'fail' | 'info') => (id: number, why: string, fact?: Fact) => {
       gaps.checkError(why, fact)
       record[type](id, why)
     }
     return lab.client({
-      ...seat,
+      ...context,
       record: { ...record, fail: ending('fail'), info: ending('info') },
     })
   }

@@ -44,7 +44,7 @@ export class PhaseTwoHandler {
     for (const [name, evidence] of decision === 'commit' ? branches : branches.toReversed()) {
       const branch = parseBranchName(name)
       if (branch?.service !== this.#options.name)
-        return { failed: `${name} is not a part of this service` }
+        return { failed: `${name} is not a branch of this service` }
       const keys = byResource.get(branch.resource) ?? []
       const text = typeof evidence === 'string' ? evidence : JSON.stringify(evidence)
       byResource.set(branch.resource, [...keys, { id: formatBranchId(tx, name), evidence: text }])
@@ -167,7 +167,7 @@ export class PhaseTwoHandler {
     try {
       const resource = resources.get(name)
       if (resource === undefined)
-        throw new TxError('invalid-option', 'a prepared part needs this resource: add it again')
+        throw new TxError('invalid-option', 'a prepared branch needs this resource: add it again')
       return await withDeadline(call(resource), { timeoutMs, clock, late, background: true })
     } catch (error) {
       failed(name, error)

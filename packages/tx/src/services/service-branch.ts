@@ -79,7 +79,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
   async commit(): Promise<void> {
     if (this.#branches.length === 0) return
     const end = await this.#context.end({ tx: this.#tx, decision: 'commit', parts: this.#branches })
-    if (end !== 'committed') throw new TxError('outcome-unknown', `the parts are ${end}`)
+    if (end !== 'committed') throw new TxError('outcome-unknown', `the branches are ${end}`)
   }
 
   /** Rolls back only the named branches, because those of the transaction's other calls must stay. */

@@ -145,7 +145,7 @@ export class ServiceResource<Session> implements Resource<Session> {
       const end = this.#outcomeOrThrow(await this.#decisions.add(branchDecision))
       if (end !== 'open') return end
     }
-    const text = `a part of ${branchDecision.tx} in '${this.name}' is still tied to another replica`
+    const text = `a branch of ${branchDecision.tx} in '${this.name}' is still tied to another replica`
     throw new TxError('outcome-unknown', text)
   }
 

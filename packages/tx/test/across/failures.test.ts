@@ -165,7 +165,7 @@ describe('an order', () => {
     const { stock, branch, sell, onOrder } = await branchOf()
     await sell()
     onOrder(() => ['rolled-back'])
-    await expect(branch.commit()).rejects.toThrow('the parts are rolled-back')
+    await expect(branch.commit()).rejects.toThrow('the branches are rolled-back')
     onOrder(() => [{ failed: 'no disk' }])
     await expect(commit(stock)).rejects.toThrow('could not end a part: no disk')
     onOrder(() => [])
@@ -227,8 +227,8 @@ describe('an order', () => {
   })
 
   test.each([
-    ['own', 'is not a part of this service'],
-    [part(1).replace('stock', 'other'), 'is not a part of this service'],
+    ['own', 'is not a branch of this service'],
+    [part(1).replace('stock', 'other'), 'is not a branch of this service'],
     [part(1, 'gone'), 'add it again'],
   ])('for the part %s fails', async (name, text) => {
     expect(await obeyed(ending([name, '']), { db: echo })).toEqual([

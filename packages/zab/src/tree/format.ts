@@ -134,6 +134,7 @@ export const credentials: Check = listOf(
   entriesMax,
 )
 
+/** `turn` is a sequence number, `heard` a cumulative acknowledgement, and `again` requests a retransmission. */
 const request = oneOfTypes({
   TreeConnect: { id: count, session: orNull(name), secret, timeoutMs: duration, credentials },
   TreeAsk: {

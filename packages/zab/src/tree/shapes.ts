@@ -6,6 +6,7 @@ import type { Shapes } from '@lockstep/process'
  */
 export const treeShapes: Shapes = [
   ['epoch', 'counter'],
+  // `turn` is a sequence number, and `heard` a cumulative acknowledgement.
   ['type', 'connection', 'turn', 'heard', 'asks', 'id'],
   ['type', 'connection', 'heard', 'waitMs', 'again', 'id'],
   ['type', 'writes'],

@@ -35,6 +35,6 @@ export function withErrorReporting(lab: Lab, program: Program): Lab {
             ? one
             : { ...one, build: (context) => instrumented(one.build(context)) },
         ),
-    client: (seat) => lab.client(seat).catch(rethrow),
+    client: (context) => lab.client(context).catch(rethrow),
   }
 }

@@ -92,11 +92,11 @@ function labOf<Op extends NodeOperation>(
         }),
       )
     },
-    client: (seat) => {
-      const record = typeChecked(seat.record, exam, (fact) =>
-        program.report(new SubmissionError(fact, replyLines.get(seat.port.id))),
+    client: (context) => {
+      const record = typeChecked(context.record, exam, (fact) =>
+        program.report(new SubmissionError(fact, replyLines.get(context.port.id))),
       )
-      return client({ ...seat, record })
+      return client({ ...context, record })
     },
     finalReads: () => exam.finalReads,
     judges,

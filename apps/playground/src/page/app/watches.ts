@@ -2,7 +2,7 @@ import { ExpressionError } from '@lockstep/patterns/behavioral/interpreter/error
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
 import { clippedToFit } from '@lockstep/process/internal'
 import { type Accessor, createSignal } from 'solid-js'
-import { sceneAt } from '../conditions/scene-at.ts'
+import { variablesAt } from '../conditions/variables-at.ts'
 import type { Run } from '../run/run.ts'
 import { texts } from '../texts.ts'
 import { createSetting } from './settings.ts'
@@ -69,7 +69,7 @@ export class Watches {
 /** The value of an expression after a row of a run. */
 export function watchedAt({ expression }: Watch, run: Run, row: number): WatchValue {
   try {
-    return { value: textOf(expression.evaluate(sceneAt(run, Math.max(0, row)))) }
+    return { value: textOf(expression.evaluate(variablesAt(run, Math.max(0, row)))) }
   } catch (error) {
     return { problem: reasonOf(error) }
   }

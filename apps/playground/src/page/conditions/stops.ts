@@ -1,6 +1,6 @@
 import type { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
 import type { Run } from '../run/run.ts'
-import { sceneAt } from './scene-at.ts'
+import { variablesAt } from './variables-at.ts'
 
 /** A breakpoint hit: an event at which a condition becomes true. */
 export interface Stop {
@@ -52,10 +52,10 @@ export function previousStop(
 /** Before the first row no condition holds. */
 function heldAt(run: Run, conditions: readonly Expression[], row: number): readonly boolean[] {
   if (row < 0) return conditions.map(() => false)
-  const scene = sceneAt(run, row)
+  const variables = variablesAt(run, row)
   return conditions.map((condition) => {
     try {
-      return condition.holds(scene)
+      return condition.holds(variables)
     } catch {
       return false
     }

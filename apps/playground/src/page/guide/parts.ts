@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { type Knob, knobPosition } from '@lockstep/sim'
-import { sceneAt } from '../conditions/scene-at.ts'
+import { variablesAt } from '../conditions/variables-at.ts'
 import type { Run } from '../run/run.ts'
 import { speakerOf } from '../translate-run.ts'
 import type { StepPosition } from './positions.ts'
@@ -63,7 +63,7 @@ function valueOf(path: string, run: Run | undefined, position: StepPosition | un
   const id = position?.names.get(name) ?? name
   if (field === undefined)
     return { is: 'node', id, text: run === undefined ? id : speakerOf(run).name(id) }
-  const node = run && position && sceneAt(run, Math.max(0, position.row)).nodes[id]
+  const node = run && position && variablesAt(run, Math.max(0, position.row)).nodes[id]
   const value: unknown = node && Object.entries(node).find(([key]) => key === field)?.[1]
   const isPlain = typeof value === 'string' || typeof value === 'number'
   return isPlain ? { is: 'text', text: String(value) } : { is: 'node', id: path, text: path }

@@ -3,7 +3,7 @@ import { ExpressionError } from '@lockstep/patterns/behavioral/interpreter/error
 import { Expression } from '@lockstep/patterns/behavioral/interpreter/expression'
 import type { NodeId, Verdict } from '@lockstep/process'
 import type { EventMoment, Moment, Step, Task } from '@lockstep/sim'
-import { sceneAt } from '../conditions/scene-at.ts'
+import { variablesAt } from '../conditions/variables-at.ts'
 import { findingsOf } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
 
@@ -16,7 +16,7 @@ type Aliases = ReadonlyMap<string, NodeId>
  */
 const stepsMax = 10_000_000
 /** The approximate budget cost of building one participant's state. */
-const sceneSteps = 10
+const stepsPerNode = 10
 
 /** A guide step's position in a run. */
 export interface StepPosition {
@@ -100,8 +100,8 @@ function conditionAfter(
     const condition = new Expression(text)
     let at = run.eventEnd(row)
     for (let before = -1; at > before; at = run.eventFrom(at, 1)) {
-      if (!budget.take(sceneSteps * run.nodesAt(at).length)) return undefined
-      if (condition.holds(sceneAt(run, at), { variables, budget })) return at
+      if (!budget.take(stepsPerNode * run.nodesAt(at).length)) return undefined
+      if (condition.holds(variablesAt(run, at), { variables, budget })) return at
       before = at
     }
   } catch (error) {

@@ -130,20 +130,20 @@ const ids: Phrases = [
   ['Unique: {ids} of {sources}', '唯一：{sources}的 {ids}'],
   [
     'Not unique: {duplicates} among {ids} of {sources}, the first is {id}, given by {givers}',
-    '不唯一：{sources}的 {ids}中有 {duplicates}，第一个是 {id}，由 {givers|、} 给出',
+    '不唯一：{sources}的 {ids} 中有 {duplicates}，第一个是 {id}，由 {givers|、} 给出',
   ],
   ['In order: {ids} of {sources}', '有序：{sources}的 {ids}'],
   [
     'Not in order: {source} gave {id} after {before}; {inversions} among {ids} of {sources}',
-    '无序：{source} 先给出 {before}，后给出 {id}；{sources}的 {ids}中有 {inversions}',
+    '无序：{source} 先给出 {before}，后给出 {id}；{sources}的 {ids} 中有 {inversions}',
   ],
   ['Fields are true: {ids}', '字段真实：{ids}'],
   [
     'Fields are not true: {id} says {lie}; {#n} among {ids}',
-    '字段不真实：{id} 中写着{lie}；{ids}中有 {n} 个如此',
+    '字段不真实：{id} 中写着{lie}；{ids} 中有 {n} 个如此',
   ],
   ['worker {#n}, but worker {#maker} made it', '机器号 {n}，但它由机器号 {maker} 生成'],
-  ['a time {#n} ms ahead of the clock', '比时钟早到 {n} 毫秒的时间'],
+  ['a time {#n} ms ahead of the clock', '比时钟超前 {n} 毫秒的时间'],
   ['a time {#n} ms behind the clock', '比时钟落后 {n} 毫秒的时间'],
 ]
 

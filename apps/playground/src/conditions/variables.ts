@@ -5,7 +5,7 @@ import type { Summary } from '@lockstep/sim'
  * The node state visible to conditions. All fields exist from the start of the run. `epoch` is also available
  * under the lab's name for it, such as `term` or `worker`.
  */
-export interface NodeScene {
+export interface NodeVariables {
   readonly id: NodeId
   readonly state: 'up' | 'down' | 'paused'
   /** The role in a word, or `down` for a node that does not run. */
@@ -26,21 +26,21 @@ export interface NodeScene {
  * The state after an event, against which conditions and watches are evaluated. The page and
  * `lockstep run --until` share it, so both stop at the same step.
  */
-export interface Scene {
+export interface Variables {
   readonly at: Milliseconds
   readonly step: number
-  readonly nodes: Readonly<Record<NodeId, NodeScene>>
+  readonly nodes: Readonly<Record<NodeId, NodeVariables>>
 }
 
 const emptyLog = { end: 0, synced: 0, commit: 0, applied: 0 }
 
-/** A node in a scene. Without a summary it has not started yet. */
-export function nodeScene(
+/** The variables of a node. Without a summary it has not started yet. */
+export function nodeVariables(
   id: NodeId,
-  state: NodeScene['state'],
+  state: NodeVariables['state'],
   summary: Summary | undefined,
   epochName: string,
-): NodeScene {
+): NodeVariables {
   const { role = 'not started', epoch = 0, votes, log = emptyLog } = summary ?? {}
   return {
     id,

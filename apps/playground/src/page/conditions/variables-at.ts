@@ -1,8 +1,8 @@
-import { nodeScene, type Scene } from '../../conditions/scene.ts'
+import { nodeVariables, type Variables } from '../../conditions/variables.ts'
 import type { Run } from '../run/run.ts'
 
 /** The state of the run after a row. */
-export function sceneAt(run: Run, row: number): Scene {
+export function variablesAt(run: Run, row: number): Variables {
   const { states, summaries, trace, header } = run
   return {
     at: (trace.at[row] ?? 0) / 1000,
@@ -12,7 +12,7 @@ export function sceneAt(run: Run, row: number): Scene {
         .nodesAt(row)
         .map((id) => [
           id,
-          nodeScene(
+          nodeVariables(
             id,
             states.statuses.after(id, row) ?? 'down',
             summaries.after(id, row),
