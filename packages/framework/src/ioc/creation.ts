@@ -215,6 +215,31 @@ export class Creation {
     }
   }
 
+  /** @deprecated Use `store`. */
+  get home(): ScopeStore | undefined {
+    return this.store
+  }
+
+  /** @deprecated Use `isInProgress`. */
+  get isMaking(): boolean {
+    return this.isInProgress
+  }
+
+  /** @deprecated Use `scopedOwner`. */
+  get holder(): Creation | undefined {
+    return this.scopedOwner
+  }
+
+  /** @deprecated Use `resolveFor`. */
+  giveTo(requester: Creation | undefined): unknown {
+    return this.resolveFor(requester)
+  }
+
+  /** @deprecated Use `resumeWaiters`. */
+  tell(): void {
+    this.resumeWaiters()
+  }
+
   /** With `only`, just this creation gets the bean or its early reference. */
   #notifyWaiters(only?: Creation): void {
     for (const waiter of this.#edges.waiters) {

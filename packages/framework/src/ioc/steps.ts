@@ -37,6 +37,11 @@ export class SyncDeferred {
     if ('value' in this.#outcome) listener.onValue(this.#outcome.value)
     else listener.onError(this.#outcome.error)
   }
+
+  /** @deprecated Use `subscribe`. */
+  tell(listener: Listener): void {
+    this.subscribe(listener)
+  }
 }
 
 /** Turns a `SyncDeferred` into a promise, for callers who await it. Other values stay as they are. */

@@ -215,7 +215,7 @@ export class Chart<const C extends Region> {
       throw new TransitionRefused(code, from.path, `${event}: ${why}`)
     }
     return {
-      canTake: ({ state }, event) => {
+      may: ({ state }, event) => {
         const candidates = withAncestors(this.#node(state)).filter(({ on }) => on.has(event))
         return candidates.some(({ path }) => isAllowed(path, event))
       },
@@ -283,7 +283,7 @@ export class Chart<const C extends Region> {
 }
 
 interface Transitions {
-  canTake(snapshot: ChartSnapshot, event: string): boolean
+  may(snapshot: ChartSnapshot, event: string): boolean
   /** `commit` is called between the action and the entry hooks. */
   take(snapshot: ChartSnapshot, event: string, commit: (after: ChartSnapshot) => void): void
 }
@@ -332,7 +332,7 @@ export class ChartInstance<C> {
 
   /** Whether `send` would accept this event now. */
   can(event: ChartEvent<C>): boolean {
-    return !this.#busy && this.#transitions.canTake(this.#snapshot, event)
+    return !this.#busy && this.#transitions.may(this.#snapshot, event)
   }
 
   /**

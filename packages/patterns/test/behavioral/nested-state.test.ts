@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Chart, type ChartSnapshot, type ChartState } from '../../src/behavioral/nested-state.ts'
+import {
+  Chart,
+  ChartInstance,
+  type ChartSnapshot,
+  type ChartState,
+} from '../../src/behavioral/nested-state.ts'
 import { TransitionRefused } from '../../src/behavioral/state.ts'
 
 const paths = ['a', 'a.x', 'a.x.p', 'a.x.q', 'a.y', 'b', 'b.z', 'c']
@@ -231,4 +236,12 @@ test('a name with a dot is refused only where it could be taken for an inner sta
     expect(make).toThrow(/rename it/)
   }
   expect(new Chart({ initial: 'a', states: { a, 'ab.1': {} } }).states).toContain('ab.1')
+})
+
+test('an instance accepts transitions that a caller implements', () => {
+  const instance = new ChartInstance(
+    { may: (_, event) => event === 'go', take: () => undefined },
+    { state: 'a', history: {} },
+  )
+  expect(events.filter((event) => instance.can(event as never))).toEqual(['go'])
 })
