@@ -57,6 +57,8 @@ export class Creation {
   readonly definition: BeanDefinition
   /** The store of the bean's scope. Undefined for a prototype. */
   readonly store: ScopeStore | undefined
+  /** @deprecated Use `store`. */
+  readonly home: ScopeStore | undefined
   /** For a prototype, the creation that requested it. */
   readonly owner: Creation | undefined
   /** The bean's destruction callback, if it has one. */
@@ -80,6 +82,7 @@ export class Creation {
   ) {
     this.definition = definition
     this.store = store
+    this.home = store
     this.owner = store === undefined ? requester : undefined
   }
 
@@ -89,8 +92,8 @@ export class Creation {
   }
 
   /** The scoped bean that keeps this one alive: itself, or the root of its chain of owners. */
-  get scopedOwner(): Creation | undefined {
-    return this.store === undefined ? this.owner?.scopedOwner : this
+  get holder(): Creation | undefined {
+    return this.store === undefined ? this.owner?.holder : this
   }
 
   /** The exposed bean. */
@@ -215,19 +218,9 @@ export class Creation {
     }
   }
 
-  /** @deprecated Use `store`. */
-  get home(): ScopeStore | undefined {
-    return this.store
-  }
-
   /** @deprecated Use `isInProgress`. */
   get isMaking(): boolean {
     return this.isInProgress
-  }
-
-  /** @deprecated Use `scopedOwner`. */
-  get holder(): Creation | undefined {
-    return this.scopedOwner
   }
 
   /** @deprecated Use `resolveFor`. */

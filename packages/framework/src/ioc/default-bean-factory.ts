@@ -199,7 +199,7 @@ export class DefaultBeanFactory implements BeanFactory {
   #inject(lookup: Lookup, creation: Creation, property?: string): unknown {
     const definition = this.#find(lookup, property)
     if (definition === undefined) return this.#parentFor(lookup).#inject(lookup, creation, property)
-    refuseNarrowerScope(definition, creation.scopedOwner)
+    refuseNarrowerScope(definition, creation.holder)
     return this.doGetBean(definition, creation)
   }
 
@@ -224,9 +224,8 @@ export class DefaultBeanFactory implements BeanFactory {
   protected doGetBean(definition: BeanDefinition, requester: Creation | undefined): unknown {
     const { name } = definition
     const store = this.#storeOf(definition)
-    const scopedOwner = requester?.scopedOwner
-    if (store !== undefined && store === scopedOwner?.store)
-      store.noteUse(name, scopedOwner.definition.name)
+    const holder = requester?.holder
+    if (store !== undefined && store === holder?.store) store.noteUse(name, holder.definition.name)
     const known = store === undefined ? undefined : this.getSingleton(name, store, requester)
     return known ?? this.#begin(definition, store, requester).resolveFor(requester)
   }
@@ -344,15 +343,12 @@ function rejectPrototypeCycle(definition: BeanDefinition, requester: Creation | 
 }
 
 /** A singleton would keep the bean of one request for all other requests. */
-function refuseNarrowerScope(
-  { name, scope }: BeanDefinition,
-  scopedOwner: Creation | undefined,
-): void {
+function refuseNarrowerScope({ name, scope }: BeanDefinition, holder: Creation | undefined): void {
   if (scope === 'singleton' || scope === 'prototype') return
-  if (scopedOwner?.definition.scope !== 'singleton') return
+  if (holder?.definition.scope !== 'singleton') return
   throw new BeanError([name], {
     code: 'narrower-scope',
-    problem: `the singleton ${scopedOwner.definition.name} would keep it after its ${scope} has ended`,
+    problem: `the singleton ${holder.definition.name} would keep it after its ${scope} has ended`,
     remedy: 'inject it with lazy(…) or provider(…)',
   })
 }

@@ -60,8 +60,8 @@ export class Unit<T> {
     if (transactionVariables()?.scope.getStore() !== this.#scope) return true
     const creation = runningCreation.getStore()
     if (creation === undefined || creation === this.#begunIn) return false
-    const { scopedOwner } = creation
-    return scopedOwner?.definition.scope === 'singleton' && !scopedOwner.isInProgress
+    const { holder } = creation
+    return holder?.definition.scope === 'singleton' && !holder.isInProgress
   }
 
   /** Makes the unit rollback-only. */
