@@ -1,3 +1,4 @@
+// Over 450 lines: one class takes a run from its first step to its verdict.
 import {
   type History,
   type HistoryEvent,

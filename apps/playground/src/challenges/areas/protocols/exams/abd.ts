@@ -1,3 +1,4 @@
+// Over 450 lines: the scenarios of one challenge, and the list that grades with them.
 import { abd } from '../cards/replication.ts'
 import type { Challenge } from '../../../challenge.ts'
 import { protocolChallenge } from '../../../kinds/protocol-challenge.ts'
