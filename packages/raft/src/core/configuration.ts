@@ -99,6 +99,15 @@ export function isSame(one: Configuration, other: Configuration): boolean {
   return JSON.stringify(rolesOf(one)) === JSON.stringify(rolesOf(other))
 }
 
+/** Whether two configurations have the same quorums. */
+export function hasSameVoters(one: Configuration, other: Configuration): boolean {
+  return areSame(one.voters, other.voters) && areSame(one.outgoing, other.outgoing)
+}
+
+function areSame(one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return one.length === other.length && one.every((id) => other.includes(id))
+}
+
 function rolesOf({ voters, outgoing, learners, addresses }: Configuration): readonly unknown[] {
   return [voters, outgoing, learners, addresses]
 }

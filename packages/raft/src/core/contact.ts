@@ -22,6 +22,7 @@ export class ContactTracker {
     this.#context = context
     this.#timeoutMinMs = timeoutMinMs
   }
+
   onLeaderMessage(): void {
     this.#leaderSeenAt = this.#context.elapsed()
   }
@@ -42,6 +43,13 @@ export class ContactTracker {
     this.#trackedSince.set(follower, this.#context.elapsed())
     this.#respondedAt.delete(follower)
   }
+
+  /** Stops tracking a follower that was removed. */
+  forget(follower: NodeId): void {
+    this.#trackedSince.delete(follower)
+    this.#respondedAt.delete(follower)
+  }
+
   onResponse(follower: NodeId): void {
     this.#respondedAt.set(follower, this.#context.elapsed())
   }

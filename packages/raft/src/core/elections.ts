@@ -165,7 +165,9 @@ export class Elections {
     // A bootstrap needs every voter, so a blank disk's vote counts as missing.
     const isMissing = (id: NodeId): boolean =>
       !ballot.granted.has(id) || (log.last === noIndex && lost.includes(id))
-    this.#context.mark('needs all votes', { missing: voters.filter(isMissing) })
+    const missing = voters.filter(isMissing)
+    if (log.last === noIndex) this.#context.mark('needs all votes', { missing })
+    else this.#context.mark('needs more voters', { missing, lost })
   }
 
   /** As a pre-candidate, counts a response to the pre-vote of its current term. */

@@ -10,7 +10,7 @@
  * AppendEntries, until 8, that disk   ->  accepts the log, and votes again once it has entry 8
  * ```
  */
-import type { NodeId } from '@lockstep/process'
+import { assert, type NodeId } from '@lockstep/process'
 import type { AppendEntries, AppendResult } from './messages.ts'
 import { type LogIndex, noIndex } from './term.ts'
 
@@ -58,9 +58,14 @@ export class FollowerDisks {
 
   /** Starts tracking a follower. `last` is the leader's last index. A new member's disk is probably empty. */
   add(follower: NodeId, last: LogIndex, isNew: boolean): void {
-    for (const table of this.#tables) table.delete(follower)
+    assert(!this.#addedAt.has(follower), 'a follower is tracked once')
     this.#addedAt.set(follower, last)
     if (isNew) this.#new.add(follower)
+  }
+
+  /** Stops tracking a follower that was removed. */
+  remove(follower: NodeId): void {
+    for (const table of this.#tables) table.delete(follower)
   }
 
   get #tables(): readonly (Set<NodeId> | Map<NodeId, unknown>)[] {
@@ -71,6 +76,7 @@ export class FollowerDisks {
   onEntriesLost(follower: NodeId, result: Failure, until: LogIndex): void {
     this.#denials.delete(follower)
     if (result.isBlank !== true) return
+    assert(until > (this.#blank.get(follower)?.until ?? noIndex), 'each disk waits for a new entry')
     this.#blank.set(follower, { id: diskIn(result), until, state: 'waiting' })
   }
 
@@ -101,7 +107,8 @@ export class FollowerDisks {
   /** Lets a waiting blank disk accept the log. */
   admit(follower: NodeId): void {
     const disk = this.#blank.get(follower)
-    if (disk !== undefined) disk.state = 'admitted'
+    assert(disk?.state === 'waiting', 'only a waiting disk is admitted')
+    disk.state = 'admitted'
   }
 
   /** The admission fields for messages to a follower. Older versions reject the field `disk`. */

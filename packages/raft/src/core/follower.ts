@@ -18,6 +18,7 @@ import type {
 import type { NodeParts } from './node-parts.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
+import type { Readiness } from './readiness.ts'
 import type { Rules } from './rules.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, noTerm } from './term.ts'
 
@@ -33,6 +34,7 @@ export class Follower {
   readonly #commitment: Commitment
   readonly #membership: Membership
   readonly #identity: ClusterIdentity
+  readonly #readiness: Readiness
   readonly #state: NodeState
   /** The id of this blank disk. After a restart it has another one, and the leader admits it again. */
   #diskId: number | undefined
@@ -44,6 +46,7 @@ export class Follower {
     this.#commitment = commitment
     this.#membership = membership
     this.#identity = parts.identity
+    this.#readiness = parts.readiness
     this.#state = parts.state
   }
 
@@ -79,6 +82,7 @@ export class Follower {
   #onAppendEntries(from: NodeId, message: AppendEntries): AppendResult | undefined {
     const { log, term, commit } = this.#state
     if (message.term < term) return this.#rejection(message)
+    this.#readiness.onLeaderCommit(message.commit)
     if (!this.#mayAccept(message.founding, message.prevIndex))
       return this.#blankRejection(message.prevIndex)
     const end = asIndex(message.prevIndex + message.entries.length)
@@ -104,8 +108,10 @@ export class Follower {
     if (!isOld && !this.#mayAccept(clusterId, noIndex)) return this.#blankRejection(index)
     const isInLog = log.termAt(index) === lastTerm
     if (isOld || this.#rules.needsSnapshot(index, commit, isInLog)) {
+      const { hasCaughtUp } = this.#persistent
       const received = isOld ? 0 : this.#commitment.install(from, chunk)
       if (received !== undefined) return { type: 'SnapshotResult', term, index, received }
+      if (!hasCaughtUp) this.#persistent.awaitSnapshot()
     } else this.#commitment.commitUpTo(index)
     return this.#success(this.#state.commit)
   }

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/process'
 import { hasQuorum } from '@lockstep/process/replication'
-import { isJoint, isVoter } from './configuration.ts'
+import { type Configuration, hasSameVoters, isJoint, isVoter } from './configuration.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
 import type { Leadership, Rules } from './rules.ts'
@@ -36,10 +36,12 @@ export class LastLeader {
   }
 
   /**
-   * Clears the proof before a membership change, and returns whether that is on disk. A leader sends an entry
-   * before it has synced it, so a crash could otherwise hide a change that the others use.
+   * Clears the proof before a change of the voters, and returns whether that is on disk. A leader sends an
+   * entry before it has synced it, so a crash could otherwise hide a change that the others use. A change of
+   * the learners leaves every quorum as it is.
    */
-  release(): boolean {
+  release(to: Configuration): boolean {
+    if (hasSameVoters(this.#state.log.configuration, to)) return true
     this.#persistent.setLastLeader(false)
     return this.#persistent.isVoteSynced
   }

@@ -15,6 +15,7 @@ export const marks = [
   'stepped down',
   'lost an election',
   'needs all votes',
+  'needs more voters',
   'needs recovery',
   'ran out of votes in time',
   'refused a stale log',

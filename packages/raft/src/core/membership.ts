@@ -130,7 +130,7 @@ export class Membership {
   /** The planned configuration, once it may be appended. */
   takePlanned(): Configuration | undefined {
     const to = this.planned
-    if (to === undefined || this.#laggingVoters(to).length > 0 || !this.#lastLeader.release())
+    if (to === undefined || this.#laggingVoters(to).length > 0 || !this.#lastLeader.release(to))
       return undefined
     this.#planned = undefined
     const promoted = this.#state.log.configuration.learners.filter((id) => to.voters.includes(id))

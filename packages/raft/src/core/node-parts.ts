@@ -5,6 +5,7 @@ import type { LastLeader } from './last-leader.ts'
 import type { NodeContext } from './node-context.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
+import type { Readiness } from './readiness.ts'
 import type { Replica } from './replica.ts'
 import type { Rules } from './rules.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -20,4 +21,5 @@ export interface NodeParts {
   readonly contact: ContactTracker
   readonly identity: ClusterIdentity
   readonly lastLeader: LastLeader
+  readonly readiness: Readiness
 }

@@ -19,7 +19,7 @@ export type WalEntry =
       readonly node?: NodeId
       /** A leader admitted this disk when it was blank. Its vote counts once it has this entry. */
       readonly until?: LogIndex
-      /** This node has no log, and has met the leader of an existing cluster. So it bootstraps none. */
+      /** This node met the leader of an existing cluster while it had no log. So it bootstraps none. */
       readonly joins?: true
       /** This node led two voters under a committed configuration, and has voted for no other node since. */
       readonly wasLastLeader?: true
@@ -64,6 +64,8 @@ export class PersistentState {
   #end = 0
   /** The position of the last vote that is not on disk yet. */
   #unsyncedVote: number | undefined
+  /** The position of the record after the snapshot that completes the log, until it is on disk. */
+  #unsyncedCatchUp: number | undefined
 
   constructor(context: DiskContext, log: Log) {
     this.#context = context
@@ -123,6 +125,12 @@ export class PersistentState {
     return this.#log.last > noIndex && this.#log.last >= this.#until
   }
 
+  /** Whether the disk has a complete log, so that the node also counts after a crash. */
+  get hasCaughtUp(): boolean {
+    const { durable } = this.#log
+    return durable > noIndex && durable >= this.#until && this.#unsyncedCatchUp === undefined
+  }
+
   /** The position of the next record. */
   get end(): number {
     return this.#end
@@ -165,6 +173,15 @@ export class PersistentState {
   synced(position: number): void {
     this.#log.synced(position)
     if (position >= (this.#unsyncedVote ?? 0)) this.#unsyncedVote = undefined
+    if (position >= (this.#unsyncedCatchUp ?? 0)) this.#unsyncedCatchUp = undefined
+  }
+
+  /**
+   * A node that had not caught up has saved its leader's snapshot. The runtime reports no sync for a snapshot,
+   * so a record follows it.
+   */
+  awaitSnapshot(): void {
+    this.#unsyncedCatchUp = this.writeVote()
   }
 
   /**
@@ -224,17 +241,24 @@ export class PersistentState {
     this.writeVote()
   }
 
-  /** Appends the current term and vote to the WAL, and returns their position. */
+  /**
+   * Appends the current term and vote to the WAL, and returns their position.
+   *
+   * The record must not depend on the log in memory, which can be ahead of every record before it:
+   *
+   * 1. An admitted disk has entries 1 to 4, and needs entry 8.
+   * 2. It installs a snapshot up to entry 60, and writes its vote before that snapshot.
+   * 3. The node crashes between the two. A vote without `until` would make 4 entries a complete log.
+   */
   writeVote(): number {
     const { id: node } = this.#context
     const vote = { type: 'vote', term: this.#term, votedFor: this.#votedFor ?? null, node } as const
-    const foundings = this.#log.last === noIndex ? this.#clusterIds : []
     this.#unsyncedVote = this.#write({
       ...vote,
       ...(this.#wasLastLeader && { wasLastLeader: true as const }),
-      ...(foundings.length > 0 && { foundings }),
-      ...(this.#log.last < this.#until && { until: this.#until }),
-      ...(this.#log.last === noIndex && this.#joins && { joins: true as const }),
+      ...(this.#clusterIds.length > 0 && { foundings: this.#clusterIds }),
+      ...(this.#until > noIndex && { until: this.#until }),
+      ...(this.#joins && { joins: true as const }),
       ...(this.#rival !== undefined && { rival: this.#rival }),
       ...(this.#hasBootstrapped && { hasBootstrapped: true as const }),
       ...(this.#settings !== undefined && { settings: this.#settings }),

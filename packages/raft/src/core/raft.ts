@@ -47,6 +47,7 @@ import type { NodeState, Role } from './node-state.ts'
 import { PersistentState, type WalEntry } from './persistent-state.ts'
 import type { Progress } from './progress.ts'
 import type { Ballot } from './ballot.ts'
+import { Readiness } from './readiness.ts'
 import { confirmTimer, type Reader, Reads } from './reads.ts'
 import { Refusals } from './refusals.ts'
 import type { Replica } from './replica.ts'
@@ -60,6 +61,7 @@ export class Raft implements NodeState {
   readonly log: Log
   readonly refusals: Refusals
   readonly admission: Admission
+  readonly readiness: Readiness
   readonly #persistent: PersistentState
   readonly #context: NodeContext
   readonly #config: RaftConfig
@@ -97,7 +99,8 @@ export class Raft implements NodeState {
     const lastLeader = new LastLeader(context.id, rules, persistent, this)
     const base = { context, config, rules, persistent, replica, state: this }
     const identity = new ClusterIdentity(context, config, { ...base, limits: replica.settings })
-    const parts = { ...base, contact, lastLeader, identity }
+    this.readiness = new Readiness(persistent, this, config)
+    const parts = { ...base, contact, lastLeader, identity, readiness: this.readiness }
     this.#persistent = persistent
     this.#contact = contact
     this.#identity = identity
@@ -163,9 +166,9 @@ export class Raft implements NodeState {
     return this.#membership.planned
   }
 
-  /** Whether this node has a log, and every entry that it may have acknowledged before a lost disk. */
+  /** Whether the disk has a log, and every entry that this node may have acknowledged before a lost disk. */
   get hasCaughtUp(): boolean {
-    return this.#persistent.hasCompleteLog
+    return this.#persistent.hasCaughtUp
   }
 
   // Called by the runtime
@@ -233,6 +236,7 @@ export class Raft implements NodeState {
     this.admission.splitBrainGuard.check()
     if (this.#role === 'leader') this.#advanceCommit()
     else this.#onElectionResult(this.#elections.synced(position))
+    this.#replication.synced()
     this.#appendPlanned()
   }
 

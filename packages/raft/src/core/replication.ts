@@ -109,7 +109,7 @@ export class Replication {
   setFollowers(ids: readonly NodeId[], areNew = false): void {
     const known = new Map(this.#followers.map((follower) => [follower.id, follower]))
     for (const follower of this.#followers) {
-      if (!ids.includes(follower.id)) this.#notifyRemoved(follower)
+      if (!ids.includes(follower.id)) this.#remove(follower)
     }
     this.#followers = ids.map((id) => known.get(id) ?? this.#add(id, areNew))
   }
@@ -118,6 +118,12 @@ export class Replication {
     this.#disks.add(id, this.#state.log.last, isNew)
     this.#contact.track(id)
     return new Progress(id, asIndex(this.#state.log.last + 1), this.#limits)
+  }
+
+  #remove(follower: Progress): void {
+    this.#notifyRemoved(follower)
+    this.#disks.remove(follower.id)
+    this.#contact.forget(follower.id)
   }
 
   /** Whether a follower has a blank disk that is not admitted yet. */
@@ -201,6 +207,12 @@ export class Replication {
     }
   }
 
+  /** The leader's own disk has more entries, which a blank disk may wait for. */
+  synced(): void {
+    if (!this.#lastLeader.isIrreplaceable) return
+    for (const follower of this.#followers) this.#admit(follower)
+  }
+
   /** No append brought the commit index to the followers, so it is sent alone. */
   timedOut(): void {
     this.#isTimerSet = false
@@ -282,8 +294,9 @@ export class Replication {
     const until = this.#disks.awaitedBy(id)
     if (until === undefined) return
     const { log, commit } = this.#state
-    const mayAdmit = this.#rules.mayTeach(until, commit, !this.#lastLeader.isIrreplaceable)
-    if (!mayAdmit) return
+    // A leader that lost `until` in a crash would be shorter than its follower, and neither could win.
+    const needsNoCommit = this.#lastLeader.isIrreplaceable && until <= log.durable
+    if (!this.#rules.mayTeach(until, commit, !needsNoCommit)) return
     this.#disks.admit(id)
     const mark = this.#disks.isNew(id) ? 'admitted a newcomer' : 'taught a lost disk'
     this.#context.mark(mark, { follower: id, until })
@@ -396,9 +409,10 @@ export class Replication {
 
   /** Probes how much of the snapshot a follower has, since it needs compacted entries. */
   #offerSnapshot(follower: Progress): void {
-    const { snapshot, term } = this.#state
+    const { snapshot, term, log } = this.#state
     if (snapshot === undefined) return
-    const running = follower.transfer?.hasBegun === true ? follower.transfer : undefined
+    const isRunning = follower.transfer?.isWorthFinishing(log.base, this.#config.heartbeatMs)
+    const running = isRunning === true ? follower.transfer : undefined
     const transfer = running ?? new SnapshotTransfer(snapshot, this.#replica.format)
     follower.transfer = transfer
     transfer.waited()

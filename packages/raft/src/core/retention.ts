@@ -1,3 +1,4 @@
+import { assert } from '@lockstep/process'
 import { logBytesMaxOf, type RaftConfig } from './config.ts'
 import type { NodeState } from './node-state.ts'
 import type { Progress } from './progress.ts'
@@ -35,5 +36,6 @@ export function retainedBase(
     if (newest - followerIndex <= entriesMax && log.bytesBetween(followerIndex, newest) <= bytesMax)
       base = followerIndex
   }
+  assert(log.base <= base && base <= newest, 'the log keeps every entry after the snapshot')
   return base
 }

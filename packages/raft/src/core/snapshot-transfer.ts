@@ -1,8 +1,13 @@
+import { linkSilenceMs, type Milliseconds } from '@lockstep/process'
 import type { Assembly, Format } from './format.ts'
 import { tableOf } from './sessions.ts'
 import type { ReplicaState } from './snapshot.ts'
 import { type Chunk, chunkOf, type SavedSession, type Snapshot } from './snapshot.ts'
 import { type SnapshotPayload, payloadOf, parsePayload, slicePieces } from './snapshot-payload.ts'
+import type { LogIndex } from './term.ts'
+
+/** How long a follower may be silent after the last chunk. It responds only once its disk has the snapshot. */
+const installTimeoutMs: Milliseconds = 60_000
 
 /** The next chunk of a snapshot, and whether the leader continues an earlier transfer. */
 interface NextChunk {
@@ -25,6 +30,7 @@ export class SnapshotTransfer {
   /** The end offset of the in-flight chunk. */
   #sentUpTo: number | undefined
   #heartbeats = 0
+  #isLastChunkSent = false
 
   constructor(snapshot: Snapshot, format: Format) {
     this.snapshot = snapshot
@@ -34,6 +40,16 @@ export class SnapshotTransfer {
   /** Whether the follower has responded and was sent a chunk. */
   get hasBegun(): boolean {
     return this.#sentUpTo !== undefined
+  }
+
+  /**
+   * Whether the transfer has begun, its follower responds, and a log with this base still continues its
+   * snapshot. A transfer keeps its whole state in memory, however much the store has changed since.
+   */
+  isWorthFinishing(base: LogIndex, heartbeatMs: Milliseconds): boolean {
+    const silenceMaxMs = this.#isLastChunkSent ? installTimeoutMs : linkSilenceMs
+    const isSilent = this.#heartbeats > Math.max(2, silenceMaxMs / heartbeatMs)
+    return this.hasBegun && !isSilent && this.snapshot.index >= base
   }
 
   /** Called on each heartbeat. */
@@ -49,6 +65,7 @@ export class SnapshotTransfer {
     const chunk = chunkOf(snapshot, received, bytesMax, format, text)
     this.#sentUpTo = received + lengthOf(chunk)
     this.#heartbeats = 0
+    this.#isLastChunkSent = chunk.done
     if (received > 0 && received !== expected) return { chunk, is: 'resumed' }
     return { chunk, is: expected === undefined ? 'first' : 'next' }
   }

@@ -33,6 +33,15 @@ export interface RaftView<Operation = unknown> {
   readonly addresses: readonly Address[]
   /** The membership of this node. An outsider waits until it is added, or was removed. */
   readonly membership: 'voter' | 'learner' | 'outsider'
+  /**
+   * Whether the node's disk counts in elections and commits: it has a log, with every entry that the node may
+   * have acknowledged before it lost a disk. Nodes of earlier releases do not report it.
+   */
+  readonly hasCaughtUp?: boolean
+  /** Whether the node has not caught up, although its cluster exists. Before a bootstrap no node has a log. */
+  readonly isCatchingUp?: boolean
+  /** Whether the node has caught up, knows its leader, and has applied what it missed while it was down. */
+  readonly isReady?: boolean
   /** The newest entries, oldest first. */
   readonly log: readonly Entry<Operation>[]
   /** The approximate size of the log in memory. */
@@ -81,6 +90,9 @@ export function viewOf(node: ViewSource): RaftView {
     snapshot: raft.snapshot?.index ?? 0,
     ...log.configuration,
     membership: membershipOf(node),
+    hasCaughtUp: raft.hasCaughtUp,
+    isCatchingUp: raft.readiness.isCatchingUp,
+    isReady: raft.readiness.isReady,
     log: log.newest(entriesMax),
     logBytes: log.bytes,
     votes:

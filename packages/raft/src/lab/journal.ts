@@ -28,6 +28,7 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
   'admitted a newcomer': 'info',
   'held a change back': 'info',
   'needs all votes': 'info',
+  'needs more voters': 'warn',
   'needs recovery': 'warn',
   'met another cluster': 'warn',
   'changed the limits': 'info',
@@ -48,9 +49,10 @@ const levels: Readonly<Partial<Record<Mark, 'debug' | 'info' | 'warn'>>> = {
 export const journal: Journal = {
   levels,
   standing: (view) => {
-    const { role, leader, term } = view as RaftView
+    const { role, leader, term, isCatchingUp } = view as RaftView
     if (role === 'leader') return undefined
     if (leader === null) return { text: 'knows no leader', facts: { term } }
+    if (isCatchingUp === true) return { text: 'is catching up', facts: { leader, term } }
     return { text: 'follows a leader', facts: { leader, term } }
   },
 }

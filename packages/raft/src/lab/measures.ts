@@ -5,11 +5,11 @@ import type { StoreView } from '../store/view.ts'
 
 const roles: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader']
 
-/** A node's metrics. It is ready once it knows the leader. */
+/** A node's metrics, and whether it is ready. */
 export function measuresOf(untyped: unknown): Measures {
   const view = untyped as StoreView
   return {
-    isReady: view.leader !== null,
+    isReady: view.isReady === true,
     values: [
       ...roles.map((role) =>
         gauge(
@@ -18,6 +18,11 @@ export function measuresOf(untyped: unknown): Measures {
           Number(view.role === role),
           { role },
         ),
+      ),
+      gauge(
+        'raft_caught_up',
+        '1 if the disk counts in elections and commits, 0 while it is empty or catching up.',
+        Number(view.hasCaughtUp),
       ),
       gauge('raft_term', 'The term of the node.', view.term),
       gauge('raft_commit_index', 'The highest index known to be committed.', view.commit),

@@ -33,7 +33,8 @@ export function portrait(untyped: unknown): Portrait {
   }
 }
 
-function roleSpans({ role, membership, term }: StoreView): readonly Span[] {
+function roleSpans({ role, membership, term, isCatchingUp }: StoreView): readonly Span[] {
+  if (isCatchingUp === true) return [{ key: 'catching up', label: { say: 'as-catching-up' } }]
   if (role === 'follower' && membership === 'outsider') return []
   const shown = role === 'follower' && membership === 'learner' ? membership : role
   const span = { key: `${shown} ${term}`, label: { say: `as-${shown}`, term } }

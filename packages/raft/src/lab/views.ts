@@ -11,7 +11,7 @@ export const legend: Legend = {
     circle: 'follower',
     dotted: 'candidate, with a dot for each vote that it needs',
     'double-ring': 'leader',
-    'small-circle': 'learner, or a node that is not a member',
+    'small-circle': 'learner, or a node that is catching up or is not a member',
   },
   glyphs: {
     triangle: 'RequestVote, or a vote',
@@ -27,11 +27,12 @@ export const legend: Legend = {
 /** The summary of a node on the stage. */
 export function summary(view: unknown): Summary {
   const { role, membership, term, last, durable, commit, applied, base, votes } = view as StoreView
+  const { isCatchingUp } = view as StoreView
   const isObserver = role === 'follower' && membership !== 'voter'
   const isCampaigning = role === 'candidate' || role === 'pre-candidate'
   return {
-    shape: shapeOf(role, isObserver),
-    role: isObserver ? membership : role,
+    shape: shapeOf(role, isObserver || isCatchingUp === true),
+    role: isCatchingUp === true ? 'catching up' : isObserver ? membership : role,
     epoch: term,
     log: { end: last, synced: durable, commit, applied, compacted: base },
     ...(isCampaigning && votes !== null ? { votes } : {}),

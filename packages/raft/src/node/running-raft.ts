@@ -4,7 +4,7 @@ import type { NodeId } from '@lockstep/process'
 import { RaftError, type RaftNode, type RaftView } from '../index.ts'
 
 /**
- * A node of a cluster in this process. It is ready once it has applied an entry of its leader's term.
+ * A node of a cluster in this process. It is ready once it has caught up with its leader.
  */
 export class RunningRaft {
   readonly id: NodeId
@@ -24,9 +24,7 @@ export class RunningRaft {
     this.address = host.url
     this.#node = node
     this.#embedded = new EmbeddedNode(embedding, {
-      isReady: () =>
-        node.raft.leader !== undefined &&
-        node.raft.log.termAt(node.raft.applied) === node.raft.term,
+      isReady: () => node.raft.readiness.isReady,
       obstacle: () => whyNotReady(node),
       errorOf: (code, text) => new RaftError({ type: 'failed', code, text }),
     })
@@ -76,6 +74,6 @@ const recover =
 
 function whyNotReady({ raft }: RaftNode): string | undefined {
   if (raft.log.last === 0) return `${emptyDisk}; ${recover}`
-  if (raft.leader !== undefined) return undefined
+  if (raft.leader !== undefined) return `it is still catching up with ${raft.leader}`
   return `it knows no leader: see that the other nodes run, and that this node is a member; ${recover}`
 }

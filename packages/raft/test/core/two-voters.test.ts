@@ -37,6 +37,37 @@ describe('of two voters', () => {
     }
   })
 
+  it('the leader admits the other one only with an entry that survives its own crash', () => {
+    const cluster = pair()
+    cluster.at('n1').autoSync = false
+    cluster.wipe('n2')
+    for (let beat = 0; beat < 3; beat++) cluster.beat('n1')
+    expect(cluster.inspect('n2').last).toBe(0)
+    cluster.at('n1').autoSync = true
+    cluster.restart('n1')
+    expect(serves(cluster, 'n1')).toBe(true)
+  })
+
+  it('the leader admits the other one as soon as its own disk has that entry', () => {
+    const cluster = pair()
+    cluster.at('n1').autoSync = false
+    cluster.wipe('n2')
+    cluster.beat('n1')
+    cluster.at('n1').sync()
+    expect(cluster.at('n1').marks).toContain('taught a lost disk')
+  })
+
+  it('the leader still heals the other one after it has begun to add a learner', () => {
+    const cluster = pair([], 3)
+    cluster.crash('n2')
+    ask(cluster, 'n1', 'l3')
+    cluster.deliver()
+    expect(used(cluster, 'n1')).toEqual(['(1 2) learners 3'])
+    cluster.restart('n1')
+    cluster.wipe('n2')
+    expect(serves(cluster, 'n1')).toBe(true)
+  })
+
   it('the follower heals a leader that shut down gracefully', () => {
     const cluster = pair()
     cluster.stop('n1')
