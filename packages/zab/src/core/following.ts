@@ -9,7 +9,7 @@ import type { Forwarded, LeaderInfo, NewLeader, Packet, Snap } from './messages.
 import type { NodeContext } from './node-context.ts'
 import type { NodeParts } from './node-parts.ts'
 import type { IncomingState, Replica } from './replica.ts'
-import type { Rules } from './rules.ts'
+import { mayObserve, type Rules } from './rules.ts'
 import { NonTxnOutcomes } from './non-txn-outcomes.ts'
 import { countWithin, sizeOf } from './size.ts'
 import type { Storage } from './storage.ts'
@@ -35,6 +35,9 @@ export class Following {
   readonly #storage: Storage
   readonly #replica: Replica
   readonly #epochJumps: Leaps
+  readonly #isVoter: boolean
+  /** The epoch that this leader has proposed. */
+  #epoch: number | undefined
   #held: HeldPacket[] = []
   /** The operations of clients that are not sent yet, the urgent ones first. */
   readonly #unsent: { readonly request: Forwarded; readonly bytes: number }[] = []
@@ -61,6 +64,7 @@ export class Following {
     this.#storage = parts.storage
     this.#replica = parts.replica
     this.#epochJumps = parts.epochJumps
+    this.#isVoter = parts.config.voters.includes(parts.context.id)
     this.channel = channel
     this.#needsSnapshot = needsSnapshot
     this.#committed = parts.replica.applied.index
@@ -187,14 +191,19 @@ export class Following {
       return `it does not believe epoch ${epoch}`
     const isNew = this.#rules.mayAcceptEpoch(epoch, acceptedEpoch)
     const isAccepted = epoch === acceptedEpoch && clusterId === epochState.founding
-    if (!isNew && !isAccepted) return `epoch ${epoch} is over`
+    const isObserved = !this.#isVoter && mayObserve(epoch, currentEpoch)
+    if (!isNew && !isAccepted && !isObserved) return `epoch ${epoch} is over`
+    this.#epoch = epoch
     const response: Packet = {
       type: 'AckEpoch',
       currentEpoch: isNew ? currentEpoch : null,
       last: storage.history.last.zxid,
       needsSnapshot: this.#needsSnapshot,
     }
-    const position = isNew ? storage.acceptEpoch(epoch, clusterId) : syncedTo
+    const isStored = !isNew && clusterId === epochState.founding
+    const position = isStored
+      ? syncedTo
+      : storage.acceptEpoch(Math.max(epoch, acceptedEpoch), clusterId)
     if (isNew) this.#context.mark('accepted an epoch', { epoch })
     this.#held.push({ position, packet: () => response })
     return undefined
@@ -267,7 +276,7 @@ export class Following {
 
   /** Enters the epoch, and acknowledges once the disk has its history. */
   #onNewLeader({ epoch }: NewLeader): ExitReason {
-    if (epoch !== this.#storage.acceptedEpoch) return `epoch ${epoch} is not the one it accepted`
+    if (epoch !== this.#epoch) return `epoch ${epoch} is not the one it accepted`
     const reason = this.#endComparison()
     if (reason !== undefined) return reason
     const { index, zxid } = this.#storage.history.last

@@ -185,6 +185,17 @@ export const zab: Rules = {
     counter < counterMax ? { epoch, counter: counter + 1 } : undefined,
 }
 
+/**
+ * Beyond the paper: an observer counts in no quorum, so the epoch that it accepted promises nothing. It follows
+ * every leader that does not take its history back to an earlier epoch.
+ *
+ * Only the voters' epochs decide the next one. An observer that alone remembers a failed epoch would
+ * otherwise refuse the leaders of all epochs up to that one.
+ */
+export function mayObserve(epoch: number, currentEpoch: number): boolean {
+  return epoch >= currentEpoch
+}
+
 /** DIFF, TRUNC or SNAP, by the follower's last zxid. `Rules.synchronize` has the cases. */
 function chooseSynchronization(
   history: History,

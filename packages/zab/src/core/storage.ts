@@ -153,7 +153,10 @@ export class Storage {
 
   /** Sets `currentEpoch`. Everything written before is part of that epoch's history. */
   enterEpoch(epoch: number): number {
-    assert(epoch === this.#acceptedEpoch, 'a server enters only the epoch that it accepted last')
+    assert(
+      this.#currentEpoch <= epoch && epoch <= this.#acceptedEpoch,
+      'current <= epoch <= accepted',
+    )
     this.#currentEpoch = epoch
     return this.#write({ type: 'current-epoch', epoch })
   }

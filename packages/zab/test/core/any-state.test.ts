@@ -56,7 +56,13 @@ describe('the state of a machine of four methods', () => {
     const saveSnapshot = (saved: SavedSnapshot) => restarted.restore(saved)
     const storage = new Storage({ append: () => 0, saveSnapshot, compact() {} }, ['n1'])
     storage.acceptEpoch(1, 1)
-    const parts = { context: { mark() {} }, config: zabDefaults, rules: zab, storage, replica }
+    const parts = {
+      context: { mark() {} },
+      config: { ...zabDefaults, voters: [] },
+      rules: zab,
+      storage,
+      replica,
+    }
     const follower = new Following(parts, { send() {} }, false)
     for (const packet of sent(state)) {
       expect(isFromServer({ ...packet, link: { from: 1, to: 1, number: 1, received: 0 } })).toBe(

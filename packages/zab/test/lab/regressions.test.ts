@@ -55,3 +55,15 @@ test('an observer takes a snapshot that is ahead of its disk', async () => {
   expect(ahead).not.toEqual([])
   expect(verdict).toMatchObject({ is: 'holds' })
 })
+
+test('an observer follows an earlier epoch than a failed one that it alone remembers', async () => {
+  const epochs = new Set<string>()
+  const { verdict } = await replay('observer-with-later-epoch', [], {
+    onStep: (id, node) => {
+      const { acceptedEpoch, currentEpoch, isServing } = node.view()
+      if (id === 'n4' && isServing) epochs.add(acceptedEpoch > currentEpoch ? 'later' : 'same')
+    },
+  })
+  expect(epochs).toContain('later')
+  expect(verdict).toMatchObject({ is: 'holds' })
+})
