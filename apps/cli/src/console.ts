@@ -10,6 +10,7 @@ import {
   outcomeText,
   standings,
 } from '@lockstep/cluster'
+import { awaitReady, viewsOf } from '@lockstep/cluster/internal'
 import { messageOf } from '@lockstep/process/async'
 import { clientRows } from './terminal/outside-clients.ts'
 
@@ -32,7 +33,11 @@ const commands: Readonly<Record<string, Command>> = {
   status: { usage: 'status', text: 'shows the status of the nodes', arity: [0, 0] },
   kill: { usage: 'kill A', text: 'ends the process at once (SIGKILL)', arity: [1, 1] },
   stop: { usage: 'stop A', text: 'shuts the node down gracefully', arity: [1, 1] },
-  restart: { usage: 'restart A [wipe]', text: 'starts it again from its disk', arity: [1, 2] },
+  restart: {
+    usage: 'restart A [wipe]',
+    text: 'starts it again from its disk, or empty and until it has caught up',
+    arity: [1, 2],
+  },
   pause: { usage: 'pause A', text: 'pauses the process (SIGSTOP)', arity: [1, 1] },
   resume: { usage: 'resume A', text: 'resumes it (SIGCONT)', arity: [1, 1] },
   cut: { usage: 'cut A B', text: 'cuts the link between two nodes', arity: [2, 2] },
@@ -89,7 +94,7 @@ export class ClusterConsole {
     if (name === undefined) return { rows: [] }
     try {
       const command = Object.hasOwn(this.#commands, name) ? this.#commands[name] : undefined
-      if (command === undefined) return { rows: [[await this.#operate(line.trim())]] }
+      if (command === undefined) return { rows: await this.#operate(line.trim()) }
       const [min, max] = command.arity
       if (rest.length < min || rest.length > max) {
         return { rows: [[`Write it as: ${command.usage}`]] }
@@ -107,13 +112,14 @@ export class ClusterConsole {
     if (verb !== undefined) return { rows: await verb.run(words) }
     if (name === 'quit' || name === 'exit') return { rows: [], quit: true }
     if (name === 'help') return { rows: this.#help() }
-    if (name === 'status') return { rows: await this.status() }
+    if (name === 'status') return { rows: [...(await this.status()), ...(await this.#diagnosis())] }
     if (name === 'clients' && cluster.gateway) return { rows: clientRows(cluster.gateway) }
     if (name === 'log') return { rows: await this.#logRows(first) }
     if (name === 'add') return { rows: [[await administrator.join(first)]] }
     if (name === 'remove') return { rows: [[await administrator.leave(first)]] }
     const fault = faultOf(name, words)
     await cluster.apply(fault)
+    if (fault.do === 'restart' && fault.wipe === true) return { rows: await this.#catchUp(fault) }
     return { rows: [[`${faultText(fault)}${hintOf(fault)}`]] }
   }
 
@@ -135,10 +141,27 @@ export class ClusterConsole {
     ]
   }
 
-  async #operate(line: string): Promise<string> {
+  /** Waits for a wiped node, so that the next command cannot take another one away too early. */
+  async #catchUp(fault: Fault & { do: 'restart' }): Promise<ConsoleResponse['rows']> {
+    const { cluster, lab } = this.#options
+    if (await awaitReady(cluster, lab, fault.node)) return [[faultText(fault)]]
+    const warning = `${fault.node} has not caught up, and does not count until it has. 'status' shows when.`
+    return [[faultText(fault)], [warning], ...(await this.#diagnosis())]
+  }
+
+  /** Why the cluster does not serve, if the lab can tell. */
+  async #diagnosis(): Promise<ConsoleResponse['rows']> {
+    const { cluster, lab } = this.#options
+    const why = lab.live?.whyUnavailable?.(await viewsOf(cluster, lab))
+    return why === undefined ? [] : [[why]]
+  }
+
+  async #operate(line: string): Promise<ConsoleResponse['rows']> {
     const { lab, client } = this.#options
     const op = this.#parse(line)
-    return outcomeText(lab.views, op, await client.operate(op))
+    const outcome = await client.operate(op)
+    const diagnosis = outcome.type === 'ok' ? [] : await this.#diagnosis()
+    return [[outcomeText(lab.views, op, outcome)], ...diagnosis]
   }
 
   #parse(line: string): unknown {

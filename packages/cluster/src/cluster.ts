@@ -190,6 +190,7 @@ export class Cluster {
   async apply(fault: Fault): Promise<void> {
     switch (fault.do) {
       case 'crash':
+        if (fault.inSnapshot === true) throw refusal('cluster.only-simulated', faultText(fault))
         return this.#crash(fault.node)
       case 'stop':
         return this.#stop(fault.node)

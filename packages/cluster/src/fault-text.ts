@@ -1,5 +1,7 @@
 import { type Fault, unreachable } from '@lockstep/process'
 
+const onlySimulated = 'Only a simulated cluster can have this fault.'
+
 /**
  * Describes in a sentence what a fault did to a live cluster.
  *
@@ -8,7 +10,7 @@ import { type Fault, unreachable } from '@lockstep/process'
 export function faultText(fault: Fault): string {
   switch (fault.do) {
     case 'crash':
-      return `Killed ${fault.node}.`
+      return fault.inSnapshot === true ? onlySimulated : `Killed ${fault.node}.`
     case 'stop':
       return `Stopped ${fault.node}.`
     case 'restart':
@@ -40,7 +42,7 @@ export function faultText(fault: Fault): string {
     case 'throttle':
     case 'swap-disk':
     case 'intrude':
-      return 'Only a simulated cluster can have this fault.'
+      return onlySimulated
     case 'heal':
       return 'Healed.'
     default:

@@ -28,9 +28,11 @@ export async function holderOf(
   lab: Lab,
   role: string,
 ): Promise<NodeId | undefined> {
+  return lab.role(role, await viewsOf(cluster, lab))
+}
+
+/** The views of the nodes that respond. */
+export async function viewsOf(cluster: Cluster, lab: Lab): Promise<ReadonlyMap<NodeId, unknown>> {
   const nodes = await standings(cluster, lab)
-  const views = nodes.flatMap(({ id, state }) =>
-    state === undefined ? [] : [[id, state.view] as const],
-  )
-  return lab.role(role, new Map(views))
+  return new Map(nodes.flatMap(({ id, state }) => (state ? [[id, state.view] as const] : [])))
 }

@@ -1,9 +1,9 @@
 import { tryLinkUrl } from '@lockstep/host'
 import type { StoreView } from '@lockstep/raft'
+import { raftLab } from '@lockstep/raft/lab'
 import { type NodeReport, NodeStates } from '../terminal/node-states.ts'
 import { printDiagnostic } from '../terminal/output.ts'
 import type { RunningCluster } from '../terminal/running-cluster.ts'
-import { whyNoLeader } from './no-leader.ts'
 
 /**
  * Queries the given nodes, and then the members that have joined since: the log has their addresses. If empty
@@ -21,7 +21,7 @@ export async function queryMembers(
   const urls = others.map(({ id, address }) => [id, tryLinkUrl(address) ?? address] as const)
   const nodes = [...given, ...(await states.of(Object.fromEntries(urls)))]
   const seen = nodes.flatMap(({ id, state }) => (state ? [[id, state.view] as const] : []))
-  const why = whyNoLeader(new Map(seen))
+  const why = raftLab.live?.whyUnavailable?.(new Map(seen))
   if (why !== undefined) printDiagnostic(why)
   return nodes
 }

@@ -1,3 +1,4 @@
+import type { NodeId } from '@lockstep/process'
 import type { StoreView } from '@lockstep/raft'
 import type { Command } from 'commander'
 import { type NodeReport, requireResponse } from '../terminal/node-states.ts'
@@ -13,7 +14,7 @@ export function addStatus(kv: Command): void {
   kvCommand(
     kv,
     'status',
-    'Shows the status of each node: role, term, positions in the log, keys, memory, disk, its leader, and how far it lags behind the leader.',
+    'Shows the status of each node: role, term, positions in the log, keys, memory, disk, its leader, and how far it lags behind the leader. A node that is catching up counts in no quorum yet.',
     'status',
   ).action(status)
 }
@@ -22,12 +23,11 @@ async function status(options: KvOptions): Promise<void> {
   const cluster = await runningCluster(options, 'raft')
   const nodes = await queryMembers(cluster, options.timeout)
   requireResponse(nodes)
-  const ends = nodes.map(({ state }) => (state?.view.role === 'leader' ? state.view.last : 0))
-  const leaderLastIndex = Math.max(0, ...ends)
+  const newest = newestOf(nodes.flatMap(({ state }) => state?.view ?? []))
   if (options.json === true) {
     const shown = nodes.map(({ state, ...node }) => ({
       ...node,
-      ...statusOf(state, leaderLastIndex),
+      ...statusOf(node.id, state, newest),
     }))
     printJson({ cluster: cluster.name, lab: cluster.lab, nodes: shown })
     return
@@ -39,19 +39,43 @@ async function status(options: KvOptions): Promise<void> {
     id,
     String(pid ?? '-'),
     url,
-    ...cells(state, leaderLastIndex),
+    ...cells(id, state, newest),
   ])
   printTable([[...identity, ...log, ...store], ...rows])
 }
 
+/** The view of the leader, or else of the node with the newest log. */
+function newestOf(views: readonly StoreView[]): StoreView | undefined {
+  const leaders = views.filter(({ role }) => role === 'leader')
+  const candidates = leaders.length > 0 ? leaders : views.filter(({ last }) => last > 0)
+  return candidates.toSorted((a, b) => b.term - a.term || b.last - a.last)[0]
+}
+
+/** A node without a log does not know that it is a member, but the others do. */
+function membershipOf(
+  id: NodeId,
+  view: StoreView,
+  newest: StoreView | undefined,
+): StoreView['membership'] {
+  if (view.hasCaughtUp !== false || newest === undefined) return view.membership
+  if ([...newest.voters, ...newest.outgoing].includes(id)) return 'voter'
+  return newest.learners.includes(id) ? 'learner' : 'outsider'
+}
+
+function lagOf({ last }: StoreView, newest: StoreView | undefined): number {
+  return Math.max(0, (newest?.last ?? 0) - last)
+}
+
 function statusOf(
+  id: NodeId,
   state: ReportedState | undefined,
-  leaderLastIndex: number,
+  newest: StoreView | undefined,
 ): Readonly<Record<string, unknown>> {
   if (state === undefined) return { answers: false }
   const { view, disk } = state
-  const { role, term, membership, commit, applied, durable, last, base, snapshot } = view
-  const { keys, bytes, sessions, openRequests, leader } = view
+  const { role, term, commit, applied, durable, last, base, snapshot } = view
+  const { keys, bytes, sessions, openRequests, leader, hasCaughtUp, isReady } = view
+  const membership = membershipOf(id, view, newest)
   const log = {
     commit,
     applied,
@@ -59,17 +83,24 @@ function statusOf(
     last,
     base,
     snapshot,
-    lag: Math.max(0, leaderLastIndex - last),
+    lag: lagOf(view, newest),
   }
   const store = { keys, bytes, sessions, openRequests, disk }
-  return { answers: true, role, term, membership, leader, ...log, ...store }
+  return { answers: true, role, term, membership, hasCaughtUp, isReady, leader, ...log, ...store }
 }
 
-function cells(state: ReportedState | undefined, leaderLastIndex: number): readonly string[] {
+function cells(
+  id: NodeId,
+  state: ReportedState | undefined,
+  newest: StoreView | undefined,
+): readonly string[] {
   if (state === undefined) return ['no answer']
   const { view, disk } = state
-  const { role, term, membership, commit, applied, durable, last, keys, bytes, leader } = view
-  const is = membership === 'voter' ? role : membership
+  const { role, term, commit, applied, durable, last, keys, bytes, leader } = view
+  const membership = membershipOf(id, view, newest)
+  const isCatchingUp =
+    view.hasCaughtUp === false && newest !== undefined && membership !== 'outsider'
+  const is = isCatchingUp ? 'catching up' : membership === 'voter' ? role : membership
   const diskBytes = disk.logBytes + disk.snapshotBytes
   const numbers = [
     commit,
@@ -82,6 +113,5 @@ function cells(state: ReportedState | undefined, leaderLastIndex: number): reado
     bytes.log,
     diskBytes,
   ]
-  const lag = Math.max(0, leaderLastIndex - last)
-  return [`${is} ${term}`, ...numbers.map(String), leader ?? '-', String(lag)]
+  return [`${is} ${term}`, ...numbers.map(String), leader ?? '-', String(lagOf(view, newest))]
 }

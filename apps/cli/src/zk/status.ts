@@ -58,7 +58,7 @@ async function status(options: ZkOptions): Promise<void> {
   const rows = shown.map((one) => [
     one.id,
     one.url,
-    ...('role' in one ? columns.map((column) => String(one[column] ?? '-')) : ['no answer']),
+    ...('role' in one ? columns.map((column) => cellOf(one, column)) : ['no answer']),
   ])
   printTable([['node', 'address', ...columns], ...rows])
 }
@@ -71,6 +71,13 @@ interface ServerStatus
   readonly zxid: string
   readonly disk: number
   readonly lag: number
+}
+
+/** A follower counts once it has its leader's history. */
+function cellOf(server: ServerStatus, column: keyof ServerStatus): string {
+  const isFollower = server.role === 'following' || server.role === 'observing'
+  if (column === 'role' && isFollower && !server.isServing) return 'catching up'
+  return String(server[column] ?? '-')
 }
 
 function statusOf(

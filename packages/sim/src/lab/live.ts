@@ -50,6 +50,8 @@ export interface LiveSupport<Config, Op> {
     config: Config,
     options: { readonly bootstrap: boolean; readonly bootstrapDelayMs: Milliseconds },
   ): Config
+  /** Why the cluster does not serve and what helps, if the views of its running nodes show that. */
+  whyUnavailable?(views: ReadonlyMap<NodeId, unknown>): string | undefined
   /** How nodes join and leave. Without it the nodes are fixed from the start. */
   readonly membership?: {
     /** The name of the next node to join; `undefined` if the cluster is full. */

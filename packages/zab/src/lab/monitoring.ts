@@ -20,6 +20,11 @@ export function measuresOf(untyped: unknown): Measures {
           { standing },
         ),
       ),
+      gauge(
+        'zab_caught_up',
+        '1 if the server has the history of its leader and serves, 0 otherwise.',
+        Number(view.isServing),
+      ),
       gauge('zab_epoch', 'The epoch to which the server belongs.', view.currentEpoch),
       gauge('zab_last_index', 'Transactions in the history.', view.last),
       gauge('zab_durable_index', 'Transactions on disk.', view.durable),
