@@ -12,9 +12,16 @@ export const linkSilenceMs: Milliseconds = 8_000
 export type Fault =
   /**
    * Kills a process. Its volatile state is lost, and its disk keeps a prefix of the unsynced writes. With
-   * `effects`, the crash comes after that many further effects of the node.
+   * `effects`, the crash comes after that many further effects of the node. With `inSnapshot`, it comes while
+   * the node saves its next snapshot: the disk keeps every write before that one, and a duration counts from
+   * then. Only the simulator can time a crash.
    */
-  | { readonly do: 'crash'; readonly node: NodeId; readonly effects?: number }
+  | {
+      readonly do: 'crash'
+      readonly node: NodeId
+      readonly effects?: number
+      readonly inSnapshot?: boolean
+    }
   /** Asks the process to finish, then shuts the node down gracefully. If that takes too long, the node crashes. */
   | { readonly do: 'stop'; readonly node: NodeId }
   /**

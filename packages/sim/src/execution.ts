@@ -12,6 +12,7 @@ import {
   type WordedFact,
 } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
+import { CatchUp } from './catch-up.ts'
 import { microseconds } from './clock.ts'
 import { Faults } from './faults.ts'
 import { type ClientRecorder, HistoryLog } from './history.ts'
@@ -24,7 +25,7 @@ import { Schedule } from './schedule.ts'
 import type { SimClient } from './sim-client.ts'
 import { rows, type Keeping, type Trace } from './trace.ts'
 import { platformTurn, type Turn } from './turn.ts'
-import { judge, worstOf } from './verdicts.ts'
+import { hasFailedReads, judge, worstOf } from './verdicts.ts'
 import { SimWorld } from './world.ts'
 import { checkRunnable } from './runnable.ts'
 import { writeOut } from './write-out.ts'
@@ -112,6 +113,7 @@ export class Execution<Config, Op, Value> {
   readonly #invariants: Invariants
   readonly #hasInvariants: boolean
   readonly #schedule: Schedule | undefined
+  readonly #catchUp: CatchUp
   readonly #history: HistoryLog
   readonly #clients: RunningClient<Op>[] = []
   #nodes: readonly NodeId[] = []
@@ -160,6 +162,7 @@ export class Execution<Config, Op, Value> {
         ? {}
         : { onStep: (node, row) => node.process && onStep(node.id, node.process, row) }),
     })
+    this.#catchUp = new CatchUp(this.#world, this.#invariants)
     this.#history = new HistoryLog(this.#world)
     this.#faults = this.#build()
     this.#schedule?.plan(this.#world, this.#nodes)
@@ -219,10 +222,11 @@ export class Execution<Config, Op, Value> {
     let polledAt = world.steps
     while (!this.#ended && world.steps < steps) {
       const next = world.nextAt
-      const over = world.now >= this.#finalAt && this.#unfinishedClients === 0
+      const areClientsDone = world.now >= this.#finalAt && this.#unfinishedClients === 0
+      const isOver = areClientsDone ? !this.#awaitsReplicas() : (next ?? 0) > this.#until
       this.#limit = this.#reachedLimit()
       const isCutShort = this.#limit !== undefined || this.#escapedClient !== undefined
-      if (next === undefined || next > this.#until || over || isCutShort) {
+      if (next === undefined || isOver || isCutShort) {
         this.#end()
         break
       }
@@ -258,12 +262,12 @@ export class Execution<Config, Op, Value> {
     if (!this.#ended) throw new Error('the run has not ended yet')
     const world = this.#world
     const { history } = this
-    const hasLostQuorum =
-      !this.scenario.faults.some(isForcedLoss) && this.#invariants.hasLostQuorum?.() === true
+    const hasLostQuorum = this.#hasLostQuorum
     const skipped = new Map(this.#faults.skipped)
     if (hasLostQuorum) skipped.set('liveness', 1)
     const verdicts = judge(this.#lab, history, {
       hasLostQuorum,
+      lagging: world.violations.length === 0 ? this.#catchUp.lagging : [],
       scenario: this.scenario,
       messages: world.network.sent,
       violations: world.violations,
@@ -290,6 +294,16 @@ export class Execution<Config, Op, Value> {
       clients: this.clients,
       accidents: world.network.accidents,
     }
+  }
+
+  /** Whether the faults that the lab drew leave no quorum, so that no progress is promised. */
+  get #hasLostQuorum(): boolean {
+    return !this.scenario.faults.some(isForcedLoss) && this.#invariants.hasLostQuorum?.() === true
+  }
+
+  /** A run that is not live already has no cluster in which a replica could catch up. */
+  #awaitsReplicas(): boolean {
+    return this.#catchUp.isWaiting() && !this.#hasLostQuorum && !hasFailedReads(this.history)
   }
 
   #build(): Faults {
@@ -405,6 +419,7 @@ export class Execution<Config, Op, Value> {
   #end(): void {
     if (this.#ended) return
     this.#ended = true
+    if (this.#hasInvariants) this.#catchUp.compare()
     this.#phase('end')
   }
 

@@ -33,6 +33,7 @@ export function isLinkFault(fault: Fault): fault is LinkFault {
 
 /** The kind of a fault, as a profile names it. */
 export function kindOf(fault: Fault): string {
+  if (fault.do === 'crash' && fault.inSnapshot === true) return 'crash-in-snapshot'
   return fault.do === 'cut' && fault.both !== true ? 'cut-one-way' : fault.do
 }
 
@@ -41,7 +42,7 @@ export function changesParticipant(fault: ParticipantFault, target: SimNode | Si
   const node = target instanceof SimClient ? undefined : target
   switch (fault.do) {
     case 'crash':
-      return target.state !== 'down'
+      return fault.inSnapshot === true ? node !== undefined : target.state !== 'down'
     case 'stop':
       if (node === undefined) return target.state !== 'down'
       return node.state === 'up' && node.running?.isStopping === false

@@ -66,14 +66,18 @@ export class Faults {
         if (fault.ifSpare === true && !this.#toleratesLoss(fault)) return this.skip(kindOf(fault))
         // It is still applied, because its end can matter: a second crash restarts a node that is down.
         if (!this.#hasEffect(fault)) this.skip(kindOf(fault))
-        const undo = this.apply(fault)
-        if (fault.for === undefined || undo === undefined) return
-        const heals = this.#heals
-        this.#world.at(this.#world.now + microseconds(fault.for), () => {
-          if (heals === this.#heals) undo()
-        })
+        this.#undoLater(fault, this.apply(fault))
       })
     }
+  }
+
+  /** Undoes a fault after its duration from now, unless a heal comes first. */
+  #undoLater({ for: duration }: Fault & Pick<TimedFault, 'for'>, undo: Undo | undefined): void {
+    if (duration === undefined || undo === undefined) return
+    const heals = this.#heals
+    this.#world.at(this.#world.now + microseconds(duration), () => {
+      if (heals === this.#heals) undo()
+    })
   }
 
   /** Counts a fault that was planned and not injected. */
@@ -136,6 +140,7 @@ export class Faults {
       if (node.throttle !== 0) this.#throttle(node, 0)
       if (node.clock.rate !== 1) this.#clock(node, undefined, 1)
       this.#cancelCrash(node)
+      this.#cancelSnapshotCrash(node)
       this.#restoreDisk(node)
       world.resume(node)
       this.#restart(node)
@@ -151,7 +156,9 @@ export class Faults {
     const world = this.#world
     switch (fault.do) {
       case 'crash':
-        return this.#crash(node, fault.effects)
+        return fault.inSnapshot === true
+          ? this.#crashInSnapshot(node, fault)
+          : this.#crash(node, fault.effects)
       case 'stop':
         world.stop(node)
         return () => this.#restart(node)
@@ -193,6 +200,7 @@ export class Faults {
     switch (fault.do) {
       case 'crash':
       case 'stop':
+        if (fault.do === 'crash' && fault.inSnapshot === true) return undefined
         client.crash(fault.do === 'stop' ? 'stopped' : '')
         return () => client.start()
       case 'restart':
@@ -313,6 +321,17 @@ export class Faults {
     if (running === undefined || running.effectsLeft === Number.POSITIVE_INFINITY) return
     running.effectsLeft = Number.POSITIVE_INFINITY
     this.skip('crash')
+  }
+
+  /** The fault's duration counts from the crash. */
+  #crashInSnapshot(node: SimNode, fault: Fault): undefined {
+    this.#cancelSnapshotCrash(node)
+    node.onSnapshotCrash = () => this.#undoLater(fault, () => this.#world.start(node))
+  }
+
+  #cancelSnapshotCrash(node: SimNode): void {
+    if (node.onSnapshotCrash !== undefined) this.skip('crash-in-snapshot')
+    node.onSnapshotCrash = undefined
   }
 
   /** Restarts a node. One that is still shutting down is killed first. */

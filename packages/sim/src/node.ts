@@ -110,6 +110,8 @@ export class SimNode implements Endpoint {
   stall = 0
   /** The processing delay per unit of `Lab.effort`, in microseconds. */
   throttle = 0
+  /** Set while a fault waits to crash the node in its next `saveSnapshot`, also across restarts. */
+  onSnapshotCrash: (() => void) | undefined
   /** When the process will have handled all events received so far. */
   freeAt = 0
 
@@ -172,6 +174,8 @@ export class Incarnation implements Context {
   readonly timers: Map<string, TimerEvent> = new Map()
   /** How many effects are left before the node crashes; negative once it has. */
   effectsLeft: number = Number.POSITIVE_INFINITY
+  /** Whether the node crashes in `saveSnapshot`, and so keeps all earlier writes. */
+  hasCrashedInSnapshot = false
   /** Whether a graceful shutdown was requested. */
   isStopping = false
   /** The number of writes that must be durable before the process exits; `undefined` until its shutdown is done. */
@@ -269,6 +273,12 @@ export class Incarnation implements Context {
   }
 
   saveSnapshot(snapshot: unknown, keepFrom: number): void {
+    if (this.node.onSnapshotCrash !== undefined && this.effectsLeft >= 0) {
+      this.node.onSnapshotCrash()
+      this.node.onSnapshotCrash = undefined
+      this.hasCrashedInSnapshot = true
+      this.effectsLeft = 0
+    }
     if (--this.effectsLeft < 0) return
     this.node.disk.save(this.#world.toStored(snapshot), keepFrom)
     this.#saved(snapshot, keepFrom)

@@ -28,7 +28,13 @@ const nodes = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(25))
 const timing = { at: duration, for: v.optional(duration) }
 const diskFaultFields = { ...timing, ifSpare: v.optional(v.boolean()) }
 const fault = v.variant('do', [
-  v.strictObject({ do: v.literal('crash'), node: id, effects: v.optional(uint32), ...timing }),
+  v.strictObject({
+    do: v.literal('crash'),
+    node: id,
+    effects: v.optional(uint32),
+    inSnapshot: v.optional(v.boolean()),
+    ...timing,
+  }),
   v.strictObject({ do: v.literal('stop'), node: id, ...timing }),
   v.strictObject({ do: v.literal('restart'), node: id, wipe: v.optional(v.boolean()), ...timing }),
   v.strictObject({ do: v.literal('pause'), node: id, ...timing }),

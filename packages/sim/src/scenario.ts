@@ -77,6 +77,7 @@ export const faultKinds = [
   'swap-disk',
   'intrude',
   'silence',
+  'crash-in-snapshot',
 ] as const
 
 /** One of `faultKinds`. */

@@ -124,6 +124,9 @@ function drawFault(kind: FaultKind, draw: Draw, targets: PossibleTargets): Fault
       return draw('fuse') < 0.5
         ? { do: 'crash', node, effects: Math.floor(draw('effects') * 6) }
         : { do: 'crash', node }
+    case 'crash-in-snapshot':
+      // A role is never the node that installs a snapshot.
+      return { do: 'crash', node: pick(draw('behind'), servers), inSnapshot: true }
     case 'stop':
     case 'pause':
     case 'isolate':

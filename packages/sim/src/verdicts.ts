@@ -25,6 +25,8 @@ export interface Evidence {
   readonly unfinished: readonly NodeId[]
   /** Whether drawn faults left the cluster without a quorum, so that no progress is promised. */
   readonly hasLostQuorum?: boolean
+  /** The replicas that never caught up. */
+  readonly lagging?: readonly NodeId[]
 }
 
 /** A run's verdicts: the checkers that had something to examine, the demands, liveness, then invariants. */
@@ -84,11 +86,11 @@ function invariantsVerdict({ violations, steps }: Evidence, say: string): Verdic
 }
 
 /**
- * After the heal every client must finish, and every final read must succeed. `undefined` if the cluster has
- * lost its quorum, because no progress is promised then.
+ * After the heal every client must finish, every final read must succeed, and every replica must catch up.
+ * `undefined` if the cluster has lost its quorum, because no progress is promised then.
  */
 function livenessVerdict(history: History, evidence: Evidence): Verdict | undefined {
-  const { escaped, limit, impossible, unfinished, steps } = evidence
+  const { escaped, limit, impossible, unfinished, lagging = [], steps } = evidence
   const by = 'liveness'
   if (limit !== undefined) return { is: 'unknown', by, ...english.stated(limit) }
   if (impossible !== undefined) {
@@ -130,8 +132,19 @@ function livenessVerdict(history: History, evidence: Evidence): Verdict | undefi
     })
     return { is: 'violated', by, ...description, operations: failed.map(({ id }) => id) }
   }
+  if (lagging.length > 0) {
+    const description = english.stated({ say: 'lagging', nodes: lagging })
+    return { is: 'violated', by, ...description, step: steps - 1 }
+  }
   if (reads.length === 0) return { is: 'holds', ...english.stated({ say: 'clients-finished' }) }
   return { is: 'holds', ...english.stated({ say: 'live', reads: reads.length, all: reads.length }) }
+}
+
+/** Whether a final read has ended without a result. */
+export function hasFailedReads(history: History): boolean {
+  return history.some(
+    ({ type, client }) => (type === 'fail' || type === 'info') && belongsTo(client, finalReaderId),
+  )
 }
 
 /** Whether a name in the history belongs to a client. Its operations can have names such as c1.2. */

@@ -156,6 +156,8 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   crash(node: SimNode): void {
     if (node.state === 'down') return
     const { disk } = node
+    // The live host syncs the log before it writes a snapshot.
+    if (node.running?.hasCrashedInSnapshot === true) return this.#takeDown(node, '', 0)
     const draw = this.draws.stream(`crash ${node.id}`)
     const loseAll = this.isScheduled || draw.next() < this.#options.disk.loseAll
     const kept = loseAll ? 0 : Math.floor(draw.next() * (disk.unsynced + 1))

@@ -401,3 +401,37 @@ describe('healing', () => {
     },
   )
 })
+
+describe('a crash in a snapshot', () => {
+  const fault: TimedFault = { do: 'crash', node: 'n1', inSnapshot: true, at: 1, for: 50 }
+
+  test('waits for one, also across a restart, and keeps exactly the writes before it', () => {
+    const { world, probe } = toyWorld(2)
+    const faults = new Faults(world, nobody)
+    faults.plan([fault, { do: 'crash', node: 'n1', at: 10, for: 10 }])
+    runTo(world, 200)
+    const crashedAt = world.now / 1000
+    const { context } = probe('n1')
+    context.append('before')
+    context.saveSnapshot('snapshot', 1)
+    context.append('after')
+    probe('n2').context.send('n1', { type: 'Hello' })
+    runTo(world, crashedAt + 10)
+    expect(world.nodes.get('n1').disk.saved()).toEqual({ first: 0, entries: ['before'] })
+    runTo(world, crashedAt + 49)
+    expect(world.nodes.get('n1').state).toBe('down')
+    runTo(world, crashedAt + 51)
+    expect(world.nodes.get('n1').state).toBe('up')
+    expect(faults.skipped.size).toBe(0)
+  })
+
+  test('counts as skipped if the heal comes first', () => {
+    const { world, probe } = toyWorld(1)
+    const faults = new Faults(world, nobody)
+    faults.plan([fault, { do: 'heal', at: 5 }])
+    runTo(world, 10)
+    probe('n1').context.saveSnapshot('snapshot', 0)
+    expect(world.nodes.get('n1').disk.unsynced).toBe(1)
+    expect([...faults.skipped]).toEqual([['crash-in-snapshot', 1]])
+  })
+})

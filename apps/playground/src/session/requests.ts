@@ -15,6 +15,7 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
     do: v.literal('crash'),
     node: id,
     effects: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+    inSnapshot: v.exactOptional(v.boolean()),
   }),
   v.strictObject({ do: v.literal('restart'), node: id, wipe: v.exactOptional(v.boolean()) }),
   v.strictObject({ do: v.picklist(['stop', 'pause', 'resume', 'isolate', 'silence']), node: id }),

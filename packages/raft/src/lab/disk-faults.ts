@@ -1,17 +1,20 @@
 /**
- * The disk-loss guarantees of `docs/raft.md`, evaluated on a run's global state.
+ * The disk-loss guarantees of `docs/raft.md`, evaluated on what has happened in a run.
  *
  * - Safety holds however many disks are lost. Only the last log is spared, because the run would be over.
  *   Unless the run `losesQuorum`, at most a minority of the nodes is without its disk at a time.
  * - Initial members that may bootstrap again are safe as long as one of them keeps its log.
- * - Progress needs a majority of the voters that have caught up and kept their disks.
+ * - Progress needs a majority of the voters that have caught up and kept their disks, or else the last leader
+ *   of two voters.
  * - A node with a wrong disk does no harm, unless the disks of another cluster are a quorum there.
  */
 import type { Fault, NodeId } from '@lockstep/process'
-import { hasQuorum, majority } from '@lockstep/process/replication'
+import { type Groups, hasQuorum, majority } from '@lockstep/process/replication'
 import type { GivenDisk } from '@lockstep/sim'
+import { groupsOf } from '../core/configuration.ts'
 import type { Raft } from '../core/raft.ts'
-import { noIndex } from '../core/term.ts'
+import { type LogIndex, noIndex } from '../core/term.ts'
+import { LastLeaders } from './last-leaders.ts'
 import type { RaftLabConfig } from './work.ts'
 
 /** The disks that the nodes of one run have lost or swapped. */
@@ -21,8 +24,17 @@ export class DiskFaults {
   readonly #losesQuorum: boolean
   /** Each node as of its last step; `undefined` from the loss of its disk until its restart. */
   readonly #nodes = new Map<NodeId, Raft | undefined>()
-  readonly #lost = new Set<NodeId>()
+  /** For each node that has lost a disk, the commit index when it first started from its present one. */
+  readonly #lostAt = new Map<NodeId, LogIndex>()
+  /** The nodes whose present disks have caught up. */
+  readonly #caughtUp = new Set<NodeId>()
   readonly #swapped = new Set<NodeId>()
+  readonly #lastLeaders = new LastLeaders()
+  #commit: LogIndex = noIndex
+  #committedVoters: Groups
+  /** The voters of the configurations that leaders have appended after the commit index, with their indexes. */
+  readonly #proposedVoters = new Map<Groups, LogIndex>()
+  #hasHadLeader = false
 
   constructor(
     initialMembers: readonly NodeId[],
@@ -31,16 +43,39 @@ export class DiskFaults {
     this.#bootstrapsAgain = config.bootstrapMode === 'always'
     this.#losesQuorum = config.losesQuorum === true
     this.#initialMembers = initialMembers
+    this.#committedVoters = [initialMembers]
   }
 
   stepped(id: NodeId, raft: Raft): void {
+    if (this.#lostAt.has(id) && this.#nodes.get(id) === undefined)
+      this.#lostAt.set(id, this.#commit)
     this.#nodes.set(id, raft)
+    if (raft.hasCaughtUp) this.#caughtUp.add(id)
+    this.#lastLeaders.stepped(id, raft)
+    if (raft.role !== 'leader') return
+    this.#hasHadLeader = true
+    const { log, commit } = raft
+    if (commit > this.#commit) {
+      this.#commit = commit
+      this.#committedVoters = groupsOf(log.configurationAt(commit))
+      for (const [voters, index] of this.#proposedVoters)
+        if (index <= commit) this.#proposedVoters.delete(voters)
+    }
+    if (log.configurationIndex > this.#commit)
+      this.#proposedVoters.set(log.groups, log.configurationIndex)
   }
 
   given(id: NodeId, disk: GivenDisk): void {
     if (disk !== 'empty') return void this.#swapped.add(id)
-    this.#lost.add(id)
+    this.#lostAt.set(id, this.#commit)
+    this.#caughtUp.delete(id)
+    this.#lastLeaders.onDiskLost(id)
     this.#nodes.set(id, undefined)
+  }
+
+  /** The last entry that was committed before a node started from a new disk. */
+  owedBy(id: NodeId): LogIndex {
+    return this.#lostAt.get(id) ?? noIndex
   }
 
   /** Whether the guarantees cover a generated disk fault. */
@@ -59,20 +94,23 @@ export class DiskFaults {
   }
 
   /**
-   * Whether lost disks block the voters of some node. Only nodes with all committed entries count, because
-   * the others know outdated voters.
+   * Whether the table of lost disks promises no progress. Only a disk that was lost, and a change of the
+   * voters meanwhile, can end the promise. A disk that fails to catch up never does.
    */
-  hasLostQuorum(hasCommitted: (raft: Raft) => boolean): boolean {
-    if (![...this.#lost].some((id) => this.#isBlank(id))) return false
-    const withLogs = [...this.#nodes.values()].filter(hasLog)
-    if (withLogs.length === 0) return !this.#bootstrapsAgain
-    const current = withLogs.filter(hasCommitted)
-    if (current.length === 0) return true
-    return current.some(({ log }) => !hasQuorum(log.groups, (id) => !this.#isBlank(id)))
+  get hasLostQuorum(): boolean {
+    if (this.#blankDisks.length === 0 || this.#lastLeaders.canHeal) return false
+    if (this.#caughtUp.size === 0) return !this.#bootstrapsAgain || this.#hasHadLeader
+    const inUse = [this.#committedVoters, ...this.#proposedVoters.keys()]
+    return inUse.some((voters) => !hasQuorum(voters, (id) => this.#counts(id)))
+  }
+
+  /** The nodes that have lost a disk, and not caught up since. */
+  get #blankDisks(): readonly NodeId[] {
+    return [...this.#lostAt.keys()].filter((id) => !this.#caughtUp.has(id))
   }
 
   #mayLose(node: NodeId): boolean {
-    const blank = [...this.#lost].filter((id) => id !== node && this.#isBlank(id)).length + 1
+    const blank = this.#blankDisks.filter((id) => id !== node).length + 1
     if (!this.#losesQuorum && blank > Math.max(1, this.#nodes.size - majority(this.#nodes.size)))
       return false
     const withLogs = [...this.#nodes].flatMap(([id, raft]) => (hasLog(raft) ? [id] : []))
@@ -87,9 +125,9 @@ export class DiskFaults {
     return raft !== undefined && raft.log.durable > noIndex && !this.#swapped.has(id)
   }
 
-  #isBlank(id: NodeId): boolean {
-    const awaitsBootstrap = this.#initialMembers.includes(id) && !this.#lost.has(id)
-    return !awaitsBootstrap && this.#nodes.get(id)?.hasCaughtUp !== true
+  /** An initial member counts from its vote for the bootstrap on. */
+  #counts(id: NodeId): boolean {
+    return this.#caughtUp.has(id) || (this.#initialMembers.includes(id) && !this.#lostAt.has(id))
   }
 }
 

@@ -148,6 +148,16 @@ export const diskFlawScenarios: Readonly<Record<string, FlawScenario>> = {
     ],
     healMs: 3500,
   }),
+  // One entry at a time, and a log that keeps few: a node that catches up gets a snapshot after its first entries.
+  'forget-admission': {
+    config: { snapshotEntries: 40, keepEntries: 1, batchEntriesMax: 1, inFlightMessagesMax: 1 },
+    disk: { syncMinMs: 10, syncSpreadMs: 10 },
+    faults: {
+      everyMs: 150,
+      kinds: { 'lose-disk': 2, 'crash-in-snapshot': 3, pause: 1 },
+      settings: false,
+    },
+  },
   // The only initial member loses its disk, and the others do not reach it for a while.
   'bootstrap-again': flawScenario({
     config: { voters: 1 },

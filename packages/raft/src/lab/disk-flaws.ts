@@ -106,6 +106,16 @@ export const diskFlaws: readonly RaftFlaw[] = [
       ),
   },
   {
+    name: 'forget-admission',
+    text: 'A node that installs a snapshot writes that it has caught up before the snapshot is on disk. After a crash it votes and leads with half a log (§7, figure 13).',
+    patch: ({ raft: { log } }, runtime) =>
+      replace(runtime, 'append', (append) => (record) => {
+        if (record.type !== 'vote' || log.last < (record.until ?? 0)) return append(record)
+        const { until: _, ...rest } = record
+        return append(rest)
+      }),
+  },
+  {
     name: 'confirm-without-log',
     text: 'A node that lost its disk confirms a leader, although it may have voted for a later one (thesis §6.4).',
     rules: { mayConfirm: (term, ownTerm) => term === ownTerm },

@@ -1,6 +1,7 @@
 import type { Message } from '@lockstep/process'
 import { brokenContext } from '@lockstep/sim'
 import type { ClientRequest, RaftMessage } from '../core/messages.ts'
+import type { WalEntry } from '../core/persistent-state.ts'
 import { paper, type Rules } from '../core/rules.ts'
 import { noSessions } from '../core/sessions.ts'
 import { completeStoreConfig, type StoreOptions } from '../store/config.ts'
@@ -229,6 +230,15 @@ export const flaws: readonly RaftFlaw[] = [
     text: 'A snapshot holds the keys but not the sessions, so a node that starts from it refuses operations that the others apply (thesis §6.3).',
     patch: ({ node: { replica } }) =>
       replace(replica, 'save', (save) => () => ({ ...save(), sessions: noSessions })),
+  },
+  {
+    name: 'drop-byte-order-mark',
+    text: 'A node that restarts decodes its log as text, which drops the byte order mark at the start of a value, so replicas differ (figure 2, persistent state).',
+    patch: (node) =>
+      replace(node, 'start', (start) => (saved) => {
+        const text = JSON.stringify(saved.entries).replaceAll('"\ufeff', '"')
+        start({ ...saved, entries: JSON.parse(text) as WalEntry[] })
+      }),
   },
   {
     name: 'limits-from-settings',

@@ -1,5 +1,5 @@
 /**
- * The five properties of figure 3 of the paper, and four more. All are checked after every step, at
+ * The five properties of figure 3 of the paper, and five more. All are checked after every step, at
  * a cost that does not grow with the run.
  *
  * - Election safety: a term has at most one leader.
@@ -20,6 +20,7 @@
  * - Compaction: a log may only drop entries up to one that all nodes applied at that index. So log
  *   matching also covers the last dropped entry, and a dropped entry counts as present.
  * - A term never goes back, in memory or on disk.
+ * - A node that lost its disk counts again only with every entry that was committed before its new disk.
  */
 import type { Fact, Fault, NodeId, Process, RecoveredState } from '@lockstep/process'
 import type { GivenDisk, InvariantViolation, Invariants } from '@lockstep/sim'
@@ -30,6 +31,7 @@ import type { Raft } from '../core/raft.ts'
 import { asIndex, type LogIndex, noIndex, noTerm, type Term } from '../core/term.ts'
 import { DiskFaults } from './disk-faults.ts'
 import { verdicts } from './english.ts'
+import { compareMembers, laggingMembers } from './replicas.ts'
 import { digestOf } from './state-digest.ts'
 
 /** The state of a node at the last check. */
@@ -105,7 +107,8 @@ export class RaftInvariants implements Invariants {
       this.#checkLog(lastCheck, raft, id) ??
       this.#checkCommit(lastCheck, raft, id) ??
       this.#checkApplied(lastCheck, raft, id) ??
-      this.#checkState(lastCheck, process)
+      this.#checkState(lastCheck, process) ??
+      this.#checkCatchUp(raft, id)
     lastCheck.role = raft.role
     lastCheck.term = raft.term
     lastCheck.commit = raft.commit
@@ -145,8 +148,16 @@ export class RaftInvariants implements Invariants {
   }
 
   hasLostQuorum(): boolean {
-    const committed = [...this.#committed.values()]
-    return this.#diskFaults.hasLostQuorum((raft) => !committed.some((one) => lacks(raft, one)))
+    return this.#diskFaults.hasLostQuorum
+  }
+
+  lagging(servers: ReadonlyMap<NodeId, Process | undefined>): readonly NodeId[] {
+    return laggingMembers(servers)
+  }
+
+  ended(servers: ReadonlyMap<NodeId, Process | undefined>): InvariantViolation | undefined {
+    const own = [...servers].filter(([id]) => !this.#isOutsider(id))
+    return this.#reportOnce(compareMembers(new Map(own)))
   }
 
   /** Whether a node belongs to another cluster, because it has a disk from there. */
@@ -337,6 +348,13 @@ export class RaftInvariants implements Invariants {
     const first = (this.#states[applied] ??= state)
     if (first === state) return undefined
     return verdicts.broken('equal states', { say: 'state-differs', node: id, index: applied })
+  }
+
+  #checkCatchUp({ hasCaughtUp, log: { last } }: Raft, id: NodeId): InvariantViolation | undefined {
+    const index = this.#diskFaults.owedBy(id)
+    if (!hasCaughtUp || last >= index) return undefined
+    const fact = { say: 'counts-too-early', node: id, last, index }
+    return verdicts.broken('a lost disk catches up first', fact)
   }
 
   #reportOnce(found: InvariantViolation | undefined): InvariantViolation | undefined {

@@ -5,6 +5,8 @@ export const knobs = {
   severalShare: 0.4,
   /** The fraction of runs with three clients and a quarter of the operations. */
   smallShare: 0,
+  /** The fraction of runs whose values have byte order marks, Chinese text and bytes that are not UTF-8. */
+  unusualShare: 0,
   /** The number of membership changes in a run, and the fraction of runs that have them. */
   changes: 0,
   changeShare: 0,

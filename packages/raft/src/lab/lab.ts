@@ -22,6 +22,7 @@ import { journal } from './journal.ts'
 import { judges, type LabOp, type LabValue } from './judges.ts'
 import { knobs } from './knobs.ts'
 import { measuresOf } from './measures.ts'
+import { whyNoLeader } from './no-leader.ts'
 import { flawScenarios } from './flaw-scenarios.ts'
 import { reportOperation } from './operation-reports.ts'
 import { portrait } from './portraits.ts'
@@ -84,11 +85,13 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
       changes: 8,
       changeShare: 0.9,
       smallShare: 0.35,
+      unusualShare: 0.3,
     },
     faults: {
       everyMs: 120,
       kinds: {
         crash: 36,
+        'crash-in-snapshot': 6,
         stop: 6,
         pause: 6,
         cut: 2,
@@ -163,6 +166,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
     // A live node has etcd's gateway and changes its members, for which it needs the library.
     refuses: ({ textbook }) =>
       textbook === undefined ? undefined : "The textbook's Raft runs only in the simulator.",
+    whyUnavailable: whyNoLeader,
     bootstrapping: (config, options) => ({
       ...config,
       ...withElection(options, config.electionTimeoutMaxMs),

@@ -2,11 +2,16 @@ import type { SessionTable } from '../core/sessions.ts'
 import { pairsOf } from '../core/tree.ts'
 import { itemsOf, type StoreState } from '../store/format.ts'
 import { changesOf, noHistory } from '../store/history.ts'
+import type { StoreNode } from '../store/node.ts'
 
-const changesMax = 4
+const recentChanges = 4
 
 /** A 32-bit hash of a store and its sessions. It skips older history, which was compared before. */
-export function digestOf(store: StoreState, { uses }: SessionTable): number {
+export function digestOf(
+  store: StoreState,
+  { uses }: SessionTable,
+  changesMax: number = recentChanges,
+): number {
   const { history } = store
   let hash = mix(0, history.size)
   for (const change of changesOf(history, Math.max(0, history.size - changesMax)))
@@ -14,6 +19,11 @@ export function digestOf(store: StoreState, { uses }: SessionTable): number {
   for (const item of itemsOf({ ...store, history: noHistory })) hash = hashValue(hash, item)
   for (const pair of pairsOf(uses)) hash = hashValue(hash, pair)
   return hash
+}
+
+/** The digest of a node's store with its whole history, which a snapshot may have changed since. */
+export function wholeDigestOf({ store, node }: StoreNode): number {
+  return digestOf(store.state, node.replica.sessions.table, Number.POSITIVE_INFINITY)
 }
 
 /** Adds plain data to a hash. As in JSON, a field that is `undefined` is no field. */

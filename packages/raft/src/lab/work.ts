@@ -7,6 +7,7 @@ import {
   type ScriptedWork,
   spread,
 } from '@lockstep/sim'
+import { drawValues } from '@lockstep/sim/internal'
 import { StoreConnection } from '../store/client/connection.ts'
 import { TryStoreClient } from '../store/client/try-client.ts'
 import type { StoreConfig } from '../store/config.ts'
@@ -74,9 +75,10 @@ export function generateWork(
   // All keys are then checked together, which is slow if many outcomes are unknown.
   const operations = isMultiKey ? Math.ceil(work.operations / 2) : work.operations
   const leases = new Map<number, number>()
+  const valueOf = drawValues(work.unusualShare, draw)
   const { script } = spread({ ...work, operations }, draw, ({ index, client }): LabOp => {
     const key = String.fromCharCode(120 + Math.floor(draw('key') * keys))
-    const value = String(index + 1)
+    const value = valueOf(index + 1)
     const multiKeyOp = isMultiKey
       ? drawMultiKeyOp({ index, client, keys, written, leases }, draw)
       : undefined

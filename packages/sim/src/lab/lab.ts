@@ -67,6 +67,13 @@ export interface Invariants {
    * Safety is always checked.
    */
   hasLostQuorum?(): boolean
+  /**
+   * The replicas that have not caught up. After the final reads the run continues while there are any, and is
+   * not live if they stay. A server that is down has no process.
+   */
+  lagging?(servers: ReadonlyMap<NodeId, Process | undefined>): readonly NodeId[]
+  /** Checks the servers once more when the run ends, for what costs too much after every step. */
+  ended?(servers: ReadonlyMap<NodeId, Process | undefined>): InvariantViolation | undefined
 }
 
 /** A checker of client histories. */

@@ -33,6 +33,8 @@ interface LastCheck {
 const statesMax = 256
 const statesEvery = 64
 
+const equalStates = 'equal states'
+
 /** Checks the servers of one run. Each invariant is reported once. */
 export class ZabInvariants implements Invariants {
   readonly #lastChecks = new Map<NodeId, LastCheck>()
@@ -60,6 +62,23 @@ export class ZabInvariants implements Invariants {
     if (found === undefined || this.#reported.has(found.invariant)) return undefined
     this.#reported.add(found.invariant)
     return found
+  }
+
+  /** The servers that do not serve, or have delivered less than another one. */
+  lagging(servers: ReadonlyMap<NodeId, Process | undefined>): readonly NodeId[] {
+    const nodes = nodesOf(servers)
+    const newest = Math.max(...nodes.map(({ replica }) => replica.applied.index))
+    const upToDate = nodes.filter(
+      (one) => one.zab.isServing && one.replica.applied.index === newest,
+    )
+    return [...servers.keys()].filter((id) => !upToDate.some((one) => one.id === id))
+  }
+
+  ended(servers: ReadonlyMap<NodeId, Process | undefined>): InvariantViolation | undefined {
+    if (this.#reported.has(equalStates)) return undefined
+    return nodesOf(servers)
+      .map((node) => this.#compareState(node))
+      .find((violation) => violation !== undefined)
   }
 
   #checkLeadership({ id, zab }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
@@ -125,16 +144,24 @@ export class ZabInvariants implements Invariants {
     return verdicts.broken('integrity', fact)
   }
 
-  #checkState({ id, replica }: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
-    const { index } = replica.applied
+  #checkState(node: ZabNode, lastCheck: LastCheck): InvariantViolation | undefined {
+    const { index } = node.replica.applied
     if (index === lastCheck.compared || index === 0) return undefined
-    if (index > statesMax && index % statesEvery !== 0) return undefined
+    return index > statesMax && index % statesEvery !== 0 ? undefined : this.#compareState(node)
+  }
+
+  #compareState({ id, replica }: ZabNode): InvariantViolation | undefined {
+    const { index } = replica.applied
     const state = JSON.stringify(replica.state.parts)
     const first = (this.#states[index] ??= state)
     if (first === state) return undefined
     const fact = { say: 'other-state', node: id, index }
-    return verdicts.broken('equal states', fact)
+    return verdicts.broken(equalStates, fact)
   }
+}
+
+function nodesOf(servers: ReadonlyMap<NodeId, Process | undefined>): readonly ZabNode[] {
+  return [...servers.values()].filter((one) => one instanceof ZabNode)
 }
 
 export function primaryOrderViolation(node: NodeId, own: Zxid, previous: Zxid): InvariantViolation {

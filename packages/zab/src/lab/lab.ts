@@ -12,7 +12,7 @@ import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { english } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
-import { faults, settings } from './settings.ts'
+import { faults, settings, work } from './settings.ts'
 import { areSpare, losableDisks, membersOf } from './spare-disks.ts'
 import { strangers } from './strangers.ts'
 import { glyph } from './labels.ts'
@@ -71,7 +71,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   },
   configSchema,
   op: operationSchema,
-  scenario: { faults },
+  scenario: { work, faults },
   messagesPerOperationMax: 20,
   flaws: flaws.map(({ name, text, where }) =>
     where === undefined ? { name, text } : { name, text, where },

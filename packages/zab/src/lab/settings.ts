@@ -1,11 +1,20 @@
-import type { Draw, FaultProfile, GeneratedSettings } from '@lockstep/sim'
+import type { Draw, FaultProfile, GeneratedSettings, GeneratedWork } from '@lockstep/sim'
 import { defaultFaultWeights } from '@lockstep/sim/internal'
 import type { ZabLabConfig } from './work.ts'
+
+/** The default workload of both labs. */
+export const work: GeneratedWork = {
+  clients: 3,
+  operations: 60,
+  thinkMs: 40,
+  timeoutMs: 2000,
+  unusualShare: 0.3,
+}
 
 /** The faults that `docs/zab.md` guarantees to tolerate. Swapped disks and forged messages are not among them. */
 export const faults: FaultProfile = {
   everyMs: 150,
-  kinds: { ...defaultFaultWeights, throttle: 1, 'lose-disk': 1 },
+  kinds: { ...defaultFaultWeights, throttle: 1, 'lose-disk': 1, 'crash-in-snapshot': 1 },
   clientShare: 0.15,
   encodedShare: 0.25,
   settings: true,

@@ -9,6 +9,7 @@ import {
   type ScriptedWork,
   spread,
 } from '@lockstep/sim'
+import { drawValues } from '@lockstep/sim/internal'
 import { ZabClient } from '../core/client.ts'
 import type { ZabConfig } from '../core/config.ts'
 import type { Zxid } from '../core/zxid.ts'
@@ -34,11 +35,14 @@ export interface LabValue {
 export const knobs = {
   /** How many keys there are. */
   keys: 2,
+  /** The fraction of runs whose values have byte order marks, Chinese text and bytes that are not UTF-8. */
+  unusualShare: 0,
 }
 
 /** Draws operations on few keys. Each value is written once, so a read identifies its writer. */
 export function generate(work: GeneratedWork, _nodes: unknown, draw: Draw): ScriptedWork<LabOp> {
-  const { keys } = { ...knobs, ...work }
+  const { keys, unusualShare } = { ...knobs, ...work }
+  const valueOf = drawValues(unusualShare, draw)
   const written = new Map<string, string>()
   return spread(work, draw, ({ index }): LabOp => {
     const key = String.fromCharCode(120 + Math.floor(draw('key') * keys))
@@ -46,7 +50,7 @@ export function generate(work: GeneratedWork, _nodes: unknown, draw: Draw): Scri
     if (kind < 0.25) return { type: 'peek', key }
     if (kind < 0.45) return { type: 'get', key }
     if (kind < 0.5) return { type: 'delete', key }
-    const value = String(index + 1)
+    const value = valueOf(index + 1)
     const from = written.get(key) ?? null
     written.set(key, value)
     return kind < 0.7 ? { type: 'cas', key, from, to: value } : { type: 'put', key, value }

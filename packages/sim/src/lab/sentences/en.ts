@@ -73,6 +73,7 @@ export const commonSentencesEn: Sentences = {
   'clients-finished': 'Live: every client finished',
   live: 'Live: {reads} of {all} final reads answered after the heal',
   'reads-failed': 'Not live: {reads} of {all} final reads failed after the heal',
+  lagging: 'Not live: {@nodes} did not catch up after the heal',
   unanswered: 'Not live: {@clients} got no answer in time after the heal',
 
   // The kit's protocols and checkers.

@@ -78,6 +78,7 @@ export const commonSentencesZh: Sentences = {
   'clients-finished': '活性：所有客户端都已完成',
   live: '满足活性：故障恢复后，{all} 次最终读取中有 {reads} 次得到响应',
   'reads-failed': '不满足活性：故障恢复后，{all} 次最终读取中有 {reads} 次失败',
+  lagging: '不满足活性：故障恢复后，{@nodes} 没有追上其他副本',
   unanswered: '不满足活性：故障恢复后，{@clients} 没有按时得到响应',
 
   'on-disk': '磁盘',

@@ -3,7 +3,7 @@ import { treeShapes } from '../../tree/shapes.ts'
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
 import { serverViews } from '../server-views.ts'
-import { faults, settings } from '../settings.ts'
+import { faults, settings, work } from '../settings.ts'
 import { areSpare, losableDisks, membersOf } from '../spare-disks.ts'
 import { consoleExamples, consoleVerbs, parseOperation, reportOperation } from './console.ts'
 import { english } from './english.ts'
@@ -42,7 +42,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   config: { ...config, sessionTimeoutMs: 1500 },
   configSchema,
   op: operationSchema,
-  scenario: { faults },
+  scenario: { work, faults },
   messagesPerOperationMax: 30,
   flaws: flaws.map(({ name, text, where }) => ({ name, text, ...(where && { where }) })),
   marks,

@@ -17,7 +17,12 @@ export const configSchema: v.GenericSchema = v.partial(
 /** Validates an untrusted operation. */
 export const operationSchema: v.GenericSchema = v.variant('type', [
   v.strictObject({ type: v.literal('create'), path, data: text, ephemeral: v.boolean() }),
-  v.strictObject({ type: v.literal('set'), path, data: text }),
+  v.strictObject({
+    type: v.literal('set'),
+    path,
+    data: text,
+    encoding: v.optional(v.literal('base64')),
+  }),
   v.strictObject({ type: v.picklist(['delete', 'get', 'watch', 'latest', 'synced']), path }),
   v.strictObject({ type: v.literal('sync') }),
 ])

@@ -9,6 +9,7 @@ import {
   type ScriptedWork,
   spread,
 } from '@lockstep/sim'
+import { drawValues } from '@lockstep/sim/internal'
 import { noZxid, type Zxid } from '../../core/zxid.ts'
 import { type NodeContent, TreeClient } from '../../tree/client/client.ts'
 import type { TreeOutcome } from '../../tree/client/outcome.ts'
@@ -31,7 +32,13 @@ export type TreeLabOp =
       /** The znode is deleted when the client's session ends. */
       readonly ephemeral: boolean
     }
-  | { readonly type: 'set'; readonly path: string; readonly data: string }
+  /** With `encoding`, the data stands for bytes that are not UTF-8. */
+  | {
+      readonly type: 'set'
+      readonly path: string
+      readonly data: string
+      readonly encoding?: 'base64'
+    }
   | { readonly type: 'delete'; readonly path: string }
   /** Reads from the client's own server. */
   | { readonly type: 'get'; readonly path: string }
@@ -65,6 +72,8 @@ export interface TreeLabValue {
 export const knobs = {
   /** The number of znodes. */
   paths: 2,
+  /** The fraction of runs whose data has byte order marks, Chinese text and bytes that are not UTF-8. */
+  unusualShare: 0,
 }
 
 /** Generates operations on a few znodes. Values are unique, so a read identifies its writer. */
@@ -73,10 +82,11 @@ export function generate(
   _nodes: unknown,
   draw: Draw,
 ): ScriptedWork<TreeLabOp> {
-  const { paths } = { ...knobs, ...work }
+  const { paths, unusualShare } = { ...knobs, ...work }
+  const valueOf = drawValues(unusualShare, draw)
   return spread(work, draw, ({ index }): TreeLabOp => {
     const path = `/${String.fromCharCode(97 + Math.floor(draw('path') * paths))}`
-    const data = String(index + 1)
+    const data = valueOf(index + 1)
     const kind = draw('kind')
     if (kind < 0.2) return { type: 'get', path }
     if (kind < 0.35) return { type: 'watch', path }
@@ -84,9 +94,10 @@ export function generate(
     if (kind < 0.55) return { type: 'sync' }
     if (kind < 0.6) return { type: 'delete', path }
     if (kind < 0.62) return { type: 'create', path: '/alive', data, ephemeral: true }
-    return kind < 0.75
-      ? { type: 'create', path, data, ephemeral: false }
-      : { type: 'set', path, data }
+    if (kind < 0.75) return { type: 'create', path, data, ephemeral: false }
+    if (!data.startsWith('\u00ff')) return { type: 'set', path, data }
+    // The bytes FF FE 00, and then the number of the write as whole groups of Base64 digits.
+    return { type: 'set', path, data: `//4A${`${index + 1}`.padStart(8, '0')}`, encoding: 'base64' }
   })
 }
 
@@ -133,7 +144,9 @@ function execute(
     case 'create':
       return tree.create(op.path, op.data, { mode: op.ephemeral ? 'ephemeral' : 'persistent' })
     case 'set':
-      return tree.set(op.path, op.data)
+      return tree
+        .multi([{ ...op, version: null }])
+        .then((set) => (set.type === 'ok' ? { ...set, value: set.value[0] } : set))
     case 'delete':
       return tree.delete(op.path)
     case 'get':

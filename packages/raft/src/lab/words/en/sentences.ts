@@ -7,6 +7,7 @@ const labels: Sentences = {
   'as-candidate': 'candidate · term {term}',
   'as-leader': 'leader · term {term}',
   'as-learner': 'learner · term {term}',
+  'as-catching-up': 'catching up',
   'vote-granted': 'vote',
   'vote-denied': 'no vote',
   'pre-vote-granted': 'would vote',
@@ -77,8 +78,9 @@ const marks: Sentences = {
     '{@node} steps down, because its disk is still stalled, with {unsynced} unsynced {unsynced?entry|entries}',
   'stepped-down': '{@node} stepped down, and is a follower in term {term}',
   'lost-an-election': '{@node} lost the election of term {term}',
-  'needs-all-votes':
-    '{@node} has too few votes that count, because some voters have no log; it waits for {@missing}',
+  'needs-all-votes': '{@node} needs all votes to bootstrap the cluster; it waits for {@missing}',
+  'needs-more-voters':
+    '{@node} has too few votes that count, because {@lost} must catch up first; it waits for {@missing}',
   'needs-recovery':
     '{@node} has no quorum, because the disks of {@lost} are blank; the cluster needs lockstep kv recover',
   'ran-out-of-votes-in-time': '{@node} got no majority in term {term} in time',
@@ -236,6 +238,8 @@ const verdicts: Sentences = {
     '{@node} compacted its log up to entry {index} of term {term}, but others applied one of term {other}',
   'commit-went-back': 'The commit index of {@node} went back to {commit} in term {term}',
   'applied-another': '{@node} applied entry {index} of term {term}, others one of term {other}',
+  'counts-too-early':
+    '{@node} counts again with the entries up to {last}, although entry {index} was committed before it got its new disk',
   'state-differs': '{@node} has another state after entry {index} than others had',
   'read-missed-put': 'Not linearizable: key x: get by c0 returned {value} after put {put} by c0',
   'leader-incomplete':

@@ -7,6 +7,7 @@ const labels: Sentences = {
   'as-candidate': '候选者 · 任期 {term}',
   'as-leader': 'Leader · 任期 {term}',
   'as-learner': '学习者 · 任期 {term}',
+  'as-catching-up': '正在追赶日志',
   'vote-granted': '投票',
   'vote-denied': '拒绝投票',
   'pre-vote-granted': '愿意投票',
@@ -76,7 +77,8 @@ const marks: Sentences = {
     '{@node} 的磁盘仍然卡住，有 {unsynced} 个条目等待落盘，于是它退位',
   'stepped-down': '{@node} 退位，成为任期 {term} 的 Follower',
   'lost-an-election': '{@node} 在任期 {term} 的选举中落选',
-  'needs-all-votes': '有的投票成员没有日志，{@node} 的有效票数不够；它在等 {@missing}',
+  'needs-all-votes': '初始化集群需要全部选票；{@node} 在等 {@missing}',
+  'needs-more-voters': '{@lost} 还没有追上日志，{@node} 的有效票数不够；它在等 {@missing}',
   'needs-recovery':
     '{@lost} 的磁盘是空的，{@node} 凑不齐多数派；集群需要用 lockstep kv recover 恢复',
   'ran-out-of-votes-in-time': '{@node} 在任期 {term} 没有及时得到多数票',
@@ -219,6 +221,8 @@ const verdicts: Sentences = {
     '{@node} 把日志压缩到条目 {index}（任期 {term}），而其他节点应用的是任期 {other} 的条目',
   'commit-went-back': '{@node} 的提交索引在任期 {term} 退回到了 {commit}',
   'applied-another': '{@node} 应用的条目 {index} 属于任期 {term}，其他节点应用的属于任期 {other}',
+  'counts-too-early':
+    '{@node} 的日志只到条目 {last} 就重新计入了多数派，而条目 {index} 在它换上新磁盘之前就已提交',
   'state-differs': '{@node} 在应用条目 {index} 之后的状态与其他节点不同',
   'read-missed-put': '不满足线性一致：键 x：get（c0）返回 {value}；此前有 put {put}（c0）',
   'leader-incomplete':

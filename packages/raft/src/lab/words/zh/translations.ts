@@ -54,7 +54,7 @@ export const translations: Sentences = {
   'shape.circle': 'Follower',
   'shape.dotted': '候选者，每个圆点是它需要的一票',
   'shape.double-ring': 'Leader',
-  'shape.small-circle': '学习者，或不是成员的节点',
+  'shape.small-circle': '学习者、正在追赶日志的节点，或不是成员的节点',
   'glyph.triangle': 'RequestVote 或投票',
   'glyph.square': 'AppendEntries 或它的应答',
   'glyph.dot': '心跳，或确认 Leader 是否仍在领导',
@@ -69,6 +69,7 @@ export const translations: Sentences = {
   'role.pre-candidate': '预候选者',
   'role.learner': '学习者',
   'role.outsider': '非成员',
+  'role.catching up': '追赶中',
   'timer.election': '选举',
   'timer.early election': '提前选举',
   'timer.heartbeat': '心跳',
@@ -100,6 +101,8 @@ export const translations: Sentences = {
     '两个投票成员之一靠空磁盘的票当选，尽管移除第三个投票成员的变更可能没有提交（§5.2，博士论文 §4.1）。',
   'flaw.blank-vote-in-joint':
     '在联合配置中，只要全票通过，空磁盘的票就算数，尽管它们可能是其中一组的多数（§6）。',
+  'flaw.forget-admission':
+    '节点安装快照时，快照还没落盘就先记下“已追上日志”。崩溃重启后，它带着半份日志参与投票并成为 Leader（§7，图 13）。',
   'flaw.forget-lost-disk':
     'Leader 把日志发给丢失了磁盘的节点，好像它只是一直落后（§5.4.1，论文假设磁盘不会丢失）。',
   'flaw.teach-before-commit':
@@ -162,6 +165,8 @@ export const translations: Sentences = {
     'Leader 在收到事务时比较，在事务提交时写入，因此其他写入可能插在中间（etcd 事务；§8）。',
   'flaw.snapshot-without-sessions':
     '快照保存了键却没有保存会话，因此从快照启动的节点会拒绝其他节点会执行的操作（博士论文 §6.3）。',
+  'flaw.drop-byte-order-mark':
+    '节点重启时把日志当作文本解码，值开头的字节顺序标记（BOM）因此丢失，各副本不再一致（图 2，持久化状态）。',
   'flaw.limits-from-settings':
     '节点应用条目时使用自己配置中的限额，而不是日志中的限额，因此修改配置后重启会改写历史（§2：状态机必须是确定性的）。',
 

@@ -1,0 +1,85 @@
+import { Refusal } from '@lockstep/process'
+import { brokenContext, execute, type Lab, run, type Scenario, withServers } from '@lockstep/sim'
+
+/** A write of a node: its number among that node's writes in the run, and its time. */
+interface Write {
+  readonly node: string
+  readonly number: number
+  readonly kind: string
+  readonly atMs: number
+}
+
+/** How long a killed node stays down. */
+const downMs = 20
+
+const writeKinds = ['append', 'saveSnapshot', 'compact'] as const
+
+/** The lab with servers that report each write after they have made it. */
+function reporting(lab: Lab, onWrite: (node: string, number: number, kind: string) => void): Lab {
+  const counts = new Map<string, number>()
+  const wrap = (build) => (context) => {
+    const writes = writeKinds.map((kind) => [
+      kind,
+      (...args) => {
+        const position = context[kind](...args)
+        counts.set(context.id, (counts.get(context.id) ?? 0) + 1)
+        onWrite(context.id, counts.get(context.id), kind)
+        return position
+      },
+    ])
+    return build(brokenContext(context, Object.fromEntries(writes)))
+  }
+  return withServers(lab, (scenario) =>
+    lab
+      .processes(scenario)
+      .filter(({ is }) => is === 'node')
+      .map(({ id, build, replacement = build }) => ({
+        id,
+        build: wrap(build),
+        replacement: wrap(replacement),
+      })),
+  )
+}
+
+/** How a sweep goes on after each crash, and which writes it covers. */
+export interface Sweep {
+  readonly covers: (write: Write) => boolean
+  /** More faults, from just after the crash. */
+  readonly after?: (atMs: number) => readonly object[]
+}
+
+/**
+ * Runs a scenario once for each write, and kills the writer right after it: its disk has that write, and no
+ * later one. Returns the writes, and a line for each run that does not hold.
+ */
+export async function crashAfterEachWrite(lab: Lab, given: Scenario, sweep: Sweep) {
+  const nodes = Array.from({ length: given.nodes }, (_, at) => `n${at + 1}`)
+  // These draws make every crash keep all unsynced writes.
+  const draws = nodes.flatMap((id) => Array.from({ length: 20 }, (_, at) => `crash ${id}#${at}`))
+  const forced = { ...Object.fromEntries(draws.map((name) => [name, 0.9999])), ...given.forced }
+  const scenario = { ...given, forced, disk: { ...given.disk, loseAll: 0 } }
+  const all: Write[] = []
+  const execution = execute(
+    reporting(lab, (node, number, kind) =>
+      all.push({ node, number, kind, atMs: execution.now / 1000 }),
+    ),
+    scenario,
+  )
+  await execution.advance()
+  const { verdict, marks } = execution.finish()
+  const failures = verdict.is === 'holds' ? [] : [`without a crash: ${verdict.text}`]
+  const writes = all.filter((write) => write.atMs + downMs < given.healMs && sweep.covers(write))
+  for (const write of writes) {
+    const killing = reporting(lab, (node, number) => {
+      if (node === write.node && number === write.number) throw new Refusal('killed', 'killed')
+    })
+    const { node, atMs } = write
+    const restart = { do: 'restart', node, at: atMs + downMs }
+    const faults = [...scenario.faults, restart, ...(sweep.after?.(atMs + 1) ?? [])]
+    const { verdicts } = await run(killing, { ...scenario, faults }, { keeping: { rows: 'none' } })
+    for (const { is, by, text } of verdicts) {
+      if (is !== 'holds') failures.push(`${node}, write ${write.number}: ${by}: ${text}`)
+    }
+  }
+  return { writes, marks, failures }
+}
