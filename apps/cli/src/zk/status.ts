@@ -1,7 +1,8 @@
 import { type ZabView, zxidHex } from '@lockstep/zab'
+import { zabLab } from '@lockstep/zab/lab'
 import type { Command } from 'commander'
 import { type NodeReport, NodeStates, requireResponse } from '../terminal/node-states.ts'
-import { printJson, printLine, printTable } from '../terminal/output.ts'
+import { printDiagnostic, printJson, printLine, printTable } from '../terminal/output.ts'
 import { type RunningCluster, runningCluster } from '../terminal/running-cluster.ts'
 import { UsageError } from '../terminal/usage.ts'
 import { ensembleCommand, type ZkOptions } from './connection.ts'
@@ -34,6 +35,9 @@ async function queryNodes(
   const cluster = await runningCluster(options, 'zk')
   const nodes = await new NodeStates<ZabView>(cluster, options.timeout, 'lastZxid').of(cluster.urls)
   requireResponse(nodes)
+  const views = nodes.flatMap(({ id, state }) => (state ? [[id, state.view] as const] : []))
+  const why = zabLab.live?.whyUnavailable?.(new Map(views))
+  if (why !== undefined) printDiagnostic(why)
   return [cluster, nodes]
 }
 

@@ -84,8 +84,19 @@ test('a supervisor does not let its wiped founder bootstrap again', async () => 
   const directory = await scratch()
   const input = 'put x 1\nkill n1\nkill n2\nrestart n1 wipe\nlog n1\n'
   const { stdout } = await lockstep(['cluster', 'raft', '--nodes=2', '--dir', directory], { input })
-  expect(stdout).toMatch(/put x = 1[^]*waits for its cluster/)
+  expect(stdout).toMatch(/put x = 1[^]*n1 has not caught up[^]*waits for its cluster/)
 })
+
+test.each(['raft', 'zab'])(
+  'a %s cluster survives piped commands that wipe every node in turn',
+  async (lab) => {
+    const wipes = ['n1', 'n2', 'n3'].flatMap((id) => [`kill ${id}`, `restart ${id} wipe`])
+    const input = ['put x 1', ...wipes, 'get x', ''].join('\n')
+    const { stdout } = await lockstep(['cluster', lab, '--dir', await scratch()], { input })
+    expect(stdout).not.toContain('has not caught up')
+    expect(stdout).toContain('get x → 1')
+  },
+)
 
 test('a supervisor does not restart a node that has refused to go on', async () => {
   const lab = join(import.meta.dirname, 'refusing-lab.ts')

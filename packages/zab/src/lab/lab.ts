@@ -10,6 +10,7 @@ import { exploring } from './exploring.ts'
 import { flaws, serversWith } from './flaws.ts'
 import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
+import { whyNoLeader } from './no-leader.ts'
 import { english } from './reports.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { faults, settings, work } from './settings.ts'
@@ -98,6 +99,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   // Real disks stall sometimes, and a busy machine responds late.
   live: {
     config: { ...zabDefaults, attemptTimeoutMs: 2000 },
+    whyUnavailable: whyNoLeader,
     bootstrapping: (config, options) => ({ ...config, ...options }),
   },
   views: { ...serverViews, reportOperation, glyph, log: logRows, portrait },

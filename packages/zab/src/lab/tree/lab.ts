@@ -2,6 +2,7 @@ import { defineLab, type Lab, type ResolvedScenario } from '@lockstep/sim'
 import { treeShapes } from '../../tree/shapes.ts'
 import { ZabInvariants } from '../invariants.ts'
 import { zabLab } from '../lab.ts'
+import { whyNoLeader } from '../no-leader.ts'
 import { serverViews } from '../server-views.ts'
 import { faults, settings, work } from '../settings.ts'
 import { areSpare, losableDisks, membersOf } from '../spare-disks.ts'
@@ -65,6 +66,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   console: { examples: consoleExamples, verbs: consoleVerbs, parse: parseOperation },
   live: {
     config: { ...live?.config, sessionTimeoutMs: 10_000 },
+    whyUnavailable: whyNoLeader,
     bootstrapping: (given, options) => ({ ...given, ...options }),
   },
   views: {
