@@ -1,5 +1,6 @@
 import type { MysqlPool, SqlDriver } from '@lockstep/drivers'
 import { markAsProxyOf, sqlOf, withReserve } from '@lockstep/drivers/internal'
+import { warn } from '@lockstep/process/internal'
 import { TxError } from '../core/tx-error.ts'
 import { driverOf } from '../local/client-checks.ts'
 import type { BranchConnection, Method } from './branch-connection.ts'
@@ -58,10 +59,8 @@ export function mysqlOrmPool<Core extends object>(
     promise: () => markAsProxyOf(driver, withPromises(pool as object as RealPool, resolver)),
     inSession: resolver.inSession,
     module: {
-      createPool: (settings: Options) => {
-        refuseOtherZone(core, settings['timezone'])
-        return withCallbacks(core, resolver, optionsIn(settings))
-      },
+      createPool: (settings: Options) =>
+        withCallbacks(core, resolver, optionsIn(inZoneOfPool(core, settings))),
       createConnection: (settings: Options) =>
         sequelizeConnection(driver, resolver, optionsIn(settings)),
     },
@@ -114,16 +113,22 @@ function withPromises(pool: RealPool, resolver: BranchResolver): object {
   }
 }
 
-/** `mysql2` reads dates in the zone of the statement, but writes them in that of the connection. */
-function refuseOtherZone(core: RealPool, wanted: unknown): void {
+/**
+ * Drops a `timezone` that differs from the pool's. `mysql2` reads dates in the zone of the statement, but writes
+ * them in that of the connection, so they would shift.
+ */
+function inZoneOfPool(core: RealPool, settings: Options): Options {
+  const wanted = settings['timezone']
   const own = core.config?.connectionConfig?.timezone ?? 'local'
   const instantsIn = (zone: string): string =>
     ['01', '07']
       .map((month) => Date.parse(`2026-${month}-01T00:00${zone === 'local' ? '' : zone}`))
       .join()
-  if (typeof wanted !== 'string' || instantsIn(wanted) === instantsIn(own)) return
-  const text = `the ORM has the timezone ${wanted} and the pool ${own}, so dates would shift. Give the pool that timezone too`
-  throw new TxError('invalid-option', text)
+  if (typeof wanted !== 'string' || instantsIn(wanted) === instantsIn(own)) return settings
+  warn(
+    `the ORM's timezone ${wanted} has no effect, because the pool has ${own}. Give the pool that timezone too`,
+  )
+  return { ...settings, timezone: undefined }
 }
 
 function optionsIn(settings: Options): Options {

@@ -1,7 +1,8 @@
 /** What an ORM sees of the connections that it borrows. The service tests run the ORMs themselves. */
 import { sqlDriver } from '@lockstep/drivers'
 import { Client } from 'pg'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { controlIn } from '../../src/orm/control.ts'
 import { BranchResolver } from '../../src/orm/branch-resolver.ts'
 import { mysqlOrmPool, outsideTransaction, postgresOrmPool } from '../../src/orm/index.ts'
@@ -238,10 +239,17 @@ describe('the pool for MySQL', () => {
     ['+08:00', undefined, true],
     ['+08:00', 'Z', false],
     ['local', '-11:45', false],
-  ])('in the zone %s takes an ORM in %s: %s', async (own, timezone, isTaken) => {
-    const { module } = mysqlOrmPool((await fakeMysql(own)).real, 'db')
-    const creating = (async () => module.createPool({ timezone }))()
-    expect(await codeOf(creating)).toBe(isTaken ? 'committed' : 'invalid-option')
+  ])('in the zone %s takes the ORM’s zone %s: %s', async (own, timezone, isTaken) => {
+    const heard = warnings()
+    const { real } = await fakeMysql(own)
+    const query = vi.fn()
+    real.pool.getConnection = (reply) => reply(null, { query, execute: query })
+    const pool = mysqlOrmPool(real, 'db').module.createPool({ timezone, dateStrings: false })
+    const [, connection] = await called((reply) => pool.getConnection(reply))
+    connection.query('x')
+    expect([query.mock.lastCall?.[0].timezone, heard.length]).toEqual(
+      isTaken ? [timezone, 0] : [undefined, 1],
+    )
   })
 
   test.each([

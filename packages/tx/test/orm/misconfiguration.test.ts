@@ -1,19 +1,13 @@
 /** Mistakes of the setup that would otherwise have their effect without a word. */
 import { postgresDriver } from '@lockstep/drivers'
 import { Pool } from 'pg'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { Coordinator, PostgresResource } from '../../src/index.ts'
 import { postgresOrmPool } from '../../src/orm/index.ts'
 import { Service } from '../../src/services/index.ts'
 import { Network, secret } from '../across/network.ts'
 import { MemoryLog } from '../memory-resource.ts'
-
-function warnings() {
-  const heard: unknown[] = []
-  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => void heard.push(text))
-  onTestFinished(() => spy.mockRestore())
-  return heard
-}
 
 test('an ORM whose pool is not that of its resource is warned once', async () => {
   const heard = warnings()
