@@ -1,4 +1,5 @@
 /** The settings under which a server can lose a write that it has acknowledged, and no client can prevent it. */
+import { warn } from '@lockstep/process/internal'
 import { DriverError } from './driver-error.ts'
 import type { TextRow } from './sql/port.ts'
 
@@ -18,9 +19,35 @@ export interface ServerRisk {
  */
 export function refuseRisks(risks: readonly ServerRisk[]): void {
   if (risks.length === 0) return
+  throw new DriverError('unsupported-server', describe(risks))
+}
+
+/** The problems of which each client has been warned. */
+const warned = new WeakMap<object, Set<string>>()
+
+/**
+ * Applies the option `checksServer`: true refuses the risks, false accepts them, and `undefined` warns of each
+ * once per client.
+ *
+ * @throws {DriverError} `unsupported-server`.
+ */
+export function reportRisks(
+  risks: readonly ServerRisk[],
+  checksServer: boolean | undefined,
+  client: object,
+): void {
+  if (checksServer === false || risks.length === 0) return
+  if (checksServer) return refuseRisks(risks)
+  const known = warned.get(client) ?? new Set()
+  warned.set(client, known)
+  const unknown = risks.filter(({ problem }) => !known.has(problem))
+  for (const { problem } of unknown) known.add(problem)
+  if (unknown.length > 0) warn(`the server can lose a write of Lockstep: ${describe(unknown)}`)
+}
+
+function describe(risks: readonly ServerRisk[]): string {
   const problems = risks.map(({ problem, remedy }) => `${problem}: ${remedy}`).join('; ')
-  const text = `${problems}, or accept the risk with checksServer: false`
-  throw new DriverError('unsupported-server', text)
+  return `${problems}, or accept the risk with checksServer: false`
 }
 
 function unflushed(setting: string, remedy: string, needsPowerLoss = true): ServerRisk {

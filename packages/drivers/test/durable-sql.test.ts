@@ -3,6 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { systemClock } from '@lockstep/process'
 import { inDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { warnings } from '../../../test/warnings.ts'
 import { DurableSql } from '../src/internal.ts'
 import { withLiterals } from '../src/sql/postgres-commit.ts'
 
@@ -45,7 +46,10 @@ test('a write takes one round trip, and a setting that has changed is noticed af
   const clock = vi.spyOn(systemClock, 'elapsed').mockImplementation(() => now)
   onTestFinished(() => clock.mockRestore())
   const query = async () => (sent++, { rows: [{ version: '15.1', fsync }] })
-  const database = new DurableSql({ totalCount: 0, query, connect: query }, { table: 't' })
+  const database = new DurableSql(
+    { totalCount: 0, query, connect: query },
+    { table: 't', checksServer: true },
+  )
   await database.query('mine')
   ;[now, fsync, sent] = [9_999, 'off', 0]
   await database.query('mine')
@@ -54,6 +58,31 @@ test('a write takes one round trip, and a setting that has changed is noticed af
   await expect(database.query('mine')).rejects.toThrow('fsync = off')
   fsync = 'on'
   await database.query('mine')
+})
+
+test('by default a risk causes one warning and no further round trip, and a strict store still refuses it', async () => {
+  const clock = vi.spyOn(systemClock, 'elapsed').mockReturnValue(0)
+  onTestFinished(() => clock.mockRestore())
+  const heard = warnings()
+  let [fsync, sent] = ['off', 0]
+  const query = async () => (
+    sent++, { rows: [{ version: '15.1', fsync, name: 't', flaw: 'unlogged' }] }
+  )
+  const pool = { totalCount: 0, query, connect: query }
+  const write = (checksServer?: boolean) =>
+    new DurableSql(pool, { table: 't', checksServer }).query('mine')
+  await write(false)
+  expect(heard).toEqual([])
+  await write()
+  sent = 0
+  await write()
+  expect([sent, heard]).toEqual([
+    1,
+    [expect.stringContaining('fsync = off'), expect.stringContaining('unlogged')],
+  ])
+  await expect(write(true)).rejects.toMatchObject({ code: 'unsupported-server' })
+  fsync = 'on'
+  await expect(write(true)).rejects.toMatchObject({ code: 'unsupported-server' })
 })
 
 test('SQLite is refused while the application iterates a write, but not a read', async () => {
@@ -80,7 +109,8 @@ test('SQLite is checked and synced in the file that holds the table', () =>
       'level',
       () => client.prepare('pragma other.synchronous').get()!['synchronous']!,
     )
-    const level = (table: string) => new DurableSql(client, { table }).query('select level() as n')
+    const level = (table: string) =>
+      new DurableSql(client, { table, checksServer: true }).query('select level() as n')
     try {
       for (const table of ['brief', 'temp.brief'])
         await expect(level(table)).rejects.toThrow('temporary')

@@ -6,12 +6,13 @@ import {
   SqlSegmentStore,
   SqlWorkerLeases,
 } from '@lockstep/idgen'
+import { isPermissionDenied } from '@lockstep/drivers/internal'
 import { type Command, InvalidArgumentError } from 'commander'
 import { type IdDatabase, openIdDatabase } from './service/id-database.ts'
 import { IdMetrics } from './service/id-metrics.ts'
 import { serveIds } from './service/id-service.ts'
 import { address, port, integerBetween } from '../terminal/arguments.ts'
-import { printLine } from '../terminal/output.ts'
+import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { UsageError } from '../terminal/usage.ts'
 
@@ -25,7 +26,7 @@ interface ServeOptions {
   readonly tag: readonly Tag[]
   readonly worker?: number
   readonly lease: boolean
-  readonly serverCheck: boolean
+  readonly serverCheck?: boolean
   readonly host: string
   readonly port: number
   readonly rate: number
@@ -56,7 +57,8 @@ export function addServe(id: Command): void {
       '--no-lease',
       'use --worker without the database; no other process may have that number, and the clock must not go back over a restart',
     )
-    .option('--no-server-check', 'accept a database that can lose a commit, and so repeat ids')
+    .option('--server-check', 'refuse a database that can lose a commit, and so repeat ids')
+    .option('--no-server-check', 'accept such a database without a warning')
     .option('--host <address>', 'where to listen', address, '127.0.0.1')
     .option('--port <number>', 'port 0 takes any free one', port, 7180)
     .option(
@@ -140,9 +142,11 @@ async function openSnowflake(
         `Another service of this database has worker id ${worker}. Choose another, or leave --worker out.`,
       )
     }
-    if (error.code !== 'unavailable') throw error
-    const text = `${error.message}. Let the role use the table lockstep_workers, or give --no-lease.`
-    throw new IdError('unavailable', text, { cause: error })
+    if (!isPermissionDenied(error.cause)) throw error
+    printDiagnostic(
+      `Worker id ${worker} is not leased, so ids repeat if another process has it, or if the clock goes back over a restart. Let the role use the table lockstep_workers, or give --no-lease.`,
+    )
+    return new Snowflake({ ...settings, worker })
   }
 }
 
@@ -151,7 +155,10 @@ async function openSegments(
   database: IdDatabase['database'],
   metrics: IdMetrics,
 ): Promise<LeafSegments> {
-  const store = new SqlSegmentStore({ database, checksServer: serverCheck })
+  const store = new SqlSegmentStore({
+    database,
+    ...(serverCheck !== undefined && { checksServer: serverCheck }),
+  })
   for (const { name, step } of tag) await store.create(name, { step })
   try {
     return await LeafSegments.open({ store, observer: metrics.observer('segment') })
@@ -169,7 +176,7 @@ async function leasesIn(
 ): Promise<SqlWorkerLeases> {
   const leases = new SqlWorkerLeases({
     database,
-    checksServer: serverCheck,
+    ...(serverCheck !== undefined && { checksServer: serverCheck }),
     ...(worker !== undefined && { workerId: worker }),
   })
   await leases.create()

@@ -16,7 +16,7 @@ interface LockOptions extends TlsFiles {
   readonly ttl: number
   readonly wait: number
   readonly killAfter: number
-  readonly serverCheck: boolean
+  readonly serverCheck?: boolean
 }
 
 /** A store that has never responded may have a wrong address, so it is not tried for all of `--wait`. */
@@ -62,7 +62,8 @@ export function addLock(program: Command): void {
     .option('--cacert <file>', 'the CA to trust, for etcds:// and rediss://')
     .option('--cert <file>', "the client's certificate")
     .option('--key <file>', "the key of the client's certificate")
-    .option('--no-server-check', 'accept a server that can lose a held lock or a token')
+    .option('--server-check', 'refuse a server that can lose a held lock or a token')
+    .option('--no-server-check', 'accept such a server without a warning')
     .addHelpText(
       'after',
       `
@@ -89,7 +90,8 @@ async function lock(
   const { signal } = interruptions
   let opened: OpenedLocks | undefined
   try {
-    const connectOptions = { sessionMs: ttlMs, checksServer: options.serverCheck }
+    const { serverCheck: checksServer } = options
+    const connectOptions = { sessionMs: ttlMs, ...(checksServer !== undefined && { checksServer }) }
     opened = await orAborted(openWithRetry(address, connectOptions, deadlineMs), signal)
     const waitMs = Math.max(0, Math.round(deadlineMs - performance.now()))
     await opened.locks.using(resource, { ttlMs, waitMs, signal }, async (held) => {

@@ -16,7 +16,7 @@ export interface OpenedLocks {
 /** Connection options besides the address. */
 export interface ConnectOptions {
   readonly sessionMs: number
-  readonly checksServer: boolean
+  readonly checksServer?: boolean
 }
 
 /** Connects to a lock store and checks that it responds. Each client is loaded only when it is needed. */
@@ -32,7 +32,7 @@ export function openLocks(address: Address, connectOptions: ConnectOptions): Pro
 
 async function openRedis(
   { url, tls }: Address,
-  { checksServer }: ConnectOptions,
+  { sessionMs: _, ...check }: ConnectOptions,
 ): Promise<OpenedLocks> {
   const { createClient } = await import('redis')
   let wasConnected = false
@@ -51,7 +51,7 @@ async function openRedis(
     throw error
   })
   wasConnected = true
-  const locks = redisLocks({ redis: client, answerMs: responseTimeoutMs, checksServer })
+  const locks = redisLocks({ redis: client, answerMs: responseTimeoutMs, ...check })
   return { locks, close: () => locks.close().finally(disconnect) }
 }
 
@@ -91,7 +91,7 @@ async function openZooKeeper(
 
 async function openPostgres(
   { url }: Address,
-  { checksServer }: ConnectOptions,
+  { sessionMs: _, ...check }: ConnectOptions,
 ): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
@@ -103,7 +103,7 @@ async function openPostgres(
   } finally {
     client.end().catch(() => undefined)
   }
-  const locks = postgresLocks({ connect, answerMs: responseTimeoutMs, checksServer })
+  const locks = postgresLocks({ connect, answerMs: responseTimeoutMs, ...check })
   return { locks, close: () => locks.close() }
 }
 

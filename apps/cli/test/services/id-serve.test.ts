@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
-import { inDirectory } from '@lockstep/servers'
+import { Client } from 'pg'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { SqlSegmentStore } from '@lockstep/idgen'
+import { hasServer, inDirectory, startServer } from '@lockstep/servers'
 import { lockstep, startLockstep } from '../command.ts'
 
 async function idsOf(url: string): Promise<readonly string[]> {
@@ -95,6 +97,30 @@ describe('lockstep id serve', () => {
       })
     })
   })
+
+  test.skipIf(!hasServer('postgres'))(
+    'warns of a risky server and of a worker id that it may not lease',
+    async () => {
+      const server = await startServer('postgres', { settings: { fsync: 'off' } })
+      onTestFinished(() => server.stop())
+      const database = new Client(server.url)
+      await database.connect()
+      await new SqlSegmentStore({ database, checksServer: false }).create('x', { step: 1 })
+      await database.query(`create role modest login; grant all on leaf_alloc to modest;
+      revoke create on schema public from public`)
+      await database.end()
+      const url = server.url.replace('//postgres@', '//modest@')
+      const args = ['id', 'serve', '--database', url, '--port', '0', '--worker', '7']
+      const command = startLockstep(args)
+      expect(await command.line('ids are at ')).toContain('(worker 7)')
+      command.child.kill('SIGTERM')
+      expect((await command.finished).stderr).toMatch(/fsync = off[^]*lockstep_workers/)
+      expect(await lockstep([...args, '--server-check'])).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('fsync = off'),
+      })
+    },
+  )
 
   test('says how to mend how it was called', async () => {
     await inDirectory(async (cwd) => {

@@ -1,17 +1,17 @@
 import type { RedisDriver } from './port.ts'
-import { evictionRisk, refuseRisks, type ServerRisk } from '../server-risks.ts'
+import { evictionRisk, reportRisks, type ServerRisk } from '../server-risks.ts'
 
 /** A store's requirements of its Redis. No store works with an `allkeys-*` eviction policy. */
 interface RedisRequirements {
-  /** If false, the check only reads the eviction policy. */
-  readonly checksServer: boolean
-  /** Finds the further risks of this store, such as `persistenceRisk`. */
-  readonly moreRisks?: (key: string) => Promise<readonly ServerRisk[]>
-  /** Is called with the eviction policy, or `undefined` if the server forbids `INFO`. It may throw to reject it. */
+  /** As in `reportRisks`. If false, the check only reads the eviction policy. */
+  readonly checksServer: boolean | undefined
+  /** Finds the further risks of this store, such as `persistenceRisk`. `policy` is as in `onPolicy`. */
+  readonly moreRisks?: (key: string, policy: string | undefined) => Promise<readonly ServerRisk[]>
+  /** Is called with the eviction policy, or `undefined` if the server forbids `INFO`. */
   readonly onPolicy?: (policy: string | undefined) => void
 }
 
-/** Rejects a Redis that can lose a key. It checks once per connection, because a reconnect may reach another server. */
+/** Reports a Redis that can lose a key. It checks once per connection, because a reconnect may reach another server. */
 export class RedisCheck {
   readonly #redis: RedisDriver
   readonly #requirements: RedisRequirements
@@ -43,7 +43,8 @@ export class RedisCheck {
     const { checksServer, moreRisks, onPolicy } = this.#requirements
     const policy = await this.#redis.evictionPolicy?.(key)
     onPolicy?.(policy)
-    if (!checksServer) return
-    refuseRisks([...evictionRisk(policy), ...((await moreRisks?.(key)) ?? [])])
+    if (checksServer === false) return
+    const risks = [...evictionRisk(policy), ...((await moreRisks?.(key, policy)) ?? [])]
+    reportRisks(risks, checksServer, this.#redis)
   }
 }

@@ -29,8 +29,8 @@ const risksTtlMs: Milliseconds = 10_000
 
 const standardDefaults: SqlDefaults = { isDurable: true, autocommits: true, completion: '' }
 
-const checkedDrivers = new WeakMap<object, SqlDriver>()
-const uncheckedDrivers = new WeakMap<object, SqlDriver>()
+/** Each client's drivers, by their `checksServer`. */
+const driversByClient = new WeakMap<object, Map<boolean | undefined, SqlDriver>>()
 const clients = new WeakMap<object, object>()
 
 /** Whether two drivers are known to use different pools or connections. */
@@ -42,11 +42,11 @@ export function haveDifferentClients(one: object, other: object): boolean {
 export function driverFor<Client>(
   client: object,
   adapt: () => SqlAdapter<Client>,
-  checksServer = true,
+  checksServer?: boolean,
 ): SqlDriver<Client> {
-  const drivers = checksServer ? checkedDrivers : uncheckedDrivers
-  const driver = drivers.get(client) ?? new CommonDriver(client, adapt(), checksServer)
-  drivers.set(client, driver)
+  const drivers = driversByClient.get(client) ?? new Map<boolean | undefined, SqlDriver>()
+  const driver = drivers.get(checksServer) ?? new CommonDriver(client, adapt(), checksServer)
+  driversByClient.set(client, drivers.set(checksServer, driver))
   clients.set(driver, client)
   return driver as SqlDriver<Client>
 }
@@ -59,7 +59,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
   readonly isPool: boolean
   /** The application's client or pool. */
   readonly applicationClient: object
-  readonly checksServer: boolean
+  readonly checksServer: boolean | undefined
   readonly #adapter: SqlAdapter<Client>
   readonly #connections: { connect(signal: Signal | undefined): Promise<SqlConnection<Client>> }
   #probing: { readonly result: Promise<Probe>; readonly until: Milliseconds } | undefined
@@ -71,7 +71,7 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return #adapter in driver ? driver : undefined
   }
 
-  constructor(applicationClient: object, adapter: SqlAdapter<Client>, checksServer = true) {
+  constructor(applicationClient: object, adapter: SqlAdapter<Client>, checksServer?: boolean) {
     const { direct, source } = adapter
     this.dialect = direct.dialect
     this.direct = direct
@@ -148,11 +148,15 @@ export class CommonDriver<Client> implements SqlDriver<Client> {
     return retryOn('conflict', conflictsMax, () => this.#exclusively(work))
   }
 
-  /** The server's relevant risks. They are not cached while there is one, so a fix takes effect immediately. */
-  async risks(isRelevant: (risk: ServerRisk) => boolean): Promise<readonly ServerRisk[]> {
+  /** The server's relevant risks. A caller that `refuses` them gets none from the cache, so a fix takes effect immediately. */
+  async risks(
+    isRelevant: (risk: ServerRisk) => boolean,
+    refuses: boolean,
+  ): Promise<readonly ServerRisk[]> {
     if (this.#adapter.probe === undefined) return []
     const isFresh = systemClock.elapsed() < this.#probedAtMs + risksTtlMs
-    if (isFresh && this.#probe?.risks?.some(isRelevant) === false) return []
+    const cached = isFresh ? this.#probe?.risks?.filter(isRelevant) : undefined
+    if (cached !== undefined && (cached.length === 0 || !refuses)) return cached
     return (await this.#probed()).risks?.filter(isRelevant) ?? []
   }
 

@@ -1,38 +1,43 @@
 /**
  * Durable writes for ids, leases and decisions. A write that has resolved is committed and on disk, and the
- * caller's rollback cannot undo it. It is rejected where that cannot be guaranteed.
+ * caller's rollback cannot undo it. A write inside a transaction is rejected, and a server that can lose it is reported.
  */
 import { DriverError } from '../driver-error.ts'
-import { refuseRisks } from '../server-risks.ts'
+import { reportRisks, type ServerRisk } from '../server-risks.ts'
 import { CommonDriver, createAll } from './common-driver.ts'
 import type { SqlDialect, SqlDriver, SqlResult, TextRow } from './port.ts'
 import { forcedFlush, unflushedSequence } from './postgres-flush.ts'
 import type { SqlClient } from './sql-driver.ts'
 import { unwrappedDriver } from './client-proxy.ts'
 import { tableRisks } from './table-risks.ts'
+
 interface DurableOptions {
-  /** False skips the durability checks. Default: true. */
+  /** As in `reportRisks`. False also lets a write join the caller's transaction. */
   readonly checksServer?: boolean | undefined
   /** The table or sequence that must survive a crash. */
   readonly table: string
 }
 
 /**
- * Rejects a server that can lose a commit in a `crash` of its process, or also in a `power-loss`.
+ * Reports a server that can lose a commit in a `crash` of its process, or also in a `power-loss`.
  *
  * @throws {DriverError} `unsupported-server`.
  */
 export async function checkSqlServer(
   driver: SqlDriver,
   survives: 'crash' | 'power-loss',
+  checksServer = CommonDriver.of(driver)?.checksServer,
 ): Promise<void> {
   const common = CommonDriver.of(driver)
-  if (common?.checksServer !== true) return
-  refuseRisks(await common.risks((risk) => survives === 'power-loss' || !risk.needsPowerLoss))
+  if (common === undefined || checksServer === false) return
+  const isRelevant = (risk: ServerRisk): boolean =>
+    survives === 'power-loss' || !risk.needsPowerLoss
+  const risks = await common.risks(isRelevant, checksServer === true)
+  reportRisks(risks, checksServer, common.applicationClient)
 }
 
-/** Each driver's tables that passed the check, so that a new store costs no round trip. */
-const checkedTables = new WeakMap<SqlDriver, Set<string>>()
+/** The risks of each driver's tables, so that a new store costs no round trip. */
+const checkedTables = new WeakMap<SqlDriver, Map<string, readonly ServerRisk[]>>()
 
 /** The `forcedFlush` of each driver that has one. */
 const flushes = new WeakMap<SqlDriver, string>()
@@ -44,13 +49,14 @@ export class DurableSql {
   readonly driver: SqlDriver
   readonly table: string
   readonly #common: CommonDriver<unknown> | undefined
-  readonly #checksServer: boolean
+  readonly #checksServer: boolean | undefined
 
-  constructor(client: SqlClient, { checksServer = true, table }: DurableOptions) {
+  constructor(client: SqlClient, { checksServer, table }: DurableOptions) {
     this.driver = unwrappedDriver(client)
     this.dialect = this.driver.dialect
     this.#common = CommonDriver.of(this.driver)
-    this.#checksServer = checksServer && this.#common?.checksServer === true
+    const ofDriver = this.#common === undefined ? false : this.#common.checksServer
+    this.#checksServer = ofDriver === false ? false : (checksServer ?? ofDriver)
     this.table = table
   }
 
@@ -58,12 +64,13 @@ export class DurableSql {
    * Runs a statement. Reads use it too: in the caller's transaction they could see data that is later rolled
    * back.
    *
-   * @throws {DriverError} `unsupported-server` for a risky setting, and `unsupported-client` for a connection
-   * that is in a transaction.
+   * @throws {DriverError} `unsupported-server` for a risky setting under `checksServer: true`, and
+   * `unsupported-client` for a connection that is in a transaction.
    */
   async query(sql: string, values?: readonly string[]): Promise<SqlResult<TextRow>> {
-    if (this.#checksServer) await this.#check()
-    return this.#common?.write(sql, values, !this.#checksServer) ?? this.driver.query(sql, values)
+    const isUnchecked = this.#checksServer === false
+    if (!isUnchecked) await this.#check()
+    return this.#common?.write(sql, values, isUnchecked) ?? this.driver.query(sql, values)
   }
 
   /** As `SqlDriver.create`. */
@@ -73,7 +80,7 @@ export class DurableSql {
   }
 
   /**
-   * The `forcedFlush` for a statement that calls `nextval`. If there is none and the risk is accepted, it is `null`.
+   * The `forcedFlush` for a statement that calls `nextval`. If there is none and the risk is not refused, it is `null`.
    *
    * @throws {DriverError} like `query`.
    */
@@ -84,22 +91,30 @@ export class DurableSql {
       this.#common?.write(sql, undefined, false) ?? this.driver.query(sql)
     const found = await forcedFlush(autocommit).catch((error: unknown) => {
       const hasJoined = error instanceof DriverError && error.code === 'unsupported-client'
-      if (hasJoined && !this.#checksServer) return undefined
+      if (hasJoined && this.#checksServer === false) return undefined
       throw error
     })
     if (found !== undefined) flushes.set(this.driver, found)
-    else if (this.#checksServer) refuseRisks([unflushedSequence])
+    else this.#report([unflushedSequence])
     return found ?? 'null'
   }
 
   async #check(): Promise<void> {
-    await checkSqlServer(this.driver, 'power-loss')
-    const checked = checkedTables.get(this.driver) ?? new Set()
+    await checkSqlServer(this.driver, 'power-loss', this.#checksServer)
+    const checked = checkedTables.get(this.driver) ?? new Map<string, readonly ServerRisk[]>()
+    const known = checked.get(this.table)
+    // A refused table is read again, so that a fix takes effect immediately.
+    if (known?.length === 0 || (known !== undefined && !this.#checksServer))
+      return this.#report(known)
     // A custom adapter reports nothing about its server.
-    if (checked.has(this.table) || (await this.driver.server()) === undefined) return
+    if ((await this.driver.server()) === undefined) return
     checkedTables.set(this.driver, checked)
     const risks = await tableRisks(this.driver, this.table)
-    refuseRisks(risks ?? [])
-    if (risks !== undefined) checked.add(this.table)
+    if (risks !== undefined) checked.set(this.table, risks)
+    this.#report(risks ?? [])
+  }
+
+  #report(risks: readonly ServerRisk[]): void {
+    reportRisks(risks, this.#checksServer, this.#common?.applicationClient ?? this.driver)
   }
 }

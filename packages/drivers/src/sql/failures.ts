@@ -62,3 +62,9 @@ export function sqlFailureOf(error: unknown): SqlFailure | undefined {
   if (code === 'XX000' && /tuple concurrently/.test(String(message))) return 'conflict'
   return byCode.get(code)
 }
+
+/** Whether PostgreSQL or MySQL refused a statement for a missing privilege on a table or schema. */
+export function isPermissionDenied(error: unknown): boolean {
+  const code: unknown = Reflect.get(Object(error), 'code')
+  return code === '42501' || code === 'ER_TABLEACCESS_DENIED_ERROR'
+}

@@ -35,7 +35,7 @@ export interface MysqlPool<Connection extends MysqlConnection = MysqlConnection>
 
 /** Options of `mysqlDriver`. */
 export interface MysqlOptions {
-  /** Whether to reject a server that could lose a commit. Default: true. */
+  /** True refuses a server that could lose a commit, and false accepts it. By default it causes one warning. */
   readonly checksServer?: boolean
 }
 

@@ -1,6 +1,6 @@
 /** Finds tables and sequences that lose or repeat values on any server. They may predate Lockstep. */
 import { type ServerRisk, sqliteRisks } from '../server-risks.ts'
-import { sqlFailureOf } from './failures.ts'
+import { isPermissionDenied, sqlFailureOf } from './failures.ts'
 import type { SqlDialect, SqlRunner, TextRow } from './port.ts'
 
 type Runner = Pick<SqlRunner, 'query'>
@@ -72,8 +72,7 @@ const tablesOfView = /(?:from|join) \(*`([^`]+)`\.`([^`]+)`/g
 async function inMysql(runner: Runner, table: string): Promise<Risks> {
   // A temporary table is not in `information_schema`, and hides the permanent one of its name.
   const shown = await runner.query(`show create table ${table}`).catch((error: unknown) => {
-    const isDenied = Reflect.get(Object(error), 'code') === 'ER_TABLEACCESS_DENIED_ERROR'
-    if (isDenied || sqlFailureOf(error) === 'missing-table') return undefined
+    if (isPermissionDenied(error) || sqlFailureOf(error) === 'missing-table') return undefined
     throw error
   })
   const isTemporary = /^create temporary/i.test(shown?.rows[0]?.['Create Table'] ?? '')

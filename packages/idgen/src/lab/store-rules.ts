@@ -19,7 +19,7 @@ export const soundStores: StoreRules = {
   asksForFlush: () => true,
 }
 
-/** A node's durability checks on its servers. Their settings are fixed in a run, so it need not query them. */
+/** A node's checks on its servers, as under `checksServer: true`. Their settings are fixed in a run, so it need not query them. */
 export class ServerChecks {
   readonly #config: IdLabConfig
   readonly #rules: StoreRules

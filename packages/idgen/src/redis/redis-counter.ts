@@ -1,13 +1,8 @@
-import {
-  type RedisClient,
-  type RedisCommands,
-  type RedisDriver,
-  redisDriver,
-} from '@lockstep/drivers'
+import { type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
 import {
   persistenceRisk,
   RedisCheck,
-  refuseRisks,
+  reportRisks,
   type ServerRisk,
 } from '@lockstep/drivers/internal'
 import { orAborted, throwIfAborted } from '@lockstep/process'
@@ -23,21 +18,23 @@ export interface RedisCounterOptions {
   /** Holds the last id. A missing key counts as 0. Other programs may use `INCR` on it. */
   readonly key: string
   /**
-   * Whether to reject a server that can evict or expire the key, or lose a write in a crash. Default: true.
-   * `no-appendfsync-on-rewrite yes` is rejected too.
+   * True refuses a server that can evict or expire the key, or lose a write in a crash, and false accepts it. By
+   * default it causes one warning. `no-appendfsync-on-rewrite yes` is such a risk too.
    */
   readonly checksServer?: boolean
 }
 
 /**
- * Returns the counter's value before the increment. Arguments: count, the caller's last id, and '1' to reject
- * a key with a TTL. A counter behind that id is left unchanged, or rejected calls would advance it into other
+ * Returns the counter's value before the increment, and 'expires' for a key with a TTL. Arguments: count, the
+ * caller's last id, and `checksServer`. A counter behind that id is left unchanged, or rejected calls would advance it into other
  * callers' ids. Lua numbers have 53 bits, so the script compares strings.
  */
 const take = `
-if ARGV[3] == '1' and (tonumber(redis.pcall('PTTL', KEYS[1])) or -1) >= 0 then return 'expires' end
+local expires = ARGV[3] ~= 'false' and (tonumber(redis.pcall('PTTL', KEYS[1])) or -1) >= 0
+if expires and ARGV[3] == 'true' then return {'', 'expires'} end
 local at, known = redis.call('GET', KEYS[1]) or '0', ARGV[2]
 if #at > #known or (#at == #known and at >= known) then redis.call('INCRBY', KEYS[1], ARGV[1]) end
+if expires then return {at, 'expires'} end
 return at`
 
 const expiry: ServerRisk = {
@@ -46,27 +43,29 @@ const expiry: ServerRisk = {
   needsPowerLoss: false,
 }
 
-/** The counters of one client share a check, so that their calls keep their order. */
-const checks = new WeakMap<RedisDriver, RedisCheck>()
+/** The counters with one client and one `checksServer` share a check, so that their calls keep their order. */
+const checks = new WeakMap<RedisDriver, Map<true | undefined, RedisCheck>>()
 
-function checkOf(redis: RedisDriver): RedisCheck {
+function checkOf(redis: RedisDriver, checksServer: true | undefined): RedisCheck {
   const moreRisks = async (key: string): Promise<readonly ServerRisk[]> =>
     persistenceRisk(await redis.syncPolicy?.(key))
-  const check = checks.get(redis) ?? new RedisCheck(redis, { checksServer: true, moreRisks })
-  checks.set(redis, check)
+  const own = checks.get(redis) ?? new Map<true | undefined, RedisCheck>()
+  const check = own.get(checksServer) ?? new RedisCheck(redis, { checksServer, moreRisks })
+  checks.set(redis, own.set(checksServer, check))
   return check
 }
 
 /**
  * Issues 1, 2, 3 and so on from one key in Redis, with one round trip for each call.
  *
- * It needs a Redis that evicts only keys that expire, and syncs each write to its append-only file. Ids still
+ * Ids can repeat unless Redis evicts only keys that expire, and syncs each write to its append-only file. They still
  * repeat after failover to a lagging replica. This object fails with `store-behind` while the key is behind
  * its own ids, but it knows nothing of other processes. `RedisSequence` survives such a loss, and needs a SQL
  * database for that.
  */
 export class RedisCounter implements IdGenerator<bigint> {
-  readonly #redis: RedisCommands
+  readonly #redis: RedisDriver
+  readonly #checksServer: boolean | undefined
   readonly #key: string
   readonly #check: RedisCheck | undefined
   readonly #issued = new RegressionGuard()
@@ -77,10 +76,11 @@ export class RedisCounter implements IdGenerator<bigint> {
       key: option.required(option.text),
       checksServer: option.flag,
     })
-    const { checksServer = true } = options
+    const { checksServer } = options
     const redis = redisDriver(options.redis)
     this.#redis = redis
-    this.#check = checksServer ? checkOf(redis) : undefined
+    this.#checksServer = checksServer
+    this.#check = checksServer === false ? undefined : checkOf(redis, checksServer)
     this.#key = options.key
   }
 
@@ -109,12 +109,12 @@ export class RedisCounter implements IdGenerator<bigint> {
       throw storeFailure(`Redis cannot count '${key}'`, cause)
     })
     try {
-      const [at = 'nothing'] = await this.#redis.eval(
+      const [at = 'nothing', risk] = await this.#redis.eval(
         take,
         [key],
-        [String(count), after < 0n ? '' : String(after), this.#check ? '1' : '0'],
+        [String(count), after < 0n ? '' : String(after), String(this.#checksServer)],
       )
-      if (at === 'expires') refuseRisks([expiry])
+      if (risk === 'expires') reportRisks([expiry], this.#checksServer, this.#redis)
       return { first: BigInt(at) + 1n, last: BigInt(at) + BigInt(count) }
     } catch (cause) {
       const text = `Redis did not count '${key}', which must hold a number below 2^63`

@@ -1,5 +1,5 @@
 import type { SqlClient, SqlResult, TextRow } from '@lockstep/drivers'
-import type { DurableSql } from '@lockstep/drivers/internal'
+import { type DurableSql, isPermissionDenied } from '@lockstep/drivers/internal'
 import { type Milliseconds, systemClock } from '@lockstep/process'
 import { option, type OptionRules, withDeadline } from '@lockstep/process/async'
 import { storeDeadline } from '../deadline.ts'
@@ -11,10 +11,10 @@ import { storeDeadline } from '../deadline.ts'
 export interface SqlStoreOptions {
   readonly database: SqlClient
   /**
-   * Whether to reject a database in which a crash or rollback could lose a write and cause duplicate ids.
-   * Default: true.
+   * True refuses a database in which a crash could lose a write and cause duplicate ids, and false accepts it. By
+   * default it causes one warning. Only false accepts a single connection that is in a transaction.
    *
-   * That includes unlogged and temporary tables and sequences, `CYCLE`, engines without transactions, SQLite's
+   * The risks include unlogged and temporary tables and sequences, `CYCLE`, engines without transactions, SQLite's
    * `journal_mode = off`, and `sync_binlog = 0` with a binary log. Partitions, attached SQLite files and a view's
    * tables are checked too, so the role must see those. SQLite is in a transaction while you iterate over a write's
    * result.
@@ -43,12 +43,6 @@ export const mysqlNameType = 'varchar(128) character set utf8mb4 collate utf8mb4
 const strictUpdate = `/*M! set statement sql_mode = 'STRICT_ALL_TABLES' for */
   update /*+ SET_VAR(sql_mode = 'STRICT_ALL_TABLES') */ `
 
-/** The codes of PostgreSQL and MySQL for a missing privilege. */
-const permissionDeniedCodes: ReadonlySet<unknown> = new Set([
-  '42501',
-  'ER_TABLEACCESS_DENIED_ERROR',
-])
-
 /**
  * Runs a statement whose changes are durable once it resolves.
  *
@@ -76,7 +70,7 @@ export async function ensureTable(database: DurableSql, sql: string): Promise<vo
   try {
     await database.create(sql)
   } catch (error) {
-    if (!permissionDeniedCodes.has(Reflect.get(Object(error), 'code'))) throw error
+    if (!isPermissionDenied(error)) throw error
     await runStatement(database, `select 1 from ${database.table} where 1 = 0`, []).catch(() => {
       throw error
     })

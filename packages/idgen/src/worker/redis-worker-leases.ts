@@ -109,7 +109,10 @@ export interface RedisWorkerLeasesOptions extends LeaseSettings {
    * trusts an unrenewed lease. Must be equal in all stores with the same prefix. Default: 10,000.
    */
   readonly quarantineMs?: Milliseconds
-  /** Whether to reject a server that can evict a lease, and so grant a worker id twice. Default: true. */
+  /**
+   * True refuses a server that can evict a lease, and so grant a worker id twice. False accepts it, and by
+   * default it causes one warning.
+   */
   readonly checksServer?: boolean
   /** Generates holder names. Default: the system's secure source. */
   readonly randomness?: Randomness
@@ -142,7 +145,7 @@ export class RedisWorkerLeases implements WorkerLeases {
       redis,
       prefix = 'lockstep:workers',
       quarantineMs = 10_000,
-      checksServer = true,
+      checksServer,
       randomness = systemRandomness,
       ...settings
     } = options

@@ -39,7 +39,10 @@ export interface PostgresLockStoreOptions {
   readonly database?: SqlClient
   /** Creates a new `Client` of `pg` that is not connected yet. */
   readonly connect?: () => PostgresConnection
-  /** Whether to reject a sequence that a crash can set back and the role cannot advance. Default: true. */
+  /**
+   * True refuses a sequence that a crash can set back and the role cannot advance. False accepts it, and by
+   * default it causes one warning.
+   */
   readonly checksServer?: boolean
   /** Default: the system clock. */
   readonly clock?: InterruptibleClock
@@ -100,7 +103,7 @@ export class PostgresLockStore implements LockStore {
       checksServer: option.flag,
       clock: option.having('sleep'),
     })
-    const { database, connect, checksServer = true, clock = systemClock } = options
+    const { database, connect, checksServer, clock = systemClock } = options
     this.#tokens = new Tokens(checksServer)
     this.#clock = clock
     if (connect !== undefined) this.#open = newConnections(connect)

@@ -4,7 +4,7 @@ import {
   forcedFlush,
   unwrappedDriver,
   postgresRisks,
-  refuseRisks,
+  reportRisks,
   tableRisks,
   unflushedSequence,
 } from '@lockstep/drivers/internal'
@@ -55,11 +55,11 @@ const draw = (
 
 /** Issues the fencing tokens of one store, whose connections all have the same role. */
 export class Tokens {
-  readonly #checksServer: boolean
+  readonly #checksServer: boolean | undefined
   #flush: string | undefined
-  #isSequenceSound = false
+  #isSequenceChecked = false
 
-  constructor(checksServer: boolean) {
+  constructor(checksServer: boolean | undefined) {
     this.#checksServer = checksServer
   }
 
@@ -67,7 +67,7 @@ export class Tokens {
   async draw(backend: Backend, client: string): Promise<number> {
     const flush = (this.#flush ??= await forcedFlush((sql) => backend.connection.query(sql)))
     const { token, fsync = null } = await inBackend(backend, draw(flush ?? 'null'), client)
-    if (this.#checksServer && fsync !== null) await this.#check(backend, fsync)
+    if (this.#checksServer !== false && fsync !== null) await this.#check(backend, fsync)
     if (typeof token === 'string') return Number(token)
     const text =
       'several schemas have a sequence lock_tokens, so tokens could go back: grant the role UPDATE on its sequence, or keep only one'
@@ -76,12 +76,12 @@ export class Tokens {
 
   /** Tokens that follow the clock rise also after a lost write. The others need a sequence that survives a crash. */
   async #check({ connection }: Backend, fsync: string): Promise<void> {
-    refuseRisks([
+    const risks = [
       ...postgresRisks({ fsync }),
       ...(this.#flush === undefined ? [unflushedSequence] : []),
-    ])
-    if (this.#isSequenceSound) return
-    refuseRisks((await tableRisks(connection, 'lock_tokens')) ?? [])
-    this.#isSequenceSound = true
+      ...(this.#isSequenceChecked ? [] : ((await tableRisks(connection, 'lock_tokens')) ?? [])),
+    ]
+    reportRisks(risks, this.#checksServer, this)
+    this.#isSequenceChecked = true
   }
 }

@@ -1,5 +1,5 @@
 import { DriverError, type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
-import { RedisCheck } from '@lockstep/drivers/internal'
+import { RedisCheck, type ServerRisk } from '@lockstep/drivers/internal'
 import { LockError, permanentFailure, storeFailure } from '../core/lock-error.ts'
 import { type LockClaim, type LockStore } from '../core/lock-store.ts'
 import { decodeName } from '../queue/names.ts'
@@ -14,8 +14,9 @@ export interface ScriptRunnerOptions {
   /** The prefix of all keys and channels. `lock` by default. */
   readonly prefix?: string
   /**
-   * Whether a server is refused if it could lose a held lock unnoticed: one that evicts any key when it is
-   * full (`allkeys-*`), or a master of Redlock that does not allow `INFO`. Default: true.
+   * True refuses a server that could lose a held lock unnoticed: one that evicts any key when it is full
+   * (`allkeys-*`), or a master of Redlock that does not allow `INFO`. False accepts it, and by default it causes
+   * one warning.
    */
   readonly checksServer?: boolean
 }
@@ -30,8 +31,8 @@ export interface NamedHolder {
 export interface MasterRequirements {
   /** The further keys of each script, without the prefix. */
   readonly keys: readonly string[]
-  /** Refuses a server that forbids `INFO`. */
-  withoutInfo(): never
+  /** The risk of a server that forbids `INFO`. */
+  readonly withoutInfo: ServerRisk
 }
 
 /** Runs the scripts of the locks in one Redis server. */
@@ -47,7 +48,7 @@ export class ScriptRunner {
   readonly #subscribed = new Map<string, (message: string) => void>()
 
   constructor(options: ScriptRunnerOptions, requirements?: MasterRequirements) {
-    const { redis, prefix = 'lock', checksServer = true } = options
+    const { redis, prefix = 'lock', checksServer } = options
     this.#redis = redisDriver(redis)
     this.#prefix = prefix
     this.#channels = `${prefix}:turn:`
@@ -56,8 +57,9 @@ export class ScriptRunner {
       checksServer,
       onPolicy: (policy) => {
         this.#evictsExpiring = policy?.startsWith('volatile-') === true
-        if (checksServer && policy === undefined) requirements?.withoutInfo()
       },
+      moreRisks: async (_key, policy) =>
+        policy === undefined && requirements !== undefined ? [requirements.withoutInfo] : [],
     })
   }
 

@@ -1,5 +1,6 @@
 import type { RedisDriver } from '@lockstep/drivers'
 import { describe, expect, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { VirtualTime } from '../../../idgen/test/virtual-time.ts'
 import { SimRedis } from '../../src/lab/redis/sim-redis.ts'
 import { RedisLockStore, type RedisLockStoreOptions } from '../../src/redis/redis-lock-store.ts'
@@ -100,10 +101,13 @@ describe('the check of the server', () => {
   test('refuses one that evicts any key, also after a failover, and asks once for each connection', async () => {
     const policies = ['noeviction', 'allkeys-lru', 'noeviction']
     let connection = 1
-    const { store } = redisWith({
-      connection: () => connection,
-      evictionPolicy: async () => policies.shift(),
-    })
+    const { store } = redisWith(
+      {
+        connection: () => connection,
+        evictionPolicy: async () => policies.shift(),
+      },
+      { checksServer: true },
+    )
     await Promise.all([store.ask(claim, false), store.ask(claim, false)])
     await store.ask(claim, false)
     connection++
@@ -120,6 +124,17 @@ describe('the check of the server', () => {
   ])('accepts the policy %s with checksServer %s', async (policy, checksServer) => {
     const { store } = redisWith({ evictionPolicy: async () => policy }, { checksServer })
     expect(await store.ask(claim, false)).toMatchObject({ is: 'granted' })
+  })
+
+  test('by default only warns, once for each master', async () => {
+    const heard = warnings()
+    const masters = ['allkeys-lru', undefined, undefined].map(
+      (policy) => redisWith({ evictionPolicy: async () => policy }).redis,
+    )
+    for (const _ of [1, 2]) await new RedlockStore({ masters }).ask(claim, false)
+    expect(heard).toEqual(
+      ['allkeys-lru', 'INFO', 'INFO'].map((one) => expect.stringContaining(one)),
+    )
   })
 
   test('refuses Redlock if masters that hide INFO leave no majority', async () => {

@@ -1,5 +1,6 @@
 import { hasServer, type RunningServer, startServer } from '@lockstep/servers'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import { redisLocks } from '../../src/index.ts'
 import { RedisLockStore } from '../../src/redis/redis-lock-store.ts'
 import { locksHold, sharedLocksHold } from '../lock-suite.ts'
@@ -84,11 +85,14 @@ describe.skipIf(!hasServer('redis')).each(clientNames)(
       },
     )
 
-    test('refuse a Redis that evicts any key, but only if it has a limit', async () => {
+    test('warn of a Redis that evicts any key, but only if it has a limit', async () => {
+      const heard = warnings()
       const unlimited = await configured('maxmemory-policy', 'allkeys-lru')
       await unlimited.locks.using('evicted', async () => undefined)
+      expect(heard).toEqual([])
       const { locks } = await configured('maxmemory', '1gb')
-      await expect(locks.acquire('evicted')).rejects.toMatchObject({ code: 'invalid-option' })
+      await locks.using('evicted', async () => undefined)
+      expect(heard).toEqual([expect.stringContaining('allkeys-lru')])
     })
 
     test('need only the commands that the README names, and name them to a user who lacks one', async () => {

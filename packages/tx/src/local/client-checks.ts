@@ -40,8 +40,8 @@ export function asInvalidOption(cause: unknown): never {
 }
 
 /**
- * Refuses a MySQL or MariaDB whose crash can lose a prepared or committed branch, while the other branches
- * stay committed.
+ * Reports a MySQL or MariaDB whose crash can lose a prepared or committed branch, while the other branches
+ * stay committed. The driver's `checksServer` decides whether that is a warning or a refusal.
  *
  * @throws {TxError} `invalid-option`.
  */

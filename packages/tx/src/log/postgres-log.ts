@@ -14,7 +14,10 @@ import { saveWithRetries, type SharedLogOptions, sharedLogRules } from './shared
 /** Options of a `PostgresLog`. */
 export interface PostgresLogOptions extends SharedLogOptions {
   readonly pool: PostgresSource | PostgresClient
-  /** Whether a database is refused if a crash or a rollback could lose a decision. Default: true. */
+  /**
+   * True refuses a database whose crash could lose a decision, and false accepts it. By default it causes one
+   * warning. Only false accepts a single connection that is in a transaction.
+   */
   readonly checksServer?: boolean
 }
 

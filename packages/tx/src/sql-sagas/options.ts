@@ -22,7 +22,10 @@ export interface SqlSagasOptions {
   readonly sagas: readonly Definition[]
   /** A client of PostgreSQL, MariaDB, MySQL or SQLite, or the path of a SQLite file. Default: `NAME.sagas.db`. */
   readonly database?: SqlClient | string
-  /** Whether a database is refused if a crash or a rollback could lose a saga's progress. Default: true. */
+  /**
+   * True refuses a database whose crash could lose a saga's progress, and false accepts it. By default it causes
+   * one warning. Only false accepts a single connection that is in a transaction.
+   */
   readonly checksServer?: boolean
   /** Others take over the sagas of a process that has been silent for this time. Default: 10 s. */
   readonly leaseMs?: Milliseconds

@@ -17,9 +17,10 @@ import {
   ZooKeeperWorkerLeases,
 } from '../../../src/index.ts'
 import { adopt } from '../../../src/redis/scripts.ts'
+import { warnings } from '../../../../../test/warnings.ts'
 import { type Connection, crossed, type Store } from './crossing.ts'
 import { promised, settingsOf } from './manual.ts'
-import { leased, token } from './stores.ts'
+import { leased, strict, token } from './stores.ts'
 
 async function started(kind: ServerKind, settings: Record<string, string> = {}) {
   const server = await startServer(kind, { settings })
@@ -53,16 +54,16 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
     const floor = await newFloor()
     const stores: Record<string, Store<RedisClient>> = {
       RedisCounter: async (redis) => ({
-        value: await new RedisCounter({ redis, key: 'orders' }).next(),
+        value: await new RedisCounter({ ...strict, redis, key: 'orders' }).next(),
       }),
       RedisSequence: async (redis) => ({
         value: await new RedisSequence({ redis, floor, name: 'orders' }).next(),
       }),
       RedisWorkerLeases: (redis) =>
-        leased(new RedisWorkerLeases({ redis, leaseMs: 300, quarantineMs: 300 })),
-      redisLocks: (redis) => token(redisLocks({ redis })),
+        leased(new RedisWorkerLeases({ ...strict, redis, leaseMs: 300, quarantineMs: 300 })),
+      redisLocks: (redis) => token(redisLocks({ ...strict, redis })),
       redlockLocks: (redis) =>
-        token(redlockLocks({ masters: [redis], prefix: 'red', ttlMsMax: 300 }), 300),
+        token(redlockLocks({ ...strict, masters: [redis], prefix: 'red', ttlMsMax: 300 }), 300),
     }
     const connections: Record<string, Connection<RedisClient>> = {
       client: (work) => work(ioredisAt(server)),
@@ -81,7 +82,7 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
 
   test('one option accepts the risk, and a lease notices a policy that has changed', async () => {
     const redis = ioredisAt((await started('redis', { maxmemory: '4mb' })).server)
-    const leases = new RedisWorkerLeases({ redis, leaseMs: 100, quarantineMs: 100 })
+    const leases = new RedisWorkerLeases({ ...strict, redis, leaseMs: 100, quarantineMs: 100 })
     await leased(leases)
     await redis.config('SET', 'maxmemory-policy', 'allkeys-lru')
     await expect(leases.lend()).rejects.toMatchObject({ code: 'invalid-option' })
@@ -91,7 +92,26 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
     expect(await new RedisCounter({ redis, key: 'orders', checksServer: false }).next()).toBe(1n)
   })
 
-  test('a counter refuses a key that expires, and a pause of the syncs', async () => {
+  test('without the option every store serves, and each risk causes one warning', async () => {
+    const settings = { appendonly: 'no', maxmemory: '4mb', 'maxmemory-policy': 'allkeys-lru' }
+    const redis = ioredisAt((await started('redis', settings)).server)
+    const heard = warnings()
+    const next = () => new RedisCounter({ redis, key: 'orders' }).next()
+    expect(await Promise.all([next(), next()])).toEqual([1n, 2n])
+    await leased(new RedisWorkerLeases({ redis, leaseMs: 100, quarantineMs: 100 }))
+    await token(redisLocks({ redis }))
+    await redis.expire('orders', 3_600)
+    expect([await next(), await next()]).toEqual([3n, 4n])
+    expect(heard).toEqual([
+      expect.stringMatching(/allkeys-lru.*appendonly no/),
+      expect.stringContaining('TTL'),
+    ])
+    await expect(new RedisCounter({ ...strict, redis, key: 'other' }).next()).rejects.toMatchObject(
+      { code: 'invalid-option' },
+    )
+  })
+
+  test('a strict counter refuses a key that expires, and a pause of the syncs', async () => {
     const { server } = await started('redis')
     const next = (checksServer = true) =>
       new RedisCounter({ redis: ioredisAt(server), key: 'orders', checksServer }).next()

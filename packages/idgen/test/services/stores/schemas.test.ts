@@ -6,7 +6,7 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { DatabaseSequence, NativeSequence, SqlSegmentStore } from '../../../src/index.ts'
-import { createTables, token } from './stores.ts'
+import { createTables, strict, token } from './stores.ts'
 
 const refusedFor = (text: string) => ({
   code: 'invalid-option',
@@ -14,7 +14,7 @@ const refusedFor = (text: string) => ({
 })
 
 const next = (database: SqlClient, table = 'lockstep_sequences') =>
-  new DatabaseSequence({ database, name: 'orders', table }).next()
+  new DatabaseSequence({ ...strict, database, name: 'orders', table }).next()
 
 describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
   let server: RunningServer
@@ -62,7 +62,7 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     const { admin, database } = await prepared(sql)
     const draws = {
       orders: native,
-      lock_tokens: async () => (await token(postgresLocks({ database }))).value,
+      lock_tokens: async () => (await token(postgresLocks({ ...strict, database }))).value,
     }
     for (const [name, draw] of Object.entries(draws)) {
       await draw(database)
@@ -78,7 +78,9 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
   test('a role that cannot flush at all is refused, unless it accepts the risk', async () => {
     const { database } = await prepared(`${withoutMessages}; ${forbidding('lo_create')}`)
     await expect(native(database)).rejects.toMatchObject(refusedFor('EXECUTE'))
-    await expect(token(postgresLocks({ database }))).rejects.toMatchObject(refusedFor('EXECUTE'))
+    await expect(token(postgresLocks({ ...strict, database }))).rejects.toMatchObject(
+      refusedFor('EXECUTE'),
+    )
     await token(postgresLocks({ database, checksServer: false }))
     const client = await database.connect()
     await client.query('begin')
@@ -107,7 +109,9 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
 
   test('tokens that rest on their sequence alone need a sound one', async () => {
     const { admin, database } = await prepared('alter sequence lock_tokens cycle')
-    await expect(token(postgresLocks({ database }))).rejects.toMatchObject(refusedFor('NO CYCLE'))
+    await expect(token(postgresLocks({ ...strict, database }))).rejects.toMatchObject(
+      refusedFor('NO CYCLE'),
+    )
     await token(postgresLocks({ database: admin }))
     const { rows } = await admin.query('show server_version_num')
     // Earlier versions have no unlogged sequences.
@@ -115,7 +119,9 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     await admin.query(
       'alter sequence lock_tokens no cycle; alter sequence lock_tokens set unlogged',
     )
-    await expect(token(postgresLocks({ database }))).rejects.toMatchObject(refusedFor('unlogged'))
+    await expect(token(postgresLocks({ ...strict, database }))).rejects.toMatchObject(
+      refusedFor('unlogged'),
+    )
   })
 
   test('create() needs the right to create only for a table that is missing', async () => {

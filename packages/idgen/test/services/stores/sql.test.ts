@@ -11,9 +11,10 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { DatabaseSequence, NativeSequence, postgresDatabase } from '../../../src/index.ts'
+import { warnings } from '../../../../../test/warnings.ts'
 import { type Connection, crossed } from './crossing.ts'
 import { promised, settingsOf } from './manual.ts'
-import { createTables, tables, token } from './stores.ts'
+import { createTables, strict, tables, token } from './stores.ts'
 
 const refusedFor = (text: string) => ({
   code: 'invalid-option',
@@ -98,7 +99,7 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
   }
   const ids = {
     NativeSequence: async (database: SqlClient) => ({
-      value: await new NativeSequence({ database, name: 'orders' }).next(),
+      value: await new NativeSequence({ ...strict, database, name: 'orders' }).next(),
     }),
     ...tables,
   }
@@ -106,10 +107,11 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
   const locksOn = (database: SqlClient) =>
     database instanceof pg.Client
       ? postgresLocks({
+          ...strict,
           connect: () =>
             new pg.Client({ host: database.host, port: database.port, user: 'postgres' }),
         })
-      : postgresLocks({ database })
+      : postgresLocks({ ...strict, database })
 
   test.for(settingsOf('PostgreSQL'))('with %s does what the manual says', async (setting) => {
     await set(setting)
@@ -133,10 +135,10 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
     expect(outcomes.toSorted()).toEqual(promised('PostgreSQL', setting))
   })
 
-  test('decisions and sagas refuse fsync = off too, and one option accepts the risk', async () => {
+  test('decisions and sagas refuse fsync = off too, if they are asked to', async () => {
     await set('fsync = off')
     await using(poolAt(server), async (database) => {
-      const opens = (checksServer: boolean) => [
+      const opens = (checksServer?: boolean) => [
         Coordinator.open({
           name: 'a',
           resources: {},
@@ -150,7 +152,11 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
           expect(opening).rejects.toMatchObject(refusedFor('fsync = off')),
         ),
       )
+      const heard = warnings()
       await Promise.all(opens(false))
+      expect(heard).toEqual([])
+      await Promise.all(opens())
+      expect(heard).toEqual([expect.stringContaining('fsync = off')])
     })
   })
 
@@ -190,11 +196,11 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
     )
     await using(poolAt(server), async (database) => {
       await expect(
-        new DatabaseSequence({ database, name: 'a', table: 'frail' }).create(),
+        new DatabaseSequence({ ...strict, database, name: 'a', table: 'frail' }).create(),
       ).rejects.toMatchObject(refusedFor('unlogged'))
-      await expect(new NativeSequence({ database, name: 'ring' }).next()).rejects.toMatchObject(
-        refusedFor('NO CYCLE'),
-      )
+      await expect(
+        new NativeSequence({ ...strict, database, name: 'ring' }).next(),
+      ).rejects.toMatchObject(refusedFor('NO CYCLE'))
     })
   })
 })
@@ -241,30 +247,34 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
     )
   })
 
-  test('transactions refuse a server whose crash loses commits, unless the driver accepts it', async () => {
+  test('transactions warn of a server whose crash loses commits, unless the driver refuses or accepts it', async () => {
     await set('innodb_flush_log_at_trx_commit = 0')
     const real = pool()
-    await new LastResource(real).create()
+    const heard = warnings()
+    await new LastResource(mysqlDriver(real, { checksServer: false })).create()
     onTestFinished(() => real.end())
     const uses = (database: typeof real) => [
       new MysqlResource(database).check(),
       new LastResource(database).endOf({ id: 'a', evidence: '' }),
     ]
     await Promise.all(
-      uses(real).map((use) =>
+      uses(mysqlDriver(real, strict)).map((use) =>
         expect(use).rejects.toMatchObject(refusedFor('flush_log_at_trx_commit = 0')),
       ),
     )
     await Promise.all(uses(mysqlDriver(real, { checksServer: false })))
-    await set('default')
+    expect(heard).toEqual([])
     await Promise.all(uses(real))
+    expect(heard).toEqual([expect.stringContaining('flush_log_at_trx_commit = 0')])
+    await set('default')
+    await Promise.all(uses(mysqlDriver(real, strict)))
   })
 
   test('a table of an engine without transactions is refused', async () => {
     await set('default')
     await run('create table frail engine MyISAM as select * from lockstep_sequences')
     const taking = using(pool(), (database) =>
-      new DatabaseSequence({ database, name: 'orders', table: 'test.frail' }).next(),
+      new DatabaseSequence({ ...strict, database, name: 'orders', table: 'test.frail' }).next(),
     )
     await expect(taking).rejects.toMatchObject(refusedFor('MyISAM'))
   })

@@ -15,6 +15,9 @@ import type { Grant, Store } from './crossing.ts'
 
 let nodes = 0
 
+/** The option under which a risky server is refused. */
+export const strict = { checksServer: true }
+
 /** Leases a worker id, and keeps renewing it for as long as its connection lasts. */
 export async function leased(leases: WorkerLeases): Promise<Grant> {
   const worker = await LeasedWorker.open({ leases })
@@ -46,19 +49,21 @@ export async function createTables(database: SqlClient): Promise<void> {
 
 export const tables: Readonly<Record<string, Store<SqlClient>>> = {
   DatabaseSequence: async (database) => ({
-    value: await new DatabaseSequence({ database, name: 'orders' }).next(),
+    value: await new DatabaseSequence({ ...strict, database, name: 'orders' }).next(),
   }),
   SqlSegmentStore: async (database) => ({
-    value: (await new SqlSegmentStore({ database }).load('orders')).first,
+    value: (await new SqlSegmentStore({ ...strict, database }).load('orders')).first,
   }),
   SqlRedisFloor: async (database) => ({
-    value: BigInt((await new SqlRedisFloor({ database }).begin('orders')).era),
+    value: BigInt((await new SqlRedisFloor({ ...strict, database }).begin('orders')).era),
   }),
   SqlWorkerLeases: async (database) => {
-    const lent = await new SqlWorkerLeases({ database, leaseMs: 3_600_000 }).lend()
+    const lent = await new SqlWorkerLeases({ ...strict, database, leaseMs: 3_600_000 }).lend()
     return { value: BigInt(lent!.workerId) }
   },
   SqlWorkerRegistry: async (database) => ({
-    value: BigInt((await new SqlWorkerRegistry({ database }).register(`n${++nodes}`)).workerId),
+    value: BigInt(
+      (await new SqlWorkerRegistry({ ...strict, database }).register(`n${++nodes}`)).workerId,
+    ),
   }),
 }

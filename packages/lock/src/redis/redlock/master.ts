@@ -1,5 +1,4 @@
 import { type Clock, type Milliseconds, systemClock } from '@lockstep/process'
-import { LockError } from '../../core/lock-error.ts'
 import type { LockClaim } from '../../core/lock-store.ts'
 import {
   type NamedHolder,
@@ -34,10 +33,10 @@ const hangsAfterMs: Milliseconds = 2_000
 
 const requirements: MasterRequirements = {
   keys: ['since', 'run'],
-  withoutInfo() {
-    const text =
-      'Redlock cannot notice that a master has restarted from a snapshot: allow its user INFO, or turn snapshots off and give checksServer: false'
-    throw new LockError('invalid-option', text)
+  withoutInfo: {
+    problem: 'Redlock cannot notice that a master has restarted from a snapshot',
+    remedy: 'allow its user INFO',
+    needsPowerLoss: false,
   },
 }
 
