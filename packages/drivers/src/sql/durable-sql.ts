@@ -26,7 +26,7 @@ interface DurableOptions {
 export async function checkSqlServer(
   driver: SqlDriver,
   survives: 'crash' | 'power-loss',
-  checksServer = CommonDriver.of(driver)?.checksServer,
+  checksServer: boolean | undefined = CommonDriver.of(driver)?.checksServer,
 ): Promise<void> {
   const common = CommonDriver.of(driver)
   if (common === undefined || checksServer === false) return

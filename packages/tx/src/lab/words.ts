@@ -49,5 +49,6 @@ export const words: Words = {
     glossary: termsZh.glossary,
     sentences: sentencesZh,
     translations,
+    phrases: [],
   },
 }

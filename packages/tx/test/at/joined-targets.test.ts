@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest'
 import { joinedTargetsOf } from '../../src/at/autocommit/joined-targets.ts'
+import { caseless, type NameKey } from '../../src/at/autocommit/names.ts'
 import { mariadbEngine } from '../../src/at/mariadb/mariadb-engine.ts'
 
 const { quotes } = mariadbEngine(undefined as never)
-const own = [
+const tables = [
   {
     name: 'a',
     triggers: [],
     columns: ['id', 'x'].map((name) => ({ name, isKey: false, type: '' })),
   },
 ]
-const changedBy = (sql: string): string =>
+const changedBy = (sql: string, key: NameKey = caseless): string =>
   [
     ...new Set(
-      joinedTargetsOf(sql, quotes, own).flatMap(({ database, table }) =>
-        database === undefined ? [] : `${database}.${table}`,
+      joinedTargetsOf(sql, quotes, { tables, names: { database: 'own', key } }).flatMap(
+        ({ database, table }) => (database === undefined ? [] : `${database}.${table}`),
       ),
     ),
   ].join()
@@ -45,4 +46,14 @@ test.each([
   'insert into a select * from far.b',
 ])('%s only reads it', (sql) => {
   expect(changedBy(sql)).toBe('')
+})
+
+test.each([
+  ['update c, far.a set x = 1', 'far.a'],
+  ['update a, far.b A set a.x = 1', ''],
+  ['update A, far.b set x = 1', 'far.b'],
+  ['update own.a, far.b set X = 1', ''],
+  ['update a, डेटा.b set b.y = 1', 'डेटा.b'],
+])('where case counts, %s may change %j', (sql, changed) => {
+  expect(changedBy(sql, (name) => name)).toBe(changed)
 })

@@ -112,3 +112,17 @@ test('a database that an earlier release enabled works, with one warning', async
   await promised(sqliteAtResource(own), 'insert into seat values (2)')
   expect(warned.mock.calls).toEqual([[expect.stringMatching(/seat.*enable/), 'LockstepWarning']])
 })
+
+test('only the case of ASCII letters is ignored in names', async () => {
+  client.exec(`
+    create table É (a integer primary key); create table é (b integer primary key);
+    create table "q""t" (c integer primary key); create table lockstep_outbox (id)`)
+  const at = sqliteAtResource(client)
+  await at.enable()
+  const reads = ['É', 'é', '"Q""T"'].map((table) => `select * from ${table} for update`)
+  await undo(at, await promised(at, ...reads, 'insert into MAIN.é values (1)'))
+  expect(await rows('select * from é')).toEqual([])
+  await expect(promised(at, 'INSERT INTO Lockstep_Outbox values (1)')).rejects.toMatchObject({
+    code: 'cannot-undo',
+  })
+})

@@ -52,6 +52,8 @@ test.each([
   ['select case when true then notify else false end', false],
   ["insert into task values ('Call, then notify Ada', 'pg_notify(') on conflict do nothing", false],
   ["select announce, 'Announce'", false],
+  [`select ${'知'.repeat(30)}()`, true],
+  ['select "say ""hi"""()', true],
 ])('whether %j notifies is %s', (sql, expected) => {
-  expect(notifies(sql, find, ['Announce'])).toBe(expected)
+  expect(notifies(sql, find, ['Announce', '知'.repeat(21), 'say "hi"'])).toBe(expected)
 })

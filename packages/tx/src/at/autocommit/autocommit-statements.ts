@@ -4,12 +4,12 @@ import type { SqlDatabase, Statement } from '../../local/port.ts'
 import { StatementGuard } from '../../local/statement-guard.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, isRowLocked, whenUnlocked } from '../../local/lock-wait.ts'
-import { refuseOutbox } from '../outbox-refusal.ts'
+import { outboxRefusal } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { type Engine, type Execute, quoted, type Table } from './engine.ts'
 import { joinedTargetsOf } from './joined-targets.ts'
 import { type LockingRead, lockingReadIn } from './locking-read.ts'
-import { checkCrossDatabasePaths, refuseStaleTables, targetOf } from './statement-reach.ts'
+import { refuseOtherDatabases, refuseStaleTables, targetOf } from './statement-reach.ts'
 import { type Catalog, typedRefusal } from './triggers.ts'
 
 interface StatementsOptions<Session> extends BranchOptions, AtOptions {
@@ -61,7 +61,6 @@ export class AutocommitStatements<Session> {
           'invalid-option',
           'a session with undo records takes a SQL string and values',
         )
-      refuseOutbox(sql)
       const read = lockingReadIn(sql, values, engine.quotes)
       await this.#checkReach(sql)
       if (read === undefined) return await this.#commit((session) => send(session, sql, values))
@@ -75,30 +74,22 @@ export class AutocommitStatements<Session> {
 
   /** Refuses a statement whose changes no trigger would record in this database. */
   async #checkReach(sql: string): Promise<void> {
-    const { engine, markers, freshCatalog } = this.#options
+    const { engine, freshCatalog } = this.#options
     const target = targetOf(sql, engine.quotes)
-    const targets = [target ?? [], joinedTargetsOf(sql, engine.quotes, this.#catalog.tables)].flat()
-    const qualified = targets.filter(({ database }) => database !== undefined)
-    if (qualified.length > 0) {
-      const [own] = await markers.transaction((run) => run(`select ${engine.database} as name`))
-      const other = qualified.find(
-        ({ database }) => database?.toLowerCase() !== String(own?.['name']).toLowerCase(),
-      )
-      if (other !== undefined) {
-        const text = `${other.database}.${other.table} is in another database, which needs a resource of its own`
-        throw new TxError('cannot-undo', text)
-      }
-    }
     // The table may be newer than the cached catalog.
     if (target !== undefined && this.#tableNamed(target.table) === undefined)
       this.#catalog = await freshCatalog()
-    refuseStaleTables(sql, this.#catalog)
-    if (this.#catalog.crossDatabasePaths !== undefined)
-      checkCrossDatabasePaths(sql, targets, this.#catalog.crossDatabasePaths)
+    const catalog = this.#catalog
+    const targets = [target ?? [], joinedTargetsOf(sql, engine.quotes, catalog)].flat()
+    refuseOtherDatabases(sql, targets, catalog)
+    refuseStaleTables(sql, catalog)
+    if (targets.some(({ table }) => catalog.names.key(table) === 'lockstep_outbox'))
+      throw outboxRefusal()
   }
 
   #tableNamed(table: string): Table | undefined {
-    return this.#catalog.tables.find(({ name }) => name.toLowerCase() === table.toLowerCase())
+    const { tables, names } = this.#catalog
+    return tables.find(({ name }) => names.key(name) === names.key(table))
   }
 
   /** An update that changes nothing. Its undo records are the global locks of the rows that were read. */

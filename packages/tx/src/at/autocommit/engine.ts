@@ -1,4 +1,5 @@
 import type { Statement } from '../../local/port.ts'
+import type { Names } from './names.ts'
 
 /** The row events that triggers observe. */
 export const events = ['insert', 'update', 'delete'] as const
@@ -36,14 +37,13 @@ export interface ForeignKeyColumn {
 
 /** A stored routine, or a view that calls one. */
 export interface Routine {
+  /** The key of its database's name. */
   readonly database: string
   readonly name: string
 }
 
 /** The ways in which a statement may change another database without naming one of its tables. */
 export interface CrossDatabasePaths {
-  /** The pool's own database. */
-  readonly database: string
   /** The views that must not be the target of a change. */
   readonly views: readonly string[]
   /** The routines that must not be used at all. */
@@ -65,18 +65,17 @@ export interface Engine {
   readonly quotes: RegExp
   /** An expression for the branch that runs the statement. It is null for all other clients. */
   readonly branch: string
-  /** An expression for the name of the database. */
-  readonly database: string
   /** An expression for the maximum size in bytes of one image. The statement that restores a row holds a whole one. */
   readonly imageBytesMax: string
   /** Rejects if the server is of another product. */
   check(): Promise<void>
+  names(run: Statement): Promise<Names>
   tables(run: Statement): Promise<readonly Table[]>
   foreignKeysTo(run: Statement, table: string): Promise<readonly ForeignKeyColumn[]>
   /** The names through which a statement can change a table that it does not name, such as views. */
   indirectNames(run: Statement): Promise<readonly string[]>
   /** Finds the views and routines that can change another database. Only for a server with several databases. */
-  crossDatabasePaths?(run: Statement): Promise<CrossDatabasePaths>
+  crossDatabasePaths?(run: Statement, names: Names): Promise<CrossDatabasePaths>
   /** Drops the cache of `tables`, because the schema may have changed. */
   clearCache?(): void
   /** An expression that writes values as exact literals, with commas between them and none within. */

@@ -1,8 +1,8 @@
 /** Finds the tables that a multi-table UPDATE or DELETE changes. A table that it only reads may be anywhere. */
-import type { Table } from './engine.ts'
 import { maskSql } from '../../local/masked-sql.ts'
 import { withoutBrackets } from './locking-read.ts'
 import { name, type Target, unquoted } from './statement-reach.ts'
+import type { Catalog } from './triggers.ts'
 
 /** A qualified name, and its alias if it is a table. */
 interface Path {
@@ -28,11 +28,11 @@ const forms = [
   `^\\s*delete${modifiers}(?<deleted>.*?)\\bfrom\\b(?<tables>.*?)${end}`,
 ].map((form) => new RegExp(form, 'dis'))
 
-/** The tables that the statement may change. `own` are the tables of the pool's database. */
+/** The tables that the statement may change. */
 export function joinedTargetsOf(
   sql: string,
   quotes: RegExp,
-  own: readonly Table[],
+  { tables: own, names: { database, key } }: Pick<Catalog, 'tables' | 'names'>,
 ): readonly Target[] {
   const masked = maskSql(sql, quotes)
   const outer = withoutBrackets(masked)
@@ -47,11 +47,14 @@ export function joinedTargetsOf(
       return { names: [first, second, third].filter((one) => one !== undefined), alias: called }
     })
   const tables = pathsIn(masked, tablePath, spans['tables'])
+  const isSame = (one = '', other = ''): boolean => key(one) === key(other)
+  const joined = tables.filter(({ names }) => isSame(names.at(-2) ?? database, database))
+  // The case of a column never counts.
   const isOwnColumn = (column: string): boolean =>
     own.some(
       (table) =>
-        tables.some(({ names }) => isSame(names.at(-1), table.name)) &&
-        table.columns.some((one) => isSame(one.name, column)),
+        joined.some(({ names }) => isSame(names.at(-1), table.name)) &&
+        table.columns.some((one) => one.name.toLowerCase() === column.toLowerCase()),
     )
   // A column without its table belongs to the only table that has it.
   const changed = [
@@ -68,8 +71,4 @@ export function joinedTargetsOf(
       return matches.length === 0 ? [names] : matches.map((table) => table.names)
     })
     .map((names) => ({ database: names.at(-2), table: names.at(-1) ?? '' }))
-}
-
-function isSame(one: string | undefined, other: string | undefined): boolean {
-  return one?.toLowerCase() === other?.toLowerCase()
 }

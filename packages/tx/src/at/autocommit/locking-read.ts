@@ -6,6 +6,7 @@
  */
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql } from '../../local/masked-sql.ts'
+import { name as anyName, unquoted } from './statement-reach.ts'
 
 /** The parts of a `SELECT … FOR UPDATE`. */
 export interface LockingRead {
@@ -23,7 +24,10 @@ export interface LockingRead {
 
 const undoable = /^[\s(]*(?:select|insert|update|delete|replace|with)\b[^;]*(?:;\s*)?$/i
 const locking = /\bfor\s+(?:update|share)\b|\block\s+in\s+share\s+mode\b/gi
-const oneTable = /^\s*(?<table>[\p{L}\w$]+|"+)(?:\s+(?:as\s+)?(?<alias>[\p{L}\w$]+|"+))?\s*$/diu
+const oneTable = new RegExp(
+  `^\\s*(?<table>${anyName})(?:\\s+(?:as\\s+)?(?<alias>${anyName}))?\\s*$`,
+  'diu',
+)
 
 /**
  * Checks a statement, and returns its parts if it is a locking read.
@@ -69,7 +73,7 @@ function partsOf(sql: string, masked: string, values: unknown): LockingRead | un
   const name = sql.slice(from).slice(...table)
   return {
     select: sql.slice(0, end),
-    table: /^["`[]/.test(name) ? name.slice(1, -1) : name,
+    table: unquoted(name),
     target: alias === undefined ? name : `${name} as ${sql.slice(from).slice(...alias)}`,
     where: sql.slice(where, tail),
     values: values.slice(valuesBefore(where), valuesBefore(tail)),

@@ -1,7 +1,8 @@
 /** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql } from '../../local/masked-sql.ts'
-import type { CrossDatabasePaths, Routine } from './engine.ts'
+import type { Routine } from './engine.ts'
+import { accentless, nameCharacter } from './names.ts'
 import type { Catalog } from './triggers.ts'
 
 /** The first table that a statement changes, without quotes. */
@@ -10,7 +11,7 @@ export interface Target {
   readonly table: string
 }
 
-export const name = '[\\p{L}\\p{N}_$]+|"+'
+export const name: string = `${nameCharacter}+|"+`
 const modifier = 'low_priority|high_priority|delayed|quick|ignore|into|from|or\\s+\\w+'
 const target = new RegExp(
   `^\\s*(?:insert|replace|update|delete)\\b(?:\\s+(?:${modifier})\\b)*\\s*(${name})(?:\\s*\\.\\s*(${name}))?`,
@@ -46,31 +47,35 @@ export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
 }
 
 /**
- * Refuses a statement that may change another database through a view or a routine.
+ * Refuses a statement that may change another database, also through a view or a routine.
  *
  * @throws {TxError} `cannot-undo`.
  */
-export function checkCrossDatabasePaths(
+export function refuseOtherDatabases(
   sql: string,
   targets: readonly Target[],
-  crossDatabasePaths: CrossDatabasePaths,
+  { names: { database: own, key }, crossDatabasePaths }: Catalog,
 ): void {
+  const other = targets.find(({ database }) => database !== undefined && key(database) !== own)
+  if (other !== undefined) {
+    const text = `${other.database}.${other.table} is in another database, which needs a resource of its own`
+    throw new TxError('cannot-undo', text)
+  }
+  if (crossDatabasePaths === undefined) return
   const view = crossDatabasePaths.views.find((one) =>
-    targets.some(({ table }) => table.toLowerCase() === one.toLowerCase()),
+    targets.some(({ table }) => key(table) === key(one)),
   )
   if (view !== undefined) {
     const text = `a change of the view ${view} may reach another database. Change its table, or grant SHOW VIEW if that is in this one`
     throw new TxError('cannot-undo', text)
   }
-  const routine = crossDatabasePaths.routines.find((one) =>
-    mentions(sql, crossDatabasePaths.database, one),
-  )
+  const routine = crossDatabasePaths.routines.find((one) => mentions(sql, own, one))
   if (routine === undefined) return
   const text = `${routine.name} may change another database. If it does not, let this user read its definition, or declare it READS SQL DATA`
   throw new TxError('cannot-undo', text)
 }
 
-/** Whether SQL that runs in `database` mentions a routine, qualified if it is in another database. */
+/** Whether SQL that runs in `database` may mention a routine, qualified if it is in another database. */
 export function mentions(sql: string, database: string, routine: Routine): boolean {
   const words = new Set(wordsIn(sql))
   const qualifier = routine.database === database ? '' : routine.database
@@ -78,5 +83,5 @@ export function mentions(sql: string, database: string, routine: Routine): boole
 }
 
 function wordsIn(text: string): readonly string[] {
-  return text.toLowerCase().match(/[\p{L}\p{N}_$]+/gu) ?? []
+  return accentless(text).match(/[\p{L}\p{N}_$]+/gu) ?? []
 }

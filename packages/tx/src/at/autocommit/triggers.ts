@@ -11,6 +11,7 @@ import {
   type RowEvent,
   type Table,
 } from './engine.ts'
+import type { Names } from './names.ts'
 
 /** A trigger that records an event or refuses it. Its name has a hash of its definition. */
 interface Trigger {
@@ -48,6 +49,7 @@ export async function setTriggers(
 
 /** The application's tables, and which of them lack up-to-date triggers. */
 export interface Catalog {
+  readonly names: Names
   readonly tables: readonly Table[]
   /** Each name by which a statement may reach a table whose triggers would miss a change, and that table. */
   readonly staleTables: ReadonlyMap<string, string>
@@ -62,16 +64,18 @@ export async function catalogOf(engine: Engine, run: Statement): Promise<Catalog
     .filter((table) => triggersOf(engine, table).some(({ name }) => !table.triggers.includes(name)))
     .map(({ name }) => name)
   const [first] = stale
-  const crossDatabasePaths = await engine.crossDatabasePaths?.(run)
+  const names = await engine.names(run)
+  const crossDatabasePaths = await engine.crossDatabasePaths?.(run, names)
   const unguardedTable = tables.find(
     (table) =>
       !stale.includes(table.name) &&
       guardsOf(engine, table).some(({ name }) => !table.triggers.includes(name)),
   )?.name
   if (first === undefined)
-    return { tables, crossDatabasePaths, unguardedTable, staleTables: new Map() }
+    return { names, tables, crossDatabasePaths, unguardedTable, staleTables: new Map() }
   const indirect = (await engine.indirectNames(run)).map((name) => [name, first] as const)
   return {
+    names,
     tables,
     crossDatabasePaths,
     unguardedTable,

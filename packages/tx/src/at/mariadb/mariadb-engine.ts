@@ -5,7 +5,9 @@ import { quotes } from '../../local/masked-sql.ts'
 import { writeRecordingBody } from '../../local/mysql/global-locks.ts'
 import type { Statement } from '../../local/port.ts'
 import type { ForeignKeyColumn, Engine, Table } from '../autocommit/engine.ts'
+import type { NameKey } from '../autocommit/names.ts'
 import { groupBy } from '../group-by.ts'
+import { isSameName, namesOf } from './names.ts'
 import { findCrossDatabasePaths } from './other-databases.ts'
 
 /** What a backslash means in quotes depends on the `sql_mode`. */
@@ -29,12 +31,14 @@ export function mariadbEngine(driver: SqlDriver): Engine {
   return {
     ...statements,
     check: () => refuseMysql(driver),
-    crossDatabasePaths: (run) =>
-      findCrossDatabasePaths((sql) => run(`${fixedSettings} ${sql}`), statements.quotes),
+    crossDatabasePaths: (run, names) =>
+      findCrossDatabasePaths((sql) => run(`${fixedSettings} ${sql}`), statements.quotes, names),
     clearCache: () => void (outer = undefined),
     async tables(run) {
       if (outer === undefined || outer.until <= systemClock.elapsed()) {
-        const cascades = await run(`${fixedSettings} ${catalog.cascades('<>')}`)
+        const cascades = await run(
+          `${fixedSettings} ${catalog.cascades(`not ${isOwn('constraint_schema')}`)}`,
+        )
         outer = { cascades, until: systemClock.elapsed() + outerKeysMs }
       }
       return tables(run, outer.cascades)
@@ -65,10 +69,13 @@ const statements: Omit<Engine, 'check' | 'tables'> = {
   ],
   quotes: quotes.mysql,
   branch,
-  database: 'database()',
+  names: (run) => namesOf((sql) => run(`${fixedSettings} ${sql}`)),
   imageBytesMax: '@@max_allowed_packet * 15 div 16',
   foreignKeysTo: async (run, table) =>
-    (await run(catalog.foreignKeys, [table])) as readonly unknown[] as readonly ForeignKeyColumn[],
+    (await run(catalog.foreignKeys, [
+      table,
+      table,
+    ])) as readonly unknown[] as readonly ForeignKeyColumn[],
   indirectNames: async (run) => (await run(catalog.indirect)).map(({ name }) => String(name)),
   literals: (values) => {
     const all = values.map(
@@ -108,6 +115,8 @@ function literalParts(value: string, type: string): string {
   return `'_${charset ?? 'binary'} x''', hex(${value}), ''''`
 }
 
+const isOwn = (schema: string): string => isSameName(schema, 'database()')
+
 const catalog = {
   tables: `select table_name as relation, engine = 'InnoDB' and table_type = 'BASE TABLE' as plain
     from information_schema.tables
@@ -120,20 +129,20 @@ const catalog = {
     from information_schema.triggers where event_object_schema = database()`,
   // In AT a primary key never changes, so an update can cascade only from another key.
   cascades: (
-    isOwn: '=' | '<>',
+    children: string,
   ): string => `select referenced_table_name as relation, table_name as name,
       delete_rule in ('CASCADE', 'SET NULL') as on_delete,
       update_rule in ('CASCADE', 'SET NULL') and not unique_constraint_name <=> 'PRIMARY' as on_update,
       update_rule in ('CASCADE', 'SET NULL') as on_new_key
     from information_schema.referential_constraints
-    where constraint_schema ${isOwn} database() and unique_constraint_schema = database() order by table_name`,
+    where ${children} and ${isOwn('unique_constraint_schema')} order by table_name`,
   foreignKeys: `select k.constraint_name as id, k.table_name as child,
       r.delete_rule in ('CASCADE', 'SET NULL') as cascades,
       k.column_name as \`from\`, k.referenced_column_name as \`to\`
     from information_schema.key_column_usage k join information_schema.referential_constraints r
-      on r.table_name = k.table_name and r.constraint_name = k.constraint_name
+      on ${isSameName('r.table_name', 'k.table_name')} and binary r.constraint_name = k.constraint_name
     where k.table_schema = database() and r.constraint_schema = database()
-      and k.referenced_table_schema = database() and binary k.referenced_table_name = ?`,
+      and ${isOwn('k.referenced_table_schema')} and ${isSameName('k.referenced_table_name', '?')}`,
   indirect: `select table_name as name from information_schema.views where table_schema = database()
     union select routine_name from information_schema.routines where routine_schema = database()`,
 }
@@ -141,16 +150,20 @@ const catalog = {
 type Rows = Awaited<ReturnType<Statement>>
 
 /** Groups rows by table, and returns the lookup. */
-function byTable(rows: Rows): (table: string) => Rows {
-  const groups = groupBy(rows, (row) => row['relation'])
-  return (table) => groups.get(table) ?? []
+function byTable(key: NameKey, rows: Rows): (table: string) => Rows {
+  const groups = groupBy(rows, (row) => key(String(row['relation'])))
+  return (table) => groups.get(key(table)) ?? []
 }
 
 async function tables(run: Statement, outerCascades: Rows): Promise<readonly Table[]> {
   const read = (sql: string): Promise<Rows> => run(`${fixedSettings} ${sql}`)
-  const columns = byTable(await read(catalog.columns))
-  const triggers = byTable(await read(catalog.triggers))
-  const cascades = byTable([...(await read(catalog.cascades('='))), ...outerCascades])
+  const { key } = await namesOf(read)
+  const columns = byTable(key, await read(catalog.columns))
+  const triggers = byTable(key, await read(catalog.triggers))
+  const cascades = byTable(key, [
+    ...(await read(catalog.cascades('constraint_schema = database()'))),
+    ...outerCascades,
+  ])
   return (await read(catalog.tables)).map(({ relation, plain }) => {
     const name = String(relation)
     return {

@@ -5,7 +5,9 @@
 import type { Statement } from '../../local/port.ts'
 import type { CrossDatabasePaths, Routine } from '../autocommit/engine.ts'
 import { maskSql } from '../../local/masked-sql.ts'
+import { nameCharacter, type NameKey, type Names } from '../autocommit/names.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
+import { isSameName } from './names.ts'
 
 interface Definition extends Routine {
   /** `undefined` if the user may not read it. */
@@ -16,20 +18,21 @@ interface Definition extends Routine {
 const viewsWhere = (condition: string): string => `
 select table_schema as home, table_name as name, view_definition as text, 'view' as kind
 from information_schema.views where ${condition}`
-const otherViews = viewsWhere("table_schema not in (database(), 'mysql', 'sys')")
+const otherViews = viewsWhere(
+  `not ${isSameName('table_schema', 'database()')} and binary table_schema not in ('mysql', 'sys')`,
+)
 const definitions = `${viewsWhere('table_schema = database()')}
 union all
 select routine_schema, routine_name, routine_definition,
   if(sql_data_access in ('NO SQL', 'READS SQL DATA'), 'reading routine', 'routine')
-from information_schema.routines where routine_schema not in ('mysql', 'sys')`
-const databases = `select schema_name as name, schema_name = database() as own
-from information_schema.schemata`
+from information_schema.routines where binary routine_schema not in ('mysql', 'sys')`
+const databases = 'select schema_name as name from information_schema.schemata'
 
 const writing = /\b(?:insert|replace|update|delete)\b(?!\s*\()/i
 const dynamic = /\b(?:prepare|execute)\b/i
 /** A qualifier, with the word before it if a table or routine follows that word. */
 const qualifier = new RegExp(
-  `(?:\\b(from|join|into|update|insert|replace|ignore|call)\\b[\\s(]*)?(?<![\\p{L}\\p{N}_$"])(${name})\\s*\\.`,
+  `(?:\\b(from|join|into|update|insert|replace|ignore|call)\\b[\\s(]*)?(?<!${nameCharacter}|")(${name})\\s*\\.`,
   'dgiu',
 )
 
@@ -37,16 +40,15 @@ const qualifier = new RegExp(
 export async function findCrossDatabasePaths(
   run: Statement,
   quotes: RegExp,
+  { database, key }: Names,
 ): Promise<CrossDatabasePaths> {
-  const all = await read(run, definitions)
-  if (all.length === 0) return { database: '', views: [], routines: [] }
-  const visible = await run(databases)
-  const database = String(visible.find(({ own }) => Number(own) === 1)?.['name'])
-  const known = new Set(visible.map((row) => String(row['name']).toLowerCase()))
+  const all = await read(run, definitions, key)
+  if (all.length === 0) return { views: [], routines: [] }
+  const known = new Set((await run(databases)).map((row) => key(String(row['name']))))
   const namesAnother = (text: string): boolean =>
     [...maskSql(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
-      const named = unquoted(text.slice(...(indices[2] ?? [0, 0]))).toLowerCase()
-      return named !== database.toLowerCase() && (keyword !== undefined || known.has(named))
+      const named = key(unquoted(text.slice(...(indices[2] ?? [0, 0]))))
+      return named !== database && (keyword !== undefined || known.has(named))
     })
   const own = all.filter(({ kind }) => kind === 'view')
   const views = withDependents(own, ({ text }) => text === undefined || namesAnother(text))
@@ -62,17 +64,16 @@ export async function findCrossDatabasePaths(
     return writing.test(masked) && reaches()
   })
   // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
-  const callers = routines.length === 0 ? [] : await read(run, otherViews)
+  const callers = routines.length === 0 ? [] : await read(run, otherViews, key)
   return {
-    database,
     views: views.map((view) => view.name),
     routines: withDependents([...all, ...callers], (one) => routines.includes(one)),
   }
 }
 
-async function read(run: Statement, sql: string): Promise<readonly Definition[]> {
+async function read(run: Statement, sql: string, key: NameKey): Promise<readonly Definition[]> {
   return (await run(sql)).map((row) => ({
-    database: String(row['home']),
+    database: key(String(row['home'])),
     name: String(row['name']),
     text: typeof row['text'] === 'string' && row['text'] !== '' ? row['text'] : undefined,
     kind: row['kind'] as Definition['kind'],

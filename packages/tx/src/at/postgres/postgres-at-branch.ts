@@ -10,7 +10,7 @@ import type { Branch } from '../../core/resource.ts'
 import { TxError } from '../../core/tx-error.ts'
 import { type AtOptions, whenUnlocked } from '../../local/lock-wait.ts'
 import { notifies, notifiersIn } from '../../local/postgres/notifications.ts'
-import { refuseOutbox } from '../outbox-refusal.ts'
+import { outboxRefusal } from '../outbox-refusal.ts'
 import { bytesMax, rowsMax } from '../row-change.ts'
 import { withGlobalLockCheck, checkForm, textOfStatement } from './global-lock-check.ts'
 import { sqlStates } from './schema.ts'
@@ -172,7 +172,7 @@ export class PostgresAtBranch<Connection extends PostgresConnection>
   #admit(sql: string): void {
     const refusal = this.#local.refusalOf(sql)
     if (refusal !== undefined) throw refusal
-    refuseOutbox(sql)
+    if (sql.startsWith('insert into lockstep_outbox ')) throw outboxRefusal()
     this.#refuseNotification(sql, [])
     const word = this.#local.findStatement(sql, definition)
     if (word === undefined) return

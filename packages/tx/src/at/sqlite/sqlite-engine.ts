@@ -1,3 +1,4 @@
+import { asciiLowercase } from '../../local/ascii-lowercase.ts'
 import { quotes } from '../../local/masked-sql.ts'
 import type { Statement } from '../../local/port.ts'
 import { guardedTable, lockCheckingBody } from '../../local/sqlite/global-locks.ts'
@@ -34,9 +35,9 @@ export const sqliteEngine: Engine = {
   ],
   quotes: quotes.sqlite,
   branch,
-  database: "'main'",
   imageBytesMax: String(2 ** 25),
   check: () => Promise.resolve(),
+  names: () => Promise.resolve({ database: 'main', key: asciiLowercase }),
   tables,
   foreignKeysTo,
   indirectNames: async (run) => {

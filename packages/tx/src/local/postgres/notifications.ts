@@ -4,8 +4,10 @@
  */
 import type { SqlDriver } from '@lockstep/drivers'
 import { type Milliseconds, systemClock } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
+import { asciiLowercase } from '../ascii-lowercase.ts'
 import type { LocalTransaction } from './local-transaction.ts'
-import type { FindStatement, StatementKind } from './statement-kind.ts'
+import { type FindStatement, nameBytesMax, type StatementKind } from './statement-kind.ts'
 
 const never = /(?!)/
 const notify: StatementKind = { word: /\bnotify\b/i, unless: never }
@@ -26,8 +28,10 @@ export function notifies(
 ): boolean {
   if (find(sql, notify) !== undefined) return true
   if (notifyingBody.test(sql) && find(sql, block) !== undefined) return true
-  const lower = sql.toLowerCase()
-  const named = ['pg_notify', ...notifiers].filter((name) => lower.includes(name.toLowerCase()))
+  const lower = asciiLowercase(sql)
+  const named = ['pg_notify', ...notifiers].filter((name) =>
+    lower.includes(asciiLowercase(name).replaceAll('"', '""')),
+  )
   return named.length > 0 && find.names(sql).some((name) => named.includes(name))
 }
 
@@ -63,6 +67,12 @@ select c.oid::text, relname::text from ${views}
 join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid
 where refclassid in ('pg_proc'::regclass, 'pg_class'::regclass) and refobjid = any ($2::text::oid[])`
 
+/** Matches a name in a routine's body. A name that the server may have cut goes on there. */
+function patternOf(name: string): string {
+  const mayBeCut = textBytes(name) > nameBytesMax - 4
+  return name.replaceAll(/[^\w\P{ASCII}]/gu, '.') + (mayBeCut ? '' : String.raw`\y`)
+}
+
 /** Reading the catalog is slow, so the result is cached for this time. */
 const catalogMs: Milliseconds = 1_000
 const cache = new WeakMap<
@@ -82,8 +92,8 @@ export async function notifiersIn(local: LocalTransaction): Promise<readonly str
   while (rows.length > 0) {
     local.throwIfEnded()
     for (const { oid, name } of rows) found.set(oid, String(name))
-    const words = rows.map(({ name }) => String(name).replaceAll(/[^\w\P{ASCII}]/gu, '.'))
-    const values = [String.raw`\y(${words.join('|')})\y`, `{${rows.map(({ oid }) => oid).join()}}`]
+    const words = rows.map(({ name }) => patternOf(String(name)))
+    const values = [String.raw`\y(${words.join('|')})`, `{${rows.map(({ oid }) => oid).join()}}`]
     rows = (await own.query(callersOfNotifiers, values)).rows.filter(({ oid }) => !found.has(oid))
   }
   const names = [...found.values()]

@@ -1,4 +1,6 @@
+import { textBytes } from '@lockstep/process/validation'
 import type { ScanToken } from 'libpg-query'
+import { asciiLowercase } from '../ascii-lowercase.ts'
 
 /** A class of statements, recognized by their first word. */
 export interface StatementKind {
@@ -52,13 +54,24 @@ async function load(): Promise<FindStatement> {
     }
     return undefined
   }
-  return Object.assign(find, { names: (sql: string) => tokensIn(sql)?.flatMap(nameOf) ?? [] })
+  return Object.assign(find, {
+    names: (sql: string) => tokensIn(sql)?.flatMap(nameOf).map(truncated) ?? [],
+  })
 }
 
 function nameOf({ text, tokenName, keywordKind }: ScanToken): readonly string[] {
   if (tokenName !== 'IDENT' && keywordKind === 0) return []
   if (text.startsWith('"')) return [text.slice(1, -1).replaceAll('""', '"')]
-  return [text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase())]
+  return [asciiLowercase(text)]
+}
+
+/** The server cuts a longer name after its last whole character. */
+export const nameBytesMax = 63
+
+function truncated(name: string): string {
+  const characters = [...name.slice(0, nameBytesMax + 1)]
+  while (textBytes(characters.join('')) > nameBytesMax) characters.pop()
+  return characters.join('')
 }
 
 /** Keeps keywords and semicolons. Every identifier, literal and operator becomes the same word. */
