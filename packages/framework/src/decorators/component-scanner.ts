@@ -1,8 +1,9 @@
 import { type FileTree, walk } from '@lockstep/patterns/behavioral/visitor'
 import { isObject } from '../aop/methods.ts'
+import type { BeanClass } from '../ioc/bean-type.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 import { definitionOf } from './component.ts'
-import { routesOf } from './routes.ts'
+import { inheritedRoutesOf, routesOf } from './routes.ts'
 
 /** The modules that a scan can find. */
 export interface ModuleTree extends FileTree {
@@ -30,7 +31,7 @@ export class ComponentScanner {
     for (const path of await this.getResources(folder)) {
       for (const exported of Object.values(await this.#modules.load(path)).flat()) {
         const isClass = typeof exported === 'function'
-        const candidates = isClass ? [definitionOf(exported), routesOf(exported)] : [exported]
+        const candidates = isClass ? definitionsOf(exported as BeanClass<unknown>) : [exported]
         found.push(...candidates.filter(isDefinition))
       }
     }
@@ -47,6 +48,12 @@ export class ComponentScanner {
     })
     return paths
   }
+}
+
+/** A subclass of a controller serves requests only if it is a bean. */
+function definitionsOf(type: BeanClass<unknown>): readonly unknown[] {
+  const bean = definitionOf(type)
+  return [bean, routesOf(type) ?? (bean && inheritedRoutesOf(type))]
 }
 
 function isDefinition(value: unknown): value is BeanDefinition {

@@ -1,14 +1,32 @@
+import { Aspect } from '../aop/aspect.ts'
+import type { BeanType } from '../ioc/bean-type.ts'
+import { ApplicationListener } from '../ioc/context/events.ts'
+import { Lifecycle } from '../ioc/context/lifecycle.ts'
 import {
   type BeanDefinition,
   type BeanOptions,
   component,
   type BeanArgs,
 } from '../ioc/definition.ts'
+import { HandlerExceptionResolver } from '../mvc/handler-exception-resolver.ts'
+import { HandlerInterceptor } from '../mvc/handler-interceptor.ts'
 
 const definitions = new WeakMap<object, BeanDefinition>()
 
+/** The framework uses all beans of these types. With any other token, a subclass could make an injection ambiguous. */
+const inheritable: ReadonlySet<BeanType<unknown>> = new Set([
+  ApplicationListener,
+  Aspect,
+  HandlerExceptionResolver,
+  HandlerInterceptor,
+  Lifecycle,
+])
+
 /**
  * Defines a class as a bean, with the dependencies of its constructor. The compiler checks them.
+ *
+ * If a base class is a `Component` that `provides` a listener, an aspect, an exception resolver, an interceptor
+ * or a `Lifecycle`, so does this class. No other option is inherited.
  *
  * `beanOf(Class)` gives the definition to a context, and a component scan finds the class.
  */
@@ -16,8 +34,15 @@ export function Component<P extends readonly unknown[], T>(
   ...rest: BeanArgs<P, BeanOptions<T, readonly []>>
 ): (type: new (...dependencies: P) => T, context?: ClassDecoratorContext) => void {
   return (type) => {
-    definitions.set(type, component(type, ...rest))
+    const own = component(type, ...rest)
+    definitions.set(type, { ...own, types: [...new Set([...own.types, ...inheritedBy(type)])] })
   }
+}
+
+function inheritedBy(type: object): readonly BeanType<unknown>[] {
+  const base = Object.getPrototypeOf(type) as object | null
+  if (base === null) return []
+  return definitions.get(base)?.types.filter((one) => inheritable.has(one)) ?? inheritedBy(base)
 }
 
 /** Returns the definition of a class that has the decorator `Component`, or undefined. */

@@ -10,6 +10,9 @@ export interface MethodMark {
   (prototype: object, name: string | symbol, descriptor: PropertyDescriptor): void
 }
 
+/** The functions that were annotated through a bean. A subclass's initializer runs later, and must win. */
+const annotatedLate = new WeakSet<object>()
+
 /** Creates a decorator that annotates a method. */
 export function methodDecorator<V>(annotation: Annotation<V>, value: V): MethodMark {
   return (
@@ -34,8 +37,10 @@ export function methodDecorator<V>(annotation: Annotation<V>, value: V): MethodM
     // A standard decorator cannot see the class, and another decorator may replace the function afterwards.
     second.addInitializer(function () {
       const bean = this as object
-      if (!hasMethod(bean, name, first))
-        annotation.onFunction(Reflect.get(bean, name) as object, value)
+      const method = Reflect.get(bean, name) as object
+      if (hasMethod(bean, name, first) && !annotatedLate.has(method)) return
+      annotatedLate.add(method)
+      annotation.onFunction(method, value)
     })
   }
 }

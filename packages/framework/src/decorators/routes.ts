@@ -1,7 +1,10 @@
+import { messageOf } from '@lockstep/process/async'
+import { warn } from '@lockstep/process/internal'
+import { isObject } from '../aop/methods.ts'
 import type { BeanClass } from '../ioc/bean-type.ts'
 import type { BeanDefinition } from '../ioc/definition.ts'
 import type { Argument, ValuesOf } from '../mvc/argument.ts'
-import { controller, requestMapping } from '../mvc/request-mapping.ts'
+import { controller, type RequestMapping, requestMapping } from '../mvc/request-mapping.ts'
 
 /** A decorator of a method that takes these values. */
 export interface RouteMark<Values extends readonly unknown[]> {
@@ -30,8 +33,11 @@ if (!('metadata' in Symbol)) Reflect.set(Symbol, 'metadata', Symbol.for('Symbol.
 
 /** By a class's metadata or, for `experimentalDecorators`, by its prototype. Both inherit from the base class's. */
 const routesByOwner = new WeakMap<object, readonly Route[]>()
-const ownersOfControllers = new WeakSet<object>()
+/** The prefix of each owner that is a controller. */
+const prefixes = new WeakMap<object, string>()
 const controllers = new WeakMap<object, BeanDefinition>()
+/** The subclasses of controllers that have no `RestController` of their own. */
+const heirs = new WeakMap<object, BeanDefinition>()
 
 function mappingOf(method: string): Mapping {
   return (path, parameters) =>
@@ -51,17 +57,6 @@ function mappingOf(method: string): Mapping {
     }
 }
 
-/**
- * A class's routes, and those of its base classes up to the nearest controller, which serves its own. The
- * mappings of an overriding method replace the inherited ones.
- */
-function routesAt(owner: object | null): readonly Route[] {
-  if (owner === null || ownersOfControllers.has(owner)) return []
-  const own = routesByOwner.get(owner) ?? []
-  const inherited = routesAt(Object.getPrototypeOf(owner) as object | null)
-  return [...own, ...inherited.filter(({ name }) => !own.some((route) => route.name === name))]
-}
-
 /** Maps `GET`, and `HEAD` too, to a method of a `RestController`. */
 export const GetMapping: Mapping = mappingOf('GET')
 /** Maps `POST` to a method of a `RestController`. */
@@ -75,25 +70,83 @@ export const DeleteMapping: Mapping = mappingOf('DELETE')
 
 /**
  * Declares a class with mapped methods, its own or inherited, as a controller. Each of their paths begins
- * with `prefix`.
+ * with `prefix`. The mappings of an overriding method replace the inherited ones.
+ *
+ * Without `prefix`, a class inherits that of the controller which it extends, and serves its own routes also
+ * without it. What it inherits from a controller yields to any other route with the same method and path.
  *
  * `controllerOf(Class)` gives the definition to a context, and a component scan finds it.
  */
 export function RestController(
-  prefix = '',
+  prefix?: string,
 ): (type: BeanClass<object>, context?: ClassDecoratorContext) => void {
   return (type, context) => {
     const owner = context?.metadata ?? (type.prototype as object)
-    ownersOfControllers.delete(owner)
-    const mappings = routesAt(owner).map(({ method, path, parameters, name }) => {
-      const fullPath = prefix.replace(/\/$/, '') + path
-      return requestMapping(method, fullPath || '/', parameters, (bean: object, ...values) =>
-        Reflect.apply(Reflect.get(bean, name) as () => unknown, bean, values),
-      )
-    })
-    ownersOfControllers.add(owner)
-    controllers.set(type, controller(type, mappings))
+    prefixes.delete(owner)
+    const definition = define(type, owner, prefix)
+    prefixes.set(owner, prefix ?? prefixAt(owner) ?? '')
+    controllers.set(type, definition)
   }
+}
+
+/** An owner and those of its base classes, the nearest first. */
+function chainOf(owner: object | null): readonly object[] {
+  return owner === null ? [] : [owner, ...chainOf(Object.getPrototypeOf(owner) as object | null)]
+}
+
+/** The prefix of the nearest controller. */
+function prefixAt(owner: object): string | undefined {
+  return chainOf(owner)
+    .map((one) => prefixes.get(one))
+    .find((prefix) => prefix !== undefined)
+}
+
+/** The routes of these classes, without those of overridden methods. */
+function routesAt([owner, ...bases]: readonly object[]): readonly Route[] {
+  if (owner === undefined) return []
+  const own = routesByOwner.get(owner) ?? []
+  const inherited = routesAt(bases)
+  return [...own, ...inherited.filter(({ name }) => !own.some((route) => route.name === name))]
+}
+
+/** `prefix` is the class's own. All routes of a class that is not declared as a controller count as inherited. */
+function define(
+  type: BeanClass<object>,
+  owner: object,
+  prefix: string | undefined,
+  isDeclared = true,
+): BeanDefinition {
+  const chain = chainOf(owner)
+  const base = chain.findIndex((one) => prefixes.has(one))
+  const own = isDeclared ? routesAt(base < 0 ? chain : chain.slice(0, base)) : []
+  const effective = prefix ?? prefixAt(owner) ?? ''
+  const inherited = routesAt(chain).filter(
+    (route) => !own.includes(route) || effective !== (prefix ?? ''),
+  )
+  return controller(type, [
+    ...own.map((route) => mappingAt(prefix ?? '', route)),
+    ...inherited.flatMap((route) => {
+      try {
+        return { ...mappingAt(effective, route), isInherited: true }
+      } catch (error) {
+        // The route may need a variable of its base class's prefix.
+        warn(
+          `${type.name} does not inherit the route of ${String(route.name)}: ${messageOf(error)}`,
+        )
+        return []
+      }
+    }),
+  ])
+}
+
+function mappingAt(
+  prefix: string,
+  { method, path, parameters, name }: Route,
+): RequestMapping<object> {
+  const fullPath = prefix.replace(/\/$/, '') + path
+  return requestMapping(method, fullPath || '/', parameters, (bean: object, ...values) =>
+    Reflect.apply(Reflect.get(bean, name) as () => unknown, bean, values),
+  )
 }
 
 /** Returns the definition of the routes of a class that has the decorator `RestController`, or undefined. */
@@ -101,9 +154,26 @@ export function routesOf(type: object): BeanDefinition | undefined {
   return controllers.get(type)
 }
 
-/** Returns the definition of a class's routes. @throws {TypeError} if it has no decorator `RestController`. */
+/** Returns the definition of the routes of a class that only extends a controller, or undefined. */
+export function inheritedRoutesOf(type: BeanClass<unknown>): BeanDefinition | undefined {
+  const owners: readonly unknown[] = [
+    Reflect.get(type, Reflect.get(Symbol, 'metadata') as symbol),
+    type.prototype,
+  ]
+  const owner = owners.filter(isObject).find((one) => prefixAt(one) !== undefined)
+  if (owner === undefined) return undefined
+  const definition = heirs.get(type) ?? define(type as BeanClass<object>, owner, undefined, false)
+  heirs.set(type, definition)
+  return definition
+}
+
+/**
+ * Returns the definition of a class's routes.
+ *
+ * @throws {TypeError} if neither it nor a base class has the decorator `RestController`.
+ */
 export function controllerOf(type: BeanClass<unknown>): BeanDefinition {
-  const definition = routesOf(type)
+  const definition = routesOf(type) ?? inheritedRoutesOf(type)
   if (definition !== undefined) return definition
   throw new TypeError(`${type.name} has no decorator RestController; add one, or use controller(…)`)
 }

@@ -310,6 +310,7 @@ export class DefaultBeanFactory implements BeanFactory {
       },
       has: (type, name) => this.containsBean(name ?? type),
       namesOf: (type) => this.getBeanNamesForType(type),
+      definitionsOf: (type) => this.definitionsFor(type),
       read: (work) => readBeans(find, work),
       later: this.#factoryFor(creation),
     }

@@ -18,6 +18,14 @@ export interface Injector {
   has(type: BeanType<unknown>, name?: string): boolean
   /** Returns the names of all beans of a type, in their order. */
   namesOf(type: BeanType<unknown>): readonly string[]
+  /** Returns the definitions of the container's own beans of a type. */
+  definitionsOf?(
+    type: BeanType<unknown>,
+  ): readonly {
+    readonly name: string
+    readonly types: readonly BeanType<unknown>[]
+    readonly isPrimary: boolean
+  }[]
   /** Gives `work` an object whose properties are the beans, by their names. */
   read<T>(work: (beans: object) => T): Steps<T>
   /** A factory for lookups after the requesting bean is finished. */

@@ -1,4 +1,5 @@
 /** Controllers: which method of which bean handles which request. */
+import { warn } from '@lockstep/process/internal'
 import {
   type BeanDefinition,
   beanMethod,
@@ -23,6 +24,8 @@ export interface RequestMapping<C> {
   readonly pattern: PathPattern
   readonly parameters: readonly Argument<unknown>[]
   readonly handle: (bean: C, ...values: readonly never[]) => unknown
+  /** Whether it comes from a base class's controller. It then yields to a mapping with the same method and path. */
+  readonly isInherited?: boolean
 }
 
 /**
@@ -76,7 +79,10 @@ export interface Controller {
 /** The token by which the handler mapping finds the controllers. */
 export const Controller: Token<Controller> = new Token('Controller')
 
-/** Lets a bean handle requests. It is looked up for each request, so it may live in the request's scope. */
+/**
+ * Lets a bean handle requests. It is looked up for each request, so it may live in the request's scope. Beside
+ * beans of its subclasses, the bean of this very class is used, unless another one is primary.
+ */
 export function controller<C>(
   type: BeanType<C>,
   mappings: readonly RequestMapping<C>[],
@@ -84,7 +90,10 @@ export function controller<C>(
   const { name } = type
   const defined = new Dependency((injector) => {
     if (!injector.has(type)) throw noSuchBean(type)
-    return provider(type).resolve(injector)
+    const candidates = injector.definitionsOf?.(type) ?? []
+    const [own, ...others] = candidates.filter(({ types }) => types[0] === type)
+    const isOwnChosen = others.length === 0 && !candidates.some(({ isPrimary }) => isPrimary)
+    return provider(type, isOwnChosen ? own?.name : undefined).resolve(injector)
   })
   return beanMethod(Controller, [defined], (bean) => ({ name, bean, mappings }), {
     name: `controller of ${name}`,
@@ -95,6 +104,8 @@ interface Route {
   readonly method: string
   readonly pattern: PathPattern
   readonly handler: HandlerMethod
+  readonly controller: Controller
+  readonly isInherited: boolean
 }
 
 /** Finds the method for a request. The most specific path wins, and then the first one. */
@@ -105,10 +116,9 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
   readonly #literal = new Map<string, Route[]>()
 
   constructor(controllers: readonly Controller[]) {
-    this.#routes = controllers
-      .flatMap(routesOf)
-      .toSorted((a, b) => bySpecificity(a.pattern, b.pattern))
-    refuseDuplicates(this.#routes)
+    this.#routes = withoutDuplicates(controllers.flatMap(routesOf)).toSorted((a, b) =>
+      bySpecificity(a.pattern, b.pattern),
+    )
     this.#tree = new PathTree(this.#routes.map(({ pattern }) => pattern))
     for (const one of this.#routes) {
       if (!one.pattern.isLiteral) continue
@@ -144,25 +154,37 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
   }
 }
 
-/** Of two mappings that differ at most in the names of their variables, the second would never be called. */
-function refuseDuplicates(mapped: readonly Route[]): void {
-  const known = new Map<string, HandlerMethod>()
-  for (const { method, pattern, handler } of mapped) {
+/**
+ * Of two mappings that differ at most in the names of their variables, the second would never be called. It is
+ * left out if it is inherited, and refused otherwise.
+ */
+function withoutDuplicates(mapped: readonly Route[]): readonly Route[] {
+  const known = new Map<string, Route>()
+  for (const one of mapped.toSorted((a, b) => Number(a.isInherited) - Number(b.isInherited))) {
+    const { method, pattern, handler } = one
     const route = `${method} ${pattern.text.replaceAll(/\{[A-Za-z_]\w*/g, '{')}`
     const first = known.get(route)
-    if (first !== undefined) {
-      throw new SyntaxError(`one route is mapped twice: '${first.name}' and '${handler.name}'`)
+    if (first === undefined) {
+      known.set(route, one)
+      continue
     }
-    known.set(route, handler)
+    const text = `one route is mapped twice: '${first.handler.name}' and '${handler.name}'`
+    if (!one.isInherited) throw new SyntaxError(text)
+    if (first.isInherited && first.controller !== one.controller)
+      warn(`${text}. Both are inherited, and the first one is served`)
   }
+  return [...known.values()]
 }
 
 function acceptsMethod({ method }: Route, requested: string): boolean {
   return method === requested || (method === 'GET' && requested === 'HEAD')
 }
 
-function routesOf({ name, bean, mappings }: Controller): readonly Route[] {
-  return mappings.map(({ method, pattern, parameters, handle }) => ({
+function routesOf(owner: Controller): readonly Route[] {
+  const { name, bean, mappings } = owner
+  return mappings.map(({ method, pattern, parameters, handle, isInherited = false }) => ({
+    controller: owner,
+    isInherited,
     method,
     pattern,
     handler: new HandlerMethod(`${name}: ${method} ${pattern.text}`, parameters, (values) =>

@@ -1,19 +1,25 @@
 import { describe, expect, test } from 'vitest'
-import { controllerOf, GetMapping, RestController } from '../../src/decorators/index.ts'
+import { warnings } from '../../../../test/warnings.ts'
+import { ComponentScanner } from '../../src/decorators/component-scanner.ts'
+import { Component, controllerOf, GetMapping, RestController } from '../../src/decorators/index.ts'
 import { component } from '../../src/ioc/index.ts'
+import { pathVariable } from '../../src/mvc/index.ts'
 import { serve } from '../node/serve.ts'
 
-/** What a compiler does for a class. */
+const parametersOf = (name) => (name === 'shop' ? [pathVariable('shop')] : [])
+
+/** What a compiler does for a class. The prefix `null` stands for `RestController()`. */
 const styles = {
   experimental(type, paths, prefix) {
-    for (const [name, path] of Object.entries(paths)) GetMapping(path)(type.prototype, name, {})
-    if (prefix !== undefined) RestController(prefix)(type)
+    for (const [name, path] of Object.entries(paths))
+      GetMapping(path, parametersOf(name))(type.prototype, name, {})
+    if (prefix !== undefined) RestController(prefix ?? undefined)(type)
   },
   standard(type, paths, prefix) {
     const metadata = Object.create(Object.getPrototypeOf(type)[Symbol.metadata] ?? null)
     for (const [name, path] of Object.entries(paths))
-      GetMapping(path)(type.prototype[name], { name, metadata })
-    if (prefix !== undefined) RestController(prefix)(type, { metadata })
+      GetMapping(path, parametersOf(name))(type.prototype[name], { name, metadata })
+    if (prefix !== undefined) RestController(prefix ?? undefined)(type, { metadata })
     Reflect.defineProperty(type, Symbol.metadata, { value: metadata })
   },
 }
@@ -41,10 +47,7 @@ describe.each(Object.entries(styles))('with %s decorators', (_, decorate) => {
     decorate(Drafts, { remove: '/all' })
     decorate(Users, { count: '/size' }, '/users')
     decorate(Admins, {}, '/admins')
-    const beans = [Users, Admins].flatMap((type) => [
-      component(type, [], { primary: type === Users }),
-      controllerOf(type),
-    ])
+    const beans = [Users, Admins].flatMap((type) => [component(type), controllerOf(type)])
     const { ask } = await serve([], { beans })
     const paths = ['/users/list', '/users/size', '/users/count', '/users/all', '/admins/list']
     const replies = await Promise.all(paths.map((path) => ask(`GET ${path}`)))
@@ -53,8 +56,93 @@ describe.each(Object.entries(styles))('with %s decorators', (_, decorate) => {
       'count',
       404,
       404,
-      404,
+      'Admins',
     ])
+  })
+
+  /** A controller at `/base`, and a subclass for each of the given decorations. */
+  function family(prefix, ...subclasses) {
+    class Base {
+      list() {
+        return `${this.constructor.name} list`
+      }
+      shop(shop) {
+        return shop
+      }
+    }
+    decorate(Base, { list: '/list', ...(prefix.includes('{') && { shop: '/shop' }) }, prefix)
+    const types = subclasses.map(([paths, own], at) => {
+      const type = class extends Base {
+        own() {
+          return `${this.constructor.name} own`
+        }
+      }
+      Reflect.defineProperty(type, 'name', { value: `Sub${at}` })
+      if (paths !== undefined) decorate(type, paths, own)
+      return type
+    })
+    return [Base, ...types]
+  }
+  async function replies(beans, paths) {
+    const { ask } = await serve([], { beans })
+    const all = await Promise.all(paths.map((path) => ask(`GET ${path}`)))
+    return all.map(({ status, body }) => (status === 200 ? body : status))
+  }
+  const beansOf = (types) => types.flatMap((type) => [component(type), controllerOf(type)])
+
+  test.each([
+    ['another prefix', [{}, '/sub'], { '/sub/list': 'Sub0 list', '/base/list': 'Base list' }],
+    ['the same prefix', [{ own: '/own' }, '/base'], { '/base/list': 'Base list' }],
+    ['an empty prefix', [{}, ''], { '/list': 'Sub0 list' }],
+    ['a new mapping', [{ list: '/all' }, '/sub'], { '/sub/all': 'Sub0 list', '/sub/list': 404 }],
+    ['another method at the path', [{ own: '/list' }, '/sub'], { '/sub/list': 'Sub0 own' }],
+    [
+      'no prefix',
+      [{ own: '/own' }, null],
+      { '/base/own': 'Sub0 own', '/own': 'Sub0 own', '/list': 404 },
+    ],
+    ['no decorator', [{ own: '/own' }], { '/base/own': 'Sub0 own', '/own': 404 }],
+  ])('a controller starts beside a subclass with %s', async (_, subclass, expected) => {
+    const heard = warnings()
+    const beans = beansOf(family('/base', subclass).toReversed())
+    expect(await replies(beans, Object.keys(expected))).toEqual(Object.values(expected))
+    expect(heard).toEqual([])
+  })
+
+  test('of two subclasses that inherit one route, the first serves it with a warning', async () => {
+    const heard = warnings()
+    const beans = beansOf(family('/base', [], [{}, null]).slice(1))
+    expect(await replies(beans, ['/base/list'])).toEqual(['Sub0 list'])
+    expect(heard).toEqual([expect.stringContaining('Sub1')])
+  })
+
+  test('two routes that are not inherited still conflict', async () => {
+    const beans = beansOf(family('/base', [{ own: '/list' }, '/base']))
+    await expect(replies(beans, [])).rejects.toMatchObject({ cause: expect.any(SyntaxError) })
+  })
+
+  test('a route that needs a variable of the former prefix is left out with a warning', async () => {
+    const heard = warnings()
+    const beans = beansOf(family('/{shop}', [{}, '/a/b'], [{}, '/c/{shop}']))
+    expect(await replies(beans, ['/a/b/list', '/a/b/shop', '/c/d/shop'])).toEqual([
+      'Sub0 list',
+      404,
+      'd',
+    ])
+    expect(heard).toEqual([expect.stringContaining('Sub0')])
+  })
+
+  test('a scan finds the subclasses that are components', async () => {
+    const [, Bean, Plain] = family('/base', [{ own: '/own' }], [{ own: '/plain' }])
+    Component()(Bean)
+    const scanner = new ComponentScanner({
+      stat: async () => ({ type: 'file', id: 'module' }),
+      list: async () => [],
+      isComponent: () => true,
+      load: async () => ({ Bean, Plain, Again: Bean }),
+    })
+    const paths = ['/base/own', '/base/plain']
+    expect(await replies(await scanner.doScan('module'), paths)).toEqual(['Sub0 own', 404])
   })
 })
 
