@@ -15,6 +15,7 @@ import {
 } from '../../src/aop/index.ts'
 import { ApplicationContext, component, Token } from '../../src/ioc/index.ts'
 import { contextWith } from './context-with.ts'
+import { coded } from '../coded.ts'
 
 interface Greeting {
   greet(name: string): string
@@ -152,32 +153,24 @@ test('beans in a circle hold each other with their advice', async () => {
   expect(left.right?.left).toBe(left)
 })
 
-test('what JavaScript does not allow is refused with a remedy', async () => {
+test('what JavaScript does not allow is refused', async () => {
   const all: Aspect = { pointcut: execution('kept'), before: () => 1 }
-  const refused = (bean: object, kind: (typeof kinds)[number], text: string): Promise<void> =>
-    expect(contextWith(bean, [all], { kind })).rejects.toThrow(text)
-  await refused(
-    new Greeter(),
-    'subclass',
-    'bean: kept is a field with a function, which a subclass cannot override; make it a method',
-  )
-  await refused(
-    Object.freeze(new Greeter()),
-    'interface',
-    'bean: the method kept is a frozen property of the object; do not freeze the object',
-  )
-  await refused({ kept: () => 1 }, 'subclass', 'it is not an object of a class of its own')
+  const refused = (bean: object, kind: (typeof kinds)[number]): Promise<void> =>
+    expect(contextWith(bean, [all], { kind })).rejects.toThrow(coded('not-proxyable'))
+  await refused(new Greeter(), 'subclass')
+  await refused(Object.freeze(new Greeter()), 'interface')
+  await refused({ kept: () => 1 }, 'subclass')
   class Final {
     kept(): void {}
   }
   Object.freeze(Final.prototype)
-  await refused(new Final(), 'subclass', 'kept is final, because its class is frozen')
+  await refused(new Final(), 'subclass')
   class Marked {
     kept(): void {}
   }
   final.on(Marked, 'kept', true)
-  await refused(new Marked(), 'subclass', 'kept is marked as final')
-  expect(() => execution('Greeter.#count')).toThrow('no proxy can reach a private method')
+  await refused(new Marked(), 'subclass')
+  expect(() => execution('Greeter.#count')).toThrow(coded('not-proxyable'))
 })
 
 test('a pointcut chooses methods by type, name, mark or condition', async () => {

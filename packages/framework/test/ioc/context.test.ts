@@ -26,6 +26,7 @@ import {
   Token,
   WorkScope,
 } from '../../src/ioc/index.ts'
+import { coded } from '../coded.ts'
 
 const NUMBER = new Token<number>('number')
 const LOG = new Token<string[]>('log')
@@ -149,7 +150,7 @@ describe('refresh', () => {
       'early destroyed',
       'late destroyed',
     ])
-    expect(() => context.getBean(Server, 'early')).toThrow('its scope has ended')
+    expect(() => context.getBean(Server, 'early')).toThrow(coded('closed'))
   })
 
   test('can be ended from within, and starts nothing after that', async () => {
@@ -177,7 +178,7 @@ describe('refresh', () => {
     const context = new ApplicationContext({
       beans: [existing(Lifecycle, late), serverIn(log, 'next', 2)],
     })
-    await expect(context.refresh()).rejects.toThrow('it was closed before it had started')
+    await expect(context.refresh()).rejects.toThrow(coded('closed'))
     expect(log).toEqual([
       'next made',
       'next in ApplicationContext',
@@ -189,7 +190,7 @@ describe('refresh', () => {
   test('is refused after close', async () => {
     const context = new ApplicationContext({})
     await context.close()
-    await expect(context.refresh()).rejects.toThrow('make a new one')
+    await expect(context.refresh()).rejects.toThrow(coded('closed'))
   })
 
   test('a bean that closes its own container while it is made hears that this cannot end', async () => {
@@ -198,9 +199,9 @@ describe('refresh', () => {
       await context.close()
       return 1
     })
-    await expect(started({ beans: [closing] })).rejects.toThrow(
-      'it closes its container while it is being created',
-    )
+    await expect(started({ beans: [closing] })).rejects.toMatchObject({
+      cause: { code: 'in-creation' },
+    })
   })
 })
 
@@ -307,8 +308,10 @@ test('a property comes from the first source that has it, and can be read by a b
   expect([environment.hasProfile('live'), environment.hasProfile('test')]).toEqual([true, false])
   const asked = (name: string) =>
     started({ parent, beans: [beanMethod(NUMBER, [property(name, Number)], (value) => value)] })
-  await expect(asked('missing')).rejects.toThrow('number → missing: no source has this property')
-  await expect(asked('server.host')).rejects.toThrow('"here" is not a number')
+  await expect(asked('missing')).rejects.toThrow(
+    coded('no-such-property', { path: ['number', 'missing'] }),
+  )
+  await expect(asked('server.host')).rejects.toThrow(coded('invalid-property'))
 })
 
 test('a text is found in the nearest language, and its values are filled in', async () => {
@@ -326,7 +329,7 @@ test('a text is found in the nearest language, and its values are filled in', as
     say('bye', 'zh-TW'),
     say('bye', 'zh'),
   ]).toEqual(['你好 Ada', 'hello Ada', '再見', 'bye'])
-  expect(() => say('toString', 'de')).toThrow('toString: there is no message for de')
+  expect(() => say('toString', 'de')).toThrow(coded('no-such-message'))
 })
 
 test('a context sees the beans above it, and has its own scopes', async () => {

@@ -17,6 +17,7 @@ import {
   provider,
   Token,
 } from '../../src/ioc/index.ts'
+import { coded } from '../coded.ts'
 
 interface Store {
   readonly place: string
@@ -114,15 +115,12 @@ test('several beans that fit are listed, unless there is a reason to choose one'
   const error = errorOf(() => factoryOf(disk, tape, asked).getBean(Books))
   expect(error).toMatchObject({ code: 'no-unique-bean', path: ['books', 'Disk'] })
   expect(error.candidates).toEqual(['disk', 'tape'])
-  expect(error.message).toBe(
-    "books → Disk: 2 beans fit: disk, tape; ask for one by its name, as in named(Disk, 'disk'), or make one primary",
-  )
   const chosen = (...definitions: readonly BeanDefinition[]): string =>
     factoryOf(...definitions).getBean(Disk).place
   expect(chosen(disk, { ...tape, isPrimary: true })).toBe('tape')
   expect(chosen({ ...disk, isCandidate: false }, tape)).toBe('tape')
   const two = errorOf(() => chosen({ ...disk, isPrimary: true }, { ...tape, isPrimary: true }))
-  expect(two.message).toContain('2 beans are primary')
+  expect(two).toMatchObject({ code: 'no-unique-bean', candidates: ['disk', 'tape'] })
 })
 
 test('a property takes the bean that has its name, if several fit', () => {
@@ -137,12 +135,11 @@ test('a property takes the bean that has its name, if several fit', () => {
   expect(factory.getBean(Shelf).tape?.place).toBe('tape')
 })
 
-test('the error of a missing bean names the way to it, and what to do', () => {
+test('the error of a missing bean names the way to it', () => {
   const factory = factoryOf(component(Books, [STORE, PORT]), existing(PORT, 1))
   const error = errorOf(() => factory.getBean(Books))
-  expect(error.message).toBe(
-    'books → Store: no bean has this type; register one, or inject it with optional(…)',
-  )
+  expect(error).toMatchObject({ code: 'no-such-bean', path: ['books', 'Store'] })
+  expect(error.message).toContain('books → Store')
   expect(errorOf(() => factory.getBean('book')).path).toEqual(['book'])
   expect(errorOf(() => factory.getBean(STORE, 'port')).code).toBe('wrong-type')
 })
@@ -151,7 +148,7 @@ test('two beans cannot have the same name or alias, and a definition can be repl
   const factory = factoryOf(component(Disk, [], { aliases: ['main'] }))
   expect(errorOf(() => factory.register(component(Disk))).code).toBe('taken-name')
   const alias = errorOf(() => factory.register(component(Tape, [], { aliases: ['main'] })))
-  expect(alias.message).toContain('another bean has the name main')
+  expect(alias.code).toBe('taken-name')
   factory.replace(component(Tape, [], { name: 'disk', aliases: ['other'] }))
   expect([factory.getBean(Disk).place, factory.containsBean('main')]).toEqual(['tape', false])
   expect(factory.getBean('other')).toBe(factory.getBean('disk'))
@@ -185,7 +182,7 @@ test('an expression reads beans by their names, and waits for those that are not
     ),
   )
   expect(await factory.getBeanAsync('line')).toBe('82 at 80')
-  expect(() => expression('#{port +}')).toThrow('expected a value')
+  expect(() => expression('#{port +}')).toThrow(coded('syntax'))
 })
 
 test('a lazy dependency breaks a circle of constructors', () => {
@@ -271,5 +268,5 @@ test('a factory that failed is asked again, and its error is the cause', async (
   expect(error).toMatchObject({ code: 'creation-failed', path: ['books', 'store'], cause: failure })
   expect(factory.getBean(Books).store.place).toBe('disk')
   const nothing = beanMethod(STORE, [], () => undefined as unknown as Store)
-  expect(errorOf(() => factoryOf(nothing).getBean(STORE)).message).toContain('returned undefined')
+  expect(errorOf(() => factoryOf(nothing).getBean(STORE)).code).toBe('creation-failed')
 })

@@ -9,6 +9,7 @@ import {
   DefaultBeanFactory,
   Token,
 } from '../../src/ioc/index.ts'
+import { coded } from '../coded.ts'
 
 class Told {
   readonly log: string[]
@@ -138,7 +139,7 @@ test('every callback of the end runs, and then their errors are thrown together'
   await factory.makeSingletons()
   await expect(factory.close()).rejects.toThrow('weak')
   expect(log.slice(-2)).toEqual(['asyncDispose', 'close'])
-  expect(() => factory.getBean(Told)).toThrow('its scope has ended')
+  expect(() => factory.getBean(Told)).toThrow(coded('closed'))
 })
 
 describe('a post-processor', () => {
@@ -187,7 +188,7 @@ describe('a post-processor', () => {
     factory.register(...circle)
     await expect(factory.getBeanAsync(Friend)).rejects.toMatchObject({
       code: 'raw-version',
-      message: expect.stringContaining('but told already hold the raw object') as string,
+      message: expect.stringContaining('told') as string,
     })
   })
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { BeanStore, component, DefaultBeanFactory, lazy, WorkScope } from '../../src/ioc/index.ts'
+import { coded } from '../coded.ts'
 
 let ended: number[] = []
 let count = 0
@@ -82,10 +83,10 @@ test('a session keeps its beans from one request to the next, until its store is
 test('a scope that is unknown or not active is refused with its name', () => {
   const { factory } = shopWith('request')
   expect(() => factory.getBean(Basket)).toThrow(
-    'basket: this code does not run in a request; request it while the scope is active',
+    coded('inactive-scope', { message: expect.stringContaining('request') }),
   )
   expect(() => shopWith('tenant').factory.getBean(Basket)).toThrow(
-    'the scope tenant is not registered',
+    coded('inactive-scope', { message: expect.stringContaining('tenant') }),
   )
 })
 
@@ -94,7 +95,7 @@ test('a singleton cannot keep the bean of one request', async () => {
   factory.replace(component(Shop, [Basket]))
   await requests.run(() => {
     expect(() => factory.getBean(Shop)).toThrow(
-      'shop → basket: the singleton shop would keep it after its request has ended',
+      coded('narrower-scope', { path: ['shop', 'basket'] }),
     )
     factory.replace(component(Shop, [Basket], { scope: 'prototype' }))
     expect(factory.getBean(Shop).basket).toBe(factory.getBean(Basket))

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { Aspect, autoProxyCreator, execution, within } from '../../src/aop/index.ts'
 import { annotationConfig, PostConstruct, PreDestroy } from '../../src/decorators/index.ts'
 import * as ioc from '../../src/ioc/index.ts'
+import { coded } from '../coded.ts'
 
 const { ApplicationContext, beanMethod, component, Lifecycle, Token } = ioc
 
@@ -109,5 +110,5 @@ test.for(['interface', 'subclass'] as const)(
 )
 
 test("a pointcut in AspectJ's syntax is refused, because it would match nothing", () => {
-  expect(() => execution('* Orders.place(..)')).toThrow('as in Orders.place')
+  expect(() => execution('* Orders.place(..)')).toThrow(coded('not-proxyable'))
 })

@@ -65,7 +65,7 @@ test('all definitions that the modules of a folder export are found once, in the
 })
 
 test('a folder that is not there, and a module that fails, are not hidden', async () => {
-  await expect(componentScan(join(folder, 'nothing'))).rejects.toThrow('no such file')
+  await expect(componentScan(join(folder, 'nothing'))).rejects.toMatchObject({ code: 'ENOENT' })
   const all = componentScan(folder, { isComponent: (path) => path.endsWith('a.test.mjs') })
   await expect(all).rejects.toThrow('a test must not be imported')
 })

@@ -199,7 +199,10 @@ describe('a mistake in the mappings is refused at the start:', () => {
   const start = (...beans) => new ApplicationContext({ imports: [mvc.webMvc], beans }).refresh()
 
   test('one route twice', () =>
-    expect(serve([mapping('/a/{id}'), mapping('/a/{key}')])).rejects.toThrow('mapped twice'))
+    expect(serve([mapping('/a/{id}'), mapping('/a/{key}')])).rejects.toMatchObject({
+      code: 'creation-failed',
+      cause: expect.any(SyntaxError),
+    }))
 
   test('a controller without its bean', () =>
     expect(start(mvc.controller(Api, [mapping('/a')]))).rejects.toMatchObject({

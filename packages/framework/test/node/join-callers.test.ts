@@ -10,6 +10,7 @@ import {
 import { joinCallers } from '../../src/services/index.ts'
 import { Transactions } from '../../src/transactions/index.ts'
 import { serve } from './serve.ts'
+import { coded } from '../coded.ts'
 
 /** Serves one handler in a caller's transaction. `begun` counts the transactions of the service's own. */
 async function joined(handlerOf, beansOf = () => []) {
@@ -103,7 +104,9 @@ test.each([
 )
 
 test('a path for orders that no request can have is refused', () => {
-  expect(() => joinCallers(service, new Transactions({}), 'lockstep')).toThrow('orderPath')
+  expect(() => joinCallers(service, new Transactions({}), 'lockstep')).toThrow(
+    coded('invalid-option'),
+  )
 })
 
 test('a web stream that waits is cancelled when the caller leaves', async () => {

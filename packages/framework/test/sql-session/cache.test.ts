@@ -13,6 +13,7 @@ import {
   serializedCache,
   weakCache,
 } from '../../src/sql-session/index.ts'
+import { coded } from '../coded.ts'
 
 /** A cache beside a list whose eldest entry comes first. */
 function evictsLikeList(decorate: typeof lruCache, isRenewedByUse: boolean) {
@@ -49,7 +50,7 @@ test.each([
   expect(
     (await fc.check(evictsLikeList(decorate, !isRenewed), { seed: 1, endOnFailure: true })).failed,
   ).toBe(true)
-  expect(() => decorate(perpetualCache(), 0)).toThrow('at least 1')
+  expect(() => decorate(perpetualCache(), 0)).toThrow(coded('invalid-option'))
 })
 
 test('by default a cache keeps the 1,024 results that were used last', async () => {

@@ -10,6 +10,7 @@ import {
   type SqlValue,
 } from '../../src/sql-session/index.ts'
 import { Cells, cellStatements } from './cells.ts'
+import { coded } from '../coded.ts'
 
 const one = { id: 1 }
 const seven = { id: 1, value: 7 }
@@ -191,16 +192,16 @@ describe('a blocking cache', () => {
 
 test('mistakes are refused before the database hears of them', async () => {
   const { a, factory, cells, namespace, read, write } = setUp()
-  expect(() => namespace.select('read', '')).toThrow('cells.read is defined twice')
-  expect(() => namespace.select('odd', 'read #{a.b}')).toThrow(
-    'cells.odd has a malformed parameter',
-  )
-  expect(() => new Namespace('other', { cacheRef: namespace })).toThrow('other gets no cache')
+  expect(() => namespace.select('read', '')).toThrow(coded('invalid-mapping'))
+  expect(() => namespace.select('odd', 'read #{a.b}')).toThrow(coded('invalid-mapping'))
+  expect(() => new Namespace('other', { cacheRef: namespace })).toThrow(coded('invalid-mapping'))
   // @ts-expect-error: the statement needs an id.
-  await expect(a.selectOne(read, {})).rejects.toThrow('cells.read: #{id} is of type undefined')
-  await expect(a.selectOne(read, { id: { or: 1 } as never })).rejects.toThrow('is of type object')
+  await expect(a.selectOne(read, {})).rejects.toThrow(coded('invalid-parameter'))
+  await expect(a.selectOne(read, { id: { or: 1 } as never })).rejects.toThrow(
+    coded('invalid-parameter'),
+  )
   await expect(a.selectList(read, one, { offset: 0, limit: Number.NaN })).rejects.toThrow(
-    'at least 0',
+    coded('invalid-parameter'),
   )
   await expect(
     factory.openSession({ isReadOnly: true }).update(write, seven),

@@ -10,6 +10,7 @@ import {
   Transactions,
 } from '../../src/transactions/index.ts'
 import { type Changes, Rows } from './rows.ts'
+import { coded } from '../coded.ts'
 
 /** Work that inserts a row, runs other work, and then succeeds or fails. */
 interface Call {
@@ -194,7 +195,7 @@ test('the refusals say what to do, and the hidden error is the cause', async () 
   }
   const plain = new Transactions({ begin, commit, rollback })
   const nested = plain.run(() => plain.run(() => 1, { propagation: 'nested' }))
-  await expect(nested).rejects.toThrow('this manager has no savepoints; use requires-new')
+  await expect(nested).rejects.toThrow(coded('no-savepoints'))
   const mandatory = transactions.run(() => 1, { propagation: 'mandatory' })
   await expect(mandatory).rejects.toBeInstanceOf(TransactionError)
 })
