@@ -91,7 +91,7 @@ export class RaftLog implements DecisionLog {
     const store = this.#options.store.try
     const known = valueOf(await store.keyValue(this.#incarnationsKey))
     const incarnations = parseIncarnations(known?.value)
-    const incarnation = nextIncarnation(incarnations.at(-1), this.#options.clock ?? systemClock)
+    const incarnation = drawIncarnation(incarnations, this.#options.clock ?? systemClock)
     const value = JSON.stringify([...incarnations, incarnation].slice(-incarnationsMax))
     // Each new incarnation writes the lease. So an unchanged lease means unchanged incarnations.
     const written = valueOf(
@@ -168,13 +168,13 @@ export class RaftLog implements DecisionLog {
 }
 
 /**
- * Incarnations count upwards from a random number. Otherwise two applications with one coordinator name would
- * give their transactions the same names, and roll back each other's branches in a service that they share.
+ * Each incarnation is random. A counter would repeat transaction ids after the store was restored from a backup,
+ * and in two applications with one coordinator name. Participants would take new branches for ones that have ended.
  */
-function nextIncarnation(last: string | undefined, clock: Clock): string {
-  const number = Number(last?.slice(1) ?? 0)
-  if (number >= drawnMin) return `r${number + 1}`
-  return `r${drawnMin + Math.floor(drawOf(clock, 'life') * 2 ** 42)}`
+function drawIncarnation(known: readonly string[], clock: Clock): string {
+  let number = drawnMin + Math.floor(drawOf(clock, 'life') * 2 ** 42)
+  while (known.includes(`r${number}`)) number++
+  return `r${number}`
 }
 
 function valueOf<Value>(outcome: Outcome<Value>): Value {

@@ -69,6 +69,17 @@ describe('a decision log in a cluster of Raft', () => {
     expect(new Set(lives).size).toBe(3)
   })
 
+  test('a store that has lost its latest writes gives no incarnation a second time', async () => {
+    const [store, key] = [storeOf(), `lockstep/tx/${name}/lives`]
+    await logOf().begin()
+    const backup = await store.keyValue(key)
+    const lost = await logOf().begin()
+    await store.put(key, backup.value)
+    const next = await logOf().begin()
+    expect(next.lives).toEqual(lost.lives)
+    expect(next.life).not.toBe(lost.life)
+  })
+
   test('does not call off a decision that the next life may know', async () => {
     const store = storeOf().try
     let isLost = false
