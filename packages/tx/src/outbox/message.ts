@@ -11,7 +11,7 @@ export interface OutgoingMessage {
   /** Identifies the event, such as `order 17 paid`. With the topic, it is the deduplication key. */
   readonly id: string
   readonly topic: string
-  /** Any JSON, with at most 1 MiB. */
+  /** Any JSON, with at most 1,048,576 characters. One outside of ASCII is stored in six bytes. */
   readonly body: unknown
 }
 

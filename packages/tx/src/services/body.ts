@@ -1,4 +1,5 @@
 import { platform } from '@lockstep/process/internal'
+import { textBytes } from '@lockstep/process/validation'
 import { ServiceError } from './service-error.ts'
 import { bodyLengthMax } from './wire.ts'
 
@@ -29,9 +30,10 @@ export async function tokenIn(body: unknown): Promise<string> {
 /** Reads ASCII. An oversized stream stays open, or the connection would close before the refusal is sent. */
 async function textOf(stream: AsyncIterable<Uint8Array | string>): Promise<string> {
   const chunks = stream[Symbol.asyncIterator]()
-  let text = ''
+  let [text, bytes] = ['', 0]
   for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
-    if (text.length + next.value.length > bodyLengthMax) throw tooLarge()
+    bytes += typeof next.value === 'string' ? textBytes(next.value) : next.value.length
+    if (bytes > bodyLengthMax) throw tooLarge()
     text += typeof next.value === 'string' ? next.value : asText(next.value)
   }
   return text
@@ -44,7 +46,7 @@ export function asText(bytes: Uint8Array): string {
 }
 
 function parsed(text: string): unknown {
-  if (text.length > bodyLengthMax) throw tooLarge()
+  if (textBytes(text) > bodyLengthMax) throw tooLarge()
   try {
     return JSON.parse(text)
   } catch {

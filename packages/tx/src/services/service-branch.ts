@@ -3,6 +3,7 @@ import { messageOf } from '@lockstep/process/async'
 import { randomId } from '../core/jitter.ts'
 import type { Branch, BranchEnd, BranchOptions } from '../core/resource.ts'
 import { transactionOf } from '../core/transaction-id.ts'
+import { asciiJson } from '../core/stored-value.ts'
 import { transactionOver, TxError } from '../core/tx-error.ts'
 import type { ServiceRules } from './rules.ts'
 import { type Key, messageIn } from './token.ts'
@@ -148,7 +149,7 @@ export class ServiceBranch<Session> implements Branch<Session> {
       )
     if (
       action === 'accept' &&
-      JSON.stringify([...this.#branches, ...branches]).length > branchesLengthMax
+      asciiJson([...this.#branches, ...branches]).length > branchesLengthMax
     ) {
       const text = `the transaction has too many branches in '${name}'. Do more work in each call`
       refusal ??= new TxError('invalid-option', text)

@@ -5,6 +5,7 @@ import { labRules, type WithLabRules } from '../core/lab-rules.ts'
 import type { Branch, BranchEnd, BranchKey, BranchOptions, Resource } from '../core/resource.ts'
 import { readStored } from '../core/stored-value.ts'
 import { coordinatorOf, transactionOf } from '../core/transaction-id.ts'
+import { asciiJson } from '../core/stored-value.ts'
 import { TxError } from '../core/tx-error.ts'
 import { type ServiceRules, soundServiceRules } from './rules.ts'
 import { newScan, type Scan } from './scans.ts'
@@ -76,7 +77,7 @@ export class ServiceResource<Session> implements Resource<Session> {
       send: (branches) =>
         this.#send({ do: 'end', branches, ms: this.#timeoutMs }, endResponseSchema),
       sizeOf: (branchDecision) =>
-        Math.max(JSON.stringify(branchDecision).length, branchesLengthMax / itemsMax),
+        Math.max(asciiJson(branchDecision).length, branchesLengthMax / itemsMax),
       sizeMax: branchesLengthMax,
       waitMs: batchWaitMs,
       clock,

@@ -18,9 +18,9 @@ export const voteHeader = 'lockstep-vote'
 export const hopsMax = 8
 /** The maximum number of characters of a token in a header. Node accepts 16 KiB for all headers together. */
 export const headerLengthMax = 8_000
-/** The maximum length of a phase-two request or its response. */
+/** The maximum size in bytes of a phase-two request or its response. */
 export const bodyLengthMax = 65_536
-/** The maximum JSON length of one transaction's branches in one service. They must fit into one request. */
+/** The maximum size, as JSON in ASCII, of one transaction's branches in one service. They must fit into one request. */
 export const branchesLengthMax = 32_768
 /** The maximum number of branches in one response to `list`. */
 export const pageMax = 200
