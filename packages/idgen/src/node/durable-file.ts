@@ -1,6 +1,7 @@
+import { existsSync } from 'node:fs'
 import { mkdir, open, readFile, rename } from 'node:fs/promises'
 import { platform } from 'node:os'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 
 /** Reads a text file. Returns `undefined` if the file does not exist. */
 export async function readIfExists(path: string): Promise<string | undefined> {
@@ -14,7 +15,7 @@ export async function readIfExists(path: string): Promise<string | undefined> {
 export async function writeDurably(path: string, text: string): Promise<void> {
   const directory = dirname(path)
   const temporary = `${path}.new`
-  await mkdir(directory, { recursive: true })
+  await makeDirectory(resolve(directory))
   const file = await open(temporary, 'w')
   try {
     await file.writeFile(text)
@@ -24,6 +25,14 @@ export async function writeDurably(path: string, text: string): Promise<void> {
   }
   await rename(temporary, path)
   await syncDirectory(directory)
+}
+
+/** A new directory is durable only once its parent is synced. Without it, a synced file in it can vanish. */
+async function makeDirectory(path: string): Promise<void> {
+  if (existsSync(path) || dirname(path) === path) return
+  await makeDirectory(dirname(path))
+  await mkdir(path, { recursive: true })
+  await syncDirectory(dirname(path))
 }
 
 /** The rename is durable only after this. */
