@@ -116,12 +116,13 @@ async function onWorkers(
   const { name, id, plan } = campaign
   return NoticeBoard.use(url, name, async (board) => {
     const posted = await board.read()
-    if (posted !== undefined && posted.id !== id && !posted.hasEnded) {
-      if (!replaces) {
+    if (posted !== undefined && posted.id !== id) {
+      if (!posted.hasEnded && !replaces) {
         throw new UsageError(
           `This Redis has another campaign called '${name}'. Choose another --name, or end it with --replace.`,
         )
       }
+      // A campaign that has ended still has its jobs if its coordinator crashed just after the notice.
       await board.end(posted)
     }
     let notice: Notice = { id, plan, hasEnded: false }

@@ -170,6 +170,30 @@ describe.skipIf(!hasServer('redis') || !hasServer('postgres'))('over Redis', () 
     })
   })
 
+  test('a new campaign removes the jobs that a crash left after the end of the last one', async ({
+    onTestFinished,
+  }) => {
+    const client = new Redis(redis.url)
+    onTestFinished(() => client.disconnect())
+    const line = `start LAB ${at('left')} --runs 6 --range 6 --replace`
+    const first = campaign(line)
+    const notice = await vi.waitUntil(
+      async () => JSON.parse(String(await client.get('lockstep:campaign:left'))),
+      patience,
+    )
+    const jobs = () => client.keys(`*${notice.id}:range-0`)
+    await vi.waitFor(async () => expect(await jobs()).not.toEqual([]), patience)
+    first.child.kill('SIGKILL')
+    await first.finished
+    await client.set('lockstep:campaign:left', JSON.stringify({ ...notice, hasEnded: true }))
+    campaign(line)
+    await vi.waitFor(
+      async () => expect(await client.get('lockstep:campaign:left')).not.toContain(notice.id),
+      patience,
+    )
+    expect(await jobs()).toEqual([])
+  })
+
   test('a Redis Cluster of one shard runs a campaign, and a missing right ends one', async ({
     onTestFinished,
   }) => {

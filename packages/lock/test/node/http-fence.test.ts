@@ -138,4 +138,11 @@ describe('a fence in an HTTP server', () => {
     expect(await ask(1, 'c', '/c')).toMatchObject({ status: 503, body: /further resource/ })
     expect(await ask(2, 'a', '/a')).toMatchObject({ status: 200 })
   })
+
+  test('counts resources that have seen only the token 0 too', async () => {
+    await stop()
+    await start({ resourcesMax: 1 })
+    expect(await ask(0, 'a', '/a')).toMatchObject({ status: 200 })
+    expect(await ask(0, 'b', '/b')).toMatchObject({ status: 503 })
+  })
 })

@@ -126,7 +126,9 @@ export class HttpFence {
     const known = this.#gates.get(resource)
     if (known !== undefined) return known
     const highest = this.#log.highest(resource)
-    if (highest === 0 && this.#log.size >= this.#resourcesMax) return undefined
+    // The token 0 gets a gate and no record.
+    const count = Math.max(this.#log.size, this.#gates.size)
+    if (highest === 0 && count >= this.#resourcesMax) return undefined
     const gate = new Gate(highest)
     this.#gates.set(resource, gate)
     return gate
