@@ -29,6 +29,13 @@ const list = (offset: number): Step => ({
   outcome: 'ok',
 })
 
+/** One call after the other. Unless a step says otherwise, it goes to n0, and only the last one is final. */
+const callsOf = (steps: readonly Step[]): readonly Call[] =>
+  steps.map((step, id) => {
+    const times = { invokedAt: 2 * id, endedAt: 2 * id + 1, isFinal: id === steps.length - 1 }
+    return { ...times, id, client: 'c1', node: 'n0', why: undefined, ...step }
+  })
+
 const [sends, all] = [[send(1, 3), send(2, 7)], poll(0, '3:1 7:2')] as const
 
 test.for([
@@ -56,9 +63,24 @@ test.for([
   ],
   ['a final poll without a reply', [send(1, 0), send(2, 1, 'info')], /^Unknown/],
 ] as const)('%s is judged', ([, steps, said]) => {
-  const calls = steps.map((step, id): Call => {
-    const times = { invokedAt: 2 * id, endedAt: 2 * id + 1, isFinal: id === steps.length - 1 }
-    return { ...step, ...times, id, client: 'c1', node: 'n0', why: undefined }
+  expect(checkLogs(callsOf(steps)).text).toMatch(said)
+})
+
+test.for([
+  ['n0', ['3:1', '3:1 7:2']],
+  ['n1', ['3:1 7:2', '3:1']],
+] as const)('a message that only %s has lost is found', ([node, finals]) => {
+  const polls = finals.map((pairs, at) => ({ ...poll(0, pairs), node: `n${at}`, isFinal: true }))
+  expect(checkLogs(callsOf([...sends, ...polls]))).toMatchObject({
+    is: 'violated',
+    operations: [1, node === 'n0' ? 2 : 3],
   })
-  expect(checkLogs(calls).text).toMatch(said)
+})
+
+test.for([
+  ['info', 'holds'],
+  ['fail', 'violated'],
+] as const)('a listing of a commit with the outcome %s: %s', ([outcome, is]) => {
+  const steps = [...sends, { ...commit(7), outcome }, list(7), all]
+  expect(checkLogs(callsOf(steps)).is).toBe(is)
 })

@@ -5,6 +5,7 @@ import { progressBytesMax, progressText, readProgress } from '../app/progress-fi
 import { saveFile } from '../app/save-file.ts'
 import { download } from '../parts/download.tsx'
 import { Link } from '../parts/link.tsx'
+import { applyChange, changeByImport } from '../review/answers.ts'
 import { texts } from '../texts.ts'
 
 const questions = download(() => import('../review/questions.ts'))
@@ -22,18 +23,15 @@ export function Progress(): JSX.Element {
     }
     saveFile('lockstep-progress.json', progressText(progress), 'application/json')
   }
-  /** Merges imported progress. Local answers win conflicts. */
   const load = async (file: File): Promise<void> => {
     const text = file.size > progressBytesMax ? '' : await file.text().catch(() => '')
     const progress = readProgress(text)
     if (progress === undefined)
       return model.notices.show(texts.course.notProgress(file.name), 'error')
-    const isNew = (id: string): boolean => !right.ids().has(id) && !wrong.ids().has(id)
     const count = (): number => finished.ids().size + right.ids().size + wrong.ids().size
     const before = count()
     finished.add(...progress.finished)
-    wrong.add(...progress.wrong.filter(isNew))
-    right.add(...progress.right.filter(isNew))
+    applyChange(answered, changeByImport({ right: right.ids(), wrong: wrong.ids() }, progress))
     model.notices.show(count() > before ? texts.course.imported : texts.course.nothingNew)
   }
   const done = (): number => coreLessons.filter((id) => finished.ids().has(id)).length

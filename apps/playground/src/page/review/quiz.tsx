@@ -3,6 +3,7 @@ import { useApp } from '../app/context.ts'
 import { Link } from '../parts/link.tsx'
 import { CodeText } from '../parts/prose.tsx'
 import { language, texts } from '../texts.ts'
+import { applyChange, changeByAnswer } from './answers.ts'
 import { MomentLink } from './moment-link.tsx'
 import { openQuestions, type ReviewQuestion } from './question.ts'
 
@@ -70,16 +71,14 @@ function Turn(props: {
   takesFocus: boolean
   next: () => void
 }): JSX.Element {
-  const { right, wrong } = useApp().answered
+  const { answered } = useApp()
   const { id, en } = props.question
   const words = () => props.question[language()]
-  const wasWrong = wrong.ids().has(id)
+  const wasWrong = answered.wrong.ids().has(id)
   const [chosen, setChosen] = createSignal<number>()
   const choose = (choice: number): void => {
     setChosen(choice)
-    right.remove(id)
-    wrong.remove(id)
-    ;(choice === 0 ? right : wrong).add(id)
+    applyChange(answered, changeByAnswer(id, choice === 0))
   }
   const stateOf = (choice: number): string | undefined => {
     if (chosen() === undefined) return undefined
