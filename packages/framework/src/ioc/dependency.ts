@@ -19,9 +19,7 @@ export interface Injector {
   /** Returns the names of all beans of a type, in their order. */
   namesOf(type: BeanType<unknown>): readonly string[]
   /** Returns the definitions of the container's own beans of a type. */
-  definitionsOf?(
-    type: BeanType<unknown>,
-  ): readonly {
+  definitionsOf?(type: BeanType<unknown>): readonly {
     readonly name: string
     readonly types: readonly BeanType<unknown>[]
     readonly isPrimary: boolean
