@@ -29,5 +29,5 @@ export const experiments: readonly TracedExperiment[] = [
 /** The experiments' texts, by language. */
 export const words: typeof patternWords = {
   en: { experiments: en },
-  zh: { experiments: zh, translations },
+  zh: { experiments: zh, translations, phrases: [] },
 }

@@ -41,5 +41,6 @@ export const words: Words = {
     glossary: glossaryZh,
     sentences: sentencesZh,
     translations,
+    phrases: [],
   },
 }

@@ -52,5 +52,6 @@ export const words: Words = {
     glossary: glossaryZh,
     sentences: sentencesZh,
     translations,
+    phrases: [],
   },
 }

@@ -60,5 +60,6 @@ export const words: { readonly en: PatternWords; readonly zh?: PatternWords } = 
       ...principlesZh,
     },
     translations,
+    phrases: [],
   },
 }

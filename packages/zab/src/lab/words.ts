@@ -37,5 +37,6 @@ export const words: Words = {
     glossary: glossaryZh,
     sentences: sentencesZh,
     translations,
+    phrases: [],
   },
 }

@@ -33,4 +33,5 @@ export const zh: AreaWords = {
   glossary,
   sentences,
   translations,
+  phrases: [],
 }

@@ -23,5 +23,6 @@ export const words: Words = {
     glossary: glossaryZh,
     sentences: sentencesZh,
     translations,
+    phrases: [],
   },
 }
