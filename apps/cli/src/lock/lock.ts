@@ -91,7 +91,10 @@ async function lock(
   let opened: OpenedLocks | undefined
   try {
     const { serverCheck: checksServer } = options
-    const connectOptions = { sessionMs: ttlMs, ...(checksServer !== undefined && { checksServer }) }
+    const connectOptions = {
+      sessionMs: ttlMs,
+      check: checksServer === undefined ? {} : { checksServer },
+    }
     opened = await orAborted(openWithRetry(address, connectOptions, deadlineMs), signal)
     const waitMs = Math.max(0, Math.round(deadlineMs - performance.now()))
     await opened.locks.using(resource, { ttlMs, waitMs, signal }, async (held) => {

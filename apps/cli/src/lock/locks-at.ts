@@ -16,7 +16,8 @@ export interface OpenedLocks {
 /** Connection options besides the address. */
 export interface ConnectOptions {
   readonly sessionMs: number
-  readonly checksServer?: boolean
+  /** Empty unless a flag has set it. */
+  readonly check: { readonly checksServer?: boolean }
 }
 
 /** Connects to a lock store and checks that it responds. Each client is loaded only when it is needed. */
@@ -30,10 +31,7 @@ export function openLocks(address: Address, connectOptions: ConnectOptions): Pro
   return open[address.kind](address, connectOptions)
 }
 
-async function openRedis(
-  { url, tls }: Address,
-  { sessionMs: _, ...check }: ConnectOptions,
-): Promise<OpenedLocks> {
+async function openRedis({ url, tls }: Address, { check }: ConnectOptions): Promise<OpenedLocks> {
   const { createClient } = await import('redis')
   let wasConnected = false
   const reconnectStrategy = (retries: number, cause: Error): number | Error =>
@@ -89,10 +87,7 @@ async function openZooKeeper(
   )
 }
 
-async function openPostgres(
-  { url }: Address,
-  { sessionMs: _, ...check }: ConnectOptions,
-): Promise<OpenedLocks> {
+async function openPostgres({ url }: Address, { check }: ConnectOptions): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
     new Client({ connectionString: url, connectionTimeoutMillis: responseTimeoutMs })

@@ -50,7 +50,9 @@ test.each([[[]], [[ApplicationListener]]])(
   async (provides) => {
     const calls: string[] = []
     const Store = new Token('Store')
-    class Sold {}
+    class Sold {
+      readonly count = 1
+    }
     class Shop {
       sell() {}
     }

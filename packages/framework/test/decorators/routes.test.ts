@@ -24,7 +24,7 @@ const styles = {
   },
 }
 
-describe.each(Object.entries(styles))('with %s decorators', (_, decorate) => {
+describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) => {
   test('a mapping belongs to its class, and to the controllers that extend it', async () => {
     class Drafts {
       remove = () => 'drafts'
@@ -50,8 +50,8 @@ describe.each(Object.entries(styles))('with %s decorators', (_, decorate) => {
     const beans = [Users, Admins].flatMap((type) => [component(type), controllerOf(type)])
     const { ask } = await serve([], { beans })
     const paths = ['/users/list', '/users/size', '/users/count', '/users/all', '/admins/list']
-    const replies = await Promise.all(paths.map((path) => ask(`GET ${path}`)))
-    expect(replies.map(({ status, body }) => (status === 200 ? body : status))).toEqual([
+    const answers = await Promise.all(paths.map((path) => ask(`GET ${path}`)))
+    expect(answers.map(({ status, body }) => (status === 200 ? body : status))).toEqual([
       'Users',
       'count',
       404,

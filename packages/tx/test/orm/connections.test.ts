@@ -242,7 +242,7 @@ describe('the pool for MySQL', () => {
   ])('in the zone %s takes the ORM’s zone %s: %s', async (own, timezone, isTaken) => {
     const heard = warnings()
     const { real } = await fakeMysql(own)
-    const query = vi.fn()
+    const query = vi.fn<(statement: object) => void>()
     real.pool.getConnection = (reply) => reply(null, { query, execute: query })
     const pool = mysqlOrmPool(real, 'db').module.createPool({ timezone, dateStrings: false })
     const [, connection] = await called((reply) => pool.getConnection(reply))

@@ -1,4 +1,4 @@
-/** Holds the rows of the manual's table of stores for Redis, etcd and ZooKeeper. */
+/** Holds the rows of the matrix of stores for Redis, etcd and ZooKeeper. */
 import { DatabaseSync } from 'node:sqlite'
 import { type RedisClient, redisDriver } from '@lockstep/drivers'
 import { redisLocks, redlockLocks } from '@lockstep/lock'
@@ -19,7 +19,7 @@ import {
 import { adopt } from '../../../src/redis/scripts.ts'
 import { warnings } from '../../../../../test/warnings.ts'
 import { type Connection, crossed, type Store } from './crossing.ts'
-import { promised, settingsOf } from './manual.ts'
+import { promised, settingsOf } from './matrix.ts'
 import { leased, strict, token } from './stores.ts'
 
 async function started(kind: ServerKind, settings: Record<string, string> = {}) {
@@ -48,7 +48,7 @@ async function overfill(cache: Redis): Promise<void> {
 }
 
 describe.skipIf(!hasServer('redis'))('Redis', () => {
-  test.for(settingsOf('Redis'))('with %s does what the manual says', async (setting) => {
+  test.for(settingsOf('Redis'))('with %s does what the matrix says', async (setting) => {
     const [name = '', value = ''] = setting.split(' ')
     const { server, crash } = await started('redis', { maxmemory: '4mb', [name]: value })
     const floor = await newFloor()
@@ -171,7 +171,7 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
   })
 })
 
-test.skipIf(!hasServer('etcd'))('etcd does what the manual says', async () => {
+test.skipIf(!hasServer('etcd'))('etcd does what the matrix says', async () => {
   const { server, crash } = await started('etcd')
   const stores: Record<string, Store<string>> = {
     EtcdWorkerLeases: (etcd) => leased(new EtcdWorkerLeases({ etcd, leaseMs: 600_000 })),
@@ -183,7 +183,7 @@ test.skipIf(!hasServer('etcd'))('etcd does what the manual says', async () => {
   )
 })
 
-test.skipIf(!hasServer('zookeeper'))('ZooKeeper does what the manual says', async () => {
+test.skipIf(!hasServer('zookeeper'))('ZooKeeper does what the matrix says', async () => {
   const { server, crash } = await started('zookeeper')
   const connect = () =>
     createZooKeeperClient(`127.0.0.1:${server.port}`, { sessionTimeout: 40_000 })

@@ -1,4 +1,4 @@
-/** Holds the rows of the manual's table of stores for the SQL databases. */
+/** Holds the rows of the matrix of stores for the SQL databases. */
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { mysqlDriver, type SqlClient, sqlDriver } from '@lockstep/drivers'
@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { DatabaseSequence, NativeSequence, postgresDatabase } from '../../../src/index.ts'
 import { warnings } from '../../../../../test/warnings.ts'
 import { type Connection, crossed } from './crossing.ts'
-import { promised, settingsOf } from './manual.ts'
+import { promised, settingsOf } from './matrix.ts'
 import { createTables, strict, tables, token } from './stores.ts'
 
 const refusedFor = (text: string) => ({
@@ -113,7 +113,7 @@ describe.skipIf(!hasServer('postgres') || !hasServer('pgbouncer'))('PostgreSQL',
         })
       : postgresLocks({ ...strict, database })
 
-  test.for(settingsOf('PostgreSQL'))('with %s does what the manual says', async (setting) => {
+  test.for(settingsOf('PostgreSQL'))('with %s does what the matrix says', async (setting) => {
     await set(setting)
     const stores = { ...ids, postgresLocks: (database: SqlClient) => token(locksOn(database)) }
     // Another transaction writes the record that reserves the next values, and does not flush it.
@@ -235,7 +235,7 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
       ),
   }
 
-  test.for(settingsOf('MariaDB'))('with %s does what the manual says', async (setting) => {
+  test.for(settingsOf('MariaDB'))('with %s does what the matrix says', async (setting) => {
     await set(setting)
     const crash = async () => {
       await server.kill()
@@ -280,7 +280,7 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
   })
 })
 
-test.for(settingsOf('SQLite'))('SQLite with %s does what the manual says', (setting) =>
+test.for(settingsOf('SQLite'))('SQLite with %s does what the matrix says', (setting) =>
   inDirectory(async (directory) => {
     const lend: Connection<DatabaseSync> = (work) => {
       const client = new DatabaseSync(join(directory, 'ids.db'))

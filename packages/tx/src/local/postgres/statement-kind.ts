@@ -69,7 +69,7 @@ function nameOf({ text, tokenName, keywordKind }: ScanToken): readonly string[] 
 export const nameBytesMax = 63
 
 function truncated(name: string): string {
-  const characters = [...name.slice(0, nameBytesMax + 1)]
+  const characters = Array.from(name.slice(0, nameBytesMax + 1))
   while (textBytes(characters.join('')) > nameBytesMax) characters.pop()
   return characters.join('')
 }
