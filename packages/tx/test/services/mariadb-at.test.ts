@@ -1,6 +1,7 @@
 import { hasServer, usesMysql } from '@lockstep/servers'
 import { createPool, type Pool } from 'mysql2/promise'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
   LastResource,
@@ -290,6 +291,26 @@ describe.skipIf(usesMysql || !hasServer('mariadb'))('in MariaDB with undo record
           code: 'cannot-undo',
         })
         expect(await contents()).toEqual([{ total: 100, amount: 100 }])
+      })
+
+      test('a view or routine that the user cannot read runs with one warning', async () => {
+        await rows("create user modest@'127.0.0.1'")
+        await rows("grant select, references on far.* to modest@'127.0.0.1'")
+        await rows(
+          "grant select, insert, update, delete, execute, trigger on own.* to modest@'127.0.0.1'",
+        )
+        const modest = createPool(
+          fixture.server.url.replace(/\w+$/, 'own').replace('root@', 'modest@'),
+        )
+        onTestFinished(() => modest.end())
+        const [at, heard] = [mariadbAtResource(modest), warnings()]
+        for (const sql of ['select spend()', 'update near_view set amount = 0', 'select spend()'])
+          await undo(at, await promised(at, sql))
+        expect(await contents()).toEqual([{ total: 100, amount: 100 }])
+        expect(heard).toEqual([
+          expect.stringContaining('spend'),
+          expect.stringContaining('near_view'),
+        ])
       })
 
       test.each([

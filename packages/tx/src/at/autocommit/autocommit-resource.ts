@@ -36,7 +36,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
   readonly #options: AtOptions
   readonly #markers: Markers
   #catalog: { readonly found: Catalog; readonly until: Milliseconds } | undefined
-  #hasWarned = false
+  readonly #warnings = new Set<string>()
 
   /** `sessionOf` creates the session of a branch, which passes each statement to `execute`. */
   constructor(
@@ -87,6 +87,7 @@ export class AutocommitResource<Session> implements Resource<Session> {
       markers: this.#markers,
       catalog: await this.#recentCatalog(),
       freshCatalog: () => this.#freshCatalog(),
+      warnOnce: (text) => this.#warnOnce(text),
     })
     return {
       session: this.#sessionOf(statements.execute),
@@ -185,12 +186,16 @@ export class AutocommitResource<Session> implements Resource<Session> {
     const until = (this.#options.clock ?? systemClock).elapsed() + catalogMs
     const found = await this.#markers.transaction((run) => catalogOf(this.#engine, run))
     this.#catalog = { found, until }
-    if (found.unguardedTable !== undefined && !this.#hasWarned) {
-      this.#hasWarned = true
-      warn(
+    if (found.unguardedTable !== undefined) {
+      this.#warnOnce(
         `XA, TCC and sagas ignore the global locks of AT on ${found.unguardedTable}. Call enable() again`,
       )
     }
     return found
+  }
+
+  #warnOnce(text: string): void {
+    if (!this.#warnings.has(text)) warn(text)
+    this.#warnings.add(text)
   }
 }

@@ -19,6 +19,7 @@ interface StatementsOptions<Session> extends BranchOptions, AtOptions {
   readonly catalog: Catalog
   /** Reloads the catalog. */
   readonly freshCatalog: () => Promise<Catalog>
+  readonly warnOnce: (text: string) => void
 }
 
 const newChanges = ({ imageBytesMax }: Engine): string => `
@@ -74,14 +75,14 @@ export class AutocommitStatements<Session> {
 
   /** Refuses a statement whose changes no trigger would record in this database. */
   async #checkReach(sql: string): Promise<void> {
-    const { engine, freshCatalog } = this.#options
+    const { engine, freshCatalog, warnOnce } = this.#options
     const target = targetOf(sql, engine.quotes)
     // The table may be newer than the cached catalog.
     if (target !== undefined && this.#tableNamed(target.table) === undefined)
       this.#catalog = await freshCatalog()
     const catalog = this.#catalog
     const targets = [target ?? [], joinedTargetsOf(sql, engine.quotes, catalog)].flat()
-    refuseOtherDatabases(sql, targets, catalog)
+    refuseOtherDatabases(sql, targets, catalog, warnOnce)
     refuseStaleTables(sql, catalog)
     if (targets.some(({ table }) => catalog.names.key(table) === 'lockstep_outbox'))
       throw outboxRefusal()

@@ -43,11 +43,18 @@ export interface Routine {
 }
 
 /** The ways in which a statement may change another database without naming one of its tables. */
-export interface CrossDatabasePaths {
-  /** The views that must not be the target of a change. */
+export interface Paths {
+  /** The views that do so as the target of a change. */
   readonly views: readonly string[]
-  /** The routines that must not be used at all. */
+  /** The routines that do so wherever they are used. */
   readonly routines: readonly Routine[]
+}
+
+export interface CrossDatabasePaths {
+  /** Those whose definitions show it. */
+  readonly visible: Paths
+  /** Also those that lead to a definition which the user may not read. */
+  readonly possible: Paths
 }
 
 /** Executes an application's statement. `send` passes SQL to the driver as the application would. */

@@ -1,7 +1,7 @@
 /** Detects statements that may change tables which no trigger covers. */
 import { TxError } from '../../core/tx-error.ts'
 import { maskSql } from '../../local/masked-sql.ts'
-import type { Routine } from './engine.ts'
+import type { Paths, Routine } from './engine.ts'
 import { accentless, nameCharacter } from './names.ts'
 import type { Catalog } from './triggers.ts'
 
@@ -47,7 +47,8 @@ export function refuseStaleTables(sql: string, { staleTables }: Catalog): void {
 }
 
 /**
- * Refuses a statement that may change another database, also through a view or a routine.
+ * Refuses a statement that may change another database, also through a view or a routine. One whose
+ * definition is hidden only causes a warning, because an application's user can rarely read definitions.
  *
  * @throws {TxError} `cannot-undo`.
  */
@@ -55,6 +56,7 @@ export function refuseOtherDatabases(
   sql: string,
   targets: readonly Target[],
   { names: { database: own, key }, crossDatabasePaths }: Catalog,
+  warnOnce: (text: string) => void,
 ): void {
   const other = targets.find(({ database }) => database !== undefined && key(database) !== own)
   if (other !== undefined) {
@@ -62,17 +64,19 @@ export function refuseOtherDatabases(
     throw new TxError('cannot-undo', text)
   }
   if (crossDatabasePaths === undefined) return
-  const view = crossDatabasePaths.views.find((one) =>
-    targets.some(({ table }) => key(table) === key(one)),
-  )
-  if (view !== undefined) {
-    const text = `a change of the view ${view} may reach another database. Change its table, or grant SHOW VIEW if that is in this one`
+  const firstOf = ({ views, routines }: Paths): string | undefined =>
+    views.find((one) => targets.some(({ table }) => key(table) === key(one))) ??
+    routines.find((one) => mentions(sql, own, one))?.name
+  const visible = firstOf(crossDatabasePaths.visible)
+  if (visible !== undefined) {
+    const text = `${visible} may change another database, which needs a resource of its own. Change the tables directly`
     throw new TxError('cannot-undo', text)
   }
-  const routine = crossDatabasePaths.routines.find((one) => mentions(sql, own, one))
-  if (routine === undefined) return
-  const text = `${routine.name} may change another database. If it does not, let this user read its definition, or declare it READS SQL DATA`
-  throw new TxError('cannot-undo', text)
+  const possible = firstOf(crossDatabasePaths.possible)
+  if (possible === undefined) return
+  warnOnce(
+    `AT cannot read the definition of ${possible}, and cannot undo what it changes in another database. Let this user read it, or declare a routine READS SQL DATA`,
+  )
 }
 
 /** Whether SQL that runs in `database` may mention a routine, qualified if it is in another database. */

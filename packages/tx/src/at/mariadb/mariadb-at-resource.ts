@@ -19,8 +19,8 @@ import { mariadbEngine } from './mariadb-engine.ts'
  *
  * A row's image takes twice its size, and must fit `max_allowed_packet`. Cascades and tables outside InnoDB are
  * refused. So is a statement that may change another database, also through a view, a routine, or a foreign key
- * that the user can see. An unreadable definition counts as such, unless it is declared `READS SQL DATA` or `NO
- * SQL`.
+ * that the user can see. An unreadable definition causes one warning, unless it is declared `READS SQL DATA` or
+ * `NO SQL`.
  *
  * Other modes check the global locks at their commit, on a second connection, so their users must be able to read
  * `lockstep_change`. After a cascade, or beyond 1,000 rows, they wait for every lock of the database.

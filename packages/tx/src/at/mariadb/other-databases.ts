@@ -3,7 +3,7 @@
  * records it. It scans their definitions for words, and includes one if in doubt.
  */
 import type { Statement } from '../../local/port.ts'
-import type { CrossDatabasePaths, Routine } from '../autocommit/engine.ts'
+import type { CrossDatabasePaths, Paths, Routine } from '../autocommit/engine.ts'
 import { maskSql } from '../../local/masked-sql.ts'
 import { nameCharacter, type NameKey, type Names } from '../autocommit/names.ts'
 import { mentions, name, unquoted } from '../autocommit/statement-reach.ts'
@@ -28,6 +28,8 @@ select routine_schema, routine_name, routine_definition,
 from information_schema.routines where binary routine_schema not in ('mysql', 'sys')`
 const databases = 'select schema_name as name from information_schema.schemata'
 
+const none: Paths = { views: [], routines: [] }
+
 const writing = /\b(?:insert|replace|update|delete)\b(?!\s*\()/i
 const dynamic = /\b(?:prepare|execute)\b/i
 /** A qualifier, with the word before it if a table or routine follows that word. */
@@ -43,7 +45,7 @@ export async function findCrossDatabasePaths(
   { database, key }: Names,
 ): Promise<CrossDatabasePaths> {
   const all = await read(run, definitions, key)
-  if (all.length === 0) return { views: [], routines: [] }
+  if (all.length === 0) return { visible: none, possible: none }
   const known = new Set((await run(databases)).map((row) => key(String(row['name']))))
   const namesAnother = (text: string): boolean =>
     [...maskSql(text, quotes).matchAll(qualifier)].some(({ 1: keyword, indices = [] }) => {
@@ -51,24 +53,32 @@ export async function findCrossDatabasePaths(
       return named !== database && (keyword !== undefined || known.has(named))
     })
   const own = all.filter(({ kind }) => kind === 'view')
-  const views = withDependents(own, ({ text }) => text === undefined || namesAnother(text))
-  const routines = withDependents(all, ({ text, kind, database: schema }) => {
-    if (kind === 'view') return false
-    if (text === undefined) return kind === 'routine'
-    const masked = maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
-    if (dynamic.test(masked)) return true
-    const reaches = (): boolean =>
-      schema !== database ||
-      namesAnother(text) ||
-      views.some((view) => mentions(text, schema, view))
-    return writing.test(masked) && reaches()
-  })
-  // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
-  const callers = routines.length === 0 ? [] : await read(run, otherViews, key)
-  return {
-    views: views.map((view) => view.name),
-    routines: withDependents([...all, ...callers], (one) => routines.includes(one)),
+  let callers: Promise<readonly Definition[]> | undefined
+  const pathsOf = async (suspectsHidden: boolean): Promise<Paths> => {
+    const views = withDependents(own, ({ text }) =>
+      text === undefined ? suspectsHidden : namesAnother(text),
+    )
+    const routines = withDependents(all, ({ text, kind, database: schema }) => {
+      if (kind === 'view') return false
+      if (text === undefined) return suspectsHidden && kind === 'routine'
+      const masked = maskSql(text, quotes).replaceAll(/\bfor\s+update\b/gi, '')
+      if (dynamic.test(masked)) return true
+      const reaches = (): boolean =>
+        schema !== database ||
+        namesAnother(text) ||
+        views.some((view) => mentions(text, schema, view))
+      return writing.test(masked) && reaches()
+    })
+    // The server opens every view to list it. Those of other databases matter only as callers of such a routine.
+    const outer = routines.length === 0 ? [] : await (callers ??= read(run, otherViews, key))
+    return {
+      views: views.map((view) => view.name),
+      routines: withDependents([...all, ...outer], (one) => routines.includes(one)),
+    }
   }
+  const visible = await pathsOf(false)
+  const hasHidden = all.some(({ text }) => text === undefined)
+  return { visible, possible: hasHidden ? await pathsOf(true) : visible }
 }
 
 async function read(run: Statement, sql: string, key: NameKey): Promise<readonly Definition[]> {
