@@ -16,7 +16,8 @@ export interface OpenedLocks {
 /** Connection options besides the address. */
 export interface ConnectOptions {
   readonly sessionMs: number
-  readonly checksServer: boolean
+  /** Empty unless a flag has set it. */
+  readonly check: { readonly checksServer?: boolean }
 }
 
 /** Connects to a lock store and checks that it responds. Each client is loaded only when it is needed. */
@@ -30,10 +31,7 @@ export function openLocks(address: Address, connectOptions: ConnectOptions): Pro
   return open[address.kind](address, connectOptions)
 }
 
-async function openRedis(
-  { url, tls }: Address,
-  { checksServer }: ConnectOptions,
-): Promise<OpenedLocks> {
+async function openRedis({ url, tls }: Address, { check }: ConnectOptions): Promise<OpenedLocks> {
   const { createClient } = await import('redis')
   let wasConnected = false
   const reconnectStrategy = (retries: number, cause: Error): number | Error =>
@@ -51,7 +49,7 @@ async function openRedis(
     throw error
   })
   wasConnected = true
-  const locks = redisLocks({ redis: client, answerMs: responseTimeoutMs, checksServer })
+  const locks = redisLocks({ redis: client, answerMs: responseTimeoutMs, ...check })
   return { locks, close: () => locks.close().finally(disconnect) }
 }
 
@@ -89,10 +87,7 @@ async function openZooKeeper(
   )
 }
 
-async function openPostgres(
-  { url }: Address,
-  { checksServer }: ConnectOptions,
-): Promise<OpenedLocks> {
+async function openPostgres({ url }: Address, { check }: ConnectOptions): Promise<OpenedLocks> {
   const { Client } = await import('pg')
   const connect = (): InstanceType<typeof Client> =>
     new Client({ connectionString: url, connectionTimeoutMillis: responseTimeoutMs })
@@ -103,7 +98,7 @@ async function openPostgres(
   } finally {
     client.end().catch(() => undefined)
   }
-  const locks = postgresLocks({ connect, answerMs: responseTimeoutMs, checksServer })
+  const locks = postgresLocks({ connect, answerMs: responseTimeoutMs, ...check })
   return { locks, close: () => locks.close() }
 }
 
