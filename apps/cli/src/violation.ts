@@ -57,7 +57,7 @@ export function messageOfViolation(verdict: Verdict, words: Words): ViolationMes
   const sentences = {
     ...commonSentencesZh,
     // A lab with a phrasebook may translate the checkers' English in its own way.
-    ...(words.zh?.phrases === undefined && commonTranslationsZh),
+    ...(!words.zh?.phrases?.length && commonTranslationsZh),
     ...words.en.sentences,
     ...words.zh?.sentences,
   }

@@ -79,7 +79,9 @@ const verdict: Verdict = { is: 'violated', by: 'linearizability', text: fact.tex
 
 test("a checker's message is translated from its fact, unless the lab has a phrasebook", () => {
   expect(messageOfViolation(verdict, words).zh).toBe('不满足线性一致：x')
-  const zh = { experiments: {}, phrases: [] }
+  const empty = { experiments: {}, phrases: [] }
+  expect(messageOfViolation(verdict, { ...words, zh: empty }).zh).toBe('不满足线性一致：x')
+  const zh = { experiments: {}, phrases: [['mine', '我的']] as const }
   expect(messageOfViolation(verdict, { ...words, zh })).toEqual({ text: fact.text })
 })
 

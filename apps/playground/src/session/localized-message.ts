@@ -33,7 +33,7 @@ export function errorResponse(error: unknown, request: number, words?: AreaWords
   const code = error instanceof Refusal || error instanceof ScenarioError ? error.code : 'failed'
   const text = messageOf(error)
   // The page translates the errors of a lab with a phrasebook.
-  const fact = code === 'bad-operation' && words?.phrases !== undefined ? undefined : factOf(error)
+  const fact = code === 'bad-operation' && words?.phrases?.length ? undefined : factOf(error)
   return { type: 'refused', request, code, ...localizedMessage(text, fact, words) }
 }
 

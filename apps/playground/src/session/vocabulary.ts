@@ -22,7 +22,7 @@ export function vocabularyOf(
 ): RunVocabulary {
   const en = words.en.sentences ?? {}
   // A lab with a phrasebook may translate the checkers' English in its own way.
-  const common = words.zh?.phrases === undefined && commonTranslationsZh
+  const common = !words.zh?.phrases?.length && commonTranslationsZh
   return {
     names: participants.flatMap((id) => {
       const name = views.name?.(id, scenario) ?? commonName(id)
