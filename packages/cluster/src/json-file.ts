@@ -1,12 +1,14 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
-import { hasCode } from '@lockstep/host/internal'
+import { dirname } from 'node:path'
+import { hasCode, syncDirectory } from '@lockstep/host/internal'
 import * as v from 'valibot'
 
-/** Replaces a JSON file atomically. */
+/** Replaces a JSON file atomically, and durably: a roster must not be older than the disks that it lists. */
 export async function writeJsonFile(path: string, content: unknown): Promise<void> {
   const temporary = `${path}.${process.pid}.new`
-  await writeFile(temporary, `${JSON.stringify(content, null, 2)}\n`)
+  await writeFile(temporary, `${JSON.stringify(content, null, 2)}\n`, { flush: true })
   await rename(temporary, path)
+  await syncDirectory(dirname(path))
 }
 
 /** Reads and validates a JSON file; `undefined` if it is missing. The error for a corrupt file ends with `remedy`. */

@@ -74,7 +74,7 @@ const nodeFlags = ['--max-semi-space-size=8', '--heap-growing-percent=30', '--v8
 
 const startWithinMs = 60_000
 const stopWithinMs = 10_000
-const stderrBytesMax = 4096
+const stderrLengthMax = 4096
 
 /** Whether signals can pause a process or stop it gracefully. Windows can only kill. */
 export function hasSignals(): boolean {
@@ -137,7 +137,7 @@ function exitOf(child: ChildProcess): Promise<Ended> {
   let stderr = ''
   child.stderr?.setEncoding('utf8')
   child.stderr?.on('data', (text: string) => {
-    stderr = (stderr + text).slice(-stderrBytesMax)
+    stderr = (stderr + text).slice(-stderrLengthMax)
   })
   return new Promise((resolve) => {
     const died = { code: null, signal: null, isOrderly: false }
