@@ -22,6 +22,8 @@ export interface Destination {
   readonly members: readonly NodeId[]
   /** With this, `directory` becomes the disk of one node. Otherwise it gets a folder for each member. */
   readonly own?: SingleNode | undefined
+  /** The highest revision or epoch that clients have seen, if the cluster has leapt ahead since the backup. */
+  readonly after?: number | undefined
 }
 
 /** Throws a `UsageError` if a backup cannot be restored there. */
@@ -47,10 +49,12 @@ export async function checkDestination({ directory, members, own }: Destination)
 
 /**
  * The ID of the new cluster, from 1 to 2^32. Nodes agree on it only if they restored the same backup, with
- * the same members and the same token. They reject any other node, so its state cannot mix with theirs.
+ * the same members, token and leap. They reject any other node, so its state cannot mix with theirs.
  */
-export function clusterIdOf({ members, own }: Destination, backupSha256: string): number {
-  const origin = JSON.stringify([backupSha256, members.toSorted(), own?.token ?? randomUUID()])
+export function clusterIdOf({ members, own, after }: Destination, backupSha256: string): number {
+  const token = own?.token ?? randomUUID()
+  const leap = after === undefined ? [] : [after]
+  const origin = JSON.stringify([backupSha256, members.toSorted(), token, ...leap])
   return 1 + (createHash('sha256').update(origin).digest().readUInt32BE() % (2 ** 32 - 1))
 }
 

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { counted } from '@lockstep/process/internal'
 import { nodeIds } from '@lockstep/sim'
-import type { Command } from 'commander'
+import type { Command, Option } from 'commander'
 import { integerBetween } from '../terminal/arguments.ts'
 import { printJson, printLine } from '../terminal/output.ts'
 import { type Peers, withPeers } from '../terminal/peers.ts'
@@ -22,6 +22,7 @@ interface RestoreOptions extends OutputOptions {
   readonly peers?: Peers
   readonly id?: string
   readonly token?: string
+  readonly after?: number
 }
 
 interface Summary extends Omit<BackupHead, 'type'> {
@@ -29,8 +30,17 @@ interface Summary extends Omit<BackupHead, 'type'> {
   readonly sha256: string
 }
 
+/** The result of a restore. */
+interface Restored<Backup> {
+  readonly backup: Backup
+}
+
 /** How `kv` or `zk` makes and uses its backups. */
-export interface BackupAdapter<Options, Backup extends Summary> {
+export interface BackupAdapter<
+  Options,
+  Backup extends Summary,
+  Result extends Restored<Backup> = Restored<Backup>,
+> {
   /** The command, and the lab whose clusters it uses. */
   readonly command: string
   readonly lab: string
@@ -38,20 +48,23 @@ export interface BackupAdapter<Options, Backup extends Summary> {
   clusterCommand(parent: Command, usage: string, text: string, example: string): Command
   save(path: string, options: Options): Promise<void>
   read(path: string): Promise<Backup>
-  restore(path: string, destination: Destination): Promise<{ readonly backup: Backup }>
+  restore(path: string, destination: Destination): Promise<Result>
   /** Such as '2 keys and 1 lease'. */
   describeContent(backup: Backup): string
   /** Such as 'revision 7'. */
   describePosition(backup: Backup): string
+  /** The option `--after`, which names what an earlier restore has issued. */
+  readonly afterOption: Option
   /** The effect of a restore on the old cluster's clients. */
-  readonly restoreNotice: string
+  restoreNotices(result: Result, destination: Destination): readonly string[]
 }
 
 /** Adds `snapshot save`, `snapshot status` and `snapshot restore`. */
-export function addSnapshotCommands<Options extends OutputOptions, Backup extends Summary>(
-  parent: Command,
-  backups: BackupAdapter<Options, Backup>,
-): void {
+export function addSnapshotCommands<
+  Options extends OutputOptions,
+  Backup extends Summary,
+  Result extends Restored<Backup>,
+>(parent: Command, backups: BackupAdapter<Options, Backup, Result>): void {
   const { command, lab } = backups
   const snapshot = parent
     .command('snapshot')
@@ -77,6 +90,7 @@ export function addSnapshotCommands<Options extends OutputOptions, Backup extend
   withPeers(restoring, 'its voters, as the nodes will be started', 'nodes')
     .option('--id <id>', "restore this node alone; --directory is then the node's own")
     .option('--token <text>', 'with --id: any string that is new, and the same on all nodes')
+    .addOption(backups.afterOption)
     .option('--json', 'print one JSON document')
     .addHelpText(
       'after',
@@ -131,7 +145,7 @@ async function restore<Options, Backup extends Summary>(
     return printJson({ directory, nodes: members.length, members, ...restored })
   }
   printLine(`${backups.describeContent(restored.backup)} are in ${options.directory}.`)
-  printLine(backups.restoreNotice)
+  for (const line of backups.restoreNotices(restored, destination)) printLine(line)
   if (own !== undefined) {
     printLine(
       `Restore each of ${members.join(', ')} with this file and token, then start the nodes.`,
@@ -144,15 +158,16 @@ async function restore<Options, Backup extends Summary>(
   }
 }
 
-function destinationOf({ directory, nodes, peers, id, token }: RestoreOptions): Destination {
+function destinationOf({ directory, nodes, peers, id, token, after }: RestoreOptions): Destination {
   const members = peers === undefined ? nodeIds(nodes) : Object.keys(peers)
-  if (id === undefined && token === undefined) return { directory: resolve(directory), members }
+  if (id === undefined && token === undefined)
+    return { directory: resolve(directory), members, after }
   if (id === undefined || token === undefined || token === '') {
     throw new UsageError(
       '--id and --token go together. The token is any string that is the same on all nodes and new for each restore, such as the date and time.',
     )
   }
-  return { directory: resolve(directory), members, own: { id, token } }
+  return { directory: resolve(directory), members, after, own: { id, token } }
 }
 
 /** Converts file system errors to usage errors. */

@@ -34,9 +34,14 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
   try {
     const plan = planOf(log.saved, id)
     if (plan === undefined) throw new UsageError(`The disk of ${id} has no log of a store.`)
-    const { last, lastTerm, configuration } = plan
+    const { last, lastTerm, configuration, catchingUpTo } = plan
     printLine(`The log of ${id} ends with entry ${last} of term ${lastTerm}.`)
     printLine(`Its cluster had the members ${membersOf(configuration).join(', ')}.`)
+    if (catchingUpTo !== undefined) {
+      printLine(
+        `This disk was replaced, and was still catching up: it lacks the entries from ${last + 1} to at least ${catchingUpTo}. Prefer another disk or a backup.`,
+      )
+    }
     if (options.acceptLoss !== true) {
       printLine(
         'If several disks are left, take the one with the highest term, and then the highest entry.',
@@ -47,7 +52,9 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
       return
     }
     const aside = cluster === undefined ? [] : await keepOnly(cluster, id)
-    for (const record of plan.records) await log.append(record)
+    // The appends of one turn are one write, which a crash keeps or drops as a whole.
+    await Promise.all(plan.records.map((record) => log.append(record)))
+    printLine('Revisions leap ahead, so that watchers of the old cluster read the keys again.')
     printLine(
       `${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`,
     )
@@ -70,5 +77,6 @@ function planOf(saved: RecoveredState<unknown, unknown>, id: string): Refounding
   if (!saved.entries.every(isRecord)) return undefined
   const owner = saved.entries.findLast((entry) => entry.type === 'vote')?.node ?? id
   if (owner !== id) throw new UsageError(`This is the disk of ${owner}, not of ${id}.`)
-  return refound(saved as RecoveredState<WalEntry, SavedSnapshot>, id, randomInt(1, 2 ** 32))
+  const disk = saved as RecoveredState<WalEntry, SavedSnapshot>
+  return refound(disk, id, randomInt(1, 2 ** 32), Date.now())
 }

@@ -95,6 +95,16 @@ describe('a backup of a running cluster', () => {
         await next.try.watch(everyKey, { fromRevision: summary.revision + 5 }).next()
       ).value
       expect(watched).toEqual({ type: 'compacted', compacted: restored.revision })
+
+      const issued = (await next.range(everyKey)).revision
+      const { revision } = await restoreStore(file, {
+        directory: join(directory, 'again'),
+        members,
+      })
+      expect(revision).toBeGreaterThan(issued)
+      const own = { id: 'n1', token: 'third' }
+      const apart = { directory: join(directory, 'apart'), members, own, after: revision }
+      expect((await restoreStore(file, apart)).revision).toBeGreaterThan(revision)
     })
   })
 

@@ -61,7 +61,10 @@ test('other voters go on from a backup: with the whole tree, higher zxids and no
     await stopAll()
 
     const members = ['a', 'b', 'c']
-    const { backup } = await restoreTree(file, { directory: join(directory, 'new'), members })
+    const { backup, epoch } = await restoreTree(file, {
+      directory: join(directory, 'new'),
+      members,
+    })
     expect(backup).toMatchObject({ cluster: 'c', znodes: 23, sessions: 2 })
     const { connect } = await startEnsemble(join(directory, 'new'), members)
     const tree = connect({ credentials })
@@ -73,10 +76,21 @@ test('other voters go on from a backup: with the whole tree, higher zxids and no
       .poll(() => tree.exists('/q/held'), { timeout: 30_000 })
       .toMatchObject({ value: null })
     const { path, stat } = orThrow(await tree.create('/q/n-', '', { sequential: true }))
-    expect(path).toBe('/q/n-0000000021')
+    expect(path).toBe('/q/n-0010000021')
     expect(orThrow(await tree.getQuota('/q'))).toMatchObject({ nodes: 21, bytes: 19 * 20_000 })
     const later = lost && { ...lost, epoch: lost.epoch + 100 }
     expect(stat && later && compareZxids(stat.czxid, later)).toBeGreaterThan(0)
+    await stopAll()
+
+    await restoreTree(file, {
+      directory: join(directory, 'again'),
+      members: ['a'],
+      after: epoch + 1,
+    })
+    const again = (await startEnsemble(join(directory, 'again'), ['a'])).connect()
+    const next = orThrow(await again.create('/q/n-', '', { sequential: true }))
+    expect(next.path).toBe('/q/n-0020000021')
+    expect(next.stat?.czxid.epoch).toBeGreaterThan(epoch + 100)
     await stopAll()
   })
 })

@@ -28,6 +28,8 @@ export type Command<Operation = unknown> =
       readonly type: 'configure'
       readonly configuration: Configuration
       readonly limits?: ReplicaLimits
+      /** Set in the entry that recovers a cluster from one disk: the wall time then, or 0 if unknown. */
+      readonly recoveredAt?: Milliseconds
     }
   /** The limits under which the later entries are applied. */
   | { readonly type: 'limits'; readonly limits: ReplicaLimits }

@@ -7,9 +7,10 @@
  * are gone, and their number is unknown.
  *
  * The new cluster gets a new cluster ID. The other nodes must never start from their old disks again: two of
- * them could still be a majority of the old cluster.
+ * them could still be a majority of the old cluster. Sessions belong to a cluster ID, so all of them expire.
+ * The term and the machine's numbers leap ahead of those that clients have seen.
  */
-import type { NodeId, RecoveredState } from '@lockstep/process'
+import type { Milliseconds, NodeId, RecoveredState } from '@lockstep/process'
 import type { Configuration } from './configuration.ts'
 import { Log } from './log.ts'
 import { PersistentState, type WalEntry } from './persistent-state.ts'
@@ -17,9 +18,12 @@ import type { SavedSnapshot } from './snapshot.ts'
 import { asIndex, asTerm, type LogIndex, noIndex, type Term } from './term.ts'
 import { timeOf } from './versions.ts'
 
+/** The lost nodes may have held further elections, but not this many. */
+const termGap = 10_000
+
 /** The records that force a new cluster on a survivor's disk, and a summary of what the disk held before. */
 export interface Refounding {
-  /** Records for the end of its write-ahead log, in this order. */
+  /** Records for the end of its write-ahead log, in this order. After a crash between two, recover again. */
   readonly records: readonly WalEntry[]
   /**
    * The last entry of the old log. Of several survivors, the one with the highest term and then the highest
@@ -29,16 +33,24 @@ export interface Refounding {
   readonly lastTerm: Term
   /** The members of the old cluster, as far as this node knew. */
   readonly configuration: Configuration
+  /**
+   * Set if this is a replaced disk that had not caught up: the entry that it still needed. Its log is then
+   * only the beginning of what the cluster had committed.
+   */
+  readonly catchingUpTo?: LogIndex
 }
 
 /**
  * Plans a new cluster whose only member is the node with this disk. `founding` is its cluster ID, a new
  * random number. Returns `undefined` if the disk has no log: then there is nothing to keep.
+ *
+ * With `wallMs`, the current time, the store also leaps ahead of earlier recoveries of the same cluster.
  */
 export function refound(
   saved: RecoveredState<WalEntry, SavedSnapshot>,
   id: NodeId,
   founding: number,
+  wallMs: Milliseconds = 0,
 ): Refounding | undefined {
   const records: WalEntry[] = []
   const end = saved.first + saved.entries.length
@@ -56,7 +68,7 @@ export function refound(
   const { last, lastTerm, configuration } = log
   if (last === noIndex) return undefined
   const time = log.at(last)?.time ?? (snapshot === undefined ? 0 : timeOf(snapshot.state))
-  const term = asTerm(persistent.term + 1)
+  const term = asTerm(persistent.term + termGap)
   const alone = {
     voters: [id],
     outgoing: [],
@@ -64,14 +76,17 @@ export function refound(
     addresses: configuration.addresses.filter((one) => one.id === id),
     founding,
   }
-  persistent.abandon()
+  const catchingUpTo = persistent.hasCompleteLog ? undefined : persistent.until
   persistent.adopt(term, id)
   persistent.append({
     type: 'entry',
     index: asIndex(last + 1),
     term,
     time,
-    command: { type: 'configure', configuration: alone },
+    command: { type: 'configure', configuration: alone, recoveredAt: Math.floor(wallMs) },
   })
-  return { records, last, lastTerm, configuration }
+  // Until that entry is on disk, half a log must not count as a whole one of the old cluster.
+  persistent.abandon()
+  persistent.writeVote()
+  return { records, last, lastTerm, configuration, ...(catchingUpTo && { catchingUpTo }) }
 }

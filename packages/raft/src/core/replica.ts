@@ -86,6 +86,9 @@ export class Replica {
     }
     if (command.type === 'noop') this.machine.newLeader?.()
     if (command.type === 'configure' || command.type === 'limits') this.#configure(command)
+    if (command.type === 'configure' && command.recoveredAt !== undefined) {
+      this.machine.leapAhead?.(index, command.recoveredAt)
+    }
     if (command.type !== 'open') return undefined
     this.sessions.open(index, this.#time)
     return { type: 'opened', session: index }

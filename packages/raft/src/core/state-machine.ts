@@ -40,6 +40,11 @@ export interface StateMachine<
   readonly deadline?: Milliseconds | undefined
   /** A new leader took over. While there was none, no client could renew a deadline. */
   newLeader?(): void
+  /**
+   * The cluster was recovered from one disk at this index, and later commands may be lost. A machine that
+   * issues numbers must skip those that clients may have seen. `wallMs` is the time of the recovery, or 0.
+   */
+  leapAhead?(index: LogIndex, wallMs: Milliseconds): void
   /** How many entries should come between two saves, if a save makes later commands slower. 0 by default. */
   entriesBetweenSaves?(state: State): number
   /** The approximate size of the state. A large state is written less often. 0 by default. */

@@ -69,7 +69,12 @@ const configuration = where(
   '.voters must not name a learner',
 )
 
-const configure = record({ type: opaque, configuration, limits: optional(replicaLimits) })
+const configure = record({
+  type: opaque,
+  configuration,
+  limits: optional(replicaLimits),
+  recoveredAt: optional(count),
+})
 
 const member: KnownFields = { id: name }
 const newMember: KnownFields = { id: name, address: optional(address) }

@@ -44,6 +44,8 @@ export interface StoreState {
   readonly members?: readonly MemberUrls[]
   /** Missing unless the alarm is raised. */
   readonly noSpace?: boolean
+  /** What is added to the index of a grant to give its lease ID. Missing unless the store was recovered. */
+  readonly leaseIdOffset?: number
 }
 
 /** The smallest piece of a store in a snapshot transfer. */
@@ -59,7 +61,10 @@ export type Item =
   | { readonly type: 'shared-change'; readonly change: SharedChange }
   | { readonly type: 'lease'; readonly lease: Lease }
 
-type Counters = Pick<StoreState, 'revision' | 'compacted' | 'now' | 'members' | 'noSpace'>
+type Counters = Pick<
+  StoreState,
+  'revision' | 'compacted' | 'now' | 'members' | 'noSpace' | 'leaseIdOffset'
+>
 
 const storeItem = oneOfTypes({
   store: {
@@ -70,6 +75,7 @@ const storeItem = oneOfTypes({
     renewedAt: optional(count),
     members: optional(listOf(memberUrls)),
     noSpace: optional(flag),
+    leaseIdOffset: optional(positive),
   },
   key: { kv: packedKeyValue },
   change: { change: keyChange },

@@ -1,4 +1,4 @@
-import type { Context, Message, NodeId, Process } from '@lockstep/process'
+import type { Context, Message, Milliseconds, NodeId, Process } from '@lockstep/process'
 import { checkOptions, type OptionRules, option } from '@lockstep/process/async'
 import { configurationOf } from '../core/configuration.ts'
 import type { WalEntry } from '../core/persistent-state.ts'
@@ -8,12 +8,13 @@ import type { SavedSnapshot } from '../core/snapshot.ts'
 import { asIndex, asTerm } from '../core/term.ts'
 import { type Item, type StoreState, storeFormat } from './format.ts'
 import type { KeyValue, Revision } from './key-value.ts'
+import { leapFrom } from './leap.ts'
 
 /**
- * The revision bump on restore. The old cluster advanced after the backup, but not this far. So its watchers
- * get `compacted` and its sessions expire, instead of mistaking new revisions and sessions for old ones.
+ * A backup names no term, so a restored cluster takes its first one from the clock. At this pace it stays
+ * within the jump that an empty node accepts, until the clock is too far ahead to be right.
  */
-const gap = 1_000_000_000
+const terms = { originMs: Date.UTC(2025, 0), everyMs: 20_000, max: 2 ** 27 }
 
 /** The cluster to restore from a backup. */
 export interface SeedOptions {
@@ -21,14 +22,20 @@ export interface SeedOptions {
   readonly nodes: readonly NodeId[]
   /** The new cluster ID, a random number from 1 to 2^32. */
   readonly founding: number
-  /** The revision of the backup. */
+  /** The revision of the backup, or a later one that clients have seen. */
   readonly revision: Revision
+  /**
+   * The current time, the same for all nodes. With it, revisions also leap ahead of those that an earlier
+   * restore has issued. Without it, they leap by a billion.
+   */
+  readonly wallMs?: Milliseconds | undefined
 }
 
 const rules: OptionRules<SeedOptions> = {
   nodes: option.required(option.list),
   founding: option.required(option.count()),
   revision: option.required(option.count({ min: 0 })),
+  wallMs: option.number({ min: 0 }),
 }
 
 /**
@@ -45,7 +52,7 @@ export class StoreSeed {
   /** @throws {InvalidOptionError} if the options are invalid. */
   constructor(options: SeedOptions) {
     checkOptions(options, rules)
-    const revision = options.revision + gap
+    const revision = leapFrom(options.revision, options.wallMs ?? 0)
     this.revision = revision
     this.#options = options
     this.#add({ type: 'store', revision, compacted: revision, now: 0, first: 0 })
@@ -66,7 +73,8 @@ export class StoreSeed {
     const snapshot = this.#snapshot()
     return (context) => ({
       start: () => {
-        const { term } = snapshot
+        const byClock = Math.floor((context.wall() - terms.originMs) / terms.everyMs)
+        const term = asTerm(Math.min(Math.max(snapshot.term, byClock), terms.max))
         const keepFrom = context.append({ type: 'vote', term, votedFor: null, node: context.id })
         const content = savedState(snapshot.state, storeFormat, context)
         context.saveSnapshot({ ...snapshot, ...content }, keepFrom)

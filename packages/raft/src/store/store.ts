@@ -8,6 +8,7 @@ import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { Keys, firstKvs, type KeyTable, kvsOf } from './keys.ts'
+import { leapFrom } from './leap.ts'
 import { queryLeases } from './lease-queries.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import { type MemberUrls, withMember } from './members.ts'
@@ -76,6 +77,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #now: Milliseconds = 0
   #members: readonly MemberUrls[] = []
   #noSpace = false
+  #leaseIdOffset = 0
   /** Whether the next revision has begun: something was written under it. */
   #isWriting = false
   /** Computed lazily after `restore`. */
@@ -176,7 +178,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Restores a saved state. */
-  restore({ revision, compacted, now, keys, history, leases, members, noSpace }: StoreState): void {
+  restore(state: StoreState): void {
+    const { revision, compacted, now, keys, history, leases, members, noSpace } = state
+    this.#leaseIdOffset = state.leaseIdOffset ?? 0
     this.#members = members ?? []
     this.#noSpace = noSpace === true
     this.#revision = revision
@@ -207,9 +211,15 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     else this.#leases.renewAll(this.#now)
   }
 
-  /**
-   * The refusal of an operation that no state of the store could accept; `undefined` for any other.
-   */
+  /** Skips the revisions and lease IDs of lost entries, and compacts, so that watchers read the keys again. */
+  leapAhead(index: number, wallMs: Milliseconds): void {
+    this.#leaseIdOffset = leapFrom(index + this.#leaseIdOffset, wallMs) - index
+    this.#revision = leapFrom(this.#revision, wallMs)
+    this.#compacted = this.#revision
+    this.#history.forget(this.#revision, Infinity)
+  }
+
+  /** The refusal of an operation that no state of the store could accept; `undefined` for any other. */
   refuse(op: StoreOp): Refused | undefined {
     const problem = op.type === 'txn' ? validateTxn(op) : 'key' in op ? validateStep(op) : undefined
     return problem === undefined ? undefined : this.#refused(problem)
@@ -253,7 +263,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
       case 'compact':
         return this.#compact(op.revision)
       case 'grant':
-        return this.#grant(op.lease, op.ttlMs, id)
+        return this.#grant(op.lease, op.ttlMs, id + this.#leaseIdOffset)
       case 'revoke':
         return this.#revoke(op.lease)
       case 'keep-alive':
@@ -315,7 +325,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #stateOf(keys: KeyTable, history: SavedHistory, leases: LeaseTable): StoreState {
     const { revision, compacted, now, members, noSpace } = this
     const rare = { ...(members.length > 0 && { members }), ...(noSpace && { noSpace }) }
-    return { revision, compacted, now, keys, history, leases, ...rare }
+    const recovered = this.#leaseIdOffset > 0 && { leaseIdOffset: this.#leaseIdOffset }
+    return { revision, compacted, now, keys, history, leases, ...rare, ...recovered }
   }
 
   #hasSpaceFor(op: StoreOp): boolean {

@@ -1,17 +1,12 @@
 /** Backup and restore: from one ensemble's tree to the disks of a new one. */
 import type { Milliseconds, NodeId, Process } from '@lockstep/process'
+import { epochAfterLeap } from '../core/disaster-recovery.ts'
 import type { Position } from '../core/history.ts'
 import type { NodeContext } from '../core/node-context.ts'
 import { Storage } from '../core/storage.ts'
 import { TreeMachine } from './machine.ts'
 import type { Part } from './snapshot.ts'
 import type { SessionId, Znode } from './znode.ts'
-
-/**
- * The old ensemble may have advanced by some epochs after its backup, but not for this many. So no zxid is
- * used twice, and fencing tokens keep rising.
- */
-const epochGap = 10_000
 
 /**
  * A znode or a session in a backup. Sessions keep neither their secrets nor their identities.
@@ -45,6 +40,8 @@ export interface TreeSeedOptions {
   readonly founding: number
   /** The last transaction of the backup. */
   readonly at: Position
+  /** The highest epoch that clients have seen, if the ensemble was recovered or restored since the backup. */
+  readonly afterEpoch?: number | undefined
 }
 
 /**
@@ -66,16 +63,23 @@ export class TreeSeed {
     tree.putSession(item.id, { timeoutMs: item.timeoutMs, secret: '', connection: '', who })
   }
 
+  /** The epoch to which the new ensemble leaps. */
+  epochOf({ at, afterEpoch = 0 }: TreeSeedOptions): number {
+    return epochAfterLeap(Math.max(at.zxid.epoch, afterEpoch))
+  }
+
   /** The process that writes the disk of a voter, and does nothing else. */
-  build({ voters, founding, at }: TreeSeedOptions): (context: NodeContext) => Process {
+  build(options: TreeSeedOptions): (context: NodeContext) => Process {
+    const { voters, founding, at } = options
     const state = { at, parts: this.#machine.snapshot() }
-    const epoch = at.zxid.epoch + epochGap
+    const epoch = this.epochOf(options)
     return (context) => ({
       start: () => {
         const storage = new Storage(context, voters)
         storage.acceptEpoch(epoch, founding)
-        storage.enterEpoch(epoch)
         storage.install(state)
+        // Only this record says that the disk has the whole tree.
+        storage.enterEpoch(epoch)
       },
       receive: () => {},
       timeout: () => {},

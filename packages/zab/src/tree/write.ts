@@ -3,6 +3,7 @@
  * ZooKeeper's `PrepRequestProcessor`.
  */
 import { unreachable } from '@lockstep/process'
+import { eraOf } from '../core/disaster-recovery.ts'
 import { allows, type Identity, type Permission, resolveAcl } from './acl.ts'
 import { lengthOf, withEncoding } from './data.ts'
 import type { Draft } from './draft.ts'
@@ -66,7 +67,7 @@ function create(
   const parent = checkAcl(draft, parentPath, who, 'create')
   if ('code' in parent) return parent.code
   if (!isPath) return 'bad-arguments'
-  const path = sequential ? sequentialPath(requested, parent.created) : requested
+  const path = sequential ? sequentialPath(requested, nextNumberOf(parent, draft)) : requested
   if (draft.node(path) !== undefined) return 'node-exists'
   if (parent.lifetime.type === 'ephemeral') return 'no-children-for-ephemerals'
   if (
@@ -83,6 +84,14 @@ function create(
   const { created, children } = parent
   draft.change({ type: 'children', path: parentPath, created: created + 1, children: children + 1 })
   return undefined
+}
+
+/** The numbers that a parent skips at a recovery or restore. All eras together stay within Java's `int`. */
+const numbersPerEra = 10_000_000
+
+/** The number of the next sequential child. It skips those that lost transactions may have issued. */
+function nextNumberOf({ created, czxid }: Znode, { stamp }: Draft): number {
+  return created + numbersPerEra * (eraOf(stamp.zxid.epoch) - eraOf(czxid.epoch))
 }
 
 /** Creates a reserved znode if it is missing. It takes no number from its sequential siblings. */

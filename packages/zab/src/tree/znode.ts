@@ -44,7 +44,7 @@ export interface Znode extends Content {
   readonly mtime: Milliseconds
   /** How often the data was written after the creation. */
   readonly version: number
-  /** How many children were created so far. The next sequential child gets this number. */
+  /** How many children were created so far. The number of the next sequential child follows from it. */
   readonly created: number
   /** How many children there are. */
   readonly children: number
