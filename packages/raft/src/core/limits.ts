@@ -25,20 +25,32 @@ export interface SessionLimits {
 export type ReplicaLimits = Limits & SessionLimits
 
 /**
- * Included in the limits of a machine whose rules need version 4 of the log. Version 3 ignores a limit that
- * it does not know, and would diverge. It rejects a negative one, so the version is negated.
+ * Included in the limits of a machine whose rules need version 5 of the log. Version 3 ignores a limit that
+ * it does not know, and would diverge. It rejects a negative one, so the version is negated. Each later
+ * version rejects those after it.
  */
-export const version4: Limits = { negatedVersion: -4 }
+export const version5: Limits = { negatedVersion: -5 }
 
-/** Whether only nodes of version 4 accept these limits. */
+/** The version that a node needs to read these limits. Versions 1 and 2 have none. */
+export function versionOf(limits: Limits | undefined): number {
+  return limits === undefined ? 2 : -(limits['negatedVersion'] ?? -3)
+}
+
+/** Whether only nodes of version 4 or later accept these limits. */
 export function isOfVersion4(limits: Limits | undefined): boolean {
-  return limits?.['negatedVersion'] !== undefined
+  return versionOf(limits) >= 4
+}
+
+/** The limits as nodes of a version read them, from 3 on. */
+export function limitsOfVersion(limits: ReplicaLimits, version: number): ReplicaLimits {
+  if (versionOf(limits) <= version) return limits
+  const { negatedVersion: _, ...earlier } = limits
+  return version > 3 ? { ...earlier, negatedVersion: -version } : earlier
 }
 
 /** The limits as version 3 has them. */
 export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
-  const { negatedVersion: _, ...earlier } = limits
-  return isOfVersion4(limits) ? earlier : limits
+  return limitsOfVersion(limits, 3)
 }
 
 const sessionLimitNames = [
@@ -61,7 +73,7 @@ export const replicaLimits: Check = (value) => {
     if (name.length > nameLengthMax)
       return ` must have names of at most ${nameLengthMax} characters`
     const isLimit = typeof limit === 'number' && limit >= 0 && limit <= Number.MAX_SAFE_INTEGER
-    if (!isLimit && (name !== 'negatedVersion' || limit !== version4[name]))
+    if (!isLimit && (name !== 'negatedVersion' || (limit !== -4 && limit !== -5)))
       return `.${name} must be a number that is not negative`
   }
   const missing = sessionLimitNames.find((name) => !(Number(value[name]) >= 1))

@@ -12,10 +12,10 @@ import type { Milliseconds, NodeId } from '@lockstep/process'
 import { isMember, membersOf } from './configuration.ts'
 import {
   areSameLimits,
-  isOfVersion4,
   type Limits,
-  limitsOfVersion3,
+  limitsOfVersion,
   type ReplicaLimits,
+  versionOf,
 } from './limits.ts'
 import type { PeerMessage, VersionMessage } from './messages.ts'
 import type { NodeContext } from './node-context.ts'
@@ -123,7 +123,7 @@ export class Upgrade {
       this.#requestVersion(id)
     }
     if (oldest === needed) return settings
-    return oldest < 3 ? undefined : limitsOfVersion3(settings)
+    return oldest < 3 ? undefined : limitsOfVersion(settings, oldest)
   }
 
   #lead(term: Term): void {
@@ -159,12 +159,6 @@ export class Upgrade {
     reported.add(member)
     this.#context.mark('waits for an upgrade', { member })
   }
-}
-
-/** The version that a node needs to read these limits. Versions 1 and 2 have none. */
-function versionOf(limits: Limits | undefined): number {
-  if (limits === undefined) return 2
-  return isOfVersion4(limits) ? 4 : 3
 }
 
 function termStateOf(term: Term, limits: Limits | undefined): TermState {

@@ -7,8 +7,9 @@
  * | 2 | members, `founding` (the cluster ID) | the settings of each node |
  * | 3 | members, `founding`, `limits` | the limits in the log |
  * | 4 | the same, and the limits name the version | the limits in the log, and the machine's newer rules |
+ * | 5 | the same | the same, and the store's quota counts bytes instead of characters |
  *
- * A log moves to a later version with a `limits` entry. Only a machine with newer rules needs version 4.
+ * A log moves to a later version with a `limits` entry. Only a machine with newer rules needs version 4 or 5.
  */
 import type { Milliseconds } from '@lockstep/process'
 import { isRecord } from '@lockstep/process/validation'
@@ -20,7 +21,7 @@ import type { ReplicaState } from './snapshot.ts'
 import { pairsOf } from './tree.ts'
 
 /** The version of the log that this node writes. */
-export const logVersion = 4
+export const logVersion = 5
 
 const commands: Readonly<Record<Command['type'], true>> = {
   noop: true,

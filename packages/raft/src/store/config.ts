@@ -1,7 +1,7 @@
 import type { Milliseconds } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { completeConfig, type RaftConfig, type RaftOptions } from '../core/config.ts'
-import { isOfVersion4, type Limits } from '../core/limits.ts'
+import { isOfVersion4, type Limits, versionOf } from '../core/limits.ts'
 
 /** Cost limits for one operation. It blocks the node, which would lose leadership after an election timeout. */
 export interface WorkLimits {
@@ -39,13 +39,16 @@ export interface AppliedLimits extends StoreLimits {
    * change that has it. Its response sizes include omitted values.
    */
   readonly overcounts?: boolean
+  /** Whether the log is from before version 5, whose quota counts characters. */
+  readonly countsCharacters?: boolean
   /** Whether a transaction's range counts only the keys that it scans up to its limit. Never set for log entries. */
   readonly stopsAtLimit?: boolean
 }
 
 /** The limits in a log, as the store applies them. */
 export function appliedLimitsOf(limits: Limits): AppliedLimits {
-  return { ...storeLimitsOf(limits), overcounts: !isOfVersion4(limits) }
+  const countsCharacters = versionOf(limits) < 5
+  return { ...storeLimitsOf(limits), overcounts: !isOfVersion4(limits), countsCharacters }
 }
 
 /** Settings of the store in addition to those of Raft. */

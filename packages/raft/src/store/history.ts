@@ -1,11 +1,11 @@
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
 import { isIn, type KeyRange, overlap } from './range.ts'
-import { changeMemoryBytes, replacedBytesOf } from './size.ts'
+import { changeMemoryBytes, inBytes, inCharacters, replacedBytesOf, type Unit } from './size.ts'
 import { emptyTree, type Tree, TreeMap } from '../core/tree.ts'
 
 /**
- * Four elements for each change: its revision, the key before and after it, and its bytes. So a
- * change needs no object of its own.
+ * Four elements for each change: its revision, the key before and after it, and its size in
+ * characters, which is the same in every version. So a change needs no object of its own.
  */
 type Block = readonly (Revision | KeyValue | null)[]
 
@@ -54,6 +54,13 @@ export class History {
   /** Computed lazily after `restore`. */
   #bytes: { all: number; replaced: number } | undefined = { all: 0, replaced: 0 }
   #compactedBytes = 0
+  #unit: Unit = inBytes
+
+  /** Measures the changes in another unit from now on. */
+  countIn(unit: Unit): void {
+    this.#unit = unit
+    this.#bytes = undefined
+  }
 
   /** The approximate size of the superseded versions that this node has compacted since it started. */
   get compactedBytes(): number {
@@ -116,7 +123,8 @@ export class History {
   add(change: Change): void {
     if (!this.#ownsTail) this.#tail = [...this.#tail]
     this.#ownsTail = true
-    this.#tail.push(change.revision, change.before, change.after, changeMemoryBytes(change))
+    const characters = changeMemoryBytes(change, inCharacters)
+    this.#tail.push(change.revision, change.before, change.after, characters)
     this.#count(this.#tail, this.#next++ % width, 1)
     if (this.#tail.length < slots * width) return
     // A copy has no spare capacity, unlike an array that grew.
@@ -182,19 +190,23 @@ export class History {
       const at = this.#first % width
       if (revisionAt(block, at) >= before) return
       this.#first++
-      this.#count(block, at, -1)
-      this.#compactedBytes += replacedBytesAt(block, at)
+      this.#compactedBytes += this.#count(block, at, -1)
       if (this.#first % width !== 0) continue
       this.#blocks.delete(this.#first / width - 1)
       this.#oldest = undefined
     }
   }
 
-  /** Adds a change's size to the byte counts, or subtracts it. */
-  #count(block: Block, at: number, sign: 1 | -1): void {
-    if (this.#bytes === undefined) return
-    this.#bytes.all += sign * bytesAt(block, at)
-    this.#bytes.replaced += sign * replacedBytesAt(block, at)
+  /** Adds a change's size to the byte counts, or subtracts it. Returns the size of the superseded version. */
+  #count(block: Block, at: number, sign: 1 | -1): number {
+    const unit = this.#unit
+    const replaced = replacedBytesOf(block[slots * at + 1] as KeyValue | null, unit)
+    if (this.#bytes === undefined) return replaced
+    const after = block[slots * at + 2] as KeyValue | null
+    const all = unit === inCharacters ? charactersAt(block, at) : replaced + unit.ofKv(after)
+    this.#bytes.all += sign * all
+    this.#bytes.replaced += sign * replaced
+    return replaced
   }
 
   /** The number of the first change of this revision or a later one. */
@@ -262,11 +274,6 @@ function revisionAt(block: Block, at: number): Revision {
   return block[slots * at] as Revision
 }
 
-/** The size of the version that a change superseded. */
-function replacedBytesAt(block: Block, at: number): number {
-  return replacedBytesOf(block[slots * at + 1] as KeyValue | null)
-}
-
-function bytesAt(block: Block, at: number): number {
+function charactersAt(block: Block, at: number): number {
   return block[slots * at + 3] as number
 }

@@ -13,6 +13,7 @@
 import { platform } from '@lockstep/process/internal'
 import type { Mutable } from '../core/mutable.ts'
 import { bytesOfText, textOfBytes } from './client/bytes.ts'
+import { heldPackedBytes, heldValueBytes, packedLengthMin } from './held-bytes.ts'
 import type { KeyValue } from './key-value.ts'
 
 /** A key as a snapshot has it. With `utf8Bytes`, its value is packed. */
@@ -23,17 +24,20 @@ export interface PackedKeyValue extends KeyValue {
 interface Packed {
   readonly bytes: string
   readonly utf8Bytes: number
-  /** The length of the value itself. */
-  readonly length: number
 }
 
-type StoredKeyValue = KeyValue & { readonly [packed]?: Packed }
+interface Measured extends Packed {
+  /** The length of the value itself. */
+  readonly length: number
+  /** What the value counts towards the quota. */
+  readonly heldBytes: number
+}
+
+type StoredKeyValue = KeyValue & { readonly [packed]?: Measured }
 
 /** Only Node has `Buffer`, which converts strings ten times as fast. */
 const { Buffer, TextDecoder, TextEncoder } = platform
 const packed: unique symbol = Symbol('packed')
-/** A shorter value would not save enough to pay for the getter. */
-const lengthMin = 256
 
 const valueGetter: PropertyDescriptor = {
   enumerable: true,
@@ -48,11 +52,11 @@ export function toMemoryForm(kv: Mutable<PackedKeyValue>): Mutable<KeyValue> {
   const { value, utf8Bytes } = kv
   if (utf8Bytes !== undefined) {
     const length = decodeUtf8(value.slice(0, utf8Bytes)).length + value.length - utf8Bytes
-    return withGetter(kv, { bytes: value, utf8Bytes, length })
+    return withGetter(kv, { bytes: value, utf8Bytes }, length)
   }
-  if (value.length < lengthMin || !/[\u0100-\uffff]/.test(value)) return kv
+  if (value.length < packedLengthMin || !/[\u0100-\uffff]/.test(value)) return kv
   const form = pack(value)
-  return form.bytes.length < 2 * value.length ? withGetter(kv, form) : kv
+  return form.bytes.length < 2 * value.length ? withGetter(kv, form, value.length) : kv
 }
 
 /** A key for a snapshot, without unpacking its value. `toMemoryForm` undoes this. */
@@ -69,6 +73,11 @@ export function valueLength(kv: StoredKeyValue): number {
   return kv[packed]?.length ?? kv.value.length
 }
 
+/** `heldValueBytes(kv.value)`, without unpacking the value. */
+export function valueHeldBytes(kv: StoredKeyValue): number {
+  return kv[packed]?.heldBytes ?? heldValueBytes(kv.value)
+}
+
 /** `kv.value.slice(0, length)`, without unpacking the rest of the value. */
 export function valuePrefix(kv: StoredKeyValue, length: number): string {
   const form = kv[packed]
@@ -81,7 +90,8 @@ function unpack({ bytes, utf8Bytes }: Packed): string {
   return decodeUtf8(bytes.slice(0, utf8Bytes)) + bytes.slice(utf8Bytes)
 }
 
-function withGetter(kv: KeyValue, form: Packed): Mutable<KeyValue> {
+function withGetter(kv: KeyValue, { bytes, utf8Bytes }: Packed, length: number): Mutable<KeyValue> {
+  const form: Measured = { bytes, utf8Bytes, length, heldBytes: heldPackedBytes(bytes, utf8Bytes) }
   const { key, createRevision, modRevision, version, lease } = kv
   const held = Object.defineProperty({ key }, 'value', valueGetter) as Mutable<KeyValue>
   Object.assign(held, { createRevision, modRevision, version, lease })
@@ -89,18 +99,17 @@ function withGetter(kv: KeyValue, form: Packed): Mutable<KeyValue> {
 }
 
 function pack(value: string): Packed {
-  const { length } = value
-  let end = length
+  let end = value.length
   while (value.charCodeAt(end - 1) <= 0xff) end--
   const [wide, narrow] = [value.slice(0, end), value.slice(end)]
   if (Buffer === undefined) {
     const utf8 = textOfBytes(new TextEncoder().encode(wide))
-    return { bytes: utf8 + narrow, utf8Bytes: utf8.length, length }
+    return { bytes: utf8 + narrow, utf8Bytes: utf8.length }
   }
   // A slice would stay a view of the two-byte string, so the bytes are copied.
   const utf8 = Buffer.from(wide, 'utf8')
   const bytes = Buffer.concat([utf8, Buffer.from(narrow, 'latin1')]).toString('latin1')
-  return { bytes, utf8Bytes: utf8.length, length }
+  return { bytes, utf8Bytes: utf8.length }
 }
 
 function decodeUtf8(bytes: string): string {

@@ -6,19 +6,21 @@
  * leases continue, so that an operator can make room and then clear the alarm.
  */
 import type { StoreOp, TxnStep } from './operation.ts'
+import type { Unit } from './size.ts'
 
 /** A lease's size for the quota. */
 export const leaseBytes = 128
 
 /** About how many bytes an operation may add. Of a transaction, the larger branch counts. */
-export function growthOf(op: StoreOp | TxnStep): number {
-  if (op.type === 'put') return 1 + op.key.length + (op.value?.length ?? 0)
-  if (op.type === 'cas') return op.key.length + op.to.length
-  if (op.type === 'increment') return op.key.length
+export function growthOf(op: StoreOp | TxnStep, unit: Unit): number {
+  if (op.type === 'put') return 1 + unit.ofKey(op.key) + unit.ofValue(op.value ?? '')
+  if (op.type === 'cas') return unit.ofKey(op.key) + unit.ofValue(op.to)
+  if (op.type === 'increment') return unit.ofKey(op.key)
   if (op.type === 'grant') return leaseBytes
-  return op.type === 'txn' ? Math.max(growthOfAll(op.success), growthOfAll(op.failure)) : 0
+  if (op.type !== 'txn') return 0
+  return Math.max(growthOfAll(op.success, unit), growthOfAll(op.failure, unit))
 }
 
-function growthOfAll(steps: readonly TxnStep[]): number {
-  return steps.reduce((sum, step) => sum + growthOf(step), 0)
+function growthOfAll(steps: readonly TxnStep[], unit: Unit): number {
+  return steps.reduce((sum, step) => sum + growthOf(step, unit), 0)
 }

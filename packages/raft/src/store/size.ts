@@ -1,5 +1,6 @@
 import { unreachable } from '@lockstep/process'
 import { textBytes } from '@lockstep/process/validation'
+import { heldTextBytes, heldValueBytes } from './held-bytes.ts'
 import type { Change, KeyValue } from './key-value.ts'
 import type { MemberUrls } from './members.ts'
 import type {
@@ -11,7 +12,7 @@ import type {
   TxnStep,
   TxnStepResult,
 } from './operation.ts'
-import { valueLength } from './packed-value.ts'
+import { valueHeldBytes, valueLength } from './packed-value.ts'
 
 /**
  * A command's size for the entry limit. Bytes are stored as Latin-1 characters, which count as one each,
@@ -124,19 +125,36 @@ export const leaseIdBytesMax = 9
 /** The size of a key-value pair's numeric fields. */
 const headBytes = 48
 
-/** The approximate memory size of a key-value pair, at one byte per character. */
+/** How the quota measures keys and values. */
+export interface Unit {
+  readonly ofKey: Measure
+  readonly ofValue: Measure
+  /** The approximate size of a key-value pair in the store. */
+  readonly ofKv: (kv: KeyValue | null) => number
+}
+
+/** The approximate size of a key-value pair in memory or on disk, whichever is larger. */
 export function kvMemoryBytes(kv: KeyValue | null): number {
-  return kv === null ? 1 : headBytes + kv.key.length + valueLength(kv)
+  return kv === null ? 1 : headBytes + heldTextBytes(kv.key) + valueHeldBytes(kv)
+}
+
+export const inBytes: Unit = { ofKey: heldTextBytes, ofValue: heldValueBytes, ofKv: kvMemoryBytes }
+
+/** The unit of logs before version 5, whose entries must do what they first did. */
+export const inCharacters: Unit = {
+  ofKey: (key) => key.length,
+  ofValue: (value) => value.length,
+  ofKv: (kv) => (kv === null ? 1 : headBytes + kv.key.length + valueLength(kv)),
 }
 
 /** The approximate memory size of a change. */
-export function changeMemoryBytes({ before, after }: Change): number {
-  return 24 + kvMemoryBytes(before) + kvMemoryBytes(after)
+export function changeMemoryBytes({ before, after }: Change, unit: Unit = inBytes): number {
+  return replacedBytesOf(before, unit) + unit.ofKv(after)
 }
 
 /** The approximate memory that a change retains beyond the current keys. `before` is the superseded version. */
-export function replacedBytesOf(before: KeyValue | null): number {
-  return 24 + kvMemoryBytes(before)
+export function replacedBytesOf(before: KeyValue | null, unit: Unit): number {
+  return 24 + unit.ofKv(before)
 }
 
 function txnBytes({ compare, success, failure }: TxnOp, measure: Measure): number {

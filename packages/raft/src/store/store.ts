@@ -1,13 +1,13 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import { isWhole } from '@lockstep/process/validation'
-import { type Limits, version4 } from '../core/limits.ts'
+import { type Limits, version5 } from '../core/limits.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import { type AppliedLimits, appliedLimitsOf, type StoreLimits, storeLimitsOf } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
-import { Keys, firstKvs, type KeyTable, kvsOf } from './keys.ts'
+import { Keys, firstKvs, type KeyTable } from './keys.ts'
 import { leapFrom } from './leap.ts'
 import { queryLeases } from './lease-queries.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
@@ -32,8 +32,8 @@ import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
 import { toMemoryForm } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
-import { kvMemoryBytes } from './size.ts'
 import { evaluate, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
+import { Usage } from './usage.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -71,6 +71,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
+  readonly #usage: Usage = new Usage(this.#keys, this.#history)
   #limits: AppliedLimits
   #revision: Revision = 1
   #compacted: Revision = 0
@@ -80,17 +81,16 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #leaseIdOffset = 0
   /** Whether the next revision has begun: something was written under it. */
   #isWriting = false
-  /** Computed lazily after `restore`. */
-  #keyBytes: number | undefined = 0
 
   constructor(limits: StoreLimits) {
-    this.limits = { ...storeLimitsOf(limits), ...version4 }
+    this.limits = { ...storeLimitsOf(limits), ...version5 }
     this.#limits = limits
   }
 
   /** Adopts the limits in the log. */
   useLimits(limits: Limits): void {
     this.#limits = appliedLimitsOf(limits)
+    this.#usage.useLimits(this.#limits)
   }
 
   /** How many keys there are. */
@@ -98,16 +98,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return this.#keys.size
   }
 
-  /**
-   * The bytes of the store. They are counted once after `restore`, and kept up to date from then
-   * on.
-   */
+  /** The bytes of the store. */
   get bytes(): StoreBytes {
-    if (this.#keyBytes === undefined) {
-      this.#keyBytes = 0
-      for (const kv of kvsOf(this.#keys.table)) this.#keyBytes += kvMemoryBytes(kv)
-    }
-    return { keys: this.#keyBytes, history: this.#history.bytes }
+    return { keys: this.#usage.keyBytes, history: this.#history.bytes }
   }
 
   /** The bytes that count towards the quota. */
@@ -187,7 +180,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#compacted = compacted
     this.#now = now
     this.#keys.restore(keys)
-    this.#keyBytes = undefined
+    this.#usage.reset()
     this.#history.restore(history)
     this.#leases.restore(leases)
   }
@@ -232,10 +225,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#keys.prefetch(keys)
   }
 
-  /**
-   * After each save, a write copies the pages that it changes. This interval amortizes that to at most ten
-   * keys per entry.
-   */
+  /** After each save, a write copies the pages that it changes. This amortizes that to ten keys per entry. */
   entriesBetweenSaves({ keys }: StoreState): number {
     return keys.size / 10
   }
@@ -331,8 +321,8 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   #hasSpaceFor(op: StoreOp): boolean {
     const { quotaBytes } = this.#limits
-    if (quotaBytes === undefined) return !this.#noSpace || growthOf(op) === 0
-    const growth = growthOf(op)
+    if (quotaBytes === undefined) return !this.#noSpace || growthOf(op, this.#usage.unit) === 0
+    const growth = growthOf(op, this.#usage.unit)
     return growth === 0 || (!this.#noSpace && this.usedBytes + growth <= quotaBytes)
   }
 
@@ -382,9 +372,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#history.add(change)
     this.#leases.moveKey(keyOf(change), before?.lease ?? 0, after?.lease ?? 0)
     this.#isWriting = true
-    if (this.#keyBytes === undefined) return
-    if (before !== null) this.#keyBytes -= kvMemoryBytes(before)
-    if (after !== null) this.#keyBytes += kvMemoryBytes(after)
+    this.#usage.count(change)
   }
 
   #range(op: RangeOp): TxnStepResult & { type: 'range' } {

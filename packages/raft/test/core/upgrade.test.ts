@@ -226,6 +226,26 @@ describe('a cluster with a member of version 3', () => {
   })
 })
 
+it('a cluster counts characters until its member of version 4 is upgraded', () => {
+  const { cluster } = upgraded(2)
+  const grownBy = (key: string): number[] => {
+    const before = ids.map((id) => cluster.at(id).node.store.usedBytes)
+    cluster.apply('n1', { type: 'put', key, value: '好'.repeat(1000) })
+    cluster.beat('n1')
+    return ids.map((id, at) => cluster.at(id).node.store.usedBytes - (before[at] as number))
+  }
+  cluster.cut(versionOf('n3'))
+  cluster.campaign('n1')
+  cluster.at('n1').receive('n3', { type: 'Version', version: 4 } as Message)
+  cluster.beat('n1')
+  expect(cluster.at('n3').node.node.replica.limits).toMatchObject({ negatedVersion: -4 })
+  expect(grownBy('a')).toEqual([1074, 1074, 1074])
+  cluster.heal()
+  cluster.pass(2000)
+  for (let beat = 0; beat < 2; beat++) cluster.beat('n1')
+  expect(grownBy('b')).toEqual([3074, 3074, 3074])
+})
+
 it('a snapshot of version 1 is refused as such', () => {
   const host = new StoreHost('n2', ids)
   host.receive('n1', { type: 'InstallSnapshot', term: 1, items: [] } as Message)

@@ -4,10 +4,12 @@ import {
   type PackedKeyValue,
   packedKv,
   toMemoryForm,
+  valueHeldBytes,
   valueLength,
   valuePrefix,
 } from '../../src/store/packed-value.ts'
 import { holds } from '../../src/store/txn.ts'
+import { heldValueBytes } from '../../src/store/held-bytes.ts'
 import { mutant } from '../mutant.ts'
 
 const run = fc.string({ unit: fc.constantFrom('a', 'é', '\0'), maxLength: 300, size: 'max' })
@@ -23,6 +25,7 @@ function keepsValues(send: (kv: PackedKeyValue) => PackedKeyValue) {
     for (const kv of [held, toMemoryForm(send(packedKv(held)))]) {
       expect(structuredClone(kv)).toEqual(kvOf(text))
       expect(valueLength(kv)).toBe(text.length)
+      expect(valueHeldBytes(kv)).toBe(heldValueBytes(text))
     }
   })
 }

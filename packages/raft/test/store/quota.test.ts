@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { replicatedStore, storeDefaults, textOfBytes } from '../../src/index.ts'
+import { textOfEtcdBytes } from '../../src/node/etcd/wire/text.ts'
 import { itemsOf, type StoreState, storeFormat } from '../../src/store/format.ts'
 import type { StoreOp } from '../../src/store/operation.ts'
 import { Store } from '../../src/store/store.ts'
@@ -87,4 +88,63 @@ test('every byte of a value counts once', () => {
       expect(storeFormat.commandBytes({ type: 'put', key: 'k', value })).toBe(1 + bytes.length)
     }),
   )
+})
+
+/** What an etcd client writes: any text, or any bytes, short or long. */
+const clientBytes = fc
+  .tuple(
+    fc.oneof(
+      fc.string({ unit: 'binary', minLength: 1 }).map((text) => Buffer.from(text)),
+      fc.constantFrom('é', '配置', 'a好').map((text) => Buffer.from(text)),
+      fc.uint8Array({ minLength: 1 }).map((bytes) => Buffer.from(bytes)),
+    ),
+    fc.constantFrom(1, 300),
+  )
+  .map(([bytes, times]) => Buffer.concat(Array.from({ length: times }, () => bytes)))
+
+function storeOfVersion(version: number, quotaBytes: number): Store {
+  const store = new Store({ ...limits, quotaBytes })
+  store.useLimits({ ...store.limits, negatedVersion: -version })
+  return store
+}
+
+function countsBytes(version: number) {
+  return fc.property(clientBytes, clientBytes, (key, value) => {
+    const op = { type: 'put', key: textOfEtcdBytes(key), value: textOfEtcdBytes(value) } as const
+    const written = key.length + value.length
+    expect(storeOfVersion(version, written).apply(op, 1)).toMatchObject({ code: 'no-space' })
+    const store = storeOfVersion(version, 1e9)
+    for (const times of [1, 2]) {
+      store.apply(op, 1)
+      expect(store.usedBytes).toBeGreaterThan(times * written)
+      const doubled = key.length + Math.min(value.length, 256)
+      expect(store.usedBytes).toBeLessThan(times * (written + doubled + 110))
+    }
+    const restarted = storeOfVersion(version, 1e9)
+    const assembly = storeFormat.pieces.assemble()
+    for (const piece of storeFormat.pieces.packedFrom?.(store.save(), 0) ?? []) assembly.add(piece)
+    restarted.restore(assembly.build())
+    expect(restarted.usedBytes).toBe(store.usedBytes)
+  })
+}
+
+test('the quota counts the bytes of keys, values and history, also after a restart', () => {
+  fc.assert(countsBytes(5))
+})
+
+test('that of version 4 does not', () => {
+  expect(fc.check(countsBytes(4), mutant).failed).toBe(true)
+})
+
+test('a put that version 4 accepted replays, and counts in bytes once the log has version 5', () => {
+  const store = storeOfVersion(4, 900)
+  const chinese: StoreOp = { type: 'put', key: '键', value: '好'.repeat(300) }
+  expect([store.apply(chinese, 1), store.apply(chinese, 2)]).toEqual([
+    { type: 'done' },
+    { type: 'done' },
+  ])
+  expect(store.usedBytes).toBe(2 * (48 + 301 + 24) + 1)
+  store.useLimits(store.limits)
+  expect(store.usedBytes).toBe(2 * (48 + 903 + 24) + 1)
+  expect(store.apply(put, 3)).toMatchObject({ code: 'no-space' })
 })

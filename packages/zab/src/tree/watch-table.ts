@@ -1,4 +1,5 @@
 import { assert } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
 import type { TreeEvent } from './event.ts'
 import type { Watch, WatchKind } from './messages.ts'
 import { parentOf, root } from './path.ts'
@@ -6,7 +7,7 @@ import { concerns, isOneShot } from './watch.ts'
 
 /** How many watches a path counts as, so that a limit on their number also bounds their memory. */
 export function weightOf(path: string): number {
-  return Math.ceil(path.length / 1024)
+  return Math.ceil(textBytes(path) / 1024)
 }
 
 /** How many paths of retired owners one turn of the event loop frees. */

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
 import type { Zxid } from '../core/zxid.ts'
 import type { Acl } from './acl.ts'
 import { type Content, lengthOf } from './data.ts'
@@ -115,7 +116,7 @@ export function statOf(node: Znode): Stat {
   }
 }
 
-/** The approximate size of a znode in a snapshot. Non-ASCII strings take up to three times as much. */
+/** The approximate size of a znode in a snapshot. */
 export function sizeOfNode(path: string, { data, acl }: Znode): number {
-  return 100 + path.length + data.length + 200 * (acl?.length ?? 0)
+  return 100 + textBytes(path) + textBytes(data) + 200 * (acl?.length ?? 0)
 }

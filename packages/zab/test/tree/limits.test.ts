@@ -4,6 +4,9 @@ import { expect, test, vi } from 'vitest'
 import { sizeOf } from '../../src/core/size.ts'
 import { orThrow, TreeClient, treeShapes, type Write } from '../../src/index.ts'
 import { isTreeRequest } from '../../src/tree/format.ts'
+import { zxidStamp } from '../../src/tree/change.ts'
+import { Tree } from '../../src/tree/tree.ts'
+import { weightOf } from '../../src/tree/watch-table.ts'
 import { ids, play } from './ensemble.ts'
 import { Solo, who } from './solo.ts'
 
@@ -209,4 +212,14 @@ test('a session gets no more ephemeral nodes than one message can delete, whatev
     return fill()
   })
   expect(answers).toMatchObject([{ type: 'written' }, { code: 'too-many-ephemerals' }])
+})
+
+test('the size of a tree and the weight of a watch count bytes', () => {
+  const sizeWith = (text: string): number => {
+    const tree = new Tree()
+    tree.redo({ type: 'create', path: `/${text}`, data: text }, zxidStamp({ epoch: 1, counter: 1 }))
+    return tree.bytes
+  }
+  expect(sizeWith('好'.repeat(1000))).toBe(sizeWith('x'.repeat(3000)))
+  expect(weightOf('好'.repeat(1000))).toBe(weightOf('x'.repeat(3000)))
 })

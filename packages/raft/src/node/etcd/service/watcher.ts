@@ -1,3 +1,4 @@
+import { textBytes } from '@lockstep/process/validation'
 import type { Revision } from '../../../store/key-value.ts'
 import { everyKey, type KeyRange } from '../../../store/range.ts'
 import { kvMemoryBytes } from '../../../store/size.ts'
@@ -21,7 +22,7 @@ export interface Batch {
 
 /** The approximate size of an event in a response. */
 export function eventBytes(event: WatchEvent): number {
-  const own = event.type === 'put' ? kvMemoryBytes(event.kv) : event.key.length
+  const own = event.type === 'put' ? kvMemoryBytes(event.kv) : textBytes(event.key)
   return own + kvMemoryBytes(event.prevKv ?? null)
 }
 

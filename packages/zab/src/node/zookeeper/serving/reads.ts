@@ -61,7 +61,7 @@ export function readAll(ops: readonly WireRead[], reader: Reader): Reply | undef
     const reply = replies.get(key) ?? read(op, reader)
     replies.set(key, reply)
     bytes += reply.stat?.dataLength ?? 0
-    for (const name of reply.names ?? []) bytes += 32 + name.length
+    for (const name of reply.names ?? []) bytes += 32 + Buffer.byteLength(name)
     if (bytes > multiReadBytesMax) return undefined
     parts.push(reply.error === undefined ? { op: op.type, ...reply } : reply)
   }
