@@ -156,6 +156,13 @@ async function start(
     const { entryBytesMax, sessionWindow: pipelineMax } = node.config
     const store = new StoreClient(port, { entryBytesMax, pipelineMax, ...clientOptions })
     const running = runningOf(started, { server, endpoints, store, cleanUp })
+    const { bootstrap: mayBootstrap = false, bootstrapDelayMs: delayMs = 0 } = bootstrap
+    if (mayBootstrap && delayMs > 0 && node.raft.log.last === 0) {
+      warn('waits for an existing cluster before it bootstraps one', {
+        delayMs,
+        remedy: 'for a new cluster, give --bootstrap-delay 0 or bootstrapDelayMs: 0',
+      })
+    }
     await electSoleVoter(started, running)
     return running
   } catch (error) {
