@@ -22,6 +22,8 @@ export interface Destination {
   readonly members: readonly NodeId[]
   /** With this, `directory` becomes the disk of one node. Otherwise it gets a folder for each member. */
   readonly own?: SingleNode | undefined
+  /** The time of the restore. Nodes that are restored separately have none, because all need the same state. */
+  readonly wallMs?: number
   /** The highest revision or epoch that clients have seen, if the cluster has leapt ahead since the backup. */
   readonly after?: number | undefined
 }

@@ -161,7 +161,7 @@ async function restore<Options, Backup extends Summary>(
 function destinationOf({ directory, nodes, peers, id, token, after }: RestoreOptions): Destination {
   const members = peers === undefined ? nodeIds(nodes) : Object.keys(peers)
   if (id === undefined && token === undefined)
-    return { directory: resolve(directory), members, after }
+    return { directory: resolve(directory), members, after, wallMs: Date.now() }
   if (id === undefined || token === undefined || token === '') {
     throw new UsageError(
       '--id and --token go together. The token is any string that is the same on all nodes and new for each restore, such as the date and time.',

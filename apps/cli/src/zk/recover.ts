@@ -59,8 +59,8 @@ async function copyDisk(from: string, to: string): Promise<void> {
   await cp(from, temporary, { recursive: true })
   for (const entry of await readdir(temporary, { withFileTypes: true })) {
     if (!entry.isFile()) continue
-    const file = await open(join(temporary, entry.name), 'r+')
-    await file.sync().finally(() => file.close())
+    await using file = await open(join(temporary, entry.name), 'r+')
+    await file.sync()
   }
   await syncDirectory(temporary)
   await rename(temporary, to)

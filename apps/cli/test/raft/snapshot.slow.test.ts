@@ -77,7 +77,7 @@ describe('a backup of a running cluster', () => {
       await stop()
 
       const fresh = join(directory, 'new')
-      const restored = await restoreStore(file, { directory: fresh, members })
+      const restored = await restoreStore(file, { directory: fresh, members, wallMs: Date.now() })
       expect(restored).toMatchObject({ backup: summary })
       await expect(restoreStore(file, { directory: fresh, members })).rejects.toThrow(
         /something in .* already/,
@@ -100,6 +100,7 @@ describe('a backup of a running cluster', () => {
       const { revision } = await restoreStore(file, {
         directory: join(directory, 'again'),
         members,
+        wallMs: Date.now(),
       })
       expect(revision).toBeGreaterThan(issued)
       const own = { id: 'n1', token: 'third' }

@@ -20,8 +20,7 @@ export async function restoreStore(file: string, destination: Destination): Prom
   const seed = new StoreSeed({
     nodes: destination.members.toSorted(),
     revision: Math.max(backup.revision, destination.after ?? 0),
-    // Nodes that are restored separately must get the same state, so they cannot use their clocks.
-    wallMs: destination.own === undefined ? Date.now() : undefined,
+    wallMs: destination.wallMs,
     founding: clusterIdOf(destination, backup.sha256),
   })
   waiting.reverse()
