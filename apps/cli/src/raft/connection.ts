@@ -1,3 +1,4 @@
+import type { Port } from '@lockstep/process'
 import {
   type StoreOutcome,
   StoreClient,
@@ -39,14 +40,14 @@ export function kvCommand(kv: Command, usage: string, text: string, example: str
  */
 export function withStore<Value>(
   options: KvOptions,
-  work: (store: TryStoreClient, cluster: RunningCluster) => Promise<Value>,
+  work: (store: TryStoreClient, cluster: RunningCluster, port: Port) => Promise<Value>,
 ): Promise<Value> {
   const identity = { lab: 'raft', name: 'kv', shapes: storeShapes }
   return withCluster(options, identity, async ({ port, cluster, signal }) => {
     const nodes = Object.keys(cluster.urls)
     const timeoutMs = options.timeout
     const store = new StoreClient(port, { nodes, timeoutMs, attemptTimeoutMs: 1_000, signal })
-    const value = await work(store.try, cluster)
+    const value = await work(store.try, cluster, port)
     if (process.exitCode === exit.unexpected) await queryMembers(cluster, explainWithinMs)
     return value
   })

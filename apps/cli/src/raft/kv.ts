@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { addHash } from './hash.ts'
 import { addLeases } from './leases.ts'
 import { addMembers } from './members.ts'
 import { addOperations } from './operations.ts'
@@ -17,5 +18,5 @@ export function addKv(program: Command): void {
       "\nExample:\n  lockstep kv put x 1\n  lockstep kv get config/ --prefix --json\n  lockstep kv status --peers n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001\n\n'lockstep kv put --help' and so on explain each command.",
     )
   const daily = [addOperations, addTransactions, addLeases, addWatch, addMembers, addStatus]
-  for (const add of [...daily, addSnapshot, addRecover]) add(kv)
+  for (const add of [...daily, addHash, addSnapshot, addRecover]) add(kv)
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { readSecret } from '@lockstep/cluster'
+import type { Port } from '@lockstep/process'
 import { TreeClient, type TreeOutcome, treeShapes } from '@lockstep/zab'
 import type { Command } from 'commander'
 import { printJson, printLine } from '../terminal/output.ts'
@@ -40,7 +41,7 @@ export function zkCommand(zk: Command, usage: string, text: string, example: str
 /** Runs `work` in a new session, and closes it afterwards. */
 export async function withTree<Value>(
   options: ZkOptions,
-  work: (tree: TreeClient, cluster: RunningCluster) => Promise<Value>,
+  work: (tree: TreeClient, cluster: RunningCluster, port: Port) => Promise<Value>,
 ): Promise<Value> {
   const credentials = (await readSecret(options.authFile))?.text.split(/(?:\r?\n)+/) ?? []
   const identity = { lab: 'zk', name: 'zk', shapes: treeShapes }
@@ -53,7 +54,7 @@ export async function withTree<Value>(
       signal,
     })
     try {
-      return await work(tree, cluster)
+      return await work(tree, cluster, port)
     } finally {
       await tree.close()
     }

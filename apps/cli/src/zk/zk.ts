@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { addAccess } from './access.ts'
+import { addHash } from './hash.ts'
 import { addOperations } from './operations.ts'
 import { addRecover } from './recover.ts'
 import { addSnapshot } from './snapshot.ts'
@@ -18,6 +19,7 @@ export function addZk(program: Command): void {
   addWatch(zk)
   addAccess(zk)
   addStatus(zk)
+  addHash(zk)
   addSnapshot(zk)
   addRecover(zk)
 }

@@ -8,6 +8,7 @@ import { paper, type Rules } from '../core/rules.ts'
 import type { SavedSnapshot } from '../core/snapshot.ts'
 import { completeStoreConfig, type StoreConfig, type StoreOptions } from './config.ts'
 import type { StoreState } from './format.ts'
+import { HashServer, hashTimer, isHash } from './hash-server.ts'
 import { kvsOf } from './keys.ts'
 import type { WatchReply } from './messages.ts'
 import { Store } from './store.ts'
@@ -26,6 +27,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
   readonly config: RaftConfig & StoreConfig & RaftOptions
   readonly #context: StoreContext
   readonly #watches: WatchServer
+  readonly #hashes: HashServer
   #observer: (() => void) | undefined
 
   constructor(
@@ -39,6 +41,8 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     this.store = new Store(config)
     this.node = new RaftNode(context, config, rules, this.store)
     this.#watches = new WatchServer(context, this.store, config)
+    // `StoreContext` is a released type, whose messages do not include the replies of this server.
+    this.#hashes = new HashServer(context as Context, this.store)
   }
 
   get raft(): Raft {
@@ -57,6 +61,8 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
     if (isWatch(message)) {
       return this.#watches.receive(from, message, this.raft.log.configuration.founding)
     }
+    if (isHash(message))
+      return this.#hashes.receive(from, message, this.raft.log.configuration.founding)
     const refusal = watchRefusal(message)
     if (refusal === undefined) return this.node.receive(from, message)
     this.raft.refusals.refuse('malformed')
@@ -65,6 +71,7 @@ export class StoreNode implements Process<Message, WalEntry, SavedSnapshot> {
 
   timeout(timer: string): void {
     if (timer === watchTimer) this.#watches.timedOut(this.raft.leader !== undefined)
+    else if (timer === hashTimer) this.#hashes.timedOut()
     else this.node.timeout(timer)
   }
 

@@ -19,7 +19,7 @@ import type {
 import { TreePrimary } from './primary.ts'
 import { addPart, type Part, partsOf } from './snapshot.ts'
 import { Tree } from './tree.ts'
-import { statOf } from './znode.ts'
+import { type SessionId, statOf } from './znode.ts'
 
 /** The result of applying a change: the response for its client, and the events for watchers. */
 export interface Applied {
@@ -32,6 +32,12 @@ export class TreeMachine
   implements StateMachine<TreeOperation | DueOperation, Applied, IdentifiedQuery, TreeChange>
 {
   readonly isStrict = true
+  /**
+   * Called when the tree has the transaction that ends a session, and no later one.
+   *
+   * @internal
+   */
+  onSessionEnded: ((session: SessionId, zxid: Zxid) => void) | undefined
   readonly #config: TreeConfig
   #tree = new Tree()
   #zxid: Zxid = noZxid
@@ -111,7 +117,10 @@ export class TreeMachine
         const { id, session, nodes } = change
         this.#tree.putSession(id, session)
         this.#redo(nodes, zxidStamp(zxid), events)
-        if (session === null) return { type: 'closed' }
+        if (session === null) {
+          this.onSessionEnded?.(id, zxid)
+          return { type: 'closed' }
+        }
         const { connection, timeoutMs } = session
         return { type: 'session', session: id, connection, timeoutMs }
       }

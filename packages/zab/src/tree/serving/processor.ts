@@ -14,7 +14,7 @@ import type { TreeChange } from '../change.ts'
 import type { TreeConfig } from '../config.ts'
 import type { TreeEvent } from '../event.ts'
 import { isTreeRequest } from '../format.ts'
-import type { Applied } from '../machine.ts'
+import { type Applied, TreeMachine } from '../machine.ts'
 import type {
   SessionRequest,
   ServerRefusal,
@@ -28,6 +28,7 @@ import type { TreeOperation } from '../operation.ts'
 import { watchOf } from '../watch.ts'
 import type { SessionId } from '../znode.ts'
 import type { Connection } from './connection.ts'
+import { HashServer } from './hash-server.ts'
 import { Outbox } from './outbox.ts'
 import { Scheduler } from './scheduler.ts'
 import { RequestSequencer } from './request-sequencer.ts'
@@ -64,6 +65,7 @@ export class TreeProcessor implements RequestProcessor {
   /** The last transaction whose events the clients have. */
   #zxid: Zxid
   readonly #scheduler: Scheduler<Connection>
+  readonly #hashes: HashServer | undefined
   #isTicking = false
   #wasServing = false
 
@@ -76,6 +78,9 @@ export class TreeProcessor implements RequestProcessor {
     this.#watchers = new TreeWatchManager(config, zxid)
     this.#outstanding = new OutstandingRequests(serverContext)
     this.#scheduler = new Scheduler(serverContext.context)
+    const { machine } = serverContext.replica
+    if (machine instanceof TreeMachine)
+      this.#hashes = new HashServer(serverContext.context, machine)
   }
 
   get open(): number {
@@ -91,7 +96,7 @@ export class TreeProcessor implements RequestProcessor {
   }
 
   receive(from: NodeId, message: Message): boolean {
-    if (!isTreeRequest(message)) return false
+    if (!isTreeRequest(message)) return this.#hashes?.receive(from, message) === true
     if (message.type === 'TreeConnect') {
       this.#connect(from, message)
       return true
@@ -150,7 +155,7 @@ export class TreeProcessor implements RequestProcessor {
   }
 
   timeout(timer: string): void {
-    if (timer !== clientsTimer) return
+    if (timer !== clientsTimer) return this.#hashes?.timeout(timer)
     this.#isTicking = false
     const now = this.#serverContext.context.elapsed()
     const { unheardMs: outOfContactMs } = this.#serverContext.zab
