@@ -49,7 +49,10 @@ test('a watch that needs a leader waits for the first one, and the probes say so
     503,
     expect.stringContaining('[-]linearizable_read failed'),
   ])
-  expect(await probe(`${etcd.endpoint}/readyz?exclude=linearizable_read`)).toEqual([200, 'ok\n'])
+  expect(await probe(`${etcd.endpoint}/readyz?exclude=linearizable_read`)).toEqual([
+    503,
+    expect.stringContaining('[-]serializable_read failed: NOT CAUGHT UP'),
+  ])
   const other = await start('b')
   const stream = await watching
   await expect.poll(() => probe(`${etcd.endpoint}/readyz`), patiently).toEqual([200, 'ok\n'])

@@ -26,7 +26,7 @@ export class Stream {
   #wake = (): void => {}
 
   constructor(session: ClientHttp2Session, name: string, headers: OutgoingHttpHeaders) {
-    const path = `/etcdserverpb.${name}`
+    const path = name.includes('.') ? `/${name}` : `/etcdserverpb.${name}`
     const method = grpcMethod(path) as Method
     const splitter = new FrameSplitter(Infinity)
     const head = {

@@ -21,7 +21,13 @@ test("the table has the fields of etcd's own definitions, as the package etcd3 s
     const path = createRequire(import.meta.url).resolve(`etcd3/proto/${file}.proto`)
     protobuf.parse(readFileSync(path, 'utf8'), root, { keepCase: true })
   }
-  for (const [name, fields] of Object.entries(messages)) {
+  // The package lacks the services from Lock on. Service tests compare those with a real etcd.
+  const all = Object.entries(messages)
+  const shipped = all.slice(
+    0,
+    all.findIndex(([name]) => name === 'LockRequest'),
+  )
+  for (const [name, fields] of shipped) {
     const theirs = root
       .lookupType(name)
       .fieldsArray.map(({ name: field, id, type, repeated, partOf }) => {
@@ -31,6 +37,7 @@ test("the table has the fields of etcd's own definitions, as the package etcd3 s
     expect([name, fields]).toEqual([name, Object.fromEntries(theirs)])
   }
   for (const [name, values] of Object.entries(enums)) {
+    if (name === 'ServingStatus') continue
     const theirs = Object.values(root.lookupEnum(name).valuesById).map((one) => one.toUpperCase())
     expect(values.map((one) => one.replace('_', ''))).toEqual(theirs)
   }

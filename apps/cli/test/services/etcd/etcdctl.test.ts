@@ -29,6 +29,35 @@ function etcdctl(endpoints: string, ...flags: readonly string[]) {
 }
 
 describe.runIf(hasEtcdctl() && hasOpenssl())('etcdctl', () => {
+  test('takes turns with the Lock and Election services, and reads the hash', async () => {
+    const [{ endpoint }] = (await startMembers(1)) as [Member]
+    const { say, follow } = etcdctl(endpoint)
+    const post = async (path: string, body: object) => {
+      const request = { method: 'POST', body: JSON.stringify(body) }
+      return JSON.parse(await (await fetch(`${endpoint}/v3/${path}`, request)).text())
+    }
+    const expectKeys = async (count: number) => {
+      await expect
+        .poll(() => say('get --prefix m/ -w json'), patiently)
+        .toContain(`"count":${count}`)
+    }
+    const [name, lease] = [btoa('m'), (await post('lease/grant', { TTL: 600 })).ID]
+    const { key } = await post('lock/lock', { name, lease })
+    const elected = follow('elect m theirs')
+    await expectKeys(2)
+    expect(elected()).toBe('')
+    await post('lock/unlock', { key })
+    await expect.poll(elected, patiently).toContain('theirs')
+    const { kv } = await post('election/leader', { name })
+    const waiting = post('election/campaign', { name, lease, value: btoa('ours') })
+    await expectKeys(2)
+    expect(await post('election/leader', { name })).toMatchObject({ kv })
+    await post('lease/revoke', { ID: kv.lease })
+    expect(await waiting).toMatchObject({ leader: { key } })
+    const { hash } = await post('maintenance/hashkv', {})
+    expect(await say('endpoint hashkv')).toBe(`${endpoint}, ${hash}`)
+  })
+
   test('uses keys, transactions, watches, leases, locks and elections', async () => {
     const [{ endpoint }] = (await startMembers(1)) as [Member]
     const { say, follow } = etcdctl(endpoint)

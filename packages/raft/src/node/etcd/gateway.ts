@@ -6,6 +6,7 @@ import { StoreNode } from '../../store/node.ts'
 import { checkQuota } from './memory.ts'
 import type { ServerState } from './server/call.ts'
 import { Listener } from './server/listener.ts'
+import { LockQueues } from './service/lock-queues.ts'
 import { Member } from './service/member.ts'
 import { WatchScheduler } from './service/watch-scheduler.ts'
 import { etcdError, notAMember } from './wire/status.ts'
@@ -44,7 +45,8 @@ export class EtcdServer {
     const watchScheduler = new WatchScheduler(node.store)
     const messageBytesMax = node.config.entryBytesMax + overheadBytes
     const member = new Member(gatewayNode, node)
-    this.#state = { member, watchScheduler, calls: new Set(), messageBytesMax, warn }
+    const lockQueues = new LockQueues(member, warn)
+    this.#state = { member, watchScheduler, lockQueues, calls: new Set(), messageBytesMax, warn }
     this.#gatewayNode = gatewayNode
     node.observe(() => watchScheduler.poll())
     this.#timers = [
@@ -67,22 +69,22 @@ export class EtcdServer {
     this.#state.member.advertise(clientUrls, peerUrl)
   }
 
-  /** Ends the streams, lets the other calls finish for a moment, and closes all ports. */
+  /** Ends the streams and the waits for locks, lets the other calls finish for a moment, and closes all ports. */
   close(): Promise<void> {
     this.#closing ??= this.#close()
     return this.#closing
   }
 
   async #close(): Promise<void> {
-    const { calls, member } = this.#state
+    const { calls, member, lockQueues } = this.#state
     for (const timer of this.#timers) clearInterval(timer)
     member.node.observe(undefined)
-    for (const call of calls) if (call.method.isStream) call.end(etcdError('closed'))
+    for (const call of calls) if (call.method.isLongLived) call.end(etcdError('closed'))
     for (const listener of this.#listeners) listener.drain()
     const deadline = performance.now() + drainMs
     // The last responses need a turn to be flushed.
     for (let isIdle = false; !isIdle && performance.now() < deadline; await sleep(5)) {
-      isIdle = calls.size === 0
+      isIdle = calls.size === 0 && lockQueues.isIdle
     }
     await member.close()
     for (const listener of this.#listeners) listener.destroy()
@@ -94,13 +96,13 @@ export class EtcdServer {
     const { isStarting } = member
     member.tick()
     if (member.isNonMember)
-      for (const call of calls) if (call.method.isStream) call.end(notAMember())
+      for (const call of calls) if (call.method.isLongLived) call.end(notAMember())
     if (isStarting) for (const call of calls) call.awaitFirstLeader()
     this.#leaderlessTicks = member.hasLeader || isStarting ? 0 : this.#leaderlessTicks + 1
     const timeoutMs = leaderlessTimeouts * member.node.config.electionTimeoutMinMs
     if (this.#leaderlessTicks * tickMs < timeoutMs) return
     for (const call of calls) {
-      if (call.method.isStream && call.requiresLeader) call.end(etcdError('not-leader'))
+      if (call.method.isLongLived && call.requiresLeader) call.end(etcdError('not-leader'))
     }
   }
 }

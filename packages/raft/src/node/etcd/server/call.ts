@@ -3,9 +3,10 @@ import type { GatewayNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
 import { messageOf } from '@lockstep/process/async'
 import type { Channel, Handler, LongResponse } from '../service/channel.ts'
-import type { Method, Service } from '../service/methods.ts'
+import type { Method } from '../service/methods.ts'
+import type { Service } from '../service/service.ts'
 import type { Splitter } from '../wire/framing.ts'
-import { etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
+import { deadlineExceeded, etcdError, invalid, notAMember, StatusError } from '../wire/status.ts'
 import type { Connection } from './connection.ts'
 import { requestText } from './request-text.ts'
 
@@ -81,8 +82,7 @@ export class Call implements Channel {
     if (this.method.isStream) output.on('drain', () => this.#guarded(() => this.#drained()))
     const { member } = this.#state
     if (member.isNonMember) return this.end(notAMember())
-    if (this.timeoutMs === 0)
-      return this.end(new StatusError('deadlineExceeded', 'context deadline exceeded'))
+    if (this.timeoutMs === 0) return this.end(deadlineExceeded())
     if (!this.requiresLeader || member.hasLeader) return
     if (member.isStarting) this.#heldUntil = performance.now() + this.timeoutMs
     else this.end(etcdError('not-leader'))

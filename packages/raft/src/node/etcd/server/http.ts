@@ -25,6 +25,7 @@ export interface Exchange {
 
 const json = { 'content-type': 'application/json' }
 const statuses: Readonly<Record<CodeName, number>> = {
+  unknown: 500,
   invalidArgument: 400,
   deadlineExceeded: 504,
   notFound: 404,

@@ -11,6 +11,7 @@ import { opBytes } from '../../../store/size.ts'
 import { etcdError } from '../wire/status.ts'
 import { etcdBytesOfText } from '../wire/text.ts'
 import type { Caller } from './channel.ts'
+import { FairQueue } from './fair-queue.ts'
 import { LongRanges } from './long-range.ts'
 import { storeOutcomeOf, valueOf } from './outcomes.ts'
 import { LeaderPort } from './leader-port.ts'
@@ -26,6 +27,8 @@ export class Member {
   readonly barrier: ReadBarrier
   readonly reads: ReadScheduler
   readonly longRanges: LongRanges
+  /** A hash in progress pins a state of the store, so they go one at a time. */
+  readonly hashTurns: FairQueue = new FairQueue(1)
   readonly id: number
   /** The request timeout, as in etcd. */
   readonly timeoutMs: Milliseconds
@@ -79,6 +82,11 @@ export class Member {
   /** Whether this member has no log. Its empty store is then not even a stale state of the cluster. */
   get isEmpty(): boolean {
     return this.node.raft.log.last === 0
+  }
+
+  /** Whether this member has all that it may have acknowledged. A blank or half-filled disk counts in no quorum. */
+  get hasCaughtUp(): boolean {
+    return this.node.raft.hasCaughtUp
   }
 
   /** Whether every node can apply `publish` and `alarm`. Limits enter the log only once all are upgraded. */

@@ -1,18 +1,16 @@
 /** The calls that the gateway serves, by their paths in gRPC and in JSON. */
 import { Codec } from '../wire/codec.ts'
-import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import { deadlineExceeded, etcdError, invalid, StatusError } from '../wire/status.ts'
 import type { Channel, Handler } from './channel.ts'
+import * as concurrency from './concurrency.ts'
+import * as health from './grpc-health.ts'
+import { hashKv } from './hash-kv.ts'
 import { KeepAlives } from './keep-alives.ts'
 import type { Member } from './member.ts'
+import type { Service, Waiting } from './service.ts'
 import * as unary from './unary.ts'
+import { Wakeup } from './wakeup.ts'
 import { WatchStream } from './watch-stream.ts'
-import type { WatchScheduler } from './watch-scheduler.ts'
-
-/** The state shared by all calls of one gateway. */
-export interface Service {
-  readonly member: Member
-  readonly watchScheduler: WatchScheduler
-}
 
 /** A call of etcd's API. */
 export interface Method {
@@ -21,10 +19,12 @@ export interface Method {
   readonly request: Codec
   readonly response: Codec
   readonly isStream: boolean
+  /** Whether a call may last for any time, so that a member which cannot serve must end it. */
+  readonly isLongLived: boolean
   open(service: Service, channel: Channel): Handler
 }
 
-type Implementation = Pick<Method, 'isStream' | 'open'>
+type Implementation = Pick<Method, 'isStream' | 'isLongLived' | 'open'>
 
 /** `handle` returns `undefined` if it has sent the response itself. */
 function unaryMethod(
@@ -47,19 +47,45 @@ function unaryMethod(
       },
     }
   }
-  return { isStream: false, open }
+  return { isStream: false, isLongLived: false, open }
+}
+
+/** The longest delay of a timer. */
+const delayMaxMs = 2 ** 31 - 1
+
+/** A call with one request, which waits for its one response or sends a stream of them. */
+function waitingMethod(handle: Waiting<never>, responses: 'one' | 'stream'): Implementation {
+  const open: Method['open'] = (service, channel) => {
+    const wakeup = new Wakeup(service.watchScheduler.index)
+    const respond = async (_: Member, request: never): Promise<undefined> => {
+      const leftMs = channel.deadline - performance.now()
+      const expire = (): void => channel.end(deadlineExceeded())
+      const timer = leftMs > delayMaxMs ? undefined : setTimeout(expire, Math.max(0, leftMs))
+      try {
+        await handle(service, request, channel, wakeup)
+      } finally {
+        clearTimeout(timer)
+        wakeup.watch([])
+      }
+    }
+    const wake = (): void => wakeup.wake()
+    return { ...unaryMethod(respond).open(service, channel), drained: wake, closed: wake }
+  }
+  return { isStream: responses === 'stream', isLongLived: true, open }
 }
 
 const watch: Implementation = {
   isStream: true,
+  isLongLived: true,
   open: ({ member, watchScheduler }, channel) => new WatchStream(member, watchScheduler, channel),
 }
 const keepAlive: Implementation = {
   isStream: true,
+  isLongLived: true,
   open: ({ member }, channel) => new KeepAlives(member, channel),
 }
 
-/** The gRPC service and method, the implementation, and the JSON paths. */
+/** The gRPC service and method, the implementation, and the JSON paths. The default package is `etcdserverpb`. */
 const table: readonly (readonly [string, Implementation, ...string[]])[] = [
   ['KV/Range', unaryMethod(unary.range), 'kv/range'],
   ['KV/Put', unaryMethod(unary.put), 'kv/put'],
@@ -81,17 +107,42 @@ const table: readonly (readonly [string, Implementation, ...string[]])[] = [
   ['Maintenance/Status', unaryMethod(unary.status), 'maintenance/status'],
   ['Maintenance/Alarm', unaryMethod(unary.alarm), 'maintenance/alarm'],
   ['Auth/AuthStatus', unaryMethod(unary.authStatus), 'auth/status'],
+  ['Maintenance/HashKV', unaryMethod(hashKv), 'maintenance/hashkv', 'maintenance/hash'],
+  ['v3lockpb.Lock/Lock', waitingMethod(concurrency.lock, 'one'), 'lock/lock'],
+  ['v3lockpb.Lock/Unlock', unaryMethod(concurrency.unlock), 'lock/unlock'],
+  [
+    'v3electionpb.Election/Campaign',
+    waitingMethod(concurrency.campaign, 'one'),
+    'election/campaign',
+  ],
+  ['v3electionpb.Election/Proclaim', unaryMethod(concurrency.proclaim), 'election/proclaim'],
+  ['v3electionpb.Election/Leader', unaryMethod(concurrency.leader), 'election/leader'],
+  [
+    'v3electionpb.Election/Observe',
+    waitingMethod(concurrency.observe, 'stream'),
+    'election/observe',
+  ],
+  ['v3electionpb.Election/Resign', unaryMethod(concurrency.resign), 'election/resign'],
+  ['grpc.health.v1.Health/Check', unaryMethod(health.check)],
+  ['grpc.health.v1.Health/Watch', waitingMethod(health.watch, 'stream')],
 ]
+
+/** Messages are named after their method, except for these. */
+const stems: Readonly<Record<string, string>> = {
+  'KV/Compact': 'Compaction',
+  'v3electionpb.Election/Observe': 'Leader',
+  'grpc.health.v1.Health/Check': 'HealthCheck',
+  'grpc.health.v1.Health/Watch': 'HealthCheck',
+}
 
 const byGrpcPath = new Map<string, Method>()
 const byJsonPath = new Map<string, Method>()
 for (const [path, implementation, ...jsonPaths] of table) {
   const name = path.slice(path.indexOf('/') + 1)
-  // etcd names the messages after their method, with one exception.
-  const stem = name === 'Compact' ? 'Compaction' : name
+  const stem = stems[path] ?? name
   const [request, response] = [new Codec(`${stem}Request`), new Codec(`${stem}Response`)]
   const method = { name, request, response, ...implementation }
-  byGrpcPath.set(`/etcdserverpb.${path}`, method)
+  byGrpcPath.set(path.includes('.') ? `/${path}` : `/etcdserverpb.${path}`, method)
   for (const one of jsonPaths) byJsonPath.set(`/v3/${one}`, method).set(`/v3beta/${one}`, method)
 }
 
@@ -113,8 +164,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/member/i, "use 'lockstep kv member'"],
   [/MoveLeader|transfer-leadership/, "use 'lockstep kv transfer'"],
   [/defragment/i, 'a compaction frees the space at once'],
-  [/hash/i, "'lockstep kv status' shows how far each member has got"],
-  [/lock|election/i, "use your client's own locks and elections, or 'lockstep lock'"],
+  [/hash/i, "use HashKV, or 'lockstep kv hash'"],
 ]
 
 function unimplemented(path: string): StatusError {

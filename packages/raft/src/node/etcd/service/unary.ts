@@ -85,13 +85,17 @@ export const compact: Unary<{ readonly revision: Int64 }> = async (member, reque
   return { header: member.header((await member.propose(op, caller)).revision) }
 }
 
+/** As in etcd, the server's ids keep clear of the small ones that clients choose. */
+export function randomLeaseId(): number {
+  return randomInt(2 ** 32, 2 ** 48)
+}
+
 export const grant: Unary<LeaseRequest & { readonly TTL: Int64 }> = async (
   member,
   { ID, TTL },
   caller,
 ) => {
-  // As in etcd, the server's ids keep clear of the small ones that clients choose.
-  const lease = leaseOf(ID) || randomInt(2 ** 32, 2 ** 48)
+  const lease = leaseOf(ID) || randomLeaseId()
   if (lease === numberMax)
     throw invalid(`the id of a lease must be from 0 to ${numberMax - 1}; 0 lets the server choose`)
   const ttlMs = 1000 * Math.min(Math.max(ttlMinSeconds, TTL.toNumber()), ttlBeyondSeconds)

@@ -87,3 +87,24 @@ export interface AlarmRequest {
   readonly memberID: Int64
   readonly alarm: number
 }
+
+/** Names a lock or an election. */
+export interface NamedRequest {
+  readonly name: Uint8Array
+}
+
+export interface LockRequest extends NamedRequest {
+  readonly lease: Int64
+}
+
+export interface CampaignRequest extends LockRequest {
+  readonly value: Uint8Array
+}
+
+export interface ResignRequest {
+  readonly leader: (LockRequest & { readonly key: Uint8Array; readonly rev: Int64 }) | null
+}
+
+export interface ProclaimRequest extends ResignRequest {
+  readonly value: Uint8Array
+}

@@ -1,5 +1,6 @@
 /** The status codes of gRPC that the gateway uses. */
 export const codes = {
+  unknown: 2,
   invalidArgument: 3,
   deadlineExceeded: 4,
   notFound: 5,
@@ -60,6 +61,11 @@ export function etcdError(code: EtcdErrorCode): StatusError {
 /** The error for a request that can never succeed. Clients do not retry after its code. */
 export function invalid(text: string): StatusError {
   return new StatusError('invalidArgument', `lockstep: ${text}`)
+}
+
+/** The end of a call whose client has set a deadline. */
+export function deadlineExceeded(): StatusError {
+  return new StatusError('deadlineExceeded', 'context deadline exceeded')
 }
 
 /** Clients fail over to another member after this code. */

@@ -16,6 +16,7 @@ export const enums: Readonly<Record<string, readonly string[]>> = {
   EventType: ['PUT', 'DELETE'],
   AlarmAction: ['GET', 'ACTIVATE', 'DEACTIVATE'],
   AlarmType: ['NONE', 'NOSPACE', 'CORRUPT'],
+  ServingStatus: ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'],
 }
 
 const header: Field = [1, 'ResponseHeader']
@@ -158,6 +159,8 @@ export const messages: Readonly<Record<string, Readonly<Record<string, Field>>>>
   AlarmMember: { memberID: [1, 'uint64'], alarm: [2, 'AlarmType'] },
   AuthStatusRequest: {},
   AuthStatusResponse: { header, enabled: [2, 'bool'], authRevision: [3, 'uint64'] },
+  HashKVRequest: { revision: [1, 'int64'] },
+  HashKVResponse: { header, hash: [2, 'uint32'], compact_revision: [3, 'int64'] },
   StatusRequest: {},
   StatusResponse: {
     header,
@@ -171,4 +174,20 @@ export const messages: Readonly<Record<string, Readonly<Record<string, Field>>>>
     dbSizeInUse: [9, 'int64'],
     isLearner: [10, 'bool'],
   },
+  // The services v3lockpb.Lock, v3electionpb.Election and grpc.health.v1.Health
+  LockRequest: { name: [1, 'bytes'], lease: [2, 'int64'] },
+  LockResponse: { header, key: [2, 'bytes'] },
+  UnlockRequest: { key: [1, 'bytes'] },
+  UnlockResponse: { header },
+  LeaderKey: { name: [1, 'bytes'], key: [2, 'bytes'], rev: [3, 'int64'], lease: [4, 'int64'] },
+  CampaignRequest: { name: [1, 'bytes'], lease: [2, 'int64'], value: [3, 'bytes'] },
+  CampaignResponse: { header, leader: [2, 'LeaderKey'] },
+  ProclaimRequest: { leader: [1, 'LeaderKey'], value: [2, 'bytes'] },
+  ProclaimResponse: { header },
+  LeaderRequest: { name: [1, 'bytes'] },
+  LeaderResponse: { header, kv: [2, 'KeyValue'] },
+  ResignRequest: { leader: [1, 'LeaderKey'] },
+  ResignResponse: { header },
+  HealthCheckRequest: { service: [1, 'string'] },
+  HealthCheckResponse: { status: [1, 'ServingStatus'] },
 }

@@ -1,0 +1,203 @@
+/**
+ * The queues of etcd's Lock and Election services, as `etcdctl lock` and `elect` keep them too. Each contender
+ * writes the key `NAME/LEASE`, and the key that was created first holds the lock. A waiter watches only its own
+ * key and the one before it, so a release wakes one.
+ *
+ * A call that ends without the lock removes its key. But its client may have retried at another member, which
+ * then waits or holds with the very same key. So every call writes the key, and removes only its own write.
+ */
+import type { GatewayNode } from '@lockstep/host'
+import type { Milliseconds } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import type { KeyValue, Revision } from '../../../store/key-value.ts'
+import { kvIn } from '../../../store/keys.ts'
+import type { Compare, TxnOp, TxnStep } from '../../../store/operation.ts'
+import type { KeyRange } from '../../../store/range.ts'
+import { countIn, keysIn } from '../../../store/read-range.ts'
+import type { Store } from '../../../store/store.ts'
+import { WatchQuota } from '../../../store/watch-quota.ts'
+import { etcdError, invalid, StatusError } from '../wire/status.ts'
+import { textOfEtcdBytes } from '../wire/text.ts'
+import type { Caller, Channel } from './channel.ts'
+import type { Member } from './member.ts'
+import { keyRangeOf } from './operations.ts'
+import { randomLeaseId } from './unary.ts'
+import type { Wakeup } from './wakeup.ts'
+
+const waitersMax = 10_000
+const nameBytesMax = 4096
+/** The lease of a caller that names none, as in etcd. Nobody renews it. */
+const ownLeaseTtlMs: Milliseconds = 60_000
+/** How long a key's write and its removal are retried, also after the caller has gone. */
+const settleMs: Milliseconds = 60_000
+
+/** Who asks for a lock or a leadership. */
+export interface Contender {
+  readonly name: Uint8Array
+  /** 0 for a new lease. */
+  readonly lease: number
+  readonly value: string
+}
+
+/** A contender's place in its queue. */
+export interface Place {
+  readonly queue: KeyRange
+  readonly key: string
+  readonly lease: number
+  /** The revision at which this call wrote the key. */
+  readonly writtenAt: Revision
+  /** Known once this member has the key. It is less than `writtenAt` if an earlier call created it. */
+  createdAt?: Revision
+}
+
+/** The keys of a lock or an election. */
+export function queueOf(name: Uint8Array): KeyRange {
+  if (name.length > nameBytesMax)
+    throw invalid(`the name of a lock or an election has at most ${nameBytesMax} bytes`)
+  return keyRangeOf({ key: suffixed(name, '/'), range_end: suffixed(name, '0') })
+}
+
+function suffixed(name: Uint8Array, suffix: string): Buffer {
+  return Buffer.concat([name, Buffer.from(suffix)])
+}
+
+/** The keys of a queue, in no useful order. */
+export function contendersIn(
+  { state: { keys }, limits }: Store,
+  queue: KeyRange,
+): Iterable<KeyValue> {
+  const { readKeysMax = Infinity } = limits
+  if (countIn(keys, queue) <= readKeysMax) return keysIn(keys, queue)
+  throw invalid(`a lock or an election has at most ${readKeysMax} keys below its name`)
+}
+
+export class LockQueues {
+  readonly #member: Member
+  readonly #warn: GatewayNode['warn']
+  readonly #quota = new WatchQuota<object>(waitersMax)
+  #open = 0
+
+  constructor(member: Member, warn: GatewayNode['warn']) {
+    this.#member = member
+    this.#warn = warn
+  }
+
+  /** Whether no call waits, and none has yet to remove its key. */
+  get isIdle(): boolean {
+    return this.#open === 0
+  }
+
+  /** Waits until the contender is first, and sends `responseOf` its place. `fail` ends the call otherwise. */
+  async acquire(
+    contender: Contender,
+    channel: Channel,
+    wakeup: Wakeup,
+    outcome: { responseOf(place: Place): object; fail(error: unknown): void },
+  ): Promise<void> {
+    if (!this.#quota.admits(channel.client)) throw etcdError('overloaded')
+    const caller = { client: channel.client, timeoutMs: settleMs }
+    this.#count(caller, 1)
+    let place: Place | undefined
+    try {
+      const late = setTimeout(() => channel.end(etcdError('timeout')), channel.timeoutMs)
+      place = await this.#join(contender, caller).finally(() => clearTimeout(late))
+      await this.#awaitTurn(place, channel, wakeup)
+      if (channel.hasEnded) return
+      channel.send(outcome.responseOf(place))
+      if (!channel.hasEnded) place = undefined
+    } catch (error) {
+      outcome.fail(error)
+    } finally {
+      if (place !== undefined) await this.#leave(place, contender.lease === 0, caller)
+      this.#count(caller, -1)
+    }
+  }
+
+  #count({ client }: Caller, change: 1 | -1): void {
+    this.#quota.count(client, change)
+    this.#open += change
+  }
+
+  async #join({ name, lease: given, value }: Contender, caller: Caller): Promise<Place> {
+    const queue = queueOf(name)
+    const lease = given || randomLeaseId()
+    if (given === 0)
+      await this.#member.propose({ type: 'grant', lease, ttlMs: ownLeaseTtlMs }, caller)
+    const key = textOfEtcdBytes(suffixed(name, `/${lease.toString(16)}`))
+    const put = txnIf([], [{ type: 'put', key, value, lease }])
+    return { queue, key, lease, writtenAt: (await this.#member.propose(put, caller)).revision }
+  }
+
+  /** Resolves when the place is first, or the call has ended. It outlasts changes of the cluster's leader. */
+  async #awaitTurn(place: Place, channel: Channel, wakeup: Wakeup): Promise<void> {
+    const { reads, barrier } = this.#member
+    // A member that is cut off would not see that the lease has expired, so the leader must confirm its state.
+    for (let isConfirmed = false; !channel.hasEnded; ) {
+      const isFirst = await reads.run(channel, () => this.#isFirst(place, wakeup))
+      if (isFirst && isConfirmed) return
+      if (!isFirst) await wakeup.wait()
+      isConfirmed =
+        isFirst &&
+        (await barrier.wait().then(
+          () => true,
+          () => false,
+        ))
+    }
+  }
+
+  /** Also watches the keys whose change can alter the answer. */
+  #isFirst(place: Place, wakeup: Wakeup): boolean {
+    const { store } = this.#member.node
+    const { queue, key, writtenAt } = place
+    wakeup.watch([{ key }])
+    if (store.revision < writtenAt) return false
+    const { createRevision = Infinity } = kvIn(store.state.keys)(key) ?? {}
+    if (createRevision > writtenAt) throw new StatusError('unknown', 'mutex: session is expired')
+    place.createdAt = createRevision
+    let before: KeyValue | undefined
+    for (const kv of contendersIn(store, queue)) {
+      const isCloser = kv.createRevision > (before?.createRevision ?? 0)
+      if (isCloser && kv.createRevision < createRevision) before = kv
+    }
+    if (before !== undefined) wakeup.watch([{ key }, { key: before.key }])
+    return before === undefined
+  }
+
+  async #leave(place: Place, ownsLease: boolean, caller: Caller): Promise<void> {
+    const op = ownsLease ? ({ type: 'revoke', lease: place.lease } as const) : removalOf(place)
+    try {
+      await this.#member.propose(op, caller)
+    } catch (error) {
+      if (error instanceof StatusError && error.code === 'notFound') return
+      this.#warn('leaves the key of a cancelled waiter until its lease ends', {
+        key: place.key,
+        why: messageOf(error),
+      })
+    }
+  }
+}
+
+/** A key that an earlier call created stays if it is first, because that call may have got the lock. */
+function removalOf({ queue, key, writtenAt, createdAt }: Place): TxnOp {
+  const remove: TxnStep = { type: 'delete-range', key }
+  const isOwn = (target: 'createRevision' | 'modRevision'): Compare[] => [
+    { key, target, is: 'equal', than: writtenAt },
+  ]
+  if (createdAt === undefined || createdAt === writtenAt)
+    return txnIf([...isOwn('createRevision'), ...isOwn('modRevision')], [remove])
+  const isFirst: Compare = {
+    ...queue,
+    target: 'createRevision',
+    is: 'greater',
+    than: createdAt - 1,
+  }
+  return txnIf(isOwn('modRevision'), [txnIf([isFirst], [], [remove])])
+}
+
+export function txnIf(
+  compare: readonly Compare[],
+  success: readonly TxnStep[],
+  failure: readonly TxnStep[] = [],
+): TxnOp {
+  return { type: 'txn', compare, success, failure }
+}
