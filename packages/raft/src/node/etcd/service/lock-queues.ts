@@ -133,7 +133,10 @@ export class LockQueues {
     const { reads, barrier } = this.#member
     // A member that is cut off would not see that the lease has expired, so the leader must confirm its state.
     for (let isConfirmed = false; !channel.hasEnded; ) {
-      const isFirst = await reads.run(channel, () => this.#isFirst(place, wakeup))
+      const isFirst = await reads.run(
+        channel,
+        () => !channel.hasEnded && this.#isFirst(place, wakeup),
+      )
       if (isFirst && isConfirmed) return
       if (!isFirst) await wakeup.wait()
       isConfirmed =
