@@ -40,7 +40,8 @@ async function recover(id: NodeId, options: ZkRecoverOptions): Promise<void> {
     if (voters === undefined) return
     const others = voters.filter((voter) => voter !== id)
     if (cluster === undefined) {
-      printLine(`Replace the directories of ${others.join(', ')} with copies of ${directory}.`)
+      if (others.length > 0)
+        printLine(`Replace the directories of ${others.join(', ')} with copies of ${directory}.`)
     } else {
       for (const voter of others) await copyDisk(directory, join(cluster, voter))
     }
