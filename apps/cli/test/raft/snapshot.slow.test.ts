@@ -77,7 +77,7 @@ describe('a backup of a running cluster', () => {
       await stop()
 
       const fresh = join(directory, 'new')
-      const restored = await restoreStore(file, { directory: fresh, members })
+      const restored = await restoreStore(file, { directory: fresh, members, wallMs: Date.now() })
       expect(restored).toMatchObject({ backup: summary })
       await expect(restoreStore(file, { directory: fresh, members })).rejects.toThrow(
         /something in .* already/,
@@ -95,6 +95,17 @@ describe('a backup of a running cluster', () => {
         await next.try.watch(everyKey, { fromRevision: summary.revision + 5 }).next()
       ).value
       expect(watched).toEqual({ type: 'compacted', compacted: restored.revision })
+
+      const issued = (await next.range(everyKey)).revision
+      const { revision } = await restoreStore(file, {
+        directory: join(directory, 'again'),
+        members,
+        wallMs: Date.now(),
+      })
+      expect(revision).toBeGreaterThan(issued)
+      const own = { id: 'n1', token: 'third' }
+      const apart = { directory: join(directory, 'apart'), members, own, after: revision }
+      expect((await restoreStore(file, apart)).revision).toBeGreaterThan(revision)
     })
   })
 

@@ -1,13 +1,14 @@
 // Over 450 lines: every operation of the store, each with all that it changes.
 import { type Milliseconds, unreachable } from '@lockstep/process'
 import { isWhole } from '@lockstep/process/validation'
-import { type Limits, version4 } from '../core/limits.ts'
+import { type Limits, version5 } from '../core/limits.ts'
 import type { StateMachine } from '../core/state-machine.ts'
 import { type AppliedLimits, appliedLimitsOf, type StoreLimits, storeLimitsOf } from './config.ts'
 import { storeFormat, type StoreState } from './format.ts'
 import { History, type SavedHistory } from './history.ts'
 import { type Change, type KeyValue, keyOf, type Revision } from './key-value.ts'
-import { Keys, firstKvs, type KeyTable, kvsOf } from './keys.ts'
+import { Keys, firstKvs, type KeyTable } from './keys.ts'
+import { leapFrom } from './leap.ts'
 import { queryLeases } from './lease-queries.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import { type MemberUrls, withMember } from './members.ts'
@@ -31,8 +32,8 @@ import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
 import { toMemoryForm } from './packed-value.ts'
 import { growthOf, leaseBytes } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
-import { kvMemoryBytes } from './size.ts'
 import { evaluate, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
+import { Usage } from './usage.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
@@ -70,25 +71,26 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   readonly #keys: Keys = new Keys()
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
+  readonly #usage: Usage = new Usage(this.#keys, this.#history)
   #limits: AppliedLimits
   #revision: Revision = 1
   #compacted: Revision = 0
   #now: Milliseconds = 0
   #members: readonly MemberUrls[] = []
   #noSpace = false
+  #leaseIdOffset = 0
   /** Whether the next revision has begun: something was written under it. */
   #isWriting = false
-  /** Computed lazily after `restore`. */
-  #keyBytes: number | undefined = 0
 
   constructor(limits: StoreLimits) {
-    this.limits = { ...storeLimitsOf(limits), ...version4 }
+    this.limits = { ...storeLimitsOf(limits), ...version5 }
     this.#limits = limits
   }
 
   /** Adopts the limits in the log. */
   useLimits(limits: Limits): void {
     this.#limits = appliedLimitsOf(limits)
+    this.#usage.useLimits(this.#limits)
   }
 
   /** How many keys there are. */
@@ -96,16 +98,9 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return this.#keys.size
   }
 
-  /**
-   * The bytes of the store. They are counted once after `restore`, and kept up to date from then
-   * on.
-   */
+  /** The bytes of the store. */
   get bytes(): StoreBytes {
-    if (this.#keyBytes === undefined) {
-      this.#keyBytes = 0
-      for (const kv of kvsOf(this.#keys.table)) this.#keyBytes += kvMemoryBytes(kv)
-    }
-    return { keys: this.#keyBytes, history: this.#history.bytes }
+    return { keys: this.#usage.keyBytes, history: this.#history.bytes }
   }
 
   /** The bytes that count towards the quota. */
@@ -176,14 +171,16 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   }
 
   /** Restores a saved state. */
-  restore({ revision, compacted, now, keys, history, leases, members, noSpace }: StoreState): void {
+  restore(state: StoreState): void {
+    const { revision, compacted, now, keys, history, leases, members, noSpace } = state
+    this.#leaseIdOffset = state.leaseIdOffset ?? 0
     this.#members = members ?? []
     this.#noSpace = noSpace === true
     this.#revision = revision
     this.#compacted = compacted
     this.#now = now
     this.#keys.restore(keys)
-    this.#keyBytes = undefined
+    this.#usage.reset()
     this.#history.restore(history)
     this.#leases.restore(leases)
   }
@@ -207,9 +204,15 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     else this.#leases.renewAll(this.#now)
   }
 
-  /**
-   * The refusal of an operation that no state of the store could accept; `undefined` for any other.
-   */
+  /** Skips the revisions and lease IDs of lost entries, and compacts, so that watchers read the keys again. */
+  leapAhead(index: number, wallMs: Milliseconds): void {
+    this.#leaseIdOffset = leapFrom(index + this.#leaseIdOffset, wallMs) - index
+    this.#revision = leapFrom(this.#revision, wallMs)
+    this.#compacted = this.#revision
+    this.#history.forget(this.#revision, Infinity)
+  }
+
+  /** The refusal of an operation that no state of the store could accept; `undefined` for any other. */
   refuse(op: StoreOp): Refused | undefined {
     const problem = op.type === 'txn' ? validateTxn(op) : 'key' in op ? validateStep(op) : undefined
     return problem === undefined ? undefined : this.#refused(problem)
@@ -222,10 +225,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#keys.prefetch(keys)
   }
 
-  /**
-   * After each save, a write copies the pages that it changes. This interval amortizes that to at most ten
-   * keys per entry.
-   */
+  /** After each save, a write copies the pages that it changes. This amortizes that to ten keys per entry. */
   entriesBetweenSaves({ keys }: StoreState): number {
     return keys.size / 10
   }
@@ -253,7 +253,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
       case 'compact':
         return this.#compact(op.revision)
       case 'grant':
-        return this.#grant(op.lease, op.ttlMs, id)
+        return this.#grant(op.lease, op.ttlMs, id + this.#leaseIdOffset)
       case 'revoke':
         return this.#revoke(op.lease)
       case 'keep-alive':
@@ -315,13 +315,14 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
   #stateOf(keys: KeyTable, history: SavedHistory, leases: LeaseTable): StoreState {
     const { revision, compacted, now, members, noSpace } = this
     const rare = { ...(members.length > 0 && { members }), ...(noSpace && { noSpace }) }
-    return { revision, compacted, now, keys, history, leases, ...rare }
+    const recovered = this.#leaseIdOffset > 0 && { leaseIdOffset: this.#leaseIdOffset }
+    return { revision, compacted, now, keys, history, leases, ...rare, ...recovered }
   }
 
   #hasSpaceFor(op: StoreOp): boolean {
     const { quotaBytes } = this.#limits
-    if (quotaBytes === undefined) return !this.#noSpace || growthOf(op) === 0
-    const growth = growthOf(op)
+    if (quotaBytes === undefined) return !this.#noSpace || growthOf(op, this.#usage.unit) === 0
+    const growth = growthOf(op, this.#usage.unit)
     return growth === 0 || (!this.#noSpace && this.usedBytes + growth <= quotaBytes)
   }
 
@@ -371,9 +372,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     this.#history.add(change)
     this.#leases.moveKey(keyOf(change), before?.lease ?? 0, after?.lease ?? 0)
     this.#isWriting = true
-    if (this.#keyBytes === undefined) return
-    if (before !== null) this.#keyBytes -= kvMemoryBytes(before)
-    if (after !== null) this.#keyBytes += kvMemoryBytes(after)
+    this.#usage.count(change)
   }
 
   #range(op: RangeOp): TxnStepResult & { type: 'range' } {

@@ -19,7 +19,8 @@ export async function restoreStore(file: string, destination: Destination): Prom
   )
   const seed = new StoreSeed({
     nodes: destination.members.toSorted(),
-    revision: backup.revision,
+    revision: Math.max(backup.revision, destination.after ?? 0),
+    wallMs: destination.wallMs,
     founding: clusterIdOf(destination, backup.sha256),
   })
   waiting.reverse()
