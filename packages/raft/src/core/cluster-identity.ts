@@ -10,7 +10,7 @@ import { drawFounding } from '@lockstep/process/replication'
 import type { Command } from './command.ts'
 import type { RaftOptions } from './config.ts'
 import { votersOf } from './configuration.ts'
-import { limitsOfVersion3, type ReplicaLimits } from './limits.ts'
+import { limitsOfVersion, type ReplicaLimits } from './limits.ts'
 import type { RequestVote, Vote } from './messages.ts'
 import type { NodeState } from './node-state.ts'
 import type { PersistentState } from './persistent-state.ts'
@@ -104,7 +104,7 @@ export class ClusterIdentity {
   get entry(): Command {
     const { configuration } = this.#state.log
     const founding = this.#version > 1 ? this.#proposedId : undefined
-    const limits = this.#version > 3 ? this.#limits : limitsOfVersion3(this.#limits)
+    const limits = limitsOfVersion(this.#limits, this.#version)
     return {
       type: 'configure',
       configuration: founding === undefined ? configuration : { ...configuration, founding },

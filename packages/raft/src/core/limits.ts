@@ -48,11 +48,6 @@ export function limitsOfVersion(limits: ReplicaLimits, version: number): Replica
   return version > 3 ? { ...earlier, negatedVersion: -version } : earlier
 }
 
-/** The limits as version 3 has them. */
-export function limitsOfVersion3(limits: ReplicaLimits): ReplicaLimits {
-  return limitsOfVersion(limits, 3)
-}
-
 const sessionLimitNames = [
   'sessionsMax',
   'sessionTimeoutMs',

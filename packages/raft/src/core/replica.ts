@@ -2,7 +2,7 @@ import type { Milliseconds } from '@lockstep/process'
 import type { Command, Entry, Session } from './command.ts'
 import type { Configuration } from './configuration.ts'
 import { completeFormat, type Format } from './format.ts'
-import { limitsOf, limitsOfVersion3, type ReplicaLimits, type SessionLimits } from './limits.ts'
+import { limitsOf, limitsOfVersion, type ReplicaLimits, type SessionLimits } from './limits.ts'
 import type { ClientResult } from './messages.ts'
 import type { Rules } from './rules.ts'
 import { resultOf, Sessions, type SessionTable } from './sessions.ts'
@@ -38,7 +38,7 @@ export class Replica {
     this.format = completeFormat(machine.format)
     this.sessions = new Sessions(limits)
     this.settings = limitsOf(limits, machine.limits)
-    this.#assumed = limitsOfVersion3(this.settings)
+    this.#assumed = limitsOfVersion(this.settings, 3)
     this.#rules = rules
   }
 

@@ -133,6 +133,11 @@ describe('the first entry of a cluster', () => {
     expect({ hasFounding: founding !== undefined, hasLimits }).toEqual(expected)
   })
 
+  it.each([4, 5])('has the limits of a founder of version %i', (version) => {
+    const { log } = founderWith({ disk: 'founder', version }).inspect()
+    expect(log[0]?.command).toMatchObject({ limits: { negatedVersion: -version } })
+  })
+
   it('gets no vote with a version for an older candidate, which would refuse it', () => {
     const host = new StoreHost('n2', ['n1', 'n2'], { rules: paper })
     const request = { type: 'RequestVote', term: 1, lastIndex: 0, lastTerm: 0, founding: 5 }
