@@ -59,6 +59,6 @@ function valueOf(text: string): unknown {
 export function bootstrapDelayOption(): Option {
   return new Option(
     '--bootstrap-delay <ms>',
-    'with an empty directory, how long it waits for an existing cluster before it bootstraps one (default: 1250, or 0 on port 0)',
+    "with an empty directory, how long it waits for an existing cluster before it bootstraps one (default: 1250, or 0 on port 0 and for etcd's only member on loopback)",
   ).argParser(integerBetween(0, 600_000))
 }

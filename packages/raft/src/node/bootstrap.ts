@@ -1,6 +1,5 @@
-import { type EmbeddedOptions, endpointOf } from '@lockstep/host'
+import type { EmbeddedOptions } from '@lockstep/host'
 import { bootstrapOf } from '@lockstep/host/internal'
-import { isLoopback } from '@lockstep/host/loopback'
 import type { Clock } from '@lockstep/process'
 import { InvalidOptionError } from '@lockstep/process/async'
 import { withElection } from '../bootstrap-delay.ts'
@@ -17,19 +16,12 @@ export function bootstrapOptionsOf(
 ): Pick<RaftOptions, 'nodes' | 'bootstrap' | 'bootstrapDelayMs'> {
   if (options.join !== true) {
     const nodes = Object.keys(options.peers)
-    const { bootstrapDelayMs = isAloneOnLoopback(options) ? 0 : undefined } = options
-    const chosen = bootstrapOf({ ...options, ...(bootstrapDelayMs === 0 && { bootstrapDelayMs }) })
-    return { nodes, ...withElection(chosen, electionTimeoutMaxMs) }
+    return { nodes, ...withElection(bootstrapOf(options), electionTimeoutMaxMs) }
   }
   // A node that joins starts no bootstrap, but votes for that of an initial node which lists it.
   if (options.bootstrap === undefined) return { nodes: [] }
   if (!options.bootstrap) return { nodes: [], bootstrap: false }
   throw new InvalidOptionError('a node cannot both join a cluster and bootstrap one')
-}
-
-/** Such a node is nearly always a test or a development server, which has no cluster to wait for. */
-function isAloneOnLoopback({ id, peers, listen = peers[id] ?? '' }: EmbeddedOptions): boolean {
-  return Object.keys(peers).length === 1 && isLoopback(endpointOf(listen).host)
 }
 
 /** A bootstrap delay of this length leaves a first call enough of its default timeout. */

@@ -3,13 +3,7 @@ import { Host } from '../../src/core/testing/index.ts'
 import { bootstrapOptionsOf, awaitBootstrapDelay } from '../../src/node/bootstrap.ts'
 
 test.each<[string, object, object]>([
-  ['no peer, on loopback', {}, { bootstrap: true, bootstrapDelayMs: 0 }],
-  ['a peer', { peers: { n1: '127.0.0.1:7101', n2: '127.0.0.1:7102' } }, { bootstrapDelayMs: 1550 }],
-  [
-    'an address beyond loopback',
-    { listen: '0.0.0.0:7101' },
-    { nodes: ['n1'], bootstrap: true, bootstrapDelayMs: 1550 },
-  ],
+  ['a fixed port', {}, { nodes: ['n1'], bootstrap: true, bootstrapDelayMs: 1550 }],
   ['any free port', { listen: '127.0.0.1:0' }, { bootstrapDelayMs: 0 }],
   ['a delay of its own', { bootstrapDelayMs: 5000 }, { bootstrapDelayMs: 5300 }],
   ['no right to bootstrap', { bootstrap: false }, { nodes: ['n1'], bootstrap: false }],

@@ -9,6 +9,7 @@ import {
   tlsRule,
 } from '@lockstep/host'
 import { startInDirectory } from '@lockstep/host/internal'
+import { isLoopback } from '@lockstep/host/loopback'
 import type { Milliseconds } from '@lockstep/process'
 import { guarded, InvalidOptionError, option, type OptionRule } from '@lockstep/process/async'
 import { electionTimer } from '../../core/elections.ts'
@@ -133,6 +134,11 @@ function portsOf({
   }))
 }
 
+/** Such a member is nearly always a test or a development server, and etcd's own does not wait either. */
+function isAloneOnLoopback({ id, peers, listen = peers[id] ?? '' }: StartRaftOptions): boolean {
+  return Object.keys(peers).length === 1 && isLoopback(endpointOf(listen).host)
+}
+
 async function start(
   options: StartEtcdOptions & StartRaftOptions,
   ports: readonly ClientPort[],
@@ -140,7 +146,8 @@ async function start(
 ): Promise<RunningEtcd> {
   const { cluster = storeProtocol.name, secret, tls, onWarning = () => undefined } = options
   const { electionTimeoutMaxMs = etcdTimeouts.electionTimeoutMaxMs } = options.config ?? {}
-  const bootstrap = bootstrapOptionsOf(options, electionTimeoutMaxMs)
+  const delay = isAloneOnLoopback(options) && { bootstrapDelayMs: options.bootstrapDelayMs ?? 0 }
+  const bootstrap = bootstrapOptionsOf({ ...options, ...delay }, electionTimeoutMaxMs)
   const clientOptions = clientOptionsOf(options)
   const started = await embed(options, storeProtocol, builder({ ...options.config, ...bootstrap }))
   const { host, process: node, port } = started
