@@ -41,6 +41,38 @@ function reporting(lab: Lab, onWrite: (node: string, number: number, kind: strin
   )
 }
 
+/**
+ * The lab in which an operator recovers these nodes after their first crash. Each start until then runs the
+ * recovery, which appends `recordsOf` the disk and exits. So one that was killed is run again.
+ */
+export function recovering(lab: Lab, ids: readonly string[], recordsOf): Lab {
+  const withRecovery = (build) => {
+    let isRecovered = false
+    return (context) => {
+      if (context.incarnation === 1 || isRecovered) return build(context)
+      let last = -1
+      return {
+        start: (saved) => {
+          for (const record of recordsOf(saved, context.id)) last = context.append(record)
+        },
+        synced: (position) => {
+          isRecovered = position >= last
+          if (isRecovered) throw new Refusal('recovered', 'recovered')
+        },
+        receive: () => {},
+        timeout: () => {},
+        view: () => ({}),
+      }
+    }
+  }
+  return withServers(lab, (scenario) =>
+    lab
+      .processes(scenario)
+      .filter(({ is }) => is === 'node')
+      .map((node) => (ids.includes(node.id) ? { ...node, build: withRecovery(node.build) } : node)),
+  )
+}
+
 /** How a sweep goes on after each crash, and which writes it covers. */
 export interface Sweep {
   readonly covers: (write: Write) => boolean

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashAfterEachWrite } from '../../../../test/crash-points.ts'
+import { crashAfterEachWrite, recovering } from '../../../../test/crash-points.ts'
+import { refound } from '../../src/core/disaster-recovery.ts'
 import { raftLab } from '../../src/lab/lab.ts'
 import { isLong } from '../depth.ts'
 
@@ -94,6 +95,34 @@ describe('a crash after any write', () => {
           })
           expect(failures).toEqual([])
           expect(marks.has(mark)).toBe(true)
+        }),
+        options,
+      ),
+  )
+
+  test.each([100, 3])(
+    'of a recovery, with a snapshot every %i entries, loses nothing',
+    (snapshotEntries) =>
+      fc.assert(
+        fc.asyncProperty(seeds, async (seed) => {
+          const lab = recovering(raftLab, ['n1'], (saved, id) => refound(saved, id, 7).records)
+          const scenario = scenarioOf(seed, {
+            config: { snapshotEntries, keepEntries: 1 },
+            script: [...puts(4, 300), change(1800, 'add-learner', 'n2')],
+            faults: [
+              ...['n2', 'n3'].map((node) => wipe(node, 1000)),
+              { do: 'crash', node: 'n1', at: 1000 },
+              ...[1100, 1200, 1300].map((at) => ({ do: 'restart', node: 'n1', at })),
+            ],
+          })
+          const { writes, failures } = await crashAfterEachWrite(lab, scenario, {
+            covers: ({ atMs }) => atMs > 1000,
+          })
+          expect(failures).toEqual([])
+          expect(writes.filter(({ atMs }) => atMs === 1100)).toHaveLength(3)
+          expect(writes).toContainEqual(
+            expect.objectContaining({ node: 'n2', kind: 'saveSnapshot' }),
+          )
         }),
         options,
       ),

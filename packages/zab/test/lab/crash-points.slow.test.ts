@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crashAfterEachWrite } from '../../../../test/crash-points.ts'
+import { crashAfterEachWrite, recovering } from '../../../../test/crash-points.ts'
+import { refoundEnsemble } from '../../src/core/disaster-recovery.ts'
 import { zabLab } from '../../src/lab/lab.ts'
 
 const puts = (count: number, at: number) =>
@@ -95,6 +96,37 @@ describe('a crash after any write', () => {
           const scenario = newEpoch(catchUp(seed, 'crash', snapshotTxns))
           const sweep = { covers: ofCatchUp, after: election }
           expect((await crashAfterEachWrite(zabLab, scenario, sweep)).failures).toEqual([])
+        }),
+        options,
+      ),
+  )
+
+  test.each([100, 2])(
+    'of a recovery, with a snapshot every %i transactions, loses nothing',
+    (snapshotTxns) =>
+      fc.assert(
+        fc.asyncProperty(seeds, async (seed) => {
+          // Three equal disks get the same records, so each stands for a copy of the survivor's.
+          const voters = ['n1', 'n2', 'n3']
+          let plan
+          const lab = recovering(
+            zabLab,
+            voters,
+            (saved) => (plan ??= refoundEnsemble(saved, Math)).records,
+          )
+          const scenario = scenarioOf(seed, {
+            config: { snapshotTxns, keepTxns: 0 },
+            script: [...puts(3, 300), ...puts(1, 2500)],
+            faults: voters.flatMap((node) => [
+              { do: 'crash', node, at: 1000 },
+              ...[1100, 1200, 1300].map((at) => ({ do: 'restart', node, at })),
+            ]),
+          })
+          const { writes, failures } = await crashAfterEachWrite(lab, scenario, {
+            covers: ({ atMs }) => atMs > 1000,
+          })
+          expect(failures).toEqual([])
+          expect(writes.filter(({ atMs }) => atMs === 1100)).toHaveLength(3)
         }),
         options,
       ),
