@@ -4,8 +4,9 @@
 import type { Shapes } from '@lockstep/process'
 import { addExtension, Packr, RESERVE_START_SPACE } from 'msgpackr/pack'
 import * as v from 'valibot'
-import { preserveBom } from './byte-order-mark.ts'
 import { HostError } from './host-error.ts'
+import { needsExactReader, readExactly } from './msgpack/exact-reader.ts'
+import { writable } from './msgpack/exact-writer.ts'
 
 /** A separately encoded value nested in another. Decoding the outer value leaves this one encoded. */
 export class EncodedValue {
@@ -27,7 +28,7 @@ addExtension({
  * msgpackr compiles each shape to a function. So a key must be a plain identifier, and the number
  * of shapes is limited.
  */
-const key = v.pipe(v.string(), v.regex(/^(?!__proto__$)[A-Za-z_$][\w$]{0,63}$/))
+const key = v.pipe(v.string(), v.regex(/^(?!__(proto|keys)__$)[A-Za-z_$][\w$]{0,63}$/))
 const shape = v.pipe(
   v.array(key),
   v.minLength(1),
@@ -53,7 +54,7 @@ export const ShapesSchema: v.GenericSchema<Shapes> = v.pipe(
 )
 
 /**
- * Encodes plain data as msgpack.
+ * Encodes plain data as msgpack. Every decode returns what was encoded, whatever the codec has read before.
  *
  * Both sides agree on some shapes (lists of keys) beforehand. An object of such a shape is written with the
  * number of the shape. Other shapes are defined within the document, at the first object that has them.
@@ -77,11 +78,13 @@ export class Codec {
       maxOwnStructures: shapesMax,
     }
     this.#packr = new Packr({ mapsAsObjects: true, ...(shapes.length === 0 ? {} : agreed) })
+    // This loads the shapes. Otherwise msgpackr does so amid the first document, and goes on in a copy of it.
+    this.#packr.pack(null)
   }
 
   /** Encodes a value. The returned bytes belong to the caller. */
   encode(value: unknown): Uint8Array {
-    return this.#packr.pack(value)
+    return this.#packr.pack(writable(value))
   }
 
   /**
@@ -89,7 +92,7 @@ export class Codec {
    * without copying.
    */
   encodeWithHeadroom(headroom: number, value: unknown): Uint8Array {
-    return this.#packr.pack(value, RESERVE_START_SPACE | headroom)
+    return this.#packr.pack(writable(value), RESERVE_START_SPACE | headroom)
   }
 
   /**
@@ -98,7 +101,12 @@ export class Codec {
    * @throws `Error` if the bytes are not msgpack.
    */
   decode(bytes: Uint8Array): unknown {
-    return this.#packr.unpack(preserveBom(bytes))
+    const document = Buffer.isBuffer(bytes)
+      ? bytes
+      : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    return needsExactReader(document)
+      ? readExactly(document, this.shapes)
+      : this.#packr.unpack(document)
   }
 }
 

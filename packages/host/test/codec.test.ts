@@ -3,10 +3,7 @@ import * as unpacking from 'msgpackr/unpack'
 import { describe, expect, it, test } from 'vitest'
 import { Codec, codecOf, plain } from '../src/codec.ts'
 
-/** Values without a field called __proto__, because msgpackr renames it. */
-const anything = fc
-  .jsonValue({ maxDepth: 4, stringUnit: 'grapheme' })
-  .filter((value) => !JSON.stringify(value).includes('__proto__'))
+const anything = fc.jsonValue({ maxDepth: 4, stringUnit: 'grapheme' })
 
 const shapes = [['a', 'b'], ['a'], ['b', 'c', 'a']]
 
@@ -27,7 +24,7 @@ const nested = like(fc.oneof(anything, small, fc.array(small, { maxLength: 6 }))
 describe('the encoding of the wire and the log', () => {
   it('decodes to the same value', () => {
     const property = fc.property(anything, (value) => {
-      expect(plain.decode(plain.encode(value))).toEqual(normal(value))
+      expect(plain.decode(plain.encode(value))).toEqual(value)
     })
     fc.assert(property)
   })
@@ -43,9 +40,9 @@ describe('the encoding of the wire and the log', () => {
     const property = fc.property(fc.array(nested, { maxLength: 6 }), (values) => {
       const bytes = values.map((value) => codec.encode(value))
       for (const [i, value] of values.entries()) {
-        expect(codec.decode(bytes[i] as Uint8Array)).toEqual(normal(value))
+        expect(codec.decode(bytes[i] as Uint8Array)).toEqual(value)
         // Refusals use the plain codec, and damage can end a document at any byte.
-        expect(codec.decode(plain.encode(value))).toEqual(normal(value))
+        expect(codec.decode(plain.encode(value))).toEqual(value)
         expect(() => codec.decode(plain.encode([value, 'cut']).subarray(0, -1))).toThrow(/end/)
       }
     })
@@ -89,6 +86,7 @@ test('shapes that are not valid are refused', () => {
     [['a b']],
     [['1a']],
     [['__proto__']],
+    [['__keys__']],
     [['a'.repeat(65)]],
     [['a', 'b', 'a']],
     [Array.from({ length: 33 }, (_, i) => `k${i}`)],
@@ -98,8 +96,3 @@ test('shapes that are not valid are refused', () => {
   for (const shape of wrong)
     expect(() => codecOf(shape as never)).toThrow(expect.objectContaining({ code: 'bad-shapes' }))
 })
-
-/** Copies a value through JSON, which turns negative zero into zero. */
-function normal(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value))
-}

@@ -4,6 +4,11 @@ import { fitsMessage, slicesForDisk, slicesOf, stateOfSlices } from '../src/repl
 
 const half = '😀'.slice(0, 1)
 
+test('negative zero stays apart from zero, and from any text', () => {
+  const state = { zeros: [-0, 0], 'negative zero': ['negative zero', '"negative zero 0."', -0] }
+  expect(stateOfSlices(slicesOf(state))).toEqual(state)
+})
+
 test('slices are well-formed, and give the state back, wherever a surrogate pair stands', () => {
   const returns = fc.property(fc.jsonValue(), fc.nat(3), (json, shift) => {
     const state = [`${'x'.repeat(shift)}${'😀'.repeat(40_000)}`, half, JSON.stringify(json)]

@@ -26,7 +26,7 @@ export function fitsMessage(value: unknown): boolean {
  * @internal
  */
 export function slicesOf(state: unknown): readonly string[] {
-  const text = JSON.stringify({ state }, refuseLoss)
+  const text = jsonOf({ state })
   const slices: string[] = []
   for (let start = 0; start < text.length; ) {
     const endsInPair = (text.codePointAt(start + sliceLength - 1) ?? 0) > 0xffff
@@ -55,6 +55,22 @@ export function slicesForDisk(state: unknown): readonly string[] | undefined {
   } catch {
     return undefined
   }
+}
+
+/** `JSON.parse` reads `-0`, but `JSON.stringify` writes it as 0. So a string that the text lacks stands in. */
+function jsonOf(value: unknown): string {
+  let zeros = 0
+  const stringify = (standIn: string): string =>
+    JSON.stringify(value, function (this: Record<string, unknown>, name, serialized: unknown) {
+      if (!Object.is(serialized, -0)) return refuseLoss.call(this, name, serialized)
+      zeros++
+      return standIn
+    })
+  const text = stringify('')
+  if (zeros === 0) return text
+  let standIn = 'negative zero'
+  for (let n = 0; text.includes(standIn); n++) standIn = `negative zero ${n}.`
+  return stringify(standIn).replaceAll(`"${standIn}"`, '-0')
 }
 
 function refuseLoss(
