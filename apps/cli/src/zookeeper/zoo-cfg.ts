@@ -100,6 +100,7 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
   const own = members.length > 1 ? memberOf(members, readMyId()) : members[0]
   const ensemble = own && members.length > 1 ? ensembleOf(members, own) : undefined
   const tickTime = settings.number('tickTime', 1, 1_000_000) ?? 3000
+  const initLimit = ensemble && settings.clamped('initLimit', 1, 1000)
   const syncLimit = ensemble && settings.clamped('syncLimit', 1, 1000)
   const words = settings.text('4lw.commands.whitelist') ?? 'srvr'
   const config = {
@@ -107,6 +108,7 @@ export function optionsOf(settings: Settings, readMyId: () => string): StartZooK
     sessionMaxMs: settings.number('maxSessionTimeout'),
     reapEveryMs: settings.number('znode.container.checkIntervalMs'),
     // Heartbeats are 100 ms apart, and two must fit.
+    initLimitMs: initLimit && Math.max(200, initLimit * tickTime),
     syncLimitMs: syncLimit && Math.max(200, syncLimit * tickTime),
   }
   return withoutUndefined({

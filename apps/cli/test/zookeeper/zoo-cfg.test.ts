@@ -34,13 +34,13 @@ test('an ensemble has its roles and addresses, and what has no effect is named',
     maxBuffer: 4096,
     enforceQuota: true,
     fourLetterWords: ['ruok', 'mntr'],
-    config: { syncLimitMs: 2000 },
+    config: { initLimitMs: 5000, syncLimitMs: 2000 },
     ensemble: {
       id: 'n2',
       peers: { n1: 'zk-1.example:2888', n2: '[::1]:2889', n3: '127.0.0.1:2890' },
       observers: ['n3'],
     },
-    ignored: ['initLimit', '__proto__'],
+    ignored: ['__proto__'],
   })
 })
 
