@@ -89,17 +89,18 @@ export function badLimit(message: string): HostError {
 export class CorruptLogError extends HostError {
   override readonly name: string = 'CorruptLogError'
   readonly file: string
-  /** The byte offset of the corruption in the file. */
+  /** The byte offset of the damaged header or frame; 0 if the fault concerns the file as a whole. */
   readonly offset: number
   readonly found: string
 
-  constructor(file: string, offset: number, found: string) {
+  constructor(file: string, offset: number | undefined, found: string) {
+    const where = offset === undefined ? '' : ` at byte ${offset}`
     super(
       'wal-corrupt',
-      `${file} is damaged at byte ${offset}: ${found}. A crash cannot cause this, so the node does not start. Restore the directory from a backup, or delete it and let the node rejoin as a new one.`,
+      `${file} is damaged${where}: ${found}. A crash cannot cause this, so the node does not start. Move its directory aside, and restart the node empty, without bootstrapping: the other nodes send it their data. A node that has no others needs a backup. Never start a member from an older copy of its directory, which lacks its later votes.`,
     )
     this.file = file
-    this.offset = offset
+    this.offset = offset ?? 0
     this.found = found
   }
 }

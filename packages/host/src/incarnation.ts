@@ -28,7 +28,7 @@ export interface IncarnationOptions {
   readonly turn: Turn
   readonly log: Pick<
     WriteAheadLog,
-    'append' | 'saveSnapshot' | 'compact' | 'writes' | 'durableWrites'
+    'append' | 'saveSnapshot' | 'compact' | 'writes' | 'durableWrites' | 'durablePosition'
   >
   send(to: NodeId, message: Message, cause: number): void
   addressOf(client: NodeId): string | undefined
@@ -86,9 +86,9 @@ export class Incarnation implements Context {
   }
 
   start(saved: RecoveredState<unknown, unknown>): void {
-    this.#syncedTo = saved.first + saved.entries.length - 1
+    this.#syncedTo = this.#options.log.durablePosition
     const recovered = {
-      entries: saved.entries.length,
+      entries: this.#syncedTo + 1 - saved.first,
       first: saved.first,
       snapshot: saved.snapshot !== undefined,
     }

@@ -1,6 +1,5 @@
 // Over 450 lines: the options of a node, and the one class that starts and stops its components in order.
 import { type KeyObject, randomInt, randomUUID } from 'node:crypto'
-import { mkdir } from 'node:fs/promises'
 import type { Build, Message, Milliseconds, NodeId, Shapes } from '@lockstep/process'
 import {
   checkOptions,
@@ -41,7 +40,7 @@ import { Stall } from './stall.ts'
 import { type NodeEvent, Tracer } from './tracer.ts'
 import { Turn } from './turn.ts'
 import { diskError } from './wal/disk-error.ts'
-import { DirectoryFiles } from './wal/files.ts'
+import { DirectoryFiles, makeDurableDirectory } from './wal/files.ts'
 import { lockDirectory } from './wal/lock.ts'
 import type { DirectoryLock } from './wal/owner.ts'
 import { WriteAheadLog } from './wal/log.ts'
@@ -172,6 +171,8 @@ export interface HostedNode extends RunningNode {
    * @internal
    */
   attach(client: NodeId, onReply: (reply: Message) => void): Attachment
+  /** Waits until the snapshots so far have freed their disk space; `false` if the node ends first. @internal */
+  reclaim?(): Promise<boolean>
 }
 
 /**
@@ -218,7 +219,7 @@ function unauthenticatedError(id: NodeId, host: string): HostError {
 
 async function createAndLock(directory: string): Promise<DirectoryLock> {
   try {
-    await mkdir(directory, { recursive: true })
+    await makeDurableDirectory(directory)
     return await lockDirectory(directory)
   } catch (error) {
     throw diskError(error)
@@ -320,7 +321,7 @@ class HostNode implements HostedNode {
 
   async start(): Promise<void> {
     const { directory, build, peers, onSync } = this.#options
-    const { log, saved, incarnation, torn } = await WriteAheadLog.open(
+    const { log, saved, preserve, incarnation, torn } = await WriteAheadLog.open(
       new DirectoryFiles(directory),
       {
         segmentBytes: this.#options.segmentBytes ?? 8 << 20,
@@ -356,6 +357,7 @@ class HostNode implements HostedNode {
     this.#current = current
     this.#router.setPeers(peers ?? {})
     current.start(saved)
+    preserve()
   }
 
   setPeers(peers: Readonly<Record<NodeId, string>>): void {
@@ -372,6 +374,10 @@ class HostNode implements HostedNode {
 
   attach(client: NodeId, onReply: (reply: Message) => void): Attachment {
     return this.#router.attach(client, onReply)
+  }
+
+  reclaim(): Promise<boolean> {
+    return this.#log?.reclaim() ?? Promise.resolve(false)
   }
 
   view(): unknown {

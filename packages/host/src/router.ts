@@ -221,10 +221,11 @@ export class Router {
 
   /** Attaches an in-process client. */
   attach(id: NodeId, onReply: (reply: Message) => void): Attachment {
-    this.#clients.set(id, { address: undefined, outbox: { push: (_, reply) => onReply(reply) } })
+    const client: Client = { address: undefined, outbox: { push: (_, reply) => onReply(reply) } }
+    this.#clients.set(id, client)
     return {
       send: (number, request) => this.#deliver(id, number, request),
-      close: () => void this.#clients.delete(id),
+      close: () => this.#forgetClient(id, client),
     }
   }
 
@@ -306,9 +307,14 @@ export class Router {
       },
       onClosed: () => {
         outbox.clear('receiver-down')
-        if (this.#clients.get(id) === client) this.#clients.delete(id)
+        this.#forgetClient(id, client)
       },
     }
+  }
+
+  /** A newer connection of the same client stays. */
+  #forgetClient(id: NodeId, client: Client): void {
+    if (this.#clients.get(id) === client) this.#clients.delete(id)
   }
 
   #dispatch(to: NodeId, number: number, message: Message): void {

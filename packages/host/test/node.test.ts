@@ -200,3 +200,14 @@ test.each([0, 201])('a name of %i characters is refused before any handshake', a
   await expect(started(name, counter)).rejects.toMatchObject(refusal)
   expect(() => connectClient({ cluster: name, nodes: {} })).toThrow(HostError)
 })
+
+test('an attachment that closes late leaves the newer one of the same client alone', async () => {
+  const node = await started('n1', counter)
+  const older = node.attach('c1', () => undefined)
+  const reply = await new Promise((resolve) => {
+    const newer = node.attach('c1', resolve)
+    older.close()
+    newer.send(1, { type: 'read', id: 1 } as never)
+  })
+  expect(reply).toMatchObject({ count: 0 })
+})

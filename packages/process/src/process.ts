@@ -14,6 +14,11 @@ export interface RecoveredState<Entry, Snapshot> {
   readonly first: number
   /** The entries from the snapshot's `keepFrom` on; `entries[i]` has position `first + i`. */
   readonly entries: readonly Entry[]
+  /**
+   * The same entries, which a live runtime reads from the disk piece by piece. Reading `entries` loads all of
+   * them into memory. A process that calls this must have read what it needs when `start` returns.
+   */
+  readonly stream?: () => Iterable<Entry>
 }
 
 /**

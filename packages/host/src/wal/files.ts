@@ -1,6 +1,16 @@
-import { write, writev } from 'node:fs'
-import { constants, type FileHandle, open, readdir, readFile, rename, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { readFileSync, write, writev } from 'node:fs'
+import {
+  constants,
+  type FileHandle,
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  rename,
+  rm,
+} from 'node:fs/promises'
+import { dirname, join, resolve as resolvePath } from 'node:path'
+import { hasCode } from '../system-error.ts'
 
 /** An open file. Its writes are durable when they resolve. */
 export interface SyncedFile {
@@ -16,6 +26,7 @@ export interface SyncedFile {
 export interface Files {
   list(): Promise<readonly string[]>
   read(name: string): Promise<Uint8Array>
+  readSync(name: string): Uint8Array
   /** Reads up to `bytesMax` bytes at an offset; none at the end of the file. */
   readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array>
   /**
@@ -46,6 +57,10 @@ export class DirectoryFiles implements Files {
 
   read(name: string): Promise<Uint8Array> {
     return readFile(join(this.#path, name))
+  }
+
+  readSync(name: string): Uint8Array {
+    return readFileSync(join(this.#path, name))
   }
 
   async readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array> {
@@ -103,6 +118,23 @@ export async function syncDirectory(path: string): Promise<void> {
   await using directory = await open(path, process.platform === 'win32' ? 'r+' : 'r')
   await directory.sync()
 }
+
+/**
+ * Creates a directory if it is missing, and makes its name durable, like those of all directories above it.
+ * Otherwise a power failure could take it away with everything that was synced in it. Whoever created it
+ * earlier may not have done that.
+ */
+export async function makeDurableDirectory(path: string): Promise<void> {
+  await mkdir(path, { recursive: true })
+  for (let child = resolvePath(path); dirname(child) !== child; child = dirname(child)) {
+    await syncDirectory(dirname(child)).catch((error: unknown) => {
+      // A directory that this process may not open or sync was not changed by it either.
+      if (!hasCode(error, ...unsyncable)) throw error
+    })
+  }
+}
+
+const unsyncable = ['EACCES', 'EPERM', 'EROFS', 'EINVAL', 'ENOTSUP', 'EBUSY', 'ERR_ACCESS_DENIED']
 
 async function writeAll(file: FileHandle, parts: readonly Uint8Array[], at: number): Promise<void> {
   let left = parts

@@ -1,4 +1,4 @@
-import type { Milliseconds, RecoveredState } from '@lockstep/process'
+import { assert, type Milliseconds, type RecoveredState } from '@lockstep/process'
 import { type Codec, plain } from '../codec.ts'
 import { HostError } from '../host-error.ts'
 import type { Stall } from '../stall.ts'
@@ -9,7 +9,8 @@ import { type RecoveredLog, recover, type TornTail } from './recover.ts'
 import { type WalRules, walRules } from './rules.ts'
 import { Segments } from './segments.ts'
 import { type SnapshotMarker, snapshotName } from './snapshot.ts'
-import { nextTurn, type Pause, throttle, writeSnapshotFile } from './snapshot-file.ts'
+import { inBackground, inForeground, type Pace, writeSnapshotFile } from './snapshot-file.ts'
+
 export interface LogOptions {
   /** The size of a segment in bytes. A larger frame makes its segment larger. */
   readonly segmentBytes: number
@@ -36,6 +37,8 @@ export interface LogOptions {
 export interface OpenedLog {
   readonly log: WriteAheadLog
   readonly saved: RecoveredState<unknown, unknown>
+  /** Call this before the first snapshot and before `close`, if `saved` may be read later. */
+  readonly preserve: () => void
   /** 1 on an empty disk, and incremented on every open. It is already durable. */
   readonly incarnation: number
   readonly torn: TornTail | undefined
@@ -43,13 +46,18 @@ export interface OpenedLog {
 
 type Write =
   | { readonly kind: 'append'; readonly entry: unknown }
-  | { readonly kind: 'save'; readonly snapshot: unknown; readonly keepFrom: number }
+  | ({ readonly kind: 'save' } & SnapshotRequest)
 
-/** A snapshot that is written in the background. */
-interface Compaction {
+interface SnapshotRequest {
+  /** Counts the snapshots of both kinds, from 1. */
+  readonly number: number
   readonly snapshot: unknown
   /** The log is still needed from this position on. */
   readonly keepFrom: number
+}
+
+/** A snapshot that is written in the background. */
+interface Compaction extends SnapshotRequest {
   /**
    * The number of writes before this snapshot. Its marker may go into the log only when they are
    * durable.
@@ -62,6 +70,7 @@ interface Compaction {
 /** A marker that must still be written to the log. */
 interface PendingMarker {
   readonly marker: SnapshotMarker
+  readonly number: number
   readonly writes: number
 }
 
@@ -103,6 +112,8 @@ export class WriteAheadLog {
   #durableWrites = 0
   #snapshotsWritten = 0
   #syncs = 0
+  /** The bytes of all frames of this incarnation. */
+  #loggedBytes = 0
   #running = false
   #isClosed = false
   /** The newest background snapshot, queued or in progress. */
@@ -115,6 +126,11 @@ export class WriteAheadLog {
   #obsolete: string[] = []
   /** The number of `saveSnapshot` calls. */
   #saves = 0
+  /** The number of `saveSnapshot` and `compact` calls, and the last of them that is committed. */
+  #snapshotsRequested = 0
+  #snapshotCommitted = 0
+  /** The callers of `reclaim`, oldest first, and the snapshot for which each waits. */
+  readonly #reclaims: { readonly snapshot: number; resolve(isFree: boolean): void }[] = []
   #idleWaiters: (() => void)[] = []
 
   /**
@@ -126,7 +142,9 @@ export class WriteAheadLog {
       const found = await recover(files, options.rules ?? walRules)
       const log = new WriteAheadLog(files, options, found)
       await log.#begin(found)
-      return { log, saved: found.saved, incarnation: log.#incarnation, torn: found.torn }
+      const { saved, torn } = found
+      const preserve = (): void => saved.preserve()
+      return { log, saved: saved.state, preserve, incarnation: log.#incarnation, torn }
     } catch (error) {
       throw diskError(error)
     }
@@ -166,6 +184,11 @@ export class WriteAheadLog {
     return this.#durableWrites
   }
 
+  /** Everything up to this position is durable. */
+  get durablePosition(): number {
+    return this.#durablePosition
+  }
+
   /** The number of syncs that made them durable. */
   get syncs(): number {
     return this.#syncs
@@ -183,16 +206,27 @@ export class WriteAheadLog {
     this.#saves++
     this.#compaction = undefined
     this.#replacePendingMarker(undefined)
-    this.#pending.push({ kind: 'save', snapshot, keepFrom: Math.min(keepFrom, this.#next) })
+    this.#pending.push({ kind: 'save', ...this.#request(snapshot, keepFrom) })
     this.#schedule()
   }
 
   /** Saves a snapshot in the background. Removes the log before `keepFrom` once the snapshot is durable. */
   compact(snapshot: unknown, keepFrom: number): void {
     const { writes } = this
-    const needed = Math.min(keepFrom, this.#next)
-    this.#compaction = { snapshot, keepFrom: needed, writes, saves: this.#saves }
+    this.#compaction = { ...this.#request(snapshot, keepFrom), writes, saves: this.#saves }
     if (!this.#isClosed) this.#compacting ??= this.#compactAll()
+  }
+
+  /**
+   * Waits for the snapshots that were requested so far, and then removes the files that are kept for
+   * recycling. Resolves to `false` if the log was closed or failed before that.
+   */
+  reclaim(): Promise<boolean> {
+    if (this.#isClosed) return Promise.resolve(false)
+    return new Promise((resolve) => {
+      this.#reclaims.push({ snapshot: this.#snapshotsRequested, resolve })
+      this.#schedule()
+    })
   }
 
   /** Waits until all writes are durable, then closes the files. */
@@ -207,8 +241,14 @@ export class WriteAheadLog {
   async abandon(): Promise<void> {
     this.#isClosed = true
     while (this.#running) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve))
+    for (const { resolve } of this.#reclaims.splice(0)) resolve(false)
     await Promise.allSettled([this.#compacting])
     await this.#segments.close()
+  }
+
+  #request(snapshot: unknown, keepFrom: number): SnapshotRequest {
+    const number = ++this.#snapshotsRequested
+    return { number, snapshot, keepFrom: Math.min(keepFrom, this.#next) }
   }
 
   async #begin(found: RecoveredLog): Promise<void> {
@@ -238,20 +278,34 @@ export class WriteAheadLog {
       const count = await this.#writeGroup()
       this.#durableWrites += count
       this.#pending = this.#pending.slice(count)
+      assert(this.#durablePosition < this.#next, 'only appended entries become durable')
       if (!this.#isClosed && count > 0)
         this.#options.onSynced(this.#durablePosition, this.#durableWrites)
+      if (this.#isReclaimDue) await this.#reclaim()
     } catch (error) {
       this.#fail(error)
     } finally {
       this.#running = false
-      if (this.#pending.length > 0 || this.#pendingMarker !== undefined) this.#schedule()
+      const hasWrites = this.#pending.length > 0 || this.#pendingMarker !== undefined
+      if (hasWrites || this.#isReclaimDue) this.#schedule()
       if (!this.#running) for (const idle of this.#idleWaiters.splice(0)) idle()
     }
+  }
+
+  get #isReclaimDue(): boolean {
+    const [oldest] = this.#reclaims
+    return oldest !== undefined && oldest.snapshot <= this.#snapshotCommitted
+  }
+
+  async #reclaim(): Promise<void> {
+    await this.#segments.removeSpares()
+    while (this.#isReclaimDue) this.#reclaims.shift()?.resolve(true)
   }
 
   #fail(error: unknown): void {
     if (this.#isClosed) return
     this.#isClosed = true
+    for (const { resolve } of this.#reclaims.splice(0)) resolve(false)
     this.#options.onFailed(diskError(error))
   }
 
@@ -263,7 +317,7 @@ export class WriteAheadLog {
     const [first] = this.#pending
     if (first === undefined) return 0
     if (first.kind === 'save') {
-      await this.#writeSnapshot(first.snapshot, first.keepFrom)
+      await this.#writeSnapshot(first)
       return 1
     }
     const entries: unknown[] = []
@@ -271,6 +325,7 @@ export class WriteAheadLog {
       if (write.kind !== 'append') break
       entries.push(write.entry)
     }
+    assert(entries.length > 0, 'recovery refuses a frame without entries')
     const known = this.#options.encoded?.(entries)
     const frame = known === undefined ? encodePayload(entries, this.#codec) : frameOf(known)
     await this.#writeFrame('entries', frame)
@@ -278,22 +333,24 @@ export class WriteAheadLog {
     return entries.length
   }
 
-  async #writeSnapshot(snapshot: unknown, keepFrom: number): Promise<void> {
-    const content = await this.#writeFile(snapshot, () => !this.#isClosed, nextTurn)
-    if (content !== undefined) await this.#writeMarker({ ...content, keepFrom })
+  async #writeSnapshot({ number, snapshot, keepFrom }: SnapshotRequest): Promise<void> {
+    const content = await this.#writeFile(snapshot, () => !this.#isClosed, inForeground)
+    if (content !== undefined) await this.#writeMarker({ ...content, keepFrom }, number)
   }
 
   /** Writes background snapshots until none is queued. Never rejects. */
   async #compactAll(): Promise<void> {
     try {
       for (let next = this.#compaction; next !== undefined; next = this.#compaction) {
-        const { snapshot, keepFrom, writes, saves } = next
+        const { number, snapshot, keepFrom, writes, saves } = next
         const isNeeded = (): boolean => !this.#isClosed && this.#saves === saves
-        const content = await this.#writeFile(snapshot, isNeeded, throttle)
+        const from = this.#loggedBytes
+        const pace = inBackground(() => this.#loggedBytes - from)
+        const content = await this.#writeFile(snapshot, isNeeded, pace)
         if (this.#compaction === next) this.#compaction = undefined
         if (this.#isClosed) return
         if (content === undefined) continue
-        this.#replacePendingMarker({ marker: { ...content, keepFrom }, writes })
+        this.#replacePendingMarker({ marker: { ...content, keepFrom }, number, writes })
         this.#schedule()
       }
     } catch (error) {
@@ -310,13 +367,13 @@ export class WriteAheadLog {
   async #writeFile(
     snapshot: unknown,
     isNeeded: () => boolean,
-    pause: Pause,
+    pace: Pace,
   ): Promise<Omit<SnapshotMarker, 'keepFrom'> | undefined> {
     const file = snapshotName(this.#incarnation, ++this.#snapshotsWritten)
     const reserve = (bytes: number): void => this.#reserve(bytes)
     const content = await writeSnapshotFile(this.#files, `${file}.new`, snapshot, {
       isNeeded,
-      pause,
+      pace,
       reserve,
     })
     if (isNeeded()) {
@@ -334,7 +391,7 @@ export class WriteAheadLog {
     if (pending === undefined || pending.writes > this.#durableWrites) return
     // Cleared first: snapshots that are saved from now on come after this marker.
     this.#pendingMarker = undefined
-    await this.#writeMarker(pending.marker)
+    await this.#writeMarker(pending.marker, pending.number)
   }
 
   /** Replaces the pending marker. The snapshot file of the old one is no longer needed. */
@@ -344,13 +401,20 @@ export class WriteAheadLog {
   }
 
   /** Commits a snapshot by writing its marker, then removes the files that it replaces. */
-  async #writeMarker(marker: SnapshotMarker): Promise<void> {
+  async #writeMarker(marker: SnapshotMarker, number: number): Promise<void> {
+    assert(number > this.#snapshotCommitted, 'a snapshot never replaces a newer one')
+    assert(marker.keepFrom <= this.#durablePosition + 1, 'a marker follows the entries it replaces')
     await this.#writeFrame('snapshot', encodePayload(marker, plain))
     const older = this.#snapshot
+    const hasShrunk = marker.bytes < (older?.bytes ?? 0) / 2
     this.#snapshot = { name: marker.file, bytes: marker.bytes }
     if (older !== undefined) this.#obsolete.push(older.name)
+    assert(!this.#obsolete.includes(marker.file), 'the snapshot in use is never removed')
     for (const name of this.#obsolete.splice(0)) await this.#files.remove(name)
     await this.#segments.removeBefore(marker.keepFrom)
+    // Whoever deletes most of a large state wants the space back.
+    if (hasShrunk) await this.#segments.removeSpares()
+    this.#snapshotCommitted = number
   }
 
   /** Writes a frame whose payload has headroom for the header. */
@@ -358,11 +422,13 @@ export class WriteAheadLog {
     this.#reserve(frame.length)
     const position = this.#durablePosition + 1
     const { segment, file } = await this.#segments.forFrame(frame.length, position)
+    assert(segment.first <= position, 'a frame goes into the segment of its position')
     sealFrame(frame, segment.mark, kind, position)
     const startedAt = performance.now()
     await this.#rules.makeDurable(file, [frame], segment.bytes)
     this.#options.onSync?.(performance.now() - startedAt, frame.length)
     segment.bytes += frame.length
+    this.#loggedBytes += frame.length
     this.#syncs++
   }
 

@@ -3,6 +3,7 @@ import { CorruptLogError } from '../host-error.ts'
 import { updateChecksum } from './checksum.ts'
 import type { Files } from './files.ts'
 import { SliceDecoder, slicesMagic } from './slices.ts'
+import type { SnapshotContent } from './snapshot.ts'
 
 /** How many bytes are read at a time. */
 const chunkBytes = 1 << 20
@@ -11,12 +12,12 @@ const chunkBytes = 1 << 20
  * Reads a snapshot file of any size. The checksum is verified in a separate pass, so corrupt bytes never
  * reach the decoder.
  *
- * @throws `CorruptLogError` if the file does not have the `expected` checksum.
+ * @throws `CorruptLogError` if the file does not have the `expected` length and checksum.
  */
 export async function readSnapshotFile(
   files: Files,
   name: string,
-  expected: number | undefined,
+  expected: SnapshotContent | undefined,
 ): Promise<{ readonly snapshot: unknown; readonly bytes: number }> {
   let [bytes, checksum] = [0, 0]
   let firstByte: number | undefined
@@ -25,8 +26,13 @@ export async function readSnapshotFile(
     checksum = updateChecksum(checksum, chunk)
     bytes += chunk.length
   }
-  if (expected !== undefined && expected !== checksum)
-    throw new CorruptLogError(name, 0, 'the checksum of the snapshot does not match')
+  if (expected !== undefined && expected.bytes !== bytes) {
+    const found = `the snapshot has ${bytes} bytes instead of ${expected.bytes}`
+    throw new CorruptLogError(name, Math.min(bytes, expected.bytes), found)
+  }
+  // One checksum covers the whole file, so it cannot tell where the damage is.
+  if (expected !== undefined && expected.checksum !== checksum)
+    throw new CorruptLogError(name, undefined, 'the checksum of the snapshot does not match')
   const chunks = chunksOf(files, name)
   const snapshot = await (firstByte === slicesMagic
     ? decodeSlices(chunks)

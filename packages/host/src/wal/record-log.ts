@@ -1,8 +1,7 @@
-import { mkdir } from 'node:fs/promises'
 import type { RecoveredState } from '@lockstep/process'
 import { checkOptions, option } from '@lockstep/process/async'
 import { badLimit, HostError } from '../host-error.ts'
-import { DirectoryFiles } from './files.ts'
+import { DirectoryFiles, makeDurableDirectory } from './files.ts'
 import { lockDirectory } from './lock.ts'
 import type { DirectoryLock } from './owner.ts'
 import { type OpenedLog, WriteAheadLog } from './log.ts'
@@ -34,11 +33,12 @@ interface Appends {
  * sync (group commit).
  */
 export class RecordLog {
-  /** The state recovered on opening. */
+  /** The state recovered on opening. To save memory, use its `stream` before any `compact` or `close`. */
   readonly saved: RecoveredState<unknown, unknown>
   /** 1 on an empty disk, and incremented on every open. It is already durable. */
   readonly incarnation: number
   readonly #log: WriteAheadLog
+  readonly #preserve: () => void
   readonly #lock: DirectoryLock
   readonly #appends: Appends
 
@@ -52,7 +52,7 @@ export class RecordLog {
     const bytes = option.number({ min: 0 })
     checkOptions(options, { segmentBytes: bytes, bytesMax: bytes }, badLimit)
     const { segmentBytes = 1 << 20, bytesMax = 1 << 30 } = options
-    await mkdir(directory, { recursive: true })
+    await makeDurableDirectory(directory)
     const lock = await lockDirectory(directory)
     const appends: Appends = { waiting: [], failure: undefined }
     const { waiting } = appends
@@ -77,11 +77,12 @@ export class RecordLog {
   }
 
   private constructor(
-    { log, saved, incarnation }: OpenedLog,
+    { log, saved, preserve, incarnation }: OpenedLog,
     lock: DirectoryLock,
     appends: Appends,
   ) {
     this.#log = log
+    this.#preserve = preserve
     this.#lock = lock
     this.#appends = appends
     this.saved = saved
@@ -102,6 +103,7 @@ export class RecordLog {
 
   /** Replaces everything that was appended so far with an equivalent snapshot. */
   compact(snapshot: unknown): void {
+    this.#preserve()
     this.#log.compact(snapshot, Number.MAX_SAFE_INTEGER)
   }
 
@@ -110,8 +112,12 @@ export class RecordLog {
     this.#appends.failure ??= new HostError('disk-failed', 'the log is closed', {
       maybeApplied: false,
     })
-    await this.#log.close()
-    await this.#lock.release()
+    try {
+      this.#preserve()
+    } finally {
+      await this.#log.close()
+      await this.#lock.release()
+    }
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,19 +1,24 @@
-import type { RecoveredState } from '@lockstep/process'
 import * as v from 'valibot'
 import { type Codec, codecOf, plain, ShapesSchema } from '../codec.ts'
 import { CorruptLogError } from '../host-error.ts'
 import type { Files } from './files.ts'
 import { type Frame, findFrame, readFrame } from './frame.ts'
+import { readEntries } from './read-entries.ts'
 import { readSnapshotFile } from './read-snapshot.ts'
 import type { WalRules } from './rules.ts'
+import { SavedLog } from './saved-log.ts'
 import { decodeSegmentHeader, type SegmentHeader, segmentName, segmentNumber } from './segment.ts'
 import { isSnapshotName, type SnapshotMarker, SnapshotMarkerSchema } from './snapshot.ts'
 
 /** A segment that was recovered intact. */
-interface FoundSegment {
+export interface FoundSegment {
   readonly number: number
   readonly first: number
+  /** The position after its last entry. */
+  readonly next: number
   readonly mark: number
+  /** The offset of its first frame. */
+  readonly framesFrom: number
   /** The length up to the end of the last frame with content. */
   readonly bytes: number
   /** The length of the file. */
@@ -33,7 +38,7 @@ export interface TornTail {
 
 /** The content of a directory. */
 export interface RecoveredLog {
-  readonly saved: RecoveredState<unknown, unknown>
+  readonly saved: SavedLog
   /** The position of the next append. */
   readonly next: number
   /** The last incarnation that wrote, or 0 on an empty disk. */
@@ -48,7 +53,7 @@ export interface RecoveredLog {
 }
 
 /**
- * Reads a directory without changing it.
+ * Verifies a directory without changing it. It keeps the snapshot, and none of the entries.
  *
  * A crash can tear only the last frame of the last segment: one write runs at a time, and a segment
  * begins only when the segment before it is durable. Any other damage means that bytes changed
@@ -92,11 +97,9 @@ export async function recover(files: Files, rules: WalRules): Promise<RecoveredL
       : await readSnapshot(files, snapshotName, present, reader.marker)
   const used = new Set(reader.segments.map((segment) => segmentName(segment.number)))
   return {
-    saved: {
-      snapshot: content?.snapshot,
-      first: reader.first,
-      entries: reader.entries.slice(reader.first - reader.entriesFrom),
-    },
+    saved: new SavedLog(content?.snapshot, reader.first, () =>
+      readEntries(files, reader.segments, reader.first, rules.isIntact),
+    ),
     next: reader.next,
     incarnation: reader.incarnation,
     segments: reader.segments,
@@ -130,8 +133,12 @@ function readSnapshot(
   marker: SnapshotMarker | undefined,
 ): ReturnType<typeof readSnapshotFile> {
   if (!present.includes(name))
-    throw new CorruptLogError(name, 0, 'the log names this snapshot, but the file is missing')
-  return readSnapshotFile(files, name, marker?.file === name ? marker.checksum : undefined)
+    throw new CorruptLogError(
+      name,
+      undefined,
+      'the log names this snapshot, but the file is missing',
+    )
+  return readSnapshotFile(files, name, marker?.file === name ? marker : undefined)
 }
 
 interface SegmentEnd {
@@ -143,11 +150,9 @@ interface SegmentEnd {
   readonly isContinued: boolean
 }
 
-/** Reads the segments in order and collects their content. */
+/** Reads the segments in order and verifies their content. */
 class LogReader {
   readonly segments: FoundSegment[] = []
-  readonly entries: unknown[] = []
-  entriesFrom = 0
   /** The first position that is still needed. */
   first = 0
   next = 0
@@ -171,10 +176,8 @@ class LogReader {
     if (header.number !== number)
       throw new CorruptLogError(file, 0, `the header belongs to segment ${header.number}`)
     this.#checkPrevious(header.previousBytes)
-    if (this.segments.length === 0) {
-      this.entriesFrom = header.first
-      this.next = header.first
-    } else if (header.first !== this.next) {
+    if (this.segments.length === 0) this.next = header.first
+    else if (header.first !== this.next) {
       const found = `the segment begins at position ${header.first} instead of ${this.next}`
       throw new CorruptLogError(file, 0, found)
     }
@@ -183,7 +186,15 @@ class LogReader {
     if (isLast) this.#checkTail(file, bytes, header, end)
     this.#previous = { file, ...end }
     const { first, mark } = header
-    this.segments.push({ number, first, mark, bytes: end.offset, fileBytes: bytes.length })
+    this.segments.push({
+      number,
+      first,
+      next: this.next,
+      mark,
+      framesFrom,
+      bytes: end.offset,
+      fileBytes: bytes.length,
+    })
   }
 
   /** Checks that the previous segment was read up to the length that the current header gives. */
@@ -200,10 +211,10 @@ class LogReader {
     const [oldest] = this.segments
     const [snapshot] = snapshots
     if (oldest === undefined && snapshot !== undefined)
-      throw new CorruptLogError(snapshot, 0, 'the log of this snapshot is missing')
+      throw new CorruptLogError(snapshot, undefined, 'the log of this snapshot is missing')
     if (oldest !== undefined && oldest.first > this.first) {
       const found = `a segment is missing: the log begins at position ${oldest.first}, but position ${this.first} is still needed`
-      throw new CorruptLogError(segmentName(oldest.number), 0, found)
+      throw new CorruptLogError(segmentName(oldest.number), undefined, found)
     }
   }
 
@@ -232,7 +243,8 @@ class LogReader {
     { mark, isReused, number, fileBytesMin }: SegmentHeader,
     { offset, found, isContinued }: SegmentEnd,
   ): void {
-    if (isContinued) throw new CorruptLogError(segmentName(number + 1), 0, 'the file is missing')
+    if (isContinued)
+      throw new CorruptLogError(segmentName(number + 1), undefined, 'the file is missing')
     if (bytes.length < fileBytesMin) {
       const text = `the file ends here, but it had at least ${fileBytesMin} bytes`
       throw new CorruptLogError(file, bytes.length, text)
@@ -259,7 +271,6 @@ class LogReader {
     if (frame.kind === 'entries') {
       if (!Array.isArray(content) || content.length === 0)
         throw new CorruptLogError(file, offset, 'a frame without entries')
-      for (const entry of content) this.entries.push(entry)
       this.next += content.length
       return
     }

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto'
+import { assert } from '@lockstep/process'
 import type { Codec } from '../codec.ts'
 import type { Files, SyncedFile } from './files.ts'
 import { continuedFrame, shapesFrame } from './frame.ts'
@@ -100,7 +101,7 @@ export class Segments {
       last.bytes > last.emptyBytes
     )
       await this.#roll(first)
-    if (this.#open === undefined) throw new Error('the log is not open')
+    assert(this.#open !== undefined, 'frames are written only while the log is open')
     return this.#open
   }
 
@@ -120,6 +121,11 @@ export class Segments {
     }
   }
 
+  /** Frees the space of the files that are kept for recycling. */
+  async removeSpares(): Promise<void> {
+    for (const name of this.#spares.splice(0)) await this.#files.remove(name)
+  }
+
   async close(): Promise<void> {
     await Promise.allSettled([this.#prepared])
     const open = this.#open
@@ -137,6 +143,7 @@ export class Segments {
     this.#open = undefined
     const { segmentBytes, incarnation, codec } = this.#options
     const before = this.#segments.at(-1)
+    assert(first >= (before?.first ?? 0), 'positions never go back from one segment to the next')
     const number = (before?.number ?? 0) + 1
     const mark = randomInt(1, 0xffff_ffff)
     const header = encodeSegmentHeader({

@@ -5,6 +5,8 @@
  * The file begins with the byte 0xc1, which msgpack never uses. Each slice is its length in four bytes,
  * little-endian, and one `Slice` in msgpack. Before format 7, the file was one document of msgpack.
  */
+import { assert } from '@lockstep/process'
+import { textBytes } from '@lockstep/process/validation'
 import { plain } from '../codec.ts'
 import { withLatin1 } from './latin1.ts'
 
@@ -72,7 +74,8 @@ function* slicesOfArray(elements: Iterable<unknown>, bytesMax: number): Generato
 
 /** Estimates the encoded size of a value in bytes. Stops counting above `max`. */
 function estimateBytes(value: unknown, max: number): number {
-  if (typeof value === 'string' || value instanceof Uint8Array) return 5 + value.length
+  if (typeof value === 'string') return 5 + textBytes(value)
+  if (value instanceof Uint8Array) return 5 + value.length
   let bytes = 5
   if (Array.isArray(value)) {
     for (const element of value) {
@@ -81,7 +84,7 @@ function estimateBytes(value: unknown, max: number): number {
     }
   } else if (isPlain(value)) {
     for (const key in value) {
-      bytes += key.length + estimateBytes(value[key], max - bytes)
+      bytes += textBytes(key) + estimateBytes(value[key], max - bytes)
       if (bytes > max) break
     }
   } else if (isIterator(value)) return Number.POSITIVE_INFINITY
@@ -119,12 +122,14 @@ export class SliceDecoder {
   /** @throws `Error` if the chunks ended before the value did. */
   get value(): unknown {
     const { values } = this.#root
-    if (values.length !== 1 || this.#pendingBytes > 0) throw new Error('the value is incomplete')
+    const isWhole = values.length === 1 && this.#open.length === 0 && this.#pendingBytes === 0
+    if (!isWhole) throw new Error('the value is incomplete')
     return values[0]
   }
 
   /** Consumes the next non-empty chunk. */
   push(chunk: Uint8Array): void {
+    assert(this.#hasMagic || chunk[0] === slicesMagic, 'the first chunk begins a file of slices')
     const content = this.#hasMagic ? chunk : chunk.subarray(1)
     this.#hasMagic = true
     this.#pending.push(content)
@@ -147,7 +152,8 @@ export class SliceDecoder {
     else if (slice[0] === 'elements') for (const element of slice[1]) values.push(element)
     else if (slice[0] === 'key') keys?.push(slice[1])
     else if (slice[0] === 'end') {
-      this.#open.pop()
+      assert(this.#open.pop() !== undefined, 'only an open value ends')
+      assert((keys ?? values).length === values.length, 'each value of an object has a key')
       const value = keys ? Object.fromEntries(keys.map((key, at) => [key, values[at]])) : values
       this.#consume(['value', value])
     } else this.#open.push({ values: [], keys: slice[0] === 'object' ? [] : undefined })

@@ -20,19 +20,43 @@ const writeBytes = 1 << 20
 /** A background snapshot sleeps after each slice, for this multiple of the slice's duration. */
 const throttleFactor = 3
 
-/** Waits between two slices. `took` is the duration of the last slice. */
-export type Pause = (took: Milliseconds) => Promise<void>
+/**
+ * A background snapshot is behind unless it has written this many bytes for each that the log has grown by
+ * since it began. A large state gets a snapshot when the log has a quarter of its size, so below 4 the log would
+ * outgrow the snapshots.
+ */
+const bytesPerLoggedByte = 8
+/** A snapshot may lag by this much, so that a small one never hurries. */
+const lagBytesMax = 8 << 20
+/** The length of a slice while a snapshot is behind. */
+const hurriedSliceMs: Milliseconds = 20
 
-/** Yields to the event loop. */
-export const nextTurn: Pause = () => new Promise((resolve) => setImmediate(resolve))
+/** How a snapshot shares the time with the other work of its node. */
+export interface Pace {
+  /** Whether a snapshot that has encoded this many bytes must hurry. */
+  isBehind(bytes: number): boolean
+  /** Waits between two slices, unless the snapshot is behind. `took` is the duration of the last slice. */
+  pause(took: Milliseconds): Promise<void>
+}
 
-/** Leaves most of the time to other work. */
-export const throttle: Pause = (took) =>
-  new Promise((resolve) => setTimeout(resolve, Math.ceil(throttleFactor * took)))
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+
+/** Only yields to the event loop. */
+export const inForeground: Pace = { isBehind: () => false, pause: nextTurn }
+
+/** Leaves most of the time to other work, as long as the log grows slowly. */
+export function inBackground(loggedBytes: () => number): Pace {
+  return {
+    isBehind: (bytes) => bytes + lagBytesMax < bytesPerLoggedByte * loggedBytes(),
+    pause: (took) =>
+      new Promise((resolve) => setTimeout(resolve, Math.ceil(throttleFactor * took))),
+  }
+}
+
 export interface SnapshotFileOptions {
   /** Returns false once a newer snapshot has superseded this one. */
   readonly isNeeded: () => boolean
-  readonly pause: Pause
+  readonly pace: Pace
   /** Throws if this many bytes would exceed the disk quota. */
   readonly reserve: (bytes: number) => void
 }
@@ -47,7 +71,7 @@ export async function writeSnapshotFile(
   files: Files,
   name: string,
   snapshot: unknown,
-  { isNeeded, pause, reserve }: SnapshotFileOptions,
+  { isNeeded, pace, reserve }: SnapshotFileOptions,
 ): Promise<SnapshotContent> {
   await files.write(name, [])
   const file = await files.open(name)
@@ -65,10 +89,11 @@ export async function writeSnapshotFile(
       size = 0
     }
     for (const part of slicesOf(snapshot)) {
-      const isFull = slice > 0 && slice + part.length > sliceBytes
-      if (isFull || performance.now() - startedAt > sliceMs) {
+      const isBehind = pace.isBehind(content.bytes + size)
+      const isFull = !isBehind && slice > 0 && slice + part.length > sliceBytes
+      if (isFull || performance.now() - startedAt > (isBehind ? hurriedSliceMs : sliceMs)) {
         slice = 0
-        await pause(performance.now() - startedAt)
+        await (isBehind ? nextTurn() : pace.pause(performance.now() - startedAt))
         if (size >= writeBytes) await flush()
         startedAt = performance.now()
       }

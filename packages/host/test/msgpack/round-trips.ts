@@ -56,7 +56,10 @@ export function roundTripCases(): void {
     })
     const marked = [{ a: `\ufeff${'x'.repeat(100)}` }, { a: `\ufeff${'好'.repeat(70_000)}\ud800` }]
     const confusing = [{ a: 1, __keys__: 2 }, { a: 1 }, { constructor: 1, toJSON: 1 }]
-    const examples = [marked, confusing].map((values): [string[][], unknown[]] => [[['b'], ['a']], values])
+    const examples = [marked, confusing].map((values): [string[][], unknown[]] => [
+      [['b'], ['a']],
+      values,
+    ])
     fc.assert(property, { numRuns: 400, examples: [...examples, [[], confusing]] })
   })
 

@@ -45,7 +45,11 @@ export class CrashFiles implements Files {
   }
 
   read(name: string): Promise<Uint8Array> {
-    return Promise.resolve(this.#inode(name).content.slice())
+    return Promise.resolve(this.readSync(name))
+  }
+
+  readSync(name: string): Uint8Array {
+    return this.#inode(name).content.slice()
   }
 
   readPart(name: string, from: number, bytesMax: number): Promise<Uint8Array> {

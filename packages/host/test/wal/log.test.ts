@@ -232,3 +232,41 @@ test('closing a log does not wait for a snapshot beside it', async () => {
   const { saved } = await open({}, files)
   expect(saved).toEqual({ snapshot: undefined, first: 0, entries: ['kept'] })
 })
+
+describe('disk space', () => {
+  /** A log with a snapshot of this size, and ten full segments after it. */
+  async function grown(snapshotBytes: number) {
+    const opened = await open()
+    const { log, reported } = opened
+    log.saveSnapshot('x'.repeat(snapshotBytes), 0)
+    for (let i = 0; i < 10; i++) {
+      log.append('x'.repeat(4000))
+      while (reported.at(-1) !== i) await turn()
+    }
+    return opened
+  }
+
+  test('is free when `reclaim` resolves: one snapshot, the last segment and the next one stay', async () => {
+    const { log, files } = await grown(1)
+    log.compact('state', 10)
+    expect(await log.reclaim()).toBe(true)
+    expect(await files.list()).toHaveLength(3)
+    await log.close()
+  })
+
+  test('is freed by a snapshot that is much smaller than the one before', async () => {
+    const { log, files } = await grown(10_000)
+    log.saveSnapshot('state', 10)
+    while (log.durableWrites < log.writes) await turn()
+    expect(await files.list()).toHaveLength(3)
+    await log.close()
+  })
+
+  test('is not reported as free by a log that ends first', async () => {
+    const { log } = await grown(1)
+    log.compact('state', 10)
+    const reclaimed = log.reclaim()
+    await log.abandon()
+    expect([await reclaimed, await log.reclaim()]).toEqual([false, false])
+  })
+})

@@ -15,7 +15,10 @@ describe.each([
   async function read(bytes: Uint8Array) {
     const files = new CrashFiles(() => 0)
     await files.write('snapshot', [bytes])
-    return readSnapshotFile(files, 'snapshot', checksum(content))
+    return readSnapshotFile(files, 'snapshot', {
+      bytes: content.length,
+      checksum: checksum(content),
+    })
   }
 
   test('is read whole', async () => {
@@ -23,6 +26,13 @@ describe.each([
   })
 
   test('is refused without its last byte', async () => {
-    await expect(read(content.subarray(0, -1))).rejects.toThrow('checksum')
+    const refusal = { code: 'wal-corrupt', offset: content.length - 1 }
+    await expect(read(content.subarray(0, -1))).rejects.toMatchObject(refusal)
+  })
+
+  test('is refused with a flipped bit, and the error claims no offset that it does not know', async () => {
+    const flipped = content.map((byte, at) => (at === 1_500_000 ? byte ^ 1 : byte))
+    const refusal = { code: 'wal-corrupt', message: expect.not.stringContaining('at byte') }
+    await expect(read(flipped)).rejects.toMatchObject(refusal)
   })
 })

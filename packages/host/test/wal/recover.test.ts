@@ -83,7 +83,7 @@ async function checkBadByte(
   rules: WalRules,
 ): Promise<void> {
   const { files, names, last } = await written(frames, 100, isReused)
-  const before = (await recover(files, walRules)).saved.entries
+  const before = (await recover(files, walRules)).saved.state.entries
   const name = names[which % names.length] ?? last
   const ends = await frameEnds(files, name)
   const at = where % (ends.at(-1) ?? segmentHeaderBytes)
@@ -99,7 +99,7 @@ async function checkBadByte(
   const torn = looksOlder ? undefined : { file: last, offset: lastFrameFrom }
   expect(outcome).toMatchObject(
     mayBeTorn
-      ? { saved: { entries: before.slice(0, -1) }, torn }
+      ? { saved: { state: { entries: before.slice(0, -1) } }, torn }
       : { code: 'wal-corrupt', file: name },
   )
 }
@@ -127,13 +127,13 @@ describe('a log whose last segment is cut off at any byte', () => {
     'keeps every frame before the cut if it has format 5, which could be shorter',
     async (frames, entryBytes, cutAt) => {
       const { files, last } = await written(frames, entryBytes)
-      const before = (await recover(files, walRules)).saved.entries
+      const before = (await recover(files, walRules)).saved.state.entries
       const ends = (await frameEnds(files, last)).map((end) => end - 8)
       const cut = 48 + (cutAt % (segmentBytes - 48))
       files.damage(last, (bytes) => asFormat5(bytes).slice(0, cut))
       const found = await recover(files, walRules)
       const lost = ends.filter((end) => end > cut).length
-      expect(found.saved.entries).toEqual(before.slice(0, before.length - lost))
+      expect(found.saved.state.entries).toEqual(before.slice(0, before.length - lost))
     },
   )
 })
@@ -170,7 +170,7 @@ describe('a log with one bad byte', () => {
       file: name,
       offset: segmentHeaderBytes,
       found: expect.stringContaining('the checksum does not match'),
-      message: expect.stringContaining('delete it and let the node rejoin'),
+      message: expect.stringContaining('without bootstrapping'),
     })
   })
 })
@@ -181,7 +181,7 @@ test('the old bytes of a reused segment are neither read nor reported as torn', 
   expect(await isReusedSegment(files, last)).toBe(true)
   const { saved, torn } = await recover(files, walRules)
   const entries = Array.from({ length: frames }, (_, i) => `${i} ${'x'.repeat(20)}`)
-  expect(saved.entries).toEqual(entries)
+  expect(saved.state.entries).toEqual(entries)
   expect(torn).toBeUndefined()
 })
 
@@ -249,7 +249,7 @@ test('an entry that holds a copy of the log is not read as frames', async () => 
   const torn = names.at(-1) ?? ''
   files.damage(torn, (bytes) => bytes.fill(1, copy.length, copy.length + 1))
   const found = await recover(files, walRules)
-  expect(found.saved.entries).toHaveLength(3)
+  expect(found.saved.state.entries).toHaveLength(3)
   expect(found.torn).toMatchObject({ file: torn, offset: segmentHeaderBytes })
 })
 
@@ -271,7 +271,7 @@ test('a damaged or missing snapshot is refused', async () => {
   await expect(recover(files, walRules)).rejects.toMatchObject({ code: 'wal-corrupt', file: name })
   files.damage(name, () => content)
   await expect(recover(files, walRules)).resolves.toMatchObject({
-    saved: { first: 1, entries: [] },
+    saved: { state: { first: 1, entries: [] } },
   })
   await files.remove(name)
   await expect(recover(files, walRules)).rejects.toMatchObject({ code: 'wal-corrupt', file: name })

@@ -74,6 +74,15 @@ describe('a value that is encoded in slices', () => {
     expect(() => decoded(slices.slice(0, -1))).toThrow('incomplete')
   })
 
+  propertyTest.prop([value, size, fc.nat()])(
+    'is refused with a tail after it, also with a part of a slice',
+    (of, bytesMax, cut) => {
+      const [, next = Uint8Array.of()] = encodeInSlices([of], bytesMax)
+      const tail = next.subarray(0, 1 + (cut % next.length))
+      expect(() => decoded([...encodeInSlices(of, bytesMax), tail])).toThrow('incomplete')
+    },
+  )
+
   test('has an array for an iterator, whose elements are taken as the slices are', () => {
     let taken = 0
     function* numbers() {
@@ -88,6 +97,11 @@ describe('a value that is encoded in slices', () => {
   test('takes one byte for each character of binary data', () => {
     const file = Buffer.concat([...encodeInSlices([{ value: 'é'.repeat(10_000) }], 1000)])
     expect(file.length).toBeLessThan(10_100)
+  })
+
+  test('keeps its slices within the limit for Chinese text too', () => {
+    const slices = [...encodeInSlices(Array(100).fill({ 名字: '好'.repeat(50) }), 1000)]
+    expect(Math.max(...slices.map(({ length }) => length))).toBeLessThanOrEqual(1000)
   })
 
   test('a tree of 100,000 keys never needs more work at a time than one slice', () => {
