@@ -41,10 +41,16 @@ export function refound(
   founding: number,
 ): Refounding | undefined {
   const records: WalEntry[] = []
-  const end = saved.first + saved.entries.length
   const log = new Log()
-  const persistent = new PersistentState(
-    { id, append: (record) => end + records.push(record) - 1, mark: () => {} },
+  const persistent: PersistentState = new PersistentState(
+    {
+      id,
+      append: (record) => {
+        records.push(record)
+        return persistent.end
+      },
+      mark: () => {},
+    },
     log,
   )
   const { snapshot } = saved
@@ -52,7 +58,8 @@ export function refound(
     const { base, baseTerm, index, configuration } = snapshot
     log.reset(base, baseTerm, { index, configuration })
   }
-  persistent.replay(saved)
+  // The last entry stays, for its time.
+  persistent.replay(saved, (commit) => log.compact(asIndex(commit - 1)))
   const { last, lastTerm, configuration } = log
   if (last === noIndex) return undefined
   const time = log.at(last)?.time ?? (snapshot === undefined ? 0 : timeOf(snapshot.state))

@@ -1,4 +1,5 @@
 import { type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
+import { entriesOf } from '@lockstep/process/internal'
 import type { Entry } from './command.ts'
 import type { ReplicaLimits } from './limits.ts'
 import type { Log } from './log.ts'
@@ -29,6 +30,8 @@ export type WalEntry =
       readonly hasBootstrapped?: true
       /** The settings under which this node applies the entries of an older version. */
       readonly settings?: ReplicaLimits
+      /** The records before this one hold the committed log up to this index. */
+      readonly commit?: LogIndex
     }
   | Entry
 
@@ -129,15 +132,19 @@ export class PersistentState {
   }
 
   /**
-   * Replays the WAL records after the snapshot that the log was reset to.
+   * Replays the WAL records after the snapshot that the log was reset to. Calls `onCommit` with each commit
+   * index that the disk has, so that the log need not fit into memory.
    *
    * @throws {Refusal} when the disk belongs to another node. This node would break that node's promises, and
    * its own. Also when a newer version wrote a record that this one would have to skip.
    * @throws {Error} when entries are missing: a node that forgot them must not continue.
    */
-  replay({ first, entries }: RecoveredState<WalEntry, SavedSnapshot>): void {
-    this.#end = first
-    for (const record of entries) {
+  replay(
+    saved: RecoveredState<WalEntry, SavedSnapshot>,
+    onCommit?: (index: LogIndex) => void,
+  ): void {
+    this.#end = saved.first
+    for (const record of entriesOf(saved)) {
       if (record.type === 'vote') {
         if (record.node !== undefined && record.node !== this.#context.id)
           throw this.#wrongDiskError(record.node)
@@ -150,6 +157,7 @@ export class PersistentState {
         this.#rival = record.rival
         this.#hasBootstrapped = record.hasBootstrapped ?? false
         this.#settings = record.settings
+        if (record.commit !== undefined) onCommit?.(record.commit)
       } else if (!isKnownEntry(record)) throw this.#newerDiskError()
       else if (record.index > this.#log.base) {
         if (record.index > this.#log.last + 1) throw gap(record.index, this.#log.last)
@@ -225,12 +233,13 @@ export class PersistentState {
   }
 
   /** Appends the current term and vote to the WAL, and returns their position. */
-  writeVote(): number {
+  writeVote(commit?: LogIndex): number {
     const { id: node } = this.#context
     const vote = { type: 'vote', term: this.#term, votedFor: this.#votedFor ?? null, node } as const
     const foundings = this.#log.last === noIndex ? this.#clusterIds : []
     this.#unsyncedVote = this.#write({
       ...vote,
+      ...(commit !== undefined && { commit }),
       ...(this.#wasLastLeader && { wasLastLeader: true as const }),
       ...(foundings.length > 0 && { foundings }),
       ...(this.#log.last < this.#until && { until: this.#until }),
@@ -240,6 +249,13 @@ export class PersistentState {
       ...(this.#settings !== undefined && { settings: this.#settings }),
     })
     return this.#unsyncedVote
+  }
+
+  /** Repeats the vote record with a commit index. The vote has not changed, so nothing waits for this copy. */
+  writeCommit(commit: LogIndex): void {
+    const unsynced = this.#unsyncedVote
+    this.writeVote(commit)
+    this.#unsyncedVote = unsynced
   }
 
   /** Appends an entry to the log and the WAL. `bytes` is its size, if known. */

@@ -243,6 +243,11 @@ export class Raft implements NodeState {
     this.#forwarded.flush()
   }
 
+  /** Replaces the log on disk by a snapshot, in the background. */
+  defragment(): void {
+    this.#commitment.defragment()
+  }
+
   // Called for client requests
 
   /** Whether this many more bytes fit within the leader's limit on uncommitted entries. */

@@ -33,7 +33,9 @@ export function refoundEnsemble(
   const records: DiskRecord[] = []
   const append = (record: DiskRecord): number => records.push(record)
   const storage = new Storage({ append, saveSnapshot: () => {}, compact: () => {} }, [])
-  storage.replay(saved as RecoveredState<DiskRecord, SavedSnapshot>)
+  storage.replay(saved as RecoveredState<DiskRecord, SavedSnapshot>, (index) =>
+    storage.forgetUpTo(index),
+  )
   const { acceptedEpoch, currentEpoch: epoch, voters, history } = storage
   if (epoch === 0) return undefined
   storage.acceptEpoch(acceptedEpoch + 1, drawFounding(source))

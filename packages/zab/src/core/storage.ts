@@ -1,5 +1,5 @@
 import { assert, type Context, type NodeId, type RecoveredState, Refusal } from '@lockstep/process'
-import { snapshotList } from '@lockstep/process/internal'
+import { entriesOf, snapshotList } from '@lockstep/process/internal'
 import { isRecord } from '@lockstep/process/validation'
 import type { EpochState } from './epoch-state.ts'
 import { History, type Position } from './history.ts'
@@ -14,7 +14,8 @@ export type DiskRecord =
       readonly founding: number
       readonly voters: readonly NodeId[]
     }
-  | { readonly type: 'current-epoch'; readonly epoch: number }
+  /** With `committed`, the records before this one hold the committed history up to that index. */
+  | { readonly type: 'current-epoch'; readonly epoch: number; readonly committed?: number }
   | Txn
   /** Every transaction after this one is gone. */
   | { readonly type: 'truncate'; readonly after: Zxid }
@@ -50,6 +51,10 @@ const recordTypes: ReadonlySet<unknown> = new Set<DiskRecord['type']>([
   'txn',
   'truncate',
 ])
+
+function foreignDisk(): Refusal {
+  return new Refusal('foreign-disk', 'no server of ZAB wrote this disk. Choose another directory.')
+}
 
 type Disk = Pick<
   Context<never, DiskRecord, SavedSnapshot>,
@@ -114,20 +119,18 @@ export class Storage {
   }
 
   /**
-   * Replays the snapshot and the log.
+   * Replays the snapshot and the log. Calls `onCommit` with each index that the disk knows as committed, so
+   * that the history need not fit into memory.
    *
    * @throws {Refusal} `foreign-disk` if another protocol wrote the disk.
    */
-  replay({ snapshot, first, entries }: RecoveredState<DiskRecord, SavedSnapshot>): void {
-    const isOwnSnapshot =
-      snapshot === undefined || (isRecord(snapshot) && 'acceptedEpoch' in snapshot)
-    if (!isOwnSnapshot || !entries.every((one) => isRecord(one) && recordTypes.has(one.type))) {
-      throw new Refusal(
-        'foreign-disk',
-        'no server of ZAB wrote this disk. Choose another directory.',
-      )
-    }
+  replay(
+    saved: RecoveredState<DiskRecord, SavedSnapshot>,
+    onCommit?: (index: number) => void,
+  ): void {
+    const { snapshot, first } = saved
     if (snapshot !== undefined) {
+      if (!isRecord(snapshot) || !('acceptedEpoch' in snapshot)) throw foreignDisk()
       this.#voters = snapshot.voters
       this.#acceptedEpoch = snapshot.acceptedEpoch
       this.#currentEpoch = snapshot.currentEpoch
@@ -135,9 +138,13 @@ export class Storage {
       this.history.reset(snapshot.base)
     }
     this.#end = first
-    for (const record of entries) {
+    for (const record of entriesOf(saved)) {
+      if (!isRecord(record) || !recordTypes.has(record.type)) throw foreignDisk()
       this.#redo(record)
       this.#end++
+      if (record.type !== 'current-epoch' || record.committed === undefined) continue
+      this.#durable = this.history.last.index
+      onCommit?.(record.committed)
     }
     this.#durable = this.history.last.index
     this.#syncedTo = this.#end - 1
@@ -156,6 +163,12 @@ export class Storage {
     assert(epoch === this.#acceptedEpoch, 'a server enters only the epoch that it accepted last')
     this.#currentEpoch = epoch
     return this.#write({ type: 'current-epoch', epoch })
+  }
+
+  /** Tells a later replay that the history up to this index is committed. */
+  recordCommit(committed: number): void {
+    assert(committed <= this.history.last.index, 'a commit index on disk follows its transactions')
+    this.#write({ type: 'current-epoch', epoch: this.#currentEpoch, committed })
   }
 
   append(txn: Txn): void {

@@ -128,13 +128,12 @@ export class Zab {
   // Called by the runtime
 
   start(saved: RecoveredState<DiskRecord, SavedSnapshot>): void {
-    this.storage.replay(saved)
+    this.#compaction.recover(saved)
     const { voters } = this.storage
     if (!areSameVoters(voters, this.#config.voters)) {
       const text = `this disk belongs to an ensemble of the voters ${voters.join(', ')}. Start the server with these voters.`
       throw new Refusal('other-voters', text)
     }
-    if (saved.snapshot !== undefined) this.#replica.restore(saved.snapshot)
     this.#startElection()
   }
 
