@@ -56,22 +56,21 @@ export class Commitment {
     // Clients only wait for entries that a leader applies.
     const isAwaited = this.#state.role === 'leader'
     if (isAwaited) this.#replication.beforeCommit(index)
-    this.#commit = index
-    const entries = this.#state.log.between(this.#applied, index)
-    this.#compaction.applied(this.#state.log.bytesBetween(this.#applied, index))
-    this.#replica.prefetch(entries)
-    let isUpgraded = false
-    for (const entry of entries) {
-      isUpgraded ||= this.#replica.isOfOlderVersion && entry.command.type === 'limits'
-      this.#applied = asIndex(this.#applied + 1)
-      assert(entry.index === this.#applied, 'entries are applied in their order, each once')
-      const result = this.#replica.apply(entry)
-      if (isAwaited) this.#results.push({ entry, result })
-    }
+    const isUpgraded = this.#apply(index, isAwaited)
     this.#persistSettings()
     // The effect of older entries depends on settings, so no node may ever apply them again.
     if (isUpgraded || this.#compaction.isOfFormerCluster) this.#compaction.take(index, true)
     else if (this.#compaction.isDue) this.#compaction.take(this.#replication.baseBelow(index))
+    this.#compaction.recordCommit()
+  }
+
+  /** Writes a snapshot, and drops all entries but those that a follower is about to get. */
+  defragment(): void {
+    if (this.#applied === noIndex) return
+    const matches = this.#replication.followers.map(({ match }) => match)
+    const needed = Math.min(this.#applied, ...matches)
+    const base = Math.max(this.#replication.baseBelow(this.#applied), needed)
+    this.#compaction.take(asIndex(base), true)
   }
 
   /** The newest snapshot that was taken or installed here. */
@@ -79,7 +78,10 @@ export class Commitment {
     return this.#compaction.snapshot
   }
 
-  /** Restores the snapshot and replays the log from disk. */
+  /**
+   * Restores the snapshot and replays the log from disk. What the disk knows as committed is applied and
+   * compacted on the way, as when it arrived. Nothing is written before the replay has ended.
+   */
   start(saved: RecoveredState<WalEntry, SavedSnapshot>): void {
     const { snapshot } = saved
     if (snapshot !== undefined) {
@@ -88,10 +90,17 @@ export class Commitment {
       this.#commit = snapshot.index
       this.#applied = snapshot.index
     }
-    this.#persistent.replay(saved)
-    const { settings } = this.#persistent
-    if (settings !== undefined) this.#replica.assume(settings)
+    let isUpgraded = false
+    this.#persistent.replay(saved, (index) => {
+      if (index <= this.#commit) return
+      assert(index <= this.#state.log.last, 'a commit index on disk follows its entries')
+      this.#assumeSettings()
+      if (this.#apply(index, false)) isUpgraded = true
+      if (this.#compaction.isDue) this.#compaction.takeInMemory(this.#replication.baseBelow(index))
+    })
+    this.#assumeSettings()
     this.#persistSettings()
+    if (isUpgraded) this.#compaction.take(this.#applied, true)
   }
 
   /**
@@ -112,6 +121,29 @@ export class Commitment {
     const results = this.#results
     if (results.length > 0) this.#results = []
     return results
+  }
+
+  /** Commits and applies the entries up to an index. Returns whether one of them ends an older version's log. */
+  #apply(index: LogIndex, isAwaited: boolean): boolean {
+    this.#commit = index
+    const entries = this.#state.log.between(this.#applied, index)
+    const bytes = this.#state.log.bytesBetween(this.#applied, index)
+    this.#replica.prefetch(entries)
+    let isUpgraded = false
+    for (const entry of entries) {
+      isUpgraded ||= this.#replica.isOfOlderVersion && entry.command.type === 'limits'
+      this.#applied = asIndex(this.#applied + 1)
+      assert(entry.index === this.#applied, 'entries are applied in their order, each once')
+      const result = this.#replica.apply(entry)
+      if (isAwaited) this.#results.push({ entry, result })
+    }
+    this.#compaction.applied(bytes)
+    return isUpgraded
+  }
+
+  #assumeSettings(): void {
+    const { settings } = this.#persistent
+    if (settings !== undefined) this.#replica.assume(settings)
   }
 
   /** Until the log has limits, a restart with other settings must not change what its entries did. */

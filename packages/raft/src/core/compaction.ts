@@ -12,7 +12,7 @@
  * on disk    an older snapshot, and every entry after it
  * ```
  *
- * Both intervals are bounded in entries and in bytes.
+ * Both intervals are bounded in entries and in bytes. A state that has shrunk to half is written at once.
  */
 import type { Context, NodeId } from '@lockstep/process'
 import { type RaftConfig, logBytesMaxOf } from './config.ts'
@@ -40,7 +40,7 @@ type SnapshotDisk = Pick<
 > &
   MarkContext
 
-/** The log on disk may grow to this fraction of a large state. A restart reads all of it into memory. */
+/** The log on disk may grow to this fraction of a large state. */
 const logShareOfState = 0.25
 
 /** A node's newest snapshot, and the one that it is receiving. */
@@ -55,8 +55,10 @@ export class Compaction {
   #interval: number
   /** The last index of the snapshot that was written last, and how many pieces it has. */
   #written = { index: noIndex, pieces: 0 }
-  /** The bytes of the entries that were applied since the last snapshot, and since the last written one. */
-  readonly #appliedBytes = { sinceTaken: 0, sinceWritten: 0 }
+  /** The bytes of the entries that were applied since the last snapshot, written snapshot and `recordCommit`. */
+  readonly #appliedBytes = { sinceTaken: 0, sinceWritten: 0, sinceRecorded: 0 }
+  /** The largest size of the state since the last written snapshot. The disk holds at least that much. */
+  #peakBytes = 0
   #assembly: SnapshotAssembly | undefined
 
   constructor(parts: NodeParts) {
@@ -77,10 +79,23 @@ export class Compaction {
   applied(bytes: number): void {
     this.#appliedBytes.sinceTaken += bytes
     this.#appliedBytes.sinceWritten += bytes
+    this.#appliedBytes.sinceRecorded += bytes
+    this.#peakBytes = Math.max(this.#peakBytes, this.#stateBytes)
+  }
+
+  /**
+   * Writes the commit index now and then. Raft does not need it, but a restart could apply no entry without it,
+   * and would have to hold the whole log in memory.
+   */
+  recordCommit(): void {
+    if (this.#appliedBytes.sinceRecorded < logBytesMaxOf(this.#config) / 4) return
+    this.#appliedBytes.sinceRecorded = 0
+    this.#persistent.writeCommit(this.#state.applied)
   }
 
   /** Whether enough entries were applied for another snapshot. */
   get isDue(): boolean {
+    if (this.#hasShrunk) return true
     if (this.#appliedBytes.sinceTaken >= logBytesMaxOf(this.#config) / 2) return true
     return this.#state.applied - (this.#snapshot?.index ?? noIndex) >= this.#interval
   }
@@ -103,6 +118,14 @@ export class Compaction {
    * came since the last one, or with `mustPersist`.
    */
   take(base: LogIndex, mustPersist: boolean = false): void {
+    const snapshot = this.takeInMemory(base)
+    if (!mustPersist && !this.#isWriteDue) return
+    this.#recordWrite(snapshot)
+    this.#context.compact(...this.#toSave(snapshot))
+  }
+
+  /** Takes a snapshot and compacts the log up to `base`, without a write. */
+  takeInMemory(base: LogIndex): Snapshot {
     const { log, applied: index } = this.#state
     const state = this.#replica.save()
     const configuration = log.configurationAt(index)
@@ -110,9 +133,7 @@ export class Compaction {
     this.#setNewest(snapshot)
     log.compact(base)
     this.#context.mark('took a snapshot', { index, base: log.base })
-    if (!mustPersist && !this.#isWriteDue) return
-    this.#recordWrite(snapshot)
-    this.#context.compact(...this.#toSave(snapshot))
+    return snapshot
   }
 
   /** Restores a snapshot from disk or from the leader. */
@@ -158,18 +179,30 @@ export class Compaction {
     return [{ ...snapshot, base, baseTerm, ...content }, keepFrom]
   }
 
+  get #stateBytes(): number {
+    return this.#replica.machine.stateBytes ?? 0
+  }
+
+  /** Whether a snapshot would free at least half of the disk, and more than a log's worth. */
+  get #hasShrunk(): boolean {
+    const bytes = this.#stateBytes
+    return this.#peakBytes - bytes >= Math.max(bytes, logBytesMaxOf(this.#config))
+  }
+
   get #isWriteDue(): boolean {
+    if (this.#hasShrunk) return true
     const { index, pieces } = this.#written
     const entriesMax = entriesBetween(this.#config.snapshotEntries, pieces)
     if (this.#state.applied - index >= entriesMax) return true
     const { sinceWritten: bytes } = this.#appliedBytes
     if (bytes < 2 * logBytesMaxOf(this.#config)) return false
-    return bytes >= logShareOfState * (this.#replica.machine.stateBytes ?? 0)
+    return bytes >= logShareOfState * this.#stateBytes
   }
 
   #recordWrite({ index, state }: Snapshot): void {
     this.#written = { index, pieces: sizeOf(state, this.#replica.format) }
     this.#appliedBytes.sinceWritten = 0
+    this.#peakBytes = this.#stateBytes
   }
 
   #setNewest(snapshot: Snapshot): void {
