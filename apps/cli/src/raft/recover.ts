@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto'
 import { keepOnly } from '@lockstep/cluster'
 import { RecordLog } from '@lockstep/host/wal'
 import type { RecoveredState } from '@lockstep/process'
+import { entriesOf } from '@lockstep/process/internal'
 import {
   membersOf,
   type Refounding,
@@ -47,7 +48,8 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
       return
     }
     const aside = cluster === undefined ? [] : await keepOnly(cluster, id)
-    for (const record of plan.records) await log.append(record)
+    // Appended together, the records share one frame. So a crash leaves all of them or none.
+    await Promise.all(plan.records.map((record) => log.append(record)))
     printLine(
       `${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`,
     )
@@ -67,8 +69,11 @@ function planOf(saved: RecoveredState<unknown, unknown>, id: string): Refounding
     entry !== null &&
     'type' in entry &&
     (entry.type === 'vote' || entry.type === 'entry')
-  if (!saved.entries.every(isRecord)) return undefined
-  const owner = saved.entries.findLast((entry) => entry.type === 'vote')?.node ?? id
+  let owner = id
+  for (const entry of entriesOf(saved)) {
+    if (!isRecord(entry)) return undefined
+    if (entry.type === 'vote') owner = entry.node ?? id
+  }
   if (owner !== id) throw new UsageError(`This is the disk of ${owner}, not of ${id}.`)
   return refound(saved as RecoveredState<WalEntry, SavedSnapshot>, id, randomInt(1, 2 ** 32))
 }

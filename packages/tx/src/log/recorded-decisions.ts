@@ -1,3 +1,4 @@
+import { entriesOf } from '@lockstep/process/internal'
 import type { Decision, DecisionLog, Remembered } from '../core/decision-log.ts'
 import { type LogRecord, type LogSnapshot, readRecord, readSnapshot } from './log-record.ts'
 
@@ -36,7 +37,7 @@ export class RecordedDecisions implements DecisionLog {
     const { lives, decisions } = readSnapshot(this.#store.saved.snapshot)
     this.#incarnations = lives
     for (const decision of decisions) this.#decisions.set(decision.transaction, decision)
-    for (const entry of this.#store.saved.entries) this.#apply(readRecord(entry))
+    for (const entry of entriesOf(this.#store.saved)) this.#apply(readRecord(entry))
     const recovered = { lives: this.#incarnations, decisions: [...this.#decisions.values()] }
     const incarnation = this.#store.newLife()
     await this.#write({ type: 'life', life: incarnation })

@@ -1,5 +1,6 @@
 import { assert, type Milliseconds, unreachable } from '@lockstep/process'
 import { LockstepError, messageOf } from '@lockstep/process/async'
+import { entriesOf } from '@lockstep/process/internal'
 import * as v from 'valibot'
 import { readStored } from '../core/stored-value.ts'
 import type { RecordStore } from '../log/recorded-decisions.ts'
@@ -125,9 +126,9 @@ export class SagaLog {
   /** @throws {TxError} `log-unreadable`. */
   constructor(store: SagaStore) {
     this.#store = store
-    const { snapshot: saved = [], entries } = store.saved
+    const { snapshot: saved = [] } = store.saved
     for (const saga of read(snapshot, saved)) this.#sagas.set(saga.id, saga)
-    for (const entry of entries) this.#apply(read(record, entry))
+    for (const entry of entriesOf(store.saved)) this.#apply(read(record, entry))
   }
 
   get sagas(): readonly LoggedSaga[] {
