@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { entryOf } from '../../src/core/testing/index.ts'
 import { refound } from '../../src/index.ts'
 import { removal, StoreCluster, stateOf } from '../store-hosts.ts'
 
@@ -42,16 +43,18 @@ describe('a restart', () => {
     fc.assert(property, { numRuns: 20 })
   })
 
-  it('applies no entry that only this node has', () => {
+  it('applies no entry that is not committed', () => {
     const cluster = clusterOf(3)
-    withoutSnapshots(cluster, 'n1')
-    cluster.apply('n1', { type: 'put', key: 'k', value: value.repeat(2) })
-    const { commit } = cluster.at('n1').raft
-    cluster.isolate('n1')
-    for (let i = 0; i < 40; i++) cluster.propose('n1')
-    cluster.crash('n1')
-    cluster.restart('n1')
-    expect(cluster.at('n1').raft.applied).toBe(commit)
+    withoutSnapshots(cluster, 'n2')
+    const { raft, disk } = cluster.at('n2')
+    const { last: prevIndex, lastTerm: term } = raft.log
+    const entries = Array.from({ length: 60 }, (_, i) => entryOf(prevIndex + 1 + i, term))
+    const append = { type: 'AppendEntries', term, prevIndex, prevTerm: term, entries, commit: 30 }
+    cluster.at('n2').receive('n1', append)
+    disk.sync()
+    cluster.crash('n2')
+    cluster.restart('n2')
+    expect(cluster.at('n2').raft).toMatchObject({ applied: 30, log: { last: prevIndex + 60 } })
   })
 
   it('streams the entries if the runtime offers that, also to recover a cluster', () => {

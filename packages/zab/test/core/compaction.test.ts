@@ -39,20 +39,21 @@ function serverOf() {
     storage.append({ ...txn(1, storage.history.last.index + 1), op })
     storage.synced(records.length - 1)
   }
-  const commit = (op: string): void => {
+  /** Proposes an operation, and commits all but the last `pending` ones. */
+  const commit = (op: string, pending = 0): void => {
     propose(op)
-    const { index } = storage.history.last
+    const index = storage.history.last.index - pending
     compaction.applied(replica.deliver(storage.history, index).length, index)
   }
-  return { records, snapshots, list, storage, replica, compaction, propose, commit }
+  return { records, snapshots, list, storage, replica, compaction, commit }
 }
 
 it('a restart applies only what is committed, and holds a bounded part of the log in memory', () => {
   const sizes = fc.array(fc.integer({ min: 50, max: 300 }), { minLength: 60, maxLength: 80 })
   const property = fc.property(sizes, (all) => {
     const before = serverOf()
-    for (const size of all) before.commit('x'.repeat(size))
-    before.propose('uncommitted'.repeat(30))
+    for (const size of all) before.commit('x'.repeat(size), 1)
+    before.commit('uncommitted', 1)
     const { compaction, storage, replica, list, records } = serverOf()
     const stream = () => before.records.values()
     compaction.recover({ snapshot: undefined, first: 0, entries: [], stream })
