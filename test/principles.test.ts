@@ -80,7 +80,7 @@ describe('composite reuse', () => {
 describe('interface segregation', () => {
   test('the log asks of a directory what it uses, and its recovery only reads', () => {
     const [files] = read('packages/host/src/wal/files.ts')
-    const clients = read('packages/host/src/wal/{log,segments,recover,read-snapshot}.ts').map(
+    const clients = read('packages/host/src/wal/{log,segments,recover,read-*}.ts').map(
       ({ path, source }) => ({
         client: path,
         members: [...memberNamesOf(path, source)],
@@ -92,9 +92,14 @@ describe('interface segregation', () => {
     )
     expect(unused).toEqual([])
     const recovery = roles.filter((role) =>
-      role.clients.some((path) => /(recover|read-snapshot)\.ts$/.test(path)),
+      role.clients.some((path) => /(recover|read-\w+)\.ts$/.test(path)),
     )
-    expect(recovery.flatMap(({ members }) => members)).toEqual(['list', 'read', 'readPart'])
+    expect(recovery.flatMap(({ members }) => members).toSorted()).toEqual([
+      'list',
+      'read',
+      'readPart',
+      'readSync',
+    ])
   })
 })
 

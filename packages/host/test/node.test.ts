@@ -207,7 +207,7 @@ test('an attachment that closes late leaves the newer one of the same client alo
   const reply = await new Promise((resolve) => {
     const newer = node.attach('c1', resolve)
     older.close()
-    newer.send(1, { type: 'read', id: 1 } as never)
+    newer.send(1, { type: 'read', id: 1 })
   })
   expect(reply).toMatchObject({ count: 0 })
 })

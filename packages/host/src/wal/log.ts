@@ -67,6 +67,12 @@ interface Compaction extends SnapshotRequest {
   readonly saves: number
 }
 
+/** A caller of `reclaim`, and the number of the snapshot for which it waits. */
+interface Reclaim {
+  readonly snapshot: number
+  readonly resolve: (isFree: boolean) => void
+}
+
 /** A marker that must still be written to the log. */
 interface PendingMarker {
   readonly marker: SnapshotMarker
@@ -129,8 +135,8 @@ export class WriteAheadLog {
   /** The number of `saveSnapshot` and `compact` calls, and the last of them that is committed. */
   #snapshotsRequested = 0
   #snapshotCommitted = 0
-  /** The callers of `reclaim`, oldest first, and the snapshot for which each waits. */
-  readonly #reclaims: { readonly snapshot: number; resolve(isFree: boolean): void }[] = []
+  /** The oldest is first. */
+  readonly #reclaims: Reclaim[] = []
   #idleWaiters: (() => void)[] = []
 
   /**

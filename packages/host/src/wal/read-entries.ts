@@ -4,8 +4,7 @@ import { HostError } from '../host-error.ts'
 import { diskError } from './disk-error.ts'
 import type { Files } from './files.ts'
 import { type IsIntact, readFrame } from './frame.ts'
-import type { FoundSegment } from './recover.ts'
-import { segmentName } from './segment.ts'
+import { type FoundSegment, segmentName } from './segment.ts'
 
 /**
  * Reads the entries from position `from` on, out of segments that recovery has verified. It holds one segment

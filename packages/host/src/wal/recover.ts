@@ -7,23 +7,14 @@ import { readEntries } from './read-entries.ts'
 import { readSnapshotFile } from './read-snapshot.ts'
 import type { WalRules } from './rules.ts'
 import { SavedLog } from './saved-log.ts'
-import { decodeSegmentHeader, type SegmentHeader, segmentName, segmentNumber } from './segment.ts'
+import {
+  decodeSegmentHeader,
+  type FoundSegment,
+  type SegmentHeader,
+  segmentName,
+  segmentNumber,
+} from './segment.ts'
 import { isSnapshotName, type SnapshotMarker, SnapshotMarkerSchema } from './snapshot.ts'
-
-/** A segment that was recovered intact. */
-export interface FoundSegment {
-  readonly number: number
-  readonly first: number
-  /** The position after its last entry. */
-  readonly next: number
-  readonly mark: number
-  /** The offset of its first frame. */
-  readonly framesFrom: number
-  /** The length up to the end of the last frame with content. */
-  readonly bytes: number
-  /** The length of the file. */
-  readonly fileBytes: number
-}
 
 /**
  * The last write before a crash, if only a part of it reached the disk. Nothing in it was ever

@@ -46,6 +46,21 @@ export interface SegmentHeader {
   readonly fileBytesMin: number
 }
 
+/** A segment that was recovered intact. */
+export interface FoundSegment {
+  readonly number: number
+  readonly first: number
+  /** The position after its last entry. */
+  readonly next: number
+  readonly mark: number
+  /** The offset of its first frame. */
+  readonly framesFrom: number
+  /** The length up to the end of the last frame with content. */
+  readonly bytes: number
+  /** The length of the file. */
+  readonly fileBytes: number
+}
+
 const magic = Buffer.from('LOCKSTEP')
 const version = 7
 

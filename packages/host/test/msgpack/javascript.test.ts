@@ -1,4 +1,6 @@
 import { describe } from 'vitest'
 import { roundTripCases } from './round-trips.ts'
 
-describe("without msgpackr's native addon", roundTripCases)
+describe("without msgpackr's native addon", () => {
+  roundTripCases()
+})

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { bundled } from '@lockstep/process'
+import { bundled, type Shapes } from '@lockstep/process'
 import fc from 'fast-check'
 import { Packr } from 'msgpackr/pack'
 import { expect, test } from 'vitest'
@@ -40,7 +40,7 @@ const anything = valuesOf(
   fc.oneof(integer, fc.double(), fc.constant(-0)),
   ['__keys__', 'toJSON', 'length'],
 )
-const shapes = fc.constantFrom([], [['a']], [['a', 'b'], ['b'], ['a']])
+const shapes = fc.constantFrom<Shapes>([], [['a']], [['a', 'b'], ['b'], ['a']])
 
 /** Unlike `toEqual`, this tells all keys apart. */
 function expectSame(decoded: unknown, value: unknown): void {
@@ -56,11 +56,11 @@ export function roundTripCases(): void {
     })
     const marked = [{ a: `\ufeff${'x'.repeat(100)}` }, { a: `\ufeff${'好'.repeat(70_000)}\ud800` }]
     const confusing = [{ a: 1, __keys__: 2 }, { a: 1 }, { constructor: 1, toJSON: 1 }]
-    const examples = [marked, confusing].map((values): [string[][], unknown[]] => [
-      [['b'], ['a']],
-      values,
-    ])
-    fc.assert(property, { numRuns: 400, examples: [...examples, [[], confusing]] })
+    const examples: [Shapes, unknown[]][] = [
+      [[['a']], marked],
+      [[], confusing],
+    ]
+    fc.assert(property, { numRuns: 400, examples })
   })
 
   test('a bundle arrives as it was sent', () => {

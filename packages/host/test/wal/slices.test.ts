@@ -100,7 +100,8 @@ describe('a value that is encoded in slices', () => {
   })
 
   test('keeps its slices within the limit for Chinese text too', () => {
-    const slices = [...encodeInSlices(Array(100).fill({ 名字: '好'.repeat(50) }), 1000)]
+    const rows = Array.from({ length: 100 }, () => ({ 名字: '好'.repeat(50) }))
+    const slices = [...encodeInSlices(rows, 1000)]
     expect(Math.max(...slices.map(({ length }) => length))).toBeLessThanOrEqual(1000)
   })
 

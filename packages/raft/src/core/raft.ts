@@ -243,7 +243,6 @@ export class Raft implements NodeState {
     this.#forwarded.flush()
   }
 
-  /** Replaces the log on disk by a snapshot, in the background. */
   defragment(): void {
     this.#commitment.defragment()
   }

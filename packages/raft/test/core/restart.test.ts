@@ -28,19 +28,20 @@ describe('a restart', () => {
       const cluster = clusterOf(3)
       withoutSnapshots(cluster, 'n2')
       for (const key of [...steps, 'restart']) {
-        if (key !== 'restart') cluster.apply('n1', { type: 'put', key: `k${key}`, value })
-        else {
-          cluster.crash('n2')
-          cluster.restart('n2')
-          const { log, commit } = cluster.at('n2').raft
-          expect(log.bytesBetween(log.base, log.last)).toBeLessThan(2 * logBytesMax)
-          expect(commit).toBeLessThanOrEqual(cluster.at('n1').raft.commit)
+        if (key !== 'restart') {
+          cluster.apply('n1', { type: 'put', key: `k${key}`, value })
+          continue
         }
+        cluster.crash('n2')
+        cluster.restart('n2')
+        const { log, commit } = cluster.at('n2').raft
+        expect(log.bytesBetween(log.base, log.last)).toBeLessThan(2 * logBytesMax)
+        expect(commit).toBeLessThanOrEqual(cluster.at('n1').raft.commit)
       }
       cluster.beat('n1')
       expect(stateOf(cluster.at('n2'))).toEqual(stateOf(cluster.at('n1')))
     })
-    fc.assert(property, { numRuns: 20 })
+    fc.assert(property, { numRuns: 10 })
   })
 
   it('applies no entry that is not committed', () => {

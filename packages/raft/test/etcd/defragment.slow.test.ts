@@ -28,16 +28,13 @@ test('Defragment responds once the log is gone, also to concurrent calls, and fa
     return built
   }
   const options = { id: 'n1', cluster: 'kv', directory: directory.path, segmentBytes }
-  await using host = await startNode({ ...options, build: build as never })
+  await using host = await startNode({ ...options, build })
   const [node] = nodes as [StoreNode]
   const { raft } = node
-  const applied = () =>
-    expect
-      .poll(() => raft.role === 'leader' && raft.applied === raft.log.last, {
-        timeout: 30_000,
-        interval: 5,
-      })
-      .toBe(true)
+  const isSettled = (): boolean => raft.role === 'leader' && raft.applied === raft.log.last
+  const applied = async (): Promise<void> => {
+    await expect.poll(isSettled, { timeout: 30_000, interval: 5 }).toBe(true)
+  }
   for (let round = 0; round < 20; round++) {
     await applied()
     host.step(() => {
