@@ -3,10 +3,10 @@ import { getHeapStatistics } from 'node:v8'
 import { InvalidOptionError } from '@lockstep/process/async'
 
 /**
- * A full store uses up to this multiple of its quota. The peak is at a restart, which reads the log since the
- * snapshot.
+ * A full store under writes uses up to the first multiple of its quota, also at a restart. A follower that gets
+ * a snapshot holds its old store beside the new one, and may need the second.
  */
-const memoryPerQuota = 2
+const memoryPerQuota = { running: 2, catchingUp: 3 }
 const mebibyte = 1024 * 1024
 
 /**
@@ -15,14 +15,17 @@ const mebibyte = 1024 * 1024
  * @throws {InvalidOptionError} if the machine, the container or Node's heap cannot hold a full store.
  */
 export function checkQuota(quotaBytes: number | undefined): void {
-  const shortage = shortageOf(quotaBytes)
+  const shortage = shortageOf(quotaBytes, memoryPerQuota.running)
   if (shortage !== undefined) throw new InvalidOptionError(shortage)
 }
 
-/** Why memory cannot hold a full store; `undefined` if it can. */
-export function shortageOf(quotaBytes: number | undefined): string | undefined {
+/** Why memory may not hold a full store, by default at its peak; `undefined` if it can. */
+export function shortageOf(
+  quotaBytes: number | undefined,
+  perQuota: number = memoryPerQuota.catchingUp,
+): string | undefined {
   if (quotaBytes === undefined || quotaBytes === Number.POSITIVE_INFINITY) return undefined
-  const needed = Math.ceil((memoryPerQuota * quotaBytes) / mebibyte)
+  const needed = Math.ceil((perQuota * quotaBytes) / mebibyte)
   const lackIn = (what: string, bytes: number, remedy: string): string | undefined => {
     const has = Math.floor(bytes / mebibyte)
     if (needed <= has) return undefined
