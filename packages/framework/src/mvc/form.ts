@@ -30,7 +30,7 @@ export async function formOf(request: WebRequest): Promise<Readonly<Record<strin
 
 /** The platform's parser knows only UTF-8, and replaces invalid bytes silently. */
 function urlEncoded(body: Uint8Array, type: string): readonly Field[] {
-  const decoder = decoderOf(type)
+  const decoder = decoderOf(type, 'field')
   const textOf = (part: string): string => {
     const bytes = part
       .replaceAll('+', ' ')
