@@ -38,7 +38,7 @@ interface Platform {
   }
   readonly TextDecoder: new (
     charset?: string,
-    options?: { readonly fatal?: true; readonly ignoreBOM?: true },
+    options?: { readonly fatal?: true; readonly ignoreBOM?: boolean },
   ) => TextDecoder
   btoa(bytes: string): string
   atob(base64: string): string
