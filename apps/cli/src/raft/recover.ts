@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto'
 import { keepOnly } from '@lockstep/cluster'
 import { RecordLog } from '@lockstep/host/wal'
 import type { RecoveredState } from '@lockstep/process'
+import { entriesOf } from '@lockstep/process/internal'
 import {
   membersOf,
   type Refounding,
@@ -74,8 +75,11 @@ function planOf(saved: RecoveredState<unknown, unknown>, id: string): Refounding
     entry !== null &&
     'type' in entry &&
     (entry.type === 'vote' || entry.type === 'entry')
-  if (!saved.entries.every(isRecord)) return undefined
-  const owner = saved.entries.findLast((entry) => entry.type === 'vote')?.node ?? id
+  let owner = id
+  for (const entry of entriesOf(saved)) {
+    if (!isRecord(entry)) return undefined
+    if (entry.type === 'vote') owner = entry.node ?? id
+  }
   if (owner !== id) throw new UsageError(`This is the disk of ${owner}, not of ${id}.`)
   const disk = saved as RecoveredState<WalEntry, SavedSnapshot>
   return refound(disk, id, randomInt(1, 2 ** 32), Date.now())

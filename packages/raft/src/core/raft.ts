@@ -247,6 +247,10 @@ export class Raft implements NodeState {
     this.#forwarded.flush()
   }
 
+  defragment(): void {
+    this.#commitment.defragment()
+  }
+
   // Called for client requests
 
   /** Whether this many more bytes fit within the leader's limit on uncommitted entries. */
