@@ -23,6 +23,7 @@ const publishRetryMs: Milliseconds = 2_000
 
 /** A node as an etcd member. It reads from its own store, and sends writes to the leader. */
 export class Member {
+  readonly host: GatewayNode['host']
   readonly node: StoreNode
   readonly barrier: ReadBarrier
   readonly reads: ReadScheduler
@@ -43,6 +44,7 @@ export class Member {
 
   constructor(gatewayNode: Omit<GatewayNode, 'listen'>, node: StoreNode) {
     const { electionTimeoutMinMs, entryBytesMax, sessionWindow } = node.config
+    this.host = gatewayNode.host
     this.node = node
     this.reads = new ReadScheduler(node.store)
     this.longRanges = new LongRanges(node.store, this.reads, (revision) => this.header(revision))

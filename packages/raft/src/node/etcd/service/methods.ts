@@ -3,6 +3,7 @@ import { Codec } from '../wire/codec.ts'
 import { deadlineExceeded, etcdError, invalid, StatusError } from '../wire/status.ts'
 import type { Channel, Handler } from './channel.ts'
 import * as concurrency from './concurrency.ts'
+import { defragment } from './defragment.ts'
 import * as health from './grpc-health.ts'
 import { hashKv } from './hash-kv.ts'
 import { KeepAlives } from './keep-alives.ts'
@@ -106,6 +107,11 @@ const table: readonly (readonly [string, Implementation, ...string[]])[] = [
   ['Cluster/MemberList', unaryMethod(unary.memberList), 'cluster/member/list'],
   ['Maintenance/Status', unaryMethod(unary.status), 'maintenance/status'],
   ['Maintenance/Alarm', unaryMethod(unary.alarm), 'maintenance/alarm'],
+  [
+    'Maintenance/Defragment',
+    unaryMethod((member) => defragment(member.host, member)),
+    'maintenance/defragment',
+  ],
   ['Auth/AuthStatus', unaryMethod(unary.authStatus), 'auth/status'],
   ['Maintenance/HashKV', unaryMethod(hashKv), 'maintenance/hashkv', 'maintenance/hash'],
   ['v3lockpb.Lock/Lock', waitingMethod(concurrency.lock, 'one'), 'lock/lock'],
@@ -163,7 +169,6 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/snapshot/i, "use 'lockstep kv snapshot save'"],
   [/member/i, "use 'lockstep kv member'"],
   [/MoveLeader|transfer-leadership/, "use 'lockstep kv transfer'"],
-  [/defragment/i, 'a compaction frees the space at once'],
   [/hash/i, "use HashKV, or 'lockstep kv hash'"],
 ]
 

@@ -161,6 +161,8 @@ export const messages: Readonly<Record<string, Readonly<Record<string, Field>>>>
   AuthStatusResponse: { header, enabled: [2, 'bool'], authRevision: [3, 'uint64'] },
   HashKVRequest: { revision: [1, 'int64'] },
   HashKVResponse: { header, hash: [2, 'uint32'], compact_revision: [3, 'int64'] },
+  DefragmentRequest: {},
+  DefragmentResponse: { header },
   StatusRequest: {},
   StatusResponse: {
     header,
