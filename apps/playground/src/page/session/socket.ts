@@ -12,18 +12,20 @@ export const connectSocket: Connect = (listener) => {
   url.search = ''
   const socket = new WebSocket(url)
   socket.binaryType = 'arraybuffer'
-  const codec = import('msgpackr')
+  const codec = import('../../session/frame.ts')
   codec.catch(() => socket.close())
   const closed = (): void => listener.closed()
   socket.addEventListener('message', ({ data }) => {
     if (!(data instanceof ArrayBuffer)) return
-    void codec.then(({ unpack }) => listener.message(unpack(new Uint8Array(data)) as FromSession))
+    void codec.then(({ decodeFrame }) =>
+      listener.message(decodeFrame(new Uint8Array(data)) as FromSession),
+    )
   })
   socket.addEventListener('close', () => void codec.then(closed, closed), { once: true })
   return {
     send(message) {
-      void codec.then(({ pack }) => {
-        if (socket.readyState === WebSocket.OPEN) socket.send(new Uint8Array(pack(message)))
+      void codec.then(({ encodeFrame }) => {
+        if (socket.readyState === WebSocket.OPEN) socket.send(encodeFrame(message))
       })
     },
     close() {
