@@ -198,12 +198,16 @@ export class Leading {
   /** Drops timed-out followers, and checks that a quorum remains. */
   tick(): ExitReason {
     const { voters, syncLimitMs, initLimitMs } = this.#config
-    for (const { id, channel } of this.#followers.values()) {
-      if (channel.silence > syncLimitMs) this.close(id)
+    for (const { id, channel, feed, acked } of this.#followers.values()) {
+      // A follower that installs a large snapshot is silent for long.
+      const isSynchronizing = feed !== undefined && acked === undefined
+      if (channel.silence > Math.max(syncLimitMs, isSynchronizing ? initLimitMs : 0)) this.close(id)
       else channel.tick()
     }
     // A voter that lost its disk can acknowledge nothing until the others have readmitted it.
-    const present = 1 + this.#countVoters((one) => one.hasLeaderInfo || !this.#isBlank(one))
+    const isPresent = (one: Follower): boolean =>
+      one.channel.silence <= syncLimitMs && (one.hasLeaderInfo || !this.#isBlank(one))
+    const present = 1 + this.#countVoters(isPresent)
     if (this.#servingFrom !== undefined && present < majority(voters.length)) {
       return 'it hears no majority'
     }

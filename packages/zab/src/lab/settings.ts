@@ -26,6 +26,7 @@ export const faults: FaultProfile = {
  * - Slow disks that lose all unsynced writes find a server that acknowledges something before its sync.
  * - Few transactions between snapshots, and few in the history, bring lagging followers to every kind of
  *   synchronization.
+ * - A short log in bytes makes servers write their commit index, and apply it when they restart.
  * - A low counter limit forces new epochs. That takes four syncs in a row, so a slow disk gets a higher
  *   limit. Otherwise, the ensemble could not commit as fast as its clients ask.
  * - Small batches and few packets in flight stretch the synchronization, so that faults hit it.
@@ -48,6 +49,7 @@ export function settings(draw: Draw): GeneratedSettings<ZabLabConfig> {
             ...(draw('forgets') < 0.3 && { forgetTxns: 1 }),
           }
         : {}),
+      ...(draw('short log') < 0.25 && { snapshotBytes: 1500 }),
       ...(draw('short epochs') < 0.2
         ? { counterMax: counterMin + Math.floor(20 * draw('counter')) }
         : {}),

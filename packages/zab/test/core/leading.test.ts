@@ -49,6 +49,29 @@ describe('a leader', () => {
     expect(n1.pile.operations).toEqual([])
   })
 
+  it('waits for a silent follower until initLimit while it synchronizes, and does not count it', () => {
+    const n1 = new Driven({ syncLimitMs: 500, initLimitMs: 5000 })
+    n1.elect()
+    n1.follow()
+    const epochs = {
+      acceptedEpoch: 1,
+      currentEpoch: 1,
+      founding: n1.node.zab.storage.memory.founding,
+    }
+    const link = { from: 8, to: 0, number: 1, received: 0 }
+    n1.receive('n3', { type: 'FollowerInfo', ...epochs, link })
+    const { to, from } = n1.heard('n3').at(-1).link
+    const ackEpoch = { type: 'AckEpoch', currentEpoch: null, last: noZxid, needsSnapshot: true }
+    n1.receive('n3', { ...ackEpoch, link: { from: to, to: from, number: 2, received: 1 } })
+    for (let ms = 0; ms < 2000; ms += 100) {
+      n1.say('n2', { type: 'Ack', zxid: noZxid })
+      n1.pass(100)
+    }
+    expect(n1.node.zab.leading.channelTo('n3')).toBeDefined()
+    n1.pass(1000)
+    expect(n1.node.view().standing).toBe('looking')
+  })
+
   it('does not take a voter with an empty disk for a part of its majority', () => {
     const n1 = new Driven()
     n1.elect()
