@@ -81,6 +81,8 @@ export class Compaction {
     this.#appliedBytes.sinceWritten += bytes
     this.#appliedBytes.sinceRecorded += bytes
     this.#peakBytes = Math.max(this.#peakBytes, this.#stateBytes)
+    // Its sender is gone, and another leader has sent the entries instead.
+    if (this.#state.applied >= (this.#assembly?.index ?? Infinity)) this.#assembly = undefined
   }
 
   /**
@@ -154,7 +156,8 @@ export class Compaction {
    */
   install(from: NodeId, chunk: Chunk): number | undefined {
     if (!this.#assembly?.isOf(chunk)) {
-      this.#assembly = new SnapshotAssembly(chunk, this.#replica.format)
+      const { format, machine } = this.#replica
+      this.#assembly = new SnapshotAssembly(chunk, format, machine.state)
     }
     const state = this.#assembly.take(chunk)
     if (state === undefined) return this.#assembly.received

@@ -58,8 +58,8 @@ export interface Pieces<State = unknown, Piece = unknown> {
   bytes(piece: Piece): number
   /** Whether a value from a peer is a piece. */
   isPiece(value: unknown): boolean
-  /** Starts reassembling a state. */
-  assemble(): Assembly<State, Piece>
+  /** Starts reassembling a state. To save memory, it may share immutable parts with the state that it replaces. */
+  assemble(replaced?: State): Assembly<State, Piece>
 }
 
 /** Reassembles a state from its pieces, which arrive in order. */

@@ -31,12 +31,12 @@ import {
   configurationOf,
   type MembershipChange,
 } from './configuration.ts'
-import { ContactTracker } from './contact.ts'
+import type { ContactTracker } from './contact.ts'
+import { createParts } from './create-parts.ts'
 import { earlyTimer, electionTimer, type ElectionResult, Elections } from './elections.ts'
 import { Follower } from './follower.ts'
 import { ForwardedReads, readIndexTimer } from './forwarded-reads.ts'
-import { ClusterIdentity } from './cluster-identity.ts'
-import { LastLeader } from './last-leader.ts'
+import type { ClusterIdentity } from './cluster-identity.ts'
 import { LeadershipTransfer, transferTimer } from './leadership-transfer.ts'
 import { Log } from './log.ts'
 import { LogTime } from './log-time.ts'
@@ -44,10 +44,10 @@ import { Membership } from './membership.ts'
 import type * as m from './messages.ts'
 import type { NodeContext } from './node-context.ts'
 import type { NodeState, Role } from './node-state.ts'
-import { PersistentState, type WalEntry } from './persistent-state.ts'
+import type { PersistentState, WalEntry } from './persistent-state.ts'
 import type { Progress } from './progress.ts'
 import type { Ballot } from './ballot.ts'
-import { Readiness } from './readiness.ts'
+import type { Readiness } from './readiness.ts'
 import { confirmTimer, type Reader, Reads } from './reads.ts'
 import { Refusals } from './refusals.ts'
 import type { Replica } from './replica.ts'
@@ -94,16 +94,11 @@ export class Raft implements NodeState {
     this.#replica = replica
     this.refusals = new Refusals(context)
     this.log = new Log(configurationOf(config.nodes), replica.format, rules)
-    const persistent = new PersistentState(context, this.log)
-    const contact = new ContactTracker(context, config.electionTimeoutMinMs)
-    const lastLeader = new LastLeader(context.id, rules, persistent, this)
-    const base = { context, config, rules, persistent, replica, state: this }
-    const identity = new ClusterIdentity(context, config, { ...base, limits: replica.settings })
-    this.readiness = new Readiness(persistent, this, config)
-    const parts = { ...base, contact, lastLeader, identity, readiness: this.readiness }
-    this.#persistent = persistent
-    this.#contact = contact
-    this.#identity = identity
+    const parts = createParts({ context, config, rules, replica, state: this })
+    this.readiness = parts.readiness
+    this.#persistent = parts.persistent
+    this.#contact = parts.contact
+    this.#identity = parts.identity
     this.#replication = new Replication(parts)
     this.#transfer = new LeadershipTransfer(parts, this.#replication)
     this.#commitment = new Commitment(parts, this.#replication)
@@ -247,6 +242,7 @@ export class Raft implements NodeState {
     this.#forwarded.flush()
   }
 
+  /** Replaces the log by a snapshot, to free disk space. */
   defragment(): void {
     this.#commitment.defragment()
   }

@@ -78,10 +78,15 @@ export class SnapshotAssembly {
   readonly #sessions: SavedSession[] = []
   #received = 0
 
-  /** Starts on the snapshot that this chunk belongs to. */
-  constructor(chunk: Chunk, { pieces }: Format) {
+  /** Starts on the snapshot that this chunk belongs to. It may share parts with the `replaced` state. */
+  constructor(chunk: Chunk, { pieces }: Format, replaced?: unknown) {
     this.#firstChunk = chunk
-    this.#machine = (chunk.text === undefined ? pieces : slicePieces).assemble()
+    this.#machine = chunk.text === undefined ? pieces.assemble(replaced) : slicePieces.assemble()
+  }
+
+  /** The last entry that the snapshot covers. */
+  get index(): LogIndex {
+    return this.#firstChunk.index
   }
 
   /** How many pieces and sessions have arrived. */

@@ -12,7 +12,7 @@ import {
 import type { Format, Pieces } from '../core/format.ts'
 import { pairsOf } from '../core/tree.ts'
 import { changesOf, History, type SavedHistory } from './history.ts'
-import type { Change, Revision } from './key-value.ts'
+import type { Change, KeyValue, Revision } from './key-value.ts'
 import { Keys, type KeyTable, kvIn, kvsOf } from './keys.ts'
 import { type Lease, Leases, type LeaseTable } from './leases.ts'
 import type { MemberUrls } from './members.ts'
@@ -90,7 +90,7 @@ const pieces: Pieces<StoreState, Item> = {
   packedFrom: packedItemsOf,
   bytes: itemBytes,
   isPiece: (value) => passes(storeItem, value),
-  assemble: () => new StoreAssembly(),
+  assemble: (replaced) => new StoreAssembly(replaced),
 }
 
 /** How the core handles the operations, results and states of the store. */
@@ -144,6 +144,11 @@ class StoreAssembly {
   readonly #history: History = new History()
   readonly #leases: Leases = new Leases()
   readonly #changes: ChangeReader = new ChangeReader((key) => this.#keys.get(key))
+  readonly #replaced: ((key: string) => KeyValue | undefined) | undefined
+
+  constructor(replaced: StoreState | undefined) {
+    this.#replaced = replaced && kvIn(replaced.keys)
+  }
 
   add(item: Item): void {
     switch (item.type) {
@@ -155,7 +160,7 @@ class StoreAssembly {
         return
       }
       case 'key':
-        this.#keys.set(toMemoryForm(item.kv))
+        this.#keys.set(toMemoryForm(this.#shared(item.kv)))
         return this.#leases.moveKey(item.kv.key, 0, item.kv.lease)
       case 'change':
       case 'shared-change': {
@@ -168,6 +173,13 @@ class StoreAssembly {
       default:
         return unreachable(item)
     }
+  }
+
+  /** A follower holds its old store until the last item has arrived, so both share the unchanged values. */
+  #shared(kv: PackedKeyValue): PackedKeyValue {
+    const old = this.#replaced?.(kv.key)
+    const value = old && packedKv(old).value
+    return value === kv.value ? { ...kv, value } : kv
   }
 
   build(): StoreState {

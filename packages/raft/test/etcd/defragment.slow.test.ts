@@ -4,6 +4,7 @@ import { startNode } from '@lockstep/host'
 import { temporaryDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test } from 'vitest'
 import { defragment } from '../../src/node/etcd/service/defragment.ts'
+import { started } from './member.ts'
 import { replicatedStore, type StoreContext, type StoreNode } from '../../src/store/node.ts'
 
 const segmentBytes = 4096
@@ -49,4 +50,9 @@ test('Defragment responds once the log is gone, also to concurrent calls, and fa
   expect(await bytesIn(directory.path)).toBeLessThan(before / 4)
   await host.stop(0)
   await expect(defragment(host, member)).rejects.toMatchObject({ code: 'unavailable' })
+})
+
+test('the gateway serves Defragment', async () => {
+  const { client } = await started()
+  expect(await client.call('Maintenance/Defragment', {})).toHaveProperty('header')
 })

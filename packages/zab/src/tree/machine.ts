@@ -102,7 +102,10 @@ export class TreeMachine
 
   restoreLazily(): Restoring {
     const tree = new Tree()
-    return { add: (part) => addPart(tree, part as Part), finish: () => void (this.#tree = tree) }
+    return {
+      add: (part) => addPart(tree, part as Part, this.#tree),
+      finish: () => void (this.#tree = tree),
+    }
   }
 
   /** Returns the response for the client, and adds the events for watchers. */

@@ -48,16 +48,21 @@ function* inParts<Key, Value>(
 }
 
 /** Adds the znodes or sessions of a part to a tree. */
-export function addPart(tree: Tree, part: Part): void {
-  if ('nodes' in part) for (const [path, node] of part.nodes) tree.put(path, deduplicate(node))
+export function addPart(tree: Tree, part: Part, replaced?: Tree): void {
+  if ('nodes' in part)
+    for (const [path, node] of part.nodes) tree.put(path, deduplicate(node, replaced?.node(path)))
   else for (const [id, session] of part.sessions) tree.putSession(id, session)
 }
 
-/** A decoded znode has its own copy of each record. The equal ones are shared again. */
-function deduplicate(node: Znode): Znode {
+/**
+ * A decoded znode has its own copy of each record. The equal ones are shared again. Unchanged data is shared
+ * with the tree that the snapshot replaces, because a follower holds both until the last part has arrived.
+ */
+function deduplicate(node: Znode, replaced: Znode | undefined): Znode {
   const { lifetime, czxid, mzxid, pzxid } = node
   return {
     ...node,
+    data: replaced?.data === node.data ? replaced.data : node.data,
     lifetime: lifetime.type === 'persistent' ? persistent : lifetime,
     mzxid: isSameZxid(mzxid, czxid) ? czxid : mzxid,
     pzxid: isSameZxid(pzxid, czxid) ? czxid : pzxid,
