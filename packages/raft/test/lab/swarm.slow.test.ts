@@ -26,7 +26,7 @@ const rareMarks: readonly Mark[] = [
 ]
 
 describe('the lab of Raft', () => {
-  it.each(casesOf(raftLab, { runs: 120, rareMarks: [...rareMarks, ...textbookMarks] }))(
+  it.each(casesOf(raftLab, { runs: 160, rareMarks: [...rareMarks, ...textbookMarks] }))(
     '$name',
     (one) => one.run(),
     600_000,
