@@ -28,6 +28,8 @@ export class DiskFaults {
   readonly #lostAt = new Map<NodeId, LogIndex>()
   /** The nodes whose present disks have caught up. */
   readonly #caughtUp = new Set<NodeId>()
+  /** The nodes whose present disks have a log, if only a part. A snapshot in memory may never get there. */
+  readonly #durableLogs = new Set<NodeId>()
   readonly #swapped = new Set<NodeId>()
   readonly #lastLeaders = new LastLeaders()
   #commit: LogIndex = noIndex
@@ -50,7 +52,7 @@ export class DiskFaults {
     if (this.#lostAt.has(id) && this.#nodes.get(id) === undefined)
       this.#lostAt.set(id, this.#commit)
     this.#nodes.set(id, raft)
-    if (raft.hasCaughtUp) this.#caughtUp.add(id)
+    if (!this.#caughtUp.has(id)) this.#noteProgress(id, raft)
     this.#lastLeaders.stepped(id, raft)
     if (raft.role !== 'leader') return
     this.#hasHadLeader = true
@@ -69,6 +71,7 @@ export class DiskFaults {
     if (disk !== 'empty') return void this.#swapped.add(id)
     this.#lostAt.set(id, this.#commit)
     this.#caughtUp.delete(id)
+    this.#durableLogs.delete(id)
     this.#lastLeaders.onDiskLost(id)
     this.#nodes.set(id, undefined)
   }
@@ -104,6 +107,11 @@ export class DiskFaults {
     return inUse.some((voters) => !hasQuorum(voters, (id) => this.#counts(id)))
   }
 
+  #noteProgress(id: NodeId, { hasCaughtUp, log }: Raft): void {
+    if (hasCaughtUp) this.#caughtUp.add(id)
+    if (hasCaughtUp || log.durable > log.base) this.#durableLogs.add(id)
+  }
+
   /** The nodes that have lost a disk, and not caught up since. */
   get #blankDisks(): readonly NodeId[] {
     return [...this.#lostAt.keys()].filter((id) => !this.#caughtUp.has(id))
@@ -121,8 +129,7 @@ export class DiskFaults {
   }
 
   #keepsLog(id: NodeId): boolean {
-    const raft = this.#nodes.get(id)
-    return raft !== undefined && raft.log.durable > noIndex && !this.#swapped.has(id)
+    return this.#durableLogs.has(id) && !this.#swapped.has(id)
   }
 
   /** An initial member counts from its vote for the bootstrap on. */

@@ -350,9 +350,10 @@ export class RaftInvariants implements Invariants {
     return verdicts.broken('equal states', { say: 'state-differs', node: id, index: applied })
   }
 
-  #checkCatchUp({ hasCaughtUp, log: { last } }: Raft, id: NodeId): InvariantViolation | undefined {
+  #checkCatchUp(raft: Raft, id: NodeId): InvariantViolation | undefined {
     const index = this.#diskFaults.owedBy(id)
-    if (!hasCaughtUp || last >= index) return undefined
+    const { last } = raft.log
+    if (last >= index || !raft.hasCaughtUp) return undefined
     const fact = { say: 'counts-too-early', node: id, last, index }
     return verdicts.broken('a lost disk catches up first', fact)
   }

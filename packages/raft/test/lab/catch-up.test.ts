@@ -76,3 +76,15 @@ test.each([
   const { violation } = await swarm(lab, swarmScenario(lab, []), { firstSeed: 0, runs: 500 })
   expect(violation?.verdict.by).toBe(by)
 })
+
+test('the last log is spared while the only other one is a snapshot that never reached its disk', async () => {
+  const faults = [
+    { do: 'crash', node: 'n2', inSnapshot: true, at: 900, for: 1500 },
+    lose('n2', 1000),
+    lose('n1', 1900),
+  ]
+  const config = { bootstrapMode: 'always', losesQuorum: true, snapshotEntries: 1, keepEntries: 0 }
+  const { verdict, skipped } = await run(raftLab, scenarioOf(2, faults, config))
+  expect(Object.fromEntries(skipped)).toEqual({ 'lose-disk': 1 })
+  expect(verdict.is).toBe('holds')
+})
