@@ -39,7 +39,7 @@ export interface AppliedLimits extends StoreLimits {
    * change that has it. Its response sizes include omitted values.
    */
   readonly overcounts?: boolean
-  /** Whether the log is from before version 5, whose quota counts characters. */
+  /** Whether the log is from before version 5, whose quota counts characters and never compacts. */
   readonly countsCharacters?: boolean
   /** Whether a transaction's range counts only the keys that it scans up to its limit. Never set for log entries. */
   readonly stopsAtLimit?: boolean

@@ -4,7 +4,13 @@
  * The write that would exceed the quota is refused, and raises an alarm, which is etcd's NOSPACE. While the
  * alarm is raised, the store refuses all that takes space. Reads, removals, compactions and the renewal of
  * leases continue, so that an operator can make room and then clear the alarm.
+ *
+ * A compaction keeps the changes of its own revision for watchers, with the values that they removed. After a
+ * large delete those can fill the quota, and no write could make a later revision to compact at. So from version 5
+ * of the log, a write that needs their space compacts one revision further, which is an empty one if necessary.
  */
+import type { History } from './history.ts'
+import type { Revision } from './key-value.ts'
 import type { StoreOp, TxnStep } from './operation.ts'
 import type { Unit } from './size.ts'
 
@@ -23,4 +29,13 @@ export function growthOf(op: StoreOp | TxnStep, unit: Unit): number {
 
 function growthOfAll(steps: readonly TxnStep[], unit: Unit): number {
   return steps.reduce((sum, step) => sum + growthOf(step, unit), 0)
+}
+
+/** Whether the history has the removal of a key at a revision. */
+export function removesAt(history: History, at: Revision): boolean {
+  for (const { revision, after } of history.since(at)) {
+    if (revision > at) return false
+    if (after === null) return true
+  }
+  return false
 }

@@ -30,17 +30,14 @@ import type {
 } from './operation.ts'
 import { checkCompareCost, checkStepCost, limitFor } from './limits.ts'
 import { toMemoryForm } from './packed-value.ts'
-import { growthOf, leaseBytes } from './quota.ts'
+import { growthOf, leaseBytes, removesAt } from './quota.ts'
 import { keysIn, readKey, readRange } from './read-range.ts'
 import { evaluate, holds, stepsTaken, validateStep, validateTxn } from './txn.ts'
 import { Usage } from './usage.ts'
 
 /** The longest lease: nine billion seconds. */
 const ttlMaxMs = 9e12
-/**
- * The maximum number of changes that one write removes from the history. Most writes add fewer, so compaction
- * keeps up.
- */
+/** The most changes that one write removes from the history. Most writes add fewer, so compaction keeps up. */
 const forgetMax = 4
 
 const done: KvValue = { type: 'done' }
@@ -232,7 +229,7 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
 
   /** Applies one operation. `id` is the default ID of a new lease, and never decreases. */
   apply(op: StoreOp, id: number): StoreValue {
-    if (!this.#hasSpaceFor(op)) {
+    if (!this.#makeSpaceFor(op)) {
       this.#noSpace = true
       return this.#refused('no-space')
     }
@@ -319,11 +316,16 @@ export class Store implements StateMachine<StoreOp, StoreValue, StoreState, Read
     return { revision, compacted, now, keys, history, leases, ...rare, ...recovered }
   }
 
-  #hasSpaceFor(op: StoreOp): boolean {
-    const { quotaBytes } = this.#limits
+  #makeSpaceFor(op: StoreOp): boolean {
+    const { quotaBytes, countsCharacters } = this.#limits
     if (quotaBytes === undefined) return !this.#noSpace || growthOf(op, this.#usage.unit) === 0
     const growth = growthOf(op, this.#usage.unit)
-    return growth === 0 || (!this.#noSpace && this.usedBytes + growth <= quotaBytes)
+    if (growth === 0 || this.#noSpace) return growth === 0
+    const fits = (): boolean => this.usedBytes + growth <= quotaBytes
+    if (fits() || countsCharacters || !removesAt(this.#history, this.#compacted)) return fits()
+    this.#revision = Math.max(this.#revision, this.#compacted + 1)
+    this.#compact(this.#compacted + 1)
+    return fits()
   }
 
   /** Ends the revision if something was written under it. */

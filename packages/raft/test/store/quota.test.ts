@@ -148,3 +148,30 @@ test('a put that version 4 accepted replays, and counts in bytes once the log ha
   expect(store.usedBytes).toBe(2 * (48 + 903 + 24) + 1)
   expect(store.apply(put, 3)).toMatchObject({ code: 'no-space' })
 })
+
+function acceptsAfterDelete(version: number) {
+  return fc.property(fc.integer({ min: 1, max: 300 }), (length) => {
+    const store = storeOfVersion(version, 2000)
+    const value = 'x'.repeat(length)
+    for (let key = 0; !store.noSpace; key++) store.apply({ type: 'put', key: `k${key}`, value }, 1)
+    const success = [{ type: 'delete-range', key: 'k', end: 'l' }] as const
+    store.apply({ type: 'txn', compare: [], success, failure: [] }, 1)
+    const { revision } = store
+    store.apply({ type: 'compact', revision }, 1)
+    store.apply({ type: 'alarm', noSpace: false }, 1)
+    expect(store.history.countSince(revision)).toBeGreaterThan(0)
+    expect(store.apply({ type: 'put', key: 'a', value: 'x'.repeat(1500) }, 1)).toEqual({
+      type: 'done',
+    })
+    // A watcher that has not got the delete must learn that it is gone.
+    expect(store.compacted).toBeGreaterThan(revision)
+  })
+}
+
+test('a full store takes writes again after one large delete and a compaction at its revision', () => {
+  fc.assert(acceptsAfterDelete(5))
+})
+
+test('a log of version 4 replays the refusal of such a write', () => {
+  expect(fc.check(acceptsAfterDelete(4), mutant).failed).toBe(true)
+})
