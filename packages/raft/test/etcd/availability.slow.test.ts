@@ -72,6 +72,8 @@ test('a removed member ends its watches and refuses calls, and one that never ra
     refusal,
     refusal,
   ])
+  for (const path of ['health?serializable=true', 'readyz/serializable_read'])
+    expect(await probe(`${b.etcd.endpoint}/${path}`)).toEqual([503, expect.any(String)])
   const address = `127.0.0.1:${(await freePorts(1))[0]}`
   await change({ type: 'add-learner', id: 'c', address })
   const { members } = await a.client.call('Cluster/MemberList', { linearizable: true })

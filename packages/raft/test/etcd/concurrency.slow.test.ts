@@ -156,6 +156,16 @@ test('an observer sees every value of a leader, also of those that are written a
   expect(await proclaim('e')).toEqual({ code: 2, message: 'election: not leader' })
 })
 
+test('an election may have no name, and its leader keeps its lease if it proclaims without one', async () => {
+  const { client } = await started()
+  const lease = await grant(client)
+  const { leader: won } = await client.call('v3electionpb.Election/Campaign', { lease })
+  const leader = { key: Buffer.from(won.key, 'base64'), rev: won.rev }
+  await client.call('v3electionpb.Election/Proclaim', { leader, value: Buffer.from('b') })
+  const { kv } = await client.call('v3electionpb.Election/Leader')
+  expect(kv).toMatchObject({ value: btoa('b'), lease })
+})
+
 test('no probe calls a blank disk ready, and a health watch tells when it has caught up', async () => {
   const directory = await temporaryDirectory('lockstep-etcd-test-')
   onTestFinished(() => directory.remove())
@@ -182,6 +192,8 @@ test('no probe calls a blank disk ready, and a health watch tells when it has ca
     Promise.all(paths.map(async (path) => (await fetch(`${etcd.endpoint}/${path}`)).status))
   expect(await statuses()).toEqual([200, 503, 503, 503, 503])
   expect(await client.call('grpc.health.v1.Health/Check')).toEqual({ status: 'NOT_SERVING' })
+  const hash = await client.call('Maintenance/HashKV', {}, { 'grpc-timeout': '100m' })
+  expect(hash.code).toBeOneOf([4, 14])
   const watch = client.open('grpc.health.v1.Health/Watch').send({})
   watch.raw.end()
   await watch.until(({ status }) => status === 'NOT_SERVING')

@@ -59,7 +59,11 @@ export const campaign: Waiting<CampaignRequest> = (
 
 export const proclaim: Unary<ProclaimRequest> = async (member, request, caller) => {
   const value = textOfEtcdBytes(request.value)
-  const put = (key: string, lease: number): TxnStep => ({ type: 'put', key, value, lease })
+  // A key that lost its lease would lead for ever.
+  const put = (key: string, lease: number): TxnStep =>
+    lease === 0
+      ? { type: 'put', key, value, ignoreLease: true }
+      : { type: 'put', key, value, lease }
   const { succeeded, revision } = await asLeader(member, request, put, caller)
   if (!succeeded) throw new StatusError('unknown', 'election: not leader')
   return { header: member.header(revision) }

@@ -57,8 +57,9 @@ export function queueOf(name: Uint8Array): KeyRange {
   return keyRangeOf({ key: suffixed(name, '/'), range_end: suffixed(name, '0') })
 }
 
+/** An empty name is decoded as a plain array. */
 function suffixed(name: Uint8Array, suffix: string): Buffer {
-  return Buffer.concat([name, Buffer.from(suffix)])
+  return Buffer.concat([Buffer.from(name), Buffer.from(suffix)])
 }
 
 /** The keys of a queue, in no useful order. */

@@ -35,7 +35,7 @@ async function health(member: Member, query: URLSearchParams): Promise<ProbeResp
   const reason = isFull
     ? 'ALARM NOSPACE'
     : isLocal
-      ? whyNotCaughtUp(member)
+      ? whyNotServing(member)
       : await whyUnreadable(member)
   const body = JSON.stringify({ health: String(reason === ''), reason })
   return { status: reason === '' ? 200 : 503, type: 'application/json', body }
@@ -49,7 +49,7 @@ async function check(
 ): Promise<ProbeResponse> {
   const included = names.filter((name) => !query.getAll('exclude').includes(name))
   const reasons: Readonly<Record<string, string>> = {
-    serializable_read: group === 'readyz' ? whyNotCaughtUp(member) : '',
+    serializable_read: group === 'readyz' ? whyNotServing(member) : '',
     linearizable_read: included.includes('linearizable_read') ? await whyUnreadable(member) : '',
   }
   const lines = included.map((name) =>
@@ -60,7 +60,8 @@ async function check(
   return { status: 200, type, body: `${query.has('verbose') ? lines.join('') : ''}ok\n` }
 }
 
-function whyNotCaughtUp(member: Member): string {
+function whyNotServing(member: Member): string {
+  if (member.isNonMember) return 'NOT A MEMBER'
   return member.hasCaughtUp ? '' : 'NOT CAUGHT UP'
 }
 
@@ -68,7 +69,7 @@ function whyNotCaughtUp(member: Member): string {
 async function whyUnreadable(member: Member): Promise<string> {
   if (member.isNonMember) return 'NOT A MEMBER'
   if (!member.hasLeader) return 'RAFT NO LEADER'
-  if (!member.hasCaughtUp) return whyNotCaughtUp(member)
+  if (!member.hasCaughtUp) return whyNotServing(member)
   const late = (): Error => etcdError('timeout')
   return await withDeadline(member.barrier.wait(), { timeoutMs, late }).then(
     () => '',
