@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { mkdir } from 'node:fs/promises'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { createInterface, type Interface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { nodeProgram } from '@lockstep/playground/node'
@@ -21,6 +21,7 @@ import {
   readSecret,
 } from '@lockstep/cluster'
 import { ClusterConsole } from './console.ts'
+import { refuseMisplacedDisk } from './terminal/misplaced-disk.ts'
 import { integerBetween } from './terminal/arguments.ts'
 import { type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
 import { printDiagnostic, printLine, printTable } from './terminal/output.ts'
@@ -69,6 +70,7 @@ export function addCluster(program: Command): void {
 async function clusterCommand(source: string, options: ClusterCommandOptions): Promise<void> {
   const lab = await loadLab(source)
   const directory = resolve(options.dir ?? `.lockstep/${lab.name}`)
+  await refuseMisplacedDisk(join(directory, 'n1'), [directory])
   await mkdir(directory, { recursive: true })
   const lock = await lockDirectory(directory).catch((error: unknown) => {
     throw error instanceof HostError && error.code === 'directory-locked'

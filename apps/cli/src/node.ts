@@ -1,9 +1,11 @@
+import { join } from 'node:path'
 import { runNode } from '@lockstep/cluster'
 import { endpointOf } from '@lockstep/host'
 import { gateways } from '@lockstep/playground/gateways'
 import { loadLab } from '@lockstep/playground/load-lab'
 import type { NodeId } from '@lockstep/process'
 import { type Command, InvalidArgumentError } from 'commander'
+import { refuseMisplacedDisk } from './terminal/misplaced-disk.ts'
 import { port, integerBetween } from './terminal/arguments.ts'
 import { bootstrapDelayOption, type LiveFlags, withLiveFlags } from './terminal/live-options.ts'
 import { type Peers, peersOption } from './terminal/peers.ts'
@@ -84,6 +86,7 @@ async function nodeCommand(source: string, options: NodeCommandOptions): Promise
     set: settings,
   } = options
   const { id, peers, listen, secretFile, metricsPort, metricsHost, logLevel } = options
+  await refuseMisplacedDisk(directory, [join(directory, 'n1')])
   const own = Object.hasOwn(peers, id) ? peers[id] : undefined
   const node = {
     id,

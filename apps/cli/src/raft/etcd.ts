@@ -8,6 +8,7 @@ import { InvalidOptionError } from '@lockstep/process/async'
 import { type RunningEtcd, startEtcd, type StartEtcdOptions } from '@lockstep/raft/etcd'
 import { raftLab } from '@lockstep/raft/lab'
 import type { Command } from 'commander'
+import { refuseMisplacedDisk } from '../terminal/misplaced-disk.ts'
 import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
 import { printDiagnostic, printLine } from '../terminal/output.ts'
 import { untilNodeEnds } from '../terminal/refused-node.ts'
@@ -42,6 +43,7 @@ async function etcdCommand(flags: EtcdFlags): Promise<void> {
     )
   }
   const { name: id, logLevel: level } = flags
+  await refuseMisplacedDisk(options.directory, [join(options.directory, 'n1')])
   const bootstrap = options.join !== true
   const log = new NodeLog({
     id,

@@ -1,8 +1,8 @@
-import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { isNodeName } from '@lockstep/cluster'
 import type { NodeId } from '@lockstep/process'
 import { type Command, Option } from 'commander'
+import { hasDisk } from './misplaced-disk.ts'
 import { UsageError } from './usage.ts'
 
 /** The options of `recover`. */
@@ -34,7 +34,8 @@ export async function survivingDisk(id: NodeId, options: RecoverOptions): Promis
   const cluster = options.dir === undefined ? path : undefined
   const directory = cluster === undefined ? path : join(cluster, id)
   const isNamed = cluster === undefined || isNodeName(id)
-  const files = isNamed ? await readdir(directory).catch((): string[] => []) : []
-  if (files.some((name) => /^\d+\.log$/.test(name))) return { directory, cluster }
-  throw new UsageError(`There is no disk of ${id} in ${path}.`)
+  if (isNamed && (await hasDisk(directory))) return { directory, cluster }
+  const ofZooKeeper = join(path, 'lockstep')
+  const hint = (await hasDisk(ofZooKeeper)) ? ` Give --dir ${ofZooKeeper}.` : ''
+  throw new UsageError(`There is no disk of ${id} in ${path}.${hint}`)
 }

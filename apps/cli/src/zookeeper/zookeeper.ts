@@ -5,6 +5,7 @@ import { endingSignal, exitCodeOfSignal } from '@lockstep/cluster/signals'
 import { LockstepError, messageOf } from '@lockstep/process/async'
 import { startZooKeeper, type StartZooKeeperOptions } from '@lockstep/zab/zookeeper'
 import type { Command } from 'commander'
+import { refuseMisplacedDisk } from '../terminal/misplaced-disk.ts'
 import { address, port, repeated } from '../terminal/arguments.ts'
 import { limitHeapGrowth, enlargeHeap } from '../terminal/heap.ts'
 import { printDiagnostic, printLine } from '../terminal/output.ts'
@@ -117,6 +118,7 @@ async function optionsFrom(
   for (const name of settings.left) printDiagnostic(`The setting ${name} is ignored.`)
   const { ensemble } = options
   const directory = resolve(dataDir, 'lockstep')
+  await refuseMisplacedDisk(directory, [dataDir, join(dataDir, 'n1'), join(directory, 'n1')])
   if (flags.secretFile === undefined) return { ...options, directory, initialize }
   if (ensemble === undefined) {
     throw new UsageError(
