@@ -23,10 +23,10 @@ export function endOnBrokenPipe(): void {
   }
 }
 
-/** Rows as aligned columns, two spaces apart. */
+/** Rows as aligned columns, two spaces apart. A row with one cell, such as a sentence, widens no column. */
 export function table(rows: readonly (readonly string[])[]): string[] {
   const widths: number[] = []
-  for (const row of rows) {
+  for (const row of rows.filter(({ length }) => length > 1)) {
     for (const [column, cell] of row.entries()) {
       widths[column] = Math.max(widths[column] ?? 0, cell.length)
     }

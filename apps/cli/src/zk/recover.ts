@@ -45,9 +45,8 @@ async function recover(id: NodeId, options: ZkRecoverOptions): Promise<void> {
     } else {
       for (const voter of others) await copyDisk(directory, join(cluster, voter))
     }
-    printLine(
-      `${voters.join(', ')} are a new ensemble. Start the cluster. Old sessions cannot resume.`,
-    )
+    const subject = `${voters.join(', ')} ${others.length > 0 ? 'are' : 'is'}`
+    printLine(`${subject} a new ensemble. Start the cluster. Old sessions cannot resume.`)
   } finally {
     await lock?.release()
   }

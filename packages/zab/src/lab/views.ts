@@ -47,9 +47,10 @@ export function summary(view: unknown): Summary {
   const server = view as LabView
   const { currentEpoch, last, durable, committed, applied, supporters, needed } = server
   const serverState = server.standing
+  const isFollower = serverState === 'following' || serverState === 'observing'
   return {
     shape: shapes[serverState],
-    role: roles[serverState],
+    role: isFollower && !server.isServing ? 'catching up' : roles[serverState],
     epoch: currentEpoch,
     log: { end: last, synced: durable, commit: committed, applied, compacted: server.compacted },
     // An observer that looks for a leader needs no votes.

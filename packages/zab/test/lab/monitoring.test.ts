@@ -2,6 +2,7 @@ import { run } from '@lockstep/sim'
 import { expect, test } from 'vitest'
 import { zabLab } from '../../src/lab/lab.ts'
 import { measuresOf } from '../../src/lab/monitoring.ts'
+import { summary } from '../../src/lab/views.ts'
 
 test('the servers of a quiet run become ready, and their leader sees no follower behind', async () => {
   const last = new Map<string, ReturnType<typeof measuresOf>>()
@@ -26,4 +27,20 @@ test('the servers of a quiet run become ready, and their leader sees no follower
   expect(of('zab_epoch')).toEqual([1])
   expect(of('zab_spare_voters')).toEqual([1])
   expect(Math.max(...of('zab_follower_silence_seconds'))).toBeLessThan(1)
+})
+
+test('a follower is shown as catching up until it is ready', async () => {
+  const seen = new Set<string>()
+  await run(
+    zabLab,
+    { ...zabLab.scenario, faults: [] },
+    {
+      onStep: (_, process) => {
+        const view = process.view() as { readonly standing: string }
+        if (view.standing === 'following')
+          seen.add(`${summary(view).role} ${measuresOf(view).isReady}`)
+      },
+    },
+  )
+  expect([...seen]).toEqual(['catching up false', 'follower true'])
 })

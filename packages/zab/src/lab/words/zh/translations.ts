@@ -20,6 +20,7 @@ export const translations: Sentences = {
   'role.leader': 'Leader',
   'role.observer': 'Observer',
   'role.looking': 'LOOKING',
+  'role.catching up': '追赶中',
   'timer.vote': '选票',
   'timer.heartbeat': '心跳',
   'checker.client order': '客户端顺序',
