@@ -52,9 +52,14 @@ export function judgeHistory(
       byDefault.verdict.is === 'violated' && typeof model === 'string'
         ? confirmViolation(byDefault, recording, checker, options)
         : byDefault
+    const badTime = recording.badFields?.get('time')
+    const noted =
+      badTime === undefined || options.ignoreFields?.includes('time')
+        ? judgement
+        : withNote(judgement, badTime.message)
     return recording.calls.count > 0
-      ? judgement
-      : withNote(judgement, 'The file has no operation of a client.')
+      ? noted
+      : withNote(noted, 'The file has no operation of a client.')
   } catch (error) {
     if (!(error instanceof MalformedHistory)) throw error
     throw badEvent(file.lines[error.index] ?? 1, error.reason)
@@ -86,7 +91,8 @@ function checkModelOptions(options: ModelOptions, checker: Checker): void {
 
 /** The recording as if its events lacked these fields. */
 function withoutFields(recording: Recording, ignored: readonly string[]): Recording {
-  for (const [name, error] of recording.badFields ?? []) if (!ignored.includes(name)) throw error
+  const badIndex = recording.badFields?.get('index')
+  if (badIndex !== undefined && !ignored.includes('index')) throw badIndex
   const { calls, otherTimes, ...rest } = recording
   const cleared = (table: typeof calls): typeof calls => {
     const copy = table.withTimes(table.calledAt, table.endedAt)
@@ -94,7 +100,7 @@ function withoutFields(recording: Recording, ignored: readonly string[]): Record
     if (ignored.includes('final?')) copy.isFinal = new Uint8Array(table.count)
     return copy
   }
-  if (otherTimes === undefined || ignored.includes('time'))
+  if (otherTimes === undefined || ignored.includes('time') || recording.badFields?.has('time'))
     return { ...rest, calls: cleared(calls) }
   const timed = otherTimes.calls && cleared(otherTimes.calls)
   return { ...rest, calls: cleared(calls), otherTimes: { ...otherTimes, calls: timed } }
@@ -144,15 +150,15 @@ function checkWithTiming(recording: Recording, checker: Checker, options: ModelO
       `In line ${otherTimes.line}, :time contradicts the order of the file. This level needs neither.`,
     )
   const { line, calls } = otherTimes
-  const other = calls && checker.check({ ...recording, calls }, options)
-  if (other?.verdict.is !== verdict.is) {
-    const effect =
-      other === undefined
-        ? ''
-        : `: by the file the verdict is ${verdict.is}, and by :time ${other.verdict.is}`
+  if (calls === undefined) {
+    const note = `In line ${line}, :time contradicts the order of the file. It is missing or goes back for some client, so the verdict follows the file alone.`
+    return withNote(judgement, note)
+  }
+  const other = checker.check({ ...recording, calls }, options)
+  if (other.verdict.is !== verdict.is) {
     throw badEvent(
       line,
-      `:time contradicts the order of the file${effect}. Sort the events by :time, or name time in --ignore-fields`,
+      `:time contradicts the order of the file: by the file the verdict is ${verdict.is}, and by :time ${other.verdict.is}. Sort the events by :time, or name time in --ignore-fields`,
     )
   }
   const note = `In line ${line}, :time contradicts the order of the file. The verdict is the same by both, and its details follow the file.`

@@ -12,7 +12,7 @@ export interface Recording {
   readonly hasRealTime: boolean
   /** Set if some of those completions name no client, so that not even the order of each client is known. */
   readonly lacksClients?: boolean
-  /** The first error in `:index` and in `:time`, by the field's name. It counts unless that field is ignored. */
+  /** The first error in `:index` and in `:time`, by the field's name. Unless ignored, the first is thrown and the second noted. */
   readonly badFields?: ReadonlyMap<string, Error>
   /** The unknown fields of invocations and responses, with the first line of each. */
   readonly unknownFields: ReadonlyMap<string, number>

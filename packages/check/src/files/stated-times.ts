@@ -66,7 +66,7 @@ export class StatedTimes {
     if (Number.isNaN(time))
       throw badEvent(
         line,
-        `:time is a number or an instant, not ${shortened(ednOf(given))}. Name time in --ignore-fields to judge by the order of the file`,
+        `:time is a number or an instant, not ${shortened(ednOf(given))}. The verdict follows the order of the file alone.`,
       )
     // `Date` drops what is below a millisecond.
     return time + Number(`0.${/\.\d{3}(\d+)/.exec(ednOf(given))?.[1] ?? 0}`)

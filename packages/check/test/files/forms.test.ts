@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { judgeHistory, readHistory } from '../../src/files/index.ts'
 import { type Case, op, outcomeOf } from './edn.ts'
 
 const stale = (write: string, read: string): string =>
@@ -24,7 +25,7 @@ test.for<Case>([
     { ignoreFields: ['time'] },
   ],
   ['an :index that goes back', 'refused', register, stale(':index 2', ':index 1')],
-  ['a :time of another form', 'refused', register, stale(':time 2', ':time :noon')],
+  ['a :time of another form', 'violated', register, stale(':time 2', ':time :noon')],
   ['times in strings', 'violated', register, stale(':time "1"', ':time "2"')],
   [
     'microseconds that go back',
@@ -61,7 +62,7 @@ test.for<Case>([
   ],
   [
     'a session whose time goes back',
-    'refused',
+    'holds',
     'rw-register',
     op(0, 'txn', '[[:r 1 nil]]', undefined, ':time 9') +
       op(0, 'txn', '[[:w 1 2]]', undefined, ':time 1'),
@@ -83,3 +84,12 @@ test.for<Case>([
   const found = await outcomeOf(text, model, options)
   expect(typeof found === 'number' ? 'refused' : found).toBe(wanted)
 })
+
+test.for([':time :noon', ':time 1'])(
+  '%s gives no second order, and causes a note',
+  async (time) => {
+    const text = op(0, 'write', '1', '1', ':time 9') + op(0, 'read', 'nil', '1', time)
+    const { verdict, notes } = judgeHistory(await readHistory(text), register)
+    expect([verdict.is, notes]).toEqual(['holds', [expect.stringContaining('file alone')]])
+  },
+)

@@ -237,7 +237,7 @@ test.for([
   ['violated', 'nil', [0, 1, 2, 3]],
   ['refused', 'nil', [0, 2, 1, 3]],
   ['refused', 1, [2, 3, 0, 1]],
-  ['refused', 1, [1, 0, -1, 3]],
+  ['holds', 1, [1, 0, -1, 3]],
 ] as const)('%s: a read of %s after a write, if :time says %j', async ([verdict, seen, times]) => {
   const events = ['invoke :f :write :value 1', 'ok', 'invoke :f :read', `ok :value ${seen}`]
   const file = await readHistory(
