@@ -1,4 +1,4 @@
-import { type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
+import { DriverError, type RedisClient, type RedisDriver, redisDriver } from '@lockstep/drivers'
 import {
   persistenceRisk,
   RedisCheck,
@@ -117,7 +117,10 @@ export class RedisCounter implements IdGenerator<bigint> {
       if (risk === 'expires') reportRisks([expiry], this.#checksServer, this.#redis)
       return { first: BigInt(at) + 1n, last: BigInt(at) + BigInt(count) }
     } catch (cause) {
-      const text = `Redis did not count '${key}', which must hold a number below 2^63`
+      const isRefusal = cause instanceof DriverError && cause.code === 'unsupported-server'
+      const text = isRefusal
+        ? `Redis cannot count '${key}'`
+        : `Redis did not count '${key}', which must hold a number below 2^63`
       throw storeFailure(text, cause)
     }
   }

@@ -121,6 +121,7 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
       code: 'invalid-option',
       message: expect.stringContaining('TTL'),
     })
+    await expect(next()).rejects.not.toThrow('2^63')
     expect(await next(false)).toBe(6n)
     await admin.persist('orders')
     expect(await next()).toBe(7n)
