@@ -67,7 +67,7 @@ describe('a restart', () => {
     const streamed = { ...saved, entries: [], stream: () => saved.entries.values() }
     expect(refound(streamed, 'n1', 7)).toMatchObject({
       last: raft.log.last,
-      records: [{ type: 'vote' }, { index: raft.log.last + 1 }],
+      records: [{ type: 'vote' }, { index: raft.log.last + 1 }, { type: 'vote' }],
     })
   })
 })
