@@ -127,7 +127,7 @@ describe('cluster', { timeout }, () => {
         '--id',
         'n1',
         '--dir',
-        directory,
+        join(directory, 'spare'),
         '--secret-file',
         '/none',
       ])
