@@ -162,12 +162,14 @@ export class Execution<Config, Op, Value> {
         ? {}
         : { onStep: (node, row) => node.process && onStep(node.id, node.process, row) }),
     })
-    this.#catchUp = new CatchUp(this.#world, this.#invariants)
     this.#history = new HistoryLog(this.#world)
     this.#faults = this.#build()
     this.#schedule?.plan(this.#world, this.#nodes)
     const reads =
       this.#clients.find(({ simClient }) => simClient.id === finalReaderId)?.operations ?? []
+    // A run without a quiet period and final reads ends at its heal, where no replica has had time.
+    const endsAtHeal = resolved.quietMs === 0 && reads.length === 0
+    this.#catchUp = new CatchUp(this.#world, endsAtHeal ? noInvariants : this.#invariants)
     this.#finalAt = microseconds(resolved.healMs + resolved.quietMs)
     this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads.length + 2))
   }

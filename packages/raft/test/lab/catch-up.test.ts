@@ -88,3 +88,11 @@ test('the last log is spared while the only other one is a snapshot that never r
   expect(Object.fromEntries(skipped)).toEqual({ 'lose-disk': 1 })
   expect(verdict.is).toBe('holds')
 })
+
+test('a run that ends at its heal waits for no replica', async () => {
+  const idle = { work: { script: [], timeoutMs: 20 }, healMs: 20 }
+  const ends = [0, 1].map((quietMs) => run(raftLab, { ...scenarioOf(3, []), ...idle, quietMs }))
+  const [cut, quiet] = await Promise.all(ends)
+  expect([cut.marks.has('became leader'), cut.verdict.is]).toEqual([false, 'holds'])
+  expect([quiet.marks.has('became leader'), quiet.verdict.is]).toEqual([true, 'holds'])
+})
