@@ -4,6 +4,7 @@ import { hasServer, usesMysql } from '@lockstep/servers'
 import type { Pool as MysqlPool } from 'mysql2/promise'
 import type { Pool } from 'pg'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { warnings } from '../../../../test/warnings.ts'
 import {
   Barrier,
   mariadbAtResource,
@@ -197,10 +198,12 @@ describe.skipIf(!hasServer('mariadb'))('MariaDB', () => {
       resource: new MysqlResource(small),
     }))
 
-    test('an ORM with another timezone than the pool is refused', () => {
+    test('an ORM with another timezone than the pool gets a pool, and a warning', () => {
+      const heard = warnings()
       const { createPool } = mysqlOrmPool(small, 'db').module
-      expect(() => createPool({ timezone: '+13:37' })).toThrow('dates would shift')
-      expect(createPool({ timezone: 'local' })).toHaveProperty('getConnection')
+      for (const timezone of ['+13:37', 'local'])
+        expect(createPool({ timezone })).toHaveProperty('getConnection')
+      expect(heard).toEqual([expect.stringContaining('+13:37')])
     })
   })
 
