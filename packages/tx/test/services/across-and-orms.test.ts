@@ -127,10 +127,10 @@ describe.skipIf(!hasServer('postgres'))('PostgreSQL', () => {
     await pool.query('drop trigger lockstep_change_guard on item')
     const at = new PostgresAtResource(pool)
     for (let scans = 0; scans < 2; scans++) await at.prepared('')
-    const warnings = warned.mock.calls.map(([text]) => String(text))
+    const texts = warned.mock.calls.map(([text]) => String(text))
     warned.mockRestore()
     await PostgresAtResource.enable(pool, ['item'])
-    expect(warnings).toEqual([expect.stringContaining('on item. Call enable() again')])
+    expect(texts).toEqual([expect.stringContaining('on item. Call enable() again')])
   })
 
   describe('on one small pool', () => {
