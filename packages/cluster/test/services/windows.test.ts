@@ -1,5 +1,6 @@
 import { ChildProcess } from 'node:child_process'
-import { readFile } from 'node:fs/promises'
+import files, { readFile } from 'node:fs/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inDirectory } from '@lockstep/servers'
@@ -16,10 +17,19 @@ const program: NodeProgram = {
 test('a supervisor on Windows refuses to pause a node, and stops one gracefully without a signal', async () => {
   const { platform } = process
   const kill = vi.spyOn(ChildProcess.prototype, 'kill')
+  // Windows opens a directory for writing in order to sync it, which Linux refuses.
+  const { open } = files
+  const opening = vi.spyOn(files, 'open').mockImplementation(async (path, flags) => {
+    const isDirectory = flags === 'r+' && (await files.stat(path)).isDirectory()
+    return open(path, isDirectory ? 'r' : flags)
+  })
+  syncBuiltinESMExports()
   Object.defineProperty(process, 'platform', { value: 'win32' })
   onTestFinished(() => {
     Object.defineProperty(process, 'platform', { value: platform })
     kill.mockRestore()
+    opening.mockRestore()
+    syncBuiltinESMExports()
   })
   await inDirectory(async (directory) => {
     const cluster = await Cluster.start({ program, lab, cluster: 'test', nodes: 2, directory })
