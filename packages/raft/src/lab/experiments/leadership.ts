@@ -196,14 +196,14 @@ export const rollingRestart: RaftExperiment = {
   ],
   scenario: {
     ...steady,
-    work: { script: writerAndReader(100, 40), timeoutMs: 2000 },
+    work: { script: writerAndReader(100, 39), timeoutMs: 2000 },
     faults: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, i) => ({
       do: 'stop',
       node,
       at: 1003 + 700 * i,
       for: 400,
     })),
-    healMs: 5000,
+    healMs: 4500,
   },
   expect: { is: 'holds' },
   marks: ['began a leadership transfer', 'became leader'],
