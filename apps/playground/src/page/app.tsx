@@ -82,9 +82,12 @@ export function App(props: RunSources): JSX.Element {
     finished,
     answered,
     guide,
-    open: (address) => void open(address),
+    open: (address) => {
+      pushAddress(address)
+      void open(address)
+    },
   }
-  syncAddress(app, () => openings() > 0)
+  const pushAddress = syncAddress(app, () => openings() > 0)
   createEffect(() => {
     if (playsRecordings(view.screen())) return
     const subject = view.screen() === 'home' ? shownGroup(model, view)?.title : runTitle(model)

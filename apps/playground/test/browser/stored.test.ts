@@ -161,6 +161,18 @@ describe.skipIf(!findChromium())('a stored lesson', () => {
     await page.close()
   })
 
+  test('that is still on its way leads back to the page of its link', async () => {
+    const page = await site.newPage()
+    await page.goto(site.url)
+    await page.getByTestId('continue').waitFor()
+    await page.context().route(/\.(bin|js|json)$/, () => {})
+    await page.getByTestId('way-see').click()
+    await page.getByTestId('way-see').waitFor({ state: 'detached' })
+    await page.goBack()
+    await page.getByTestId('way-see').waitFor()
+    await page.close()
+  })
+
   test.each([
     ['is missing', { status: 404 }],
     ['is damaged', { body: '<!doctype html>' }],

@@ -1,4 +1,4 @@
-import { playsRecordings } from './address.ts'
+import { homeAddress, playsRecordings } from './address.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
@@ -150,8 +150,9 @@ export function allCommands(app: App): readonly Command[] {
           labels.experiment(titleOf(model, card)),
           [],
           () => {
-            if (view.screen() === 'home' || playsRecordings(view.screen())) view.setScreen('lesson')
-            void openExperiment(model, card)
+            if (view.screen() === 'home' || playsRecordings(view.screen()))
+              app.open({ ...homeAddress, screen: 'lesson', experiment: card.id })
+            else void openExperiment(model, card)
           },
         ],
       ),

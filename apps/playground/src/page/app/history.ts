@@ -38,17 +38,21 @@ function currentAddress({ model, view, guide }: App): Address {
  * Keeps the URL in sync with the page, so that reload, Back, bookmarks and copied links work. A new run or
  * screen pushes a history entry. The URL is left alone while it is being opened, because the page lags behind
  * it.
+ *
+ * Returns the function that announces a link's target. Its entry is pushed before anything is downloaded, or
+ * Back would skip the place that the user has just left.
  */
-export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
+export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Address) => void {
   const { model, open } = app
-  let shown = historyKeyOf(readAddress(location))
+  /** `undefined` until the page has caught up with the URL, whose entry is then corrected in place. */
+  let shown: string | undefined
   let debounceTimer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     if (isOpening() || model.isSwitching()) return
     const address = currentAddress(app)
     const url = writeAddress(new URL(location.href), address)
-    const isNew = historyKeyOf(address) !== shown
-    if (model.player.playing() && !isNew) return
+    if (model.player.playing() && historyKeyOf(address) === shown) return
+    const isNew = shown !== undefined && historyKeyOf(address) !== shown
     shown = historyKeyOf(address)
     if (url.href === location.href) return
     if (isNew) history.pushState(null, '', url)
@@ -60,22 +64,29 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): void {
         [currentAddress(app), model.player.playing(), model.isSwitching(), isOpening()] as const,
       ([address]) => {
         clearTimeout(debounceTimer)
-        // Push a new location at once, or Back would skip the previous one.
-        debounceTimer = setTimeout(write, historyKeyOf(address) === shown ? debounceMs : 0)
+        // Push a new location before it is painted, or Back would skip the previous one.
+        if (historyKeyOf(address) === shown) debounceTimer = setTimeout(write, debounceMs)
+        else queueMicrotask(write)
       },
       { defer: true },
     ),
   )
   const onPop = (): void => {
-    const address = readAddress(location)
-    shown = historyKeyOf(address)
-    open(address)
+    shown = undefined
+    open(readAddress(location))
   }
   addEventListener('popstate', onPop)
   onCleanup(() => {
     clearTimeout(debounceTimer)
     removeEventListener('popstate', onPop)
   })
+  return (target) => {
+    if (historyKeyOf(target) === historyKeyOf(readAddress(location))) return
+    // The entry that is left keeps its latest step and edits.
+    write()
+    history.pushState(null, '', writeAddress(new URL(location.href), target))
+    shown = undefined
+  }
 }
 
 function historyKeyOf({ screen, area, tab, chapter, experiment, challenge }: Address): string {

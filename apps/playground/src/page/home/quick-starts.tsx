@@ -1,6 +1,6 @@
 import { createEffect, createSignal, For, type JSX, untrack } from 'solid-js'
+import { homeAddress } from '../app/address.ts'
 import { useApp } from '../app/context.ts'
-import { openExperiment } from '../app/scenarios.ts'
 import type { SessionMessage } from '../session/session.ts'
 import { texts } from '../texts.ts'
 
@@ -13,26 +13,23 @@ const liveNodes = 3
  * is ready.
  */
 export function QuickStarts(): JSX.Element {
-  const { model, view } = useApp()
+  const { model, view, open } = useApp()
   const [chosen, choose] = createSignal<keyof Welcome['ways']>()
-  const open = ({ ways, experiments, live }: Welcome, start: keyof Welcome['ways']): void => {
+  const begin = ({ ways, live }: Welcome, start: keyof Welcome['ways']): void => {
     if (start === 'live') {
       if (!live) return model.notices.show(texts.home.liveElsewhere)
       view.setScreen('workbench')
       void model.goLive({ lab: ways.live, nodes: liveNodes })
       return
     }
-    const card = experiments.find(({ id }) => id === ways[start])
-    if (card === undefined) return
-    view.setScreen('lesson')
-    void openExperiment(model, card)
+    open({ ...homeAddress, screen: 'lesson', experiment: ways[start] })
   }
   createEffect(() => {
     const welcome = model.welcome()
     const start = chosen()
     if (welcome === undefined || start === undefined) return
     choose(undefined)
-    untrack(() => open(welcome, start))
+    untrack(() => begin(welcome, start))
   })
   return (
     <For each={['see', 'break', 'live'] as const}>
