@@ -73,7 +73,7 @@ export const DeleteMapping: Mapping = mappingOf('DELETE')
  * with `prefix`. The mappings of an overriding method replace the inherited ones.
  *
  * Without `prefix`, a class inherits that of the controller which it extends, and serves its own routes also
- * without it. What it inherits from a controller yields to any other route with the same method and path.
+ * without it. What it inherits from a controller yields to its own routes, and to any other with the same method and path.
  *
  * `controllerOf(Class)` gives the definition to a context, and a component scan finds it.
  */

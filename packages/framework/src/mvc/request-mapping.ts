@@ -24,7 +24,10 @@ export interface RequestMapping<C> {
   readonly pattern: PathPattern
   readonly parameters: readonly Argument<unknown>[]
   readonly handle: (bean: C, ...values: readonly never[]) => unknown
-  /** Whether it comes from a base class's controller. It then yields to a mapping with the same method and path. */
+  /**
+   * Whether it comes from a base class's controller. It then yields to any mapping with the same method and path,
+   * and to each matching one that its own controller declares.
+   */
   readonly isInherited?: boolean
 }
 
@@ -114,6 +117,8 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
   readonly #tree: PathTree
   /** Paths without wildcards. No other pattern is more specific. */
   readonly #literal = new Map<string, Route[]>()
+  /** The inherited routes that have yielded a request, and so have caused their warning. */
+  readonly #hidden = new Set<Route>()
 
   constructor(controllers: readonly Controller[]) {
     this.#routes = withoutDuplicates(controllers.flatMap(routesOf)).toSorted((a, b) =>
@@ -121,7 +126,7 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
     )
     this.#tree = new PathTree(this.#routes.map(({ pattern }) => pattern))
     for (const one of this.#routes) {
-      if (!one.pattern.isLiteral) continue
+      if (!one.pattern.isLiteral || one.isInherited) continue
       const others = this.#literal.get(one.pattern.text)
       if (others === undefined) this.#literal.set(one.pattern.text, [one])
       else others.push(one)
@@ -139,6 +144,7 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
       const pathVariables = one.pattern.match(segments)
       if (pathVariables === undefined) continue
       if (acceptsMethod(one, method)) {
+        if (one.isInherited && this.#yields(one, method, segments)) continue
         exchange.pathVariables = pathVariables
         return one.handler
       }
@@ -151,6 +157,23 @@ export class RequestMappingHandlerMapping implements HandlerMapping {
       return new HandlerMethod('OPTIONS', [], () => new ResponseEntity(200, undefined, headers))
     }
     throw new ResponseStatusError(405, `this path takes ${headers.allow}`, { headers })
+  }
+
+  /** Whether the subclass declares a route for this request, however unspecific. */
+  #yields(inherited: Route, method: string, segments: readonly string[]): boolean {
+    for (const index of this.#tree.candidatesFor(segments)) {
+      const own = this.#routes[index] as Route
+      if (own.isInherited || own.controller !== inherited.controller) continue
+      if (!acceptsMethod(own, method) || own.pattern.match(segments) === undefined) continue
+      if (!this.#hidden.has(inherited)) {
+        warn(
+          `'${own.handler.name}' hides the inherited '${inherited.handler.name}'. Map that method again in the subclass to serve it`,
+        )
+      }
+      this.#hidden.add(inherited)
+      return true
+    }
+    return false
   }
 }
 

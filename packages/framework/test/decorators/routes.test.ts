@@ -116,6 +116,16 @@ describe.each(Object.entries(styles))('with %s decorators', (_style, decorate) =
     expect(heard).toEqual([expect.stringContaining('Sub1')])
   })
 
+  test("a subclass's own pattern keeps the path of an inherited route, with one warning", async () => {
+    const heard = warnings()
+    const beans = beansOf(family('/base', [{ own: '/{name}' }, '/sub']))
+    const paths = ['/sub/list', '/sub/list', '/base/list']
+    expect(await replies(beans, paths)).toEqual(['Sub0 own', 'Sub0 own', 'Base list'])
+    expect(heard).toEqual([expect.stringContaining('/sub/list')])
+    const again = beansOf(family('/base', [{ own: '/{name}', list: '/list' }, '/sub']))
+    expect(await replies(again, ['/sub/list'])).toEqual(['Sub0 list'])
+  })
+
   test('two routes that are not inherited still conflict', async () => {
     const beans = beansOf(family('/base', [{ own: '/list' }, '/base']))
     await expect(replies(beans, [])).rejects.toMatchObject({ cause: expect.any(SyntaxError) })
