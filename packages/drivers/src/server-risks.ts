@@ -10,6 +10,8 @@ export interface ServerRisk {
   readonly remedy: string
   /** Whether the write survives as long as the server's operating system does. */
   readonly needsPowerLoss: boolean
+  /** Whether the server hides the setting. That causes a warning, but no refusal. */
+  readonly isUnknown?: boolean
 }
 
 /**
@@ -27,7 +29,7 @@ const warned = new WeakMap<object, Set<string>>()
 
 /**
  * Applies the option `checksServer`: true refuses the risks, false accepts them, and `undefined` warns of each
- * once per client.
+ * once per client. True also warns of a setting that it cannot read.
  *
  * @throws {DriverError} `unsupported-server`.
  */
@@ -37,12 +39,12 @@ export function reportRisks(
   client: object,
 ): void {
   if (checksServer === false || risks.length === 0) return
-  if (checksServer) return refuseRisks(risks)
+  if (checksServer) refuseRisks(risks.filter(({ isUnknown }) => isUnknown !== true))
   const known = warned.get(client) ?? new Set()
   warned.set(client, known)
-  const unknown = risks.filter(({ problem }) => !known.has(problem))
-  for (const { problem } of unknown) known.add(problem)
-  if (unknown.length > 0) warn(`the server can lose a write of Lockstep: ${describe(unknown)}`)
+  const fresh = risks.filter(({ problem }) => !known.has(problem))
+  for (const { problem } of fresh) known.add(problem)
+  if (fresh.length > 0) warn(`the server can lose a write of Lockstep: ${describe(fresh)}`)
 }
 
 function describe(risks: readonly ServerRisk[]): string {
@@ -53,6 +55,11 @@ function describe(risks: readonly ServerRisk[]): string {
 function unflushed(setting: string, remedy: string, needsPowerLoss = true): ServerRisk {
   const event = needsPowerLoss ? 'a power failure' : 'a crash'
   return { problem: `with ${setting}, ${event} can take back a write`, remedy, needsPowerLoss }
+}
+
+function hidden(command: string, setting: string): ServerRisk {
+  const problem = `Redis does not answer ${command}, so its ${setting} is not checked`
+  return { problem, remedy: `allow ${command}`, needsPowerLoss: false, isUnknown: true }
 }
 
 /** `synchronous_commit` is no risk, because a statement can turn it on. */
@@ -77,14 +84,16 @@ export function sqliteRisks({ journal, file }: TextRow): readonly ServerRisk[] {
 
 /** A `volatile-*` policy evicts only keys that expire. Lockstep gives no expiry to a key that it needs. */
 export function evictionRisk(policy: string | undefined): readonly ServerRisk[] {
-  if (policy?.startsWith('allkeys-') !== true) return []
+  if (policy === undefined) return [hidden('INFO', 'maxmemory-policy')]
+  if (!policy.startsWith('allkeys-')) return []
   const problem = `Redis evicts any key when it is full, because its maxmemory-policy is ${policy}`
   return [{ problem, remedy: 'set noeviction or a volatile policy', needsPowerLoss: false }]
 }
 
 /** The risks of a Redis `syncPolicy`. */
 export function persistenceRisk(policy: string | undefined): readonly ServerRisk[] {
-  if (policy === undefined || policy === 'always') return []
+  if (policy === undefined) return [hidden('CONFIG GET', 'appendfsync')]
+  if (policy === 'always') return []
   if (policy === 'no-appendfsync-on-rewrite') return [unflushed(`${policy} yes`, 'set it to no')]
   return policy === 'off'
     ? [unflushed('appendonly no', 'set appendonly yes and appendfsync always', false)]

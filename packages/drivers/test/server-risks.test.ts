@@ -22,11 +22,9 @@ test.for([
   ['sqliteRisks', { journal: 'memory', file: '' }, []],
   ['sqliteRisks', { journal: 'memory', file: 'a.db' }, ['crash']],
   ['sqliteRisks', { journal: 'off', file: 'a.db' }, ['crash']],
-  ['evictionRisk', undefined, []],
   ['evictionRisk', 'noeviction', []],
   ['evictionRisk', 'volatile-lru', []],
   ['evictionRisk', 'allkeys-lfu', ['crash']],
-  ['persistenceRisk', undefined, []],
   ['persistenceRisk', 'always', []],
   ['persistenceRisk', 'off', ['crash']],
   ['persistenceRisk', 'everysec', ['power loss']],
@@ -36,4 +34,9 @@ test.for([
   expect(risks.map(({ needsPowerLoss }) => (needsPowerLoss ? 'power loss' : 'crash'))).toEqual(
     events,
   )
+})
+
+test('a setting that Redis hides is an unknown risk', () => {
+  const risks = [...evictionRisk(undefined), ...persistenceRisk(undefined)]
+  expect(risks).toMatchObject([{ isUnknown: true }, { isUnknown: true }])
 })

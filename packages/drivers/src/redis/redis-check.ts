@@ -44,7 +44,8 @@ export class RedisCheck {
     const policy = await this.#redis.evictionPolicy?.(key)
     onPolicy?.(policy)
     if (checksServer === false) return
-    const risks = [...evictionRisk(policy), ...((await moreRisks?.(key, policy)) ?? [])]
+    const evictions = this.#redis.evictionPolicy === undefined ? [] : evictionRisk(policy)
+    const risks = [...evictions, ...((await moreRisks?.(key, policy)) ?? [])]
     reportRisks(risks, checksServer, this.#redis)
   }
 }

@@ -48,7 +48,7 @@ const checks = new WeakMap<RedisDriver, Map<true | undefined, RedisCheck>>()
 
 function checkOf(redis: RedisDriver, checksServer: true | undefined): RedisCheck {
   const moreRisks = async (key: string): Promise<readonly ServerRisk[]> =>
-    persistenceRisk(await redis.syncPolicy?.(key))
+    redis.syncPolicy === undefined ? [] : persistenceRisk(await redis.syncPolicy(key))
   const own = checks.get(redis) ?? new Map<true | undefined, RedisCheck>()
   const check = own.get(checksServer) ?? new RedisCheck(redis, { checksServer, moreRisks })
   checks.set(redis, own.set(checksServer, check))

@@ -119,12 +119,19 @@ describe('the check of the server', () => {
   })
 
   test.each([
-    ['allkeys-lfu', false],
-    [undefined, true],
-  ])('accepts the policy %s with checksServer %s', async (policy, checksServer) => {
-    const { store } = redisWith({ evictionPolicy: async () => policy }, { checksServer })
-    expect(await store.ask(claim, false)).toMatchObject({ is: 'granted' })
-  })
+    ['allkeys-lfu', false, []],
+    [undefined, false, []],
+    [undefined, true, ['INFO']],
+    [undefined, undefined, ['INFO']],
+  ])(
+    'accepts the policy %s with checksServer %s, and warns of %j',
+    async (policy, checksServer, named) => {
+      const heard = warnings()
+      const { store } = redisWith({ evictionPolicy: async () => policy }, { checksServer })
+      expect(await store.ask(claim, false)).toMatchObject({ is: 'granted' })
+      expect(heard).toEqual(named.map((one) => expect.stringContaining(one)))
+    },
+  )
 
   test('by default only warns, once for each master', async () => {
     const heard = warnings()

@@ -129,6 +129,17 @@ describe.skipIf(!hasServer('redis'))('Redis', () => {
     await expect(next()).rejects.toThrow('no-appendfsync-on-rewrite')
   })
 
+  test('a strict counter counts on a server that hides its settings, and warns once', async () => {
+    const heard = warnings()
+    const { server } = await started('redis')
+    await ioredisAt(server).acl('SETUSER', 'default', '-info', '-config')
+    const redis = new Redis(server.url, { enableReadyCheck: false })
+    onTestFinished(() => redis.disconnect())
+    const counter = new RedisCounter({ ...strict, redis, key: 'orders' })
+    expect([await counter.next(), await counter.next()]).toEqual([1n, 2n])
+    expect(heard).toEqual([expect.stringMatching(/maxmemory-policy is not.*appendfsync is not/)])
+  })
+
   test('after a loss of data, a short lease waits for a long one, whose layout comes back', async () => {
     const { server } = await started('redis')
     const redis = ioredisAt(server)
