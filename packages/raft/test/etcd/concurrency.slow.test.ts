@@ -88,6 +88,26 @@ test('a cancelled call does not remove the key with which its retry waits', asyn
   await expectQueue(client, [waiter])
 })
 
+test.each(['gets the lock', 'leaves no key'])(
+  'of two calls with one lease, the later is cancelled, and the earlier %s',
+  async (end) => {
+    const { client } = await started()
+    const [holder, waiter] = [await grant(client), await grant(client)]
+    await lock(client, holder).status
+    const earlier = lock(client, waiter)
+    await expectQueue(client, [holder, waiter])
+    const later = lock(client, waiter)
+    await expect.poll(async () => (await queueOf(client))[1]?.version, patiently).toBe('2')
+    later.raw.close(8)
+    await client.put('barrier', '')
+    await client.put('barrier', '')
+    if (end === 'leaves no key') earlier.raw.close(8)
+    await expectQueue(client, end === 'leaves no key' ? [holder] : [holder, waiter])
+    await client.call('Lease/LeaseRevoke', { ID: holder })
+    if (end === 'gets the lock') await expectEnd(earlier, '')
+  },
+)
+
 test('a deadline ends a wait, and takes along the lease that the member granted', async () => {
   const { client } = await started()
   const holder = await grant(client)

@@ -4,7 +4,8 @@
  * key and the one before it, so a release wakes one.
  *
  * A call that ends without the lock removes its key. But its client may have retried at another member, which
- * then waits or holds with the very same key. So every call writes the key, and removes only its own write.
+ * then waits or holds with the very same key. So every call writes the key, and removes only its own write. If
+ * another call waits with that key at this member, it inherits the write instead.
  */
 import type { GatewayNode } from '@lockstep/host'
 import type { Milliseconds } from '@lockstep/process'
@@ -44,8 +45,8 @@ export interface Place {
   readonly queue: KeyRange
   readonly key: string
   readonly lease: number
-  /** The revision at which this call wrote the key. */
-  readonly writtenAt: Revision
+  /** The revision at which this call wrote the key, or a later call whose write it has inherited. */
+  writtenAt: Revision
   /** Known once this member has the key. It is less than `writtenAt` if an earlier call created it. */
   createdAt?: Revision
 }
@@ -76,6 +77,8 @@ export class LockQueues {
   readonly #member: Member
   readonly #warn: GatewayNode['warn']
   readonly #quota = new WatchQuota<object>(waitersMax)
+  /** The places of the calls that wait at this member, by their key. */
+  readonly #waiting = new Map<string, Set<Place>>()
   #open = 0
 
   constructor(member: Member, warn: GatewayNode['warn']) {
@@ -102,14 +105,15 @@ export class LockQueues {
     try {
       const late = setTimeout(() => channel.end(etcdError('timeout')), channel.timeoutMs)
       place = await this.#join(contender, caller).finally(() => clearTimeout(late))
-      await this.#awaitTurn(place, channel, wakeup)
+      await this.#wait(place, channel, wakeup)
       if (channel.hasEnded) return
       channel.send(outcome.responseOf(place))
       if (!channel.hasEnded) place = undefined
     } catch (error) {
       outcome.fail(error)
     } finally {
-      if (place !== undefined) await this.#leave(place, contender.lease === 0, caller)
+      if (place !== undefined && !this.#handOver(place))
+        await this.#leave(place, contender.lease === 0, caller)
       this.#count(caller, -1)
     }
   }
@@ -127,6 +131,24 @@ export class LockQueues {
     const key = textOfEtcdBytes(suffixed(name, `/${lease.toString(16)}`))
     const put = txnIf([], [{ type: 'put', key, value, lease }])
     return { queue, key, lease, writtenAt: (await this.#member.propose(put, caller)).revision }
+  }
+
+  async #wait(place: Place, channel: Channel, wakeup: Wakeup): Promise<void> {
+    const places = this.#waiting.get(place.key) ?? new Set()
+    this.#waiting.set(place.key, places.add(place))
+    try {
+      await this.#awaitTurn(place, channel, wakeup)
+    } finally {
+      places.delete(place)
+      if (places.size === 0) this.#waiting.delete(place.key)
+    }
+  }
+
+  /** Leaves the key, and the duty to remove it, to a call that still waits with it. False if there is none. */
+  #handOver({ key, writtenAt }: Place): boolean {
+    const [heir] = this.#waiting.get(key) ?? []
+    if (heir !== undefined) heir.writtenAt = Math.max(heir.writtenAt, writtenAt)
+    return heir !== undefined
   }
 
   /** Resolves when the place is first, or the call has ended. It outlasts changes of the cluster's leader. */
