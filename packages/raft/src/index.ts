@@ -75,6 +75,7 @@ export type { Grant, GrantOptions, TryStoreClient } from './store/client/try-cli
 export type { WatchAnswer, WatchOptions } from './store/client/watch-poller.ts'
 export { type StoreConfig, storeDefaults, type StoreOptions } from './store/config.ts'
 export type { Change, KeyValue, Revision } from './store/key-value.ts'
+export { leapTimeBeyond } from './store/leap.ts'
 export type { MemberUrls } from './store/members.ts'
 export type { Watch, WatchReply, WatchResult } from './store/messages.ts'
 export { replicatedStore, type StoreContext, type StoreNode } from './store/node.ts'

@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { keepOnly } from '@lockstep/cluster'
 import { RecordLog } from '@lockstep/host/wal'
-import type { RecoveredState } from '@lockstep/process'
+import type { Milliseconds, RecoveredState } from '@lockstep/process'
 import { entriesOf } from '@lockstep/process/internal'
 import {
+  leapTimeBeyond,
   membersOf,
   type Refounding,
   refound,
@@ -11,6 +12,7 @@ import {
   type WalEntry,
 } from '@lockstep/raft'
 import type { Command } from 'commander'
+import { integerBetween } from '../terminal/arguments.ts'
 import { printLine } from '../terminal/output.ts'
 import {
   type RecoverOptions,
@@ -25,15 +27,25 @@ export function addRecover(kv: Command): void {
     .description(
       'Bootstraps a new cluster from one surviving disk, after a majority of the disks is lost. Stop the cluster first.',
     )
+    .option(
+      '--after <revision>',
+      'the highest revision that clients have seen, if the cluster was restored or recovered since this state',
+      integerBetween(1, 2 ** 50),
+    )
     .addHelpText('after', '\nExample:\n  lockstep kv recover n1 --accept-loss')
     .action(recover)
 }
 
-async function recover(id: string, options: RecoverOptions): Promise<void> {
+async function recover(
+  id: string,
+  options: RecoverOptions & { readonly after?: number },
+): Promise<void> {
   const { directory, cluster } = await survivingDisk(id, options)
   const log = await RecordLog.open(directory, { bytesMax: Number.POSITIVE_INFINITY })
   try {
-    const plan = planOf(log.saved, id)
+    const { after } = options
+    const wallMs = after === undefined ? Date.now() : leapTimeBeyond(after, Date.now())
+    const plan = planOf(log.saved, id, wallMs)
     if (plan === undefined) throw new UsageError(`The disk of ${id} has no log of a store.`)
     const { last, lastTerm, configuration, catchingUpTo } = plan
     printLine(`The log of ${id} ends with entry ${last} of term ${lastTerm}.`)
@@ -56,6 +68,10 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
     // The appends of one turn are one write, which a crash keeps or drops as a whole.
     await Promise.all(plan.records.map((record) => log.append(record)))
     printLine('Revisions leap ahead, so that watchers of the old cluster read the keys again.')
+    if (after === undefined)
+      printLine(
+        'If this state was recovered or restored before, recover again with --after and the last revision of that cluster.',
+      )
     printLine(
       `${id} is the only member of a new cluster. Start the cluster, and add the other nodes.`,
     )
@@ -69,7 +85,11 @@ async function recover(id: string, options: RecoverOptions): Promise<void> {
 }
 
 /** A disk of another lab has other records, and no plan. */
-function planOf(saved: RecoveredState<unknown, unknown>, id: string): Refounding | undefined {
+function planOf(
+  saved: RecoveredState<unknown, unknown>,
+  id: string,
+  wallMs: Milliseconds,
+): Refounding | undefined {
   const isRecord = (entry: unknown): entry is WalEntry =>
     typeof entry === 'object' &&
     entry !== null &&
@@ -82,5 +102,5 @@ function planOf(saved: RecoveredState<unknown, unknown>, id: string): Refounding
   }
   if (owner !== id) throw new UsageError(`This is the disk of ${owner}, not of ${id}.`)
   const disk = saved as RecoveredState<WalEntry, SavedSnapshot>
-  return refound(disk, id, randomInt(1, 2 ** 32), Date.now())
+  return refound(disk, id, randomInt(1, 2 ** 32), wallMs)
 }

@@ -26,7 +26,7 @@ test('a survivor founds a new cluster, and the old disks are put aside', {
     expect(asked.stdout).toContain('Say --accept-loss to go on.')
     expect(await readdir(directory)).toEqual(['n1', 'n3'])
 
-    const done = await recover('n1', '--accept-loss')
+    const done = await recover('n1', '--accept-loss', '--after', String(2 ** 50))
     expect(done).toMatchObject({ code: 0, stderr: '' })
     expect(done.stdout).toMatch(
       /The old disks are in n3\.\d+\.old\. No node may start from them\.\n$/,
@@ -34,5 +34,13 @@ test('a survivor founds a new cluster, and the old disks are put aside', {
     const again = await lockstep(cluster, { input: 'get x\nadd n3\nput x 2\nmembers\n' })
     expect(again.stdout).toContain('1 node in')
     expect(again.stdout).toContain('get x → 1\nn3 runs, has caught up, and votes.\nput x = 2\n')
+    const backup = join(directory, 'backup')
+    const restarted = startLockstep(cluster)
+    restarted.child.stdin?.write('get x\n')
+    await restarted.line('get x → 2')
+    const saved = await lockstep(['kv', 'snapshot', 'save', backup, '--cluster', directory])
+    restarted.child.stdin?.end()
+    await restarted.finished
+    expect(Number(/revision (\d+)/.exec(saved.stdout)?.[1])).toBeGreaterThan(2 ** 50)
   })
 })

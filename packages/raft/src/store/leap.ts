@@ -18,3 +18,11 @@ export function leapFrom(last: number, wallMs: Milliseconds): number {
   const byClock = Math.floor(numbersPerMs * (wallMs - originMs))
   return byClock > last && byClock < clockMax ? byClock : last + gap
 }
+
+/**
+ * The time to give to `refound`, so that the store leaps beyond `revision`, the highest that clients have seen.
+ * It is later than `wallMs` if the store is ahead of the clock, as after a restore without one.
+ */
+export function leapTimeBeyond(revision: number, wallMs: Milliseconds): Milliseconds {
+  return originMs + Math.ceil(leapFrom(revision, wallMs) / numbersPerMs)
+}

@@ -4,6 +4,7 @@ import { refound } from '../../src/core/disaster-recovery.ts'
 import { paper } from '../../src/core/rules.ts'
 import { asIndex, asTerm, entryOf } from '../../src/core/testing/index.ts'
 import type { StoreOp, WalEntry } from '../../src/index.ts'
+import { leapFrom, leapTimeBeyond } from '../../src/store/leap.ts'
 import { mutant } from '../mutant.ts'
 import { StoreCluster, StoreHost } from '../store-hosts.ts'
 
@@ -69,6 +70,16 @@ test('one whose recovery does not reach the machine does', () => {
       JSON.stringify(records, (name, value) => (name === 'recoveredAt' ? undefined : value)),
     )
   expect(fc.check(neverRepeats(unmarked), mutant).failed).toBe(true)
+})
+
+test('a leap passes the revision that the operator names, whatever the disk and the clock say', () => {
+  const revision = fc.integer({ min: 1, max: 2 ** 50 })
+  const clock = fc.integer({ min: 0, max: Date.UTC(2200, 0) })
+  fc.assert(
+    fc.property(revision, revision, clock, (last, seen, wallMs) => {
+      expect(leapFrom(last, leapTimeBeyond(seen, wallMs))).toBeGreaterThan(Math.max(last, seen))
+    }),
+  )
 })
 
 test('half a log is told as such, and counts only after the last write of its recovery', () => {
