@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeekAnimation } from '../../src/page/app/seek-animation.ts'
 
 const end = 1_000_000
@@ -23,7 +23,8 @@ test('a journey only goes forward, stays on its way, and ends', () => {
 
 test('the last part of a long way passes slowly', () => {
   const begun = 0
-  vi.spyOn(performance, 'now').mockReturnValueOnce(begun)
+  const now = vi.spyOn(performance, 'now').mockReturnValueOnce(begun)
+  onTestFinished(() => now.mockRestore())
   const animation = new SeekAnimation(0, 0, end, 5_000)
   expect(animation.timeAt(begun + 1_000)).toBeGreaterThan(end - 10_000)
   expect(animation.timeAt(begun + 2_000)).toBeLessThan(end)

@@ -47,7 +47,7 @@ function expectSame(decoded: unknown, value: unknown): void {
   expect(isDeepStrictEqual(decoded, value)).toBe(true)
 }
 
-/** Defines the tests. msgpackr keeps its native addon in a global, so each case needs a test file. */
+/** Defines the tests. msgpackr keeps its native addon in a global, so each case needs a process. */
 export function roundTripCases(): void {
   test('a fresh codec decodes what was encoded, in its first document and in later ones', () => {
     const property = fc.property(shapes, fc.array(anything, { maxLength: 4 }), (agreed, values) => {
