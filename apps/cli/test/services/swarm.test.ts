@@ -15,12 +15,19 @@ async function swarm(...args: string[]): Promise<Report & { readonly code: numbe
   return { ...JSON.parse(stdout), code }
 }
 
+async function alikeForAnyWorkers(args: readonly string[]) {
+  const { speed: _, ...one } = await swarm(...args, '--workers', '1')
+  const { speed: __, ...three } = await swarm(...args, '--workers', '3')
+  expect(three).toEqual(one)
+  return one
+}
+
 describe('swarm', () => {
-  test('a flaw is found, made small, and replays to the same violation from its file and its link', async () => {
+  test('a flaw is found by any number of workers, made small, and replayed from its file and its link', async () => {
     await inDirectory(async (directory) => {
       const out = join(directory, 'found.json')
       const args = ['--runs', '300', '--flaw', 'apply-twice', '--out', out]
-      const { code, verdict, found } = await swarm(...args)
+      const { code, verdict, found } = await alikeForAnyWorkers(args)
       expect(verdict.is).toBe('violated')
       expect(code).toBe(0)
       expect(found).toMatchObject({ file: out, command: `npx lockstep run ${out}` })
@@ -33,17 +40,9 @@ describe('swarm', () => {
     })
   })
 
-  test.for([
-    ['holds', '--runs', '24'],
-    ['violated', '--runs', '300', '--flaw', 'apply-twice'],
-  ])('a swarm that ends as %s is the same for any number of workers', async ([is, ...args]) => {
-    await inDirectory(async (directory) => {
-      const out = ['--out', join(directory, 'found.json')]
-      const { speed: _, ...one } = await swarm(...args, ...out, '--workers', '1')
-      const { speed: __, ...three } = await swarm(...args, ...out, '--workers', '3')
-      expect(one).toMatchObject({ code: 0, verdict: { is } })
-      expect(three).toEqual(one)
-    })
+  test('a swarm that holds is the same for any number of workers', async () => {
+    const report = await alikeForAnyWorkers(['--runs', '24'])
+    expect(report).toMatchObject({ code: 0, verdict: { is: 'holds' } })
   })
 
   test('the number of nodes and the settings reach the runs', async () => {

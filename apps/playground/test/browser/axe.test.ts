@@ -15,7 +15,8 @@ const looks = [
 /** A page's serious and critical accessibility violations, with their elements. */
 async function faults(page: Page): Promise<readonly string[]> {
   await drawn(page)
-  const { violations } = await page.evaluate<AxeResults>('axe.run()')
+  // Describing the elements that pass would take longer than the rules do.
+  const { violations } = await page.evaluate<AxeResults>("axe.run({ resultTypes: ['violations'] })")
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)

@@ -5,7 +5,7 @@ import { builtPage, type RunningServer, startServer } from '../../src/server/ser
 
 export { loadedKilobytes, shownStep } from './first-step.ts'
 
-const executablePath = '/usr/bin/chromium'
+const executablePath = process.env['LOCKSTEP_CHROMIUM'] ?? '/usr/bin/chromium'
 
 /** This list replaces that of Playwright. */
 const disabledFeatures = [
@@ -40,6 +40,17 @@ export async function drawn(page: Page): Promise<void> {
         view?.requestAnimationFrame(() => view.setTimeout(resolve))
       }),
   )
+}
+
+/**
+ * Lets the page draw five frames a second. A live cluster is animated without a pause, which takes a whole core
+ * from its nodes where there is no GPU.
+ */
+export async function drawSeldom(page: Page): Promise<void> {
+  await page.evaluate(`{
+    const request = requestAnimationFrame.bind(window)
+    window.requestAnimationFrame = (draw) => setTimeout(() => request(draw), 200)
+  }`)
 }
 
 /** The server of the page. */

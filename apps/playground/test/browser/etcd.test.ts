@@ -1,7 +1,7 @@
 import { raftLab } from '@lockstep/raft/lab'
 import { expect, onTestFinished, test } from 'vitest'
 import { GrpcClient } from '../../../../packages/raft/test/etcd/client.ts'
-import { findChromium, Playground } from './browser.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
 
 test.runIf(findChromium())(
   "'Go live' in Raft shows how an etcd client connects, and what it does",
@@ -12,6 +12,7 @@ test.runIf(findChromium())(
     const { page, errors } = await playground.open(`?experiment=${lesson?.id}`)
     page.setDefaultTimeout(90_000)
     await page.locator('.moments button').first().waitFor()
+    await drawSeldom(page)
     await page.getByTestId('go-live').click()
     const command = page.getByTestId('gateway-command')
     const client = new GrpcClient(/http:[^, ]+/.exec(await command.innerText())?.[0] as string)

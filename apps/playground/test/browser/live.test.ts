@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { op, WireClient } from '../../../../packages/zab/test/zookeeper/wire-client.ts'
 import { labs } from '../../src/areas.ts'
 import { en } from '../../src/texts/en.ts'
-import { findChromium, Playground } from './browser.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
 
 const living = labs.filter(({ live }) => live !== undefined)
 
@@ -37,6 +37,7 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
     // On busy cores, processes take long to start.
     page.setDefaultTimeout(90_000)
     await page.locator('.moments button').first().waitFor()
+    await drawSeldom(page)
     await page.getByTestId('go-live').click()
     await page.getByText(en.console.runNow).waitFor()
     await page.getByText(en.stage.startingProcesses).waitFor({ state: 'detached' })
@@ -63,6 +64,7 @@ describe.skipIf(!findChromium())("'Go live' in a lesson", () => {
     onTestFinished(() => page.close())
     page.setDefaultTimeout(90_000)
     await page.locator('.moments button').first().waitFor()
+    await drawSeldom(page)
     await page.getByTestId('go-live').click()
     const port = Number((await page.getByTestId('gateway-command').innerText()).split(':').at(-1))
     const writes = async () => {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findChromium, Playground } from './browser.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
 
 const leader = '[data-node][data-role="leader"][data-state="up"]'
 
@@ -14,6 +14,7 @@ describe.skipIf(!findChromium())('the members of a live cluster', () => {
 
   test('come and go by keyboard and by menu, and a removal that would cost the majority is refused', async () => {
     const { page, errors } = await playground.open('?experiment=raft-transfer')
+    await drawSeldom(page)
     await page.getByTestId('go-live').click()
     await page.locator(leader).waitFor()
     const add = page.getByTestId('add-node')

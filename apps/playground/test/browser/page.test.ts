@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { labs } from '../../src/areas.ts'
 import { en } from '../../src/texts/en.ts'
-import { findChromium, Playground } from './browser.ts'
+import { drawSeldom, findChromium, Playground } from './browser.ts'
 import { speakers } from './speakers.ts'
 
 const [lab] = labs as [(typeof labs)[number]]
@@ -101,6 +101,7 @@ describe.skipIf(!findChromium())('the page', () => {
       const { language, texts } = speaker
       const { page, errors } = await playground.open(`?lang=${language}&view=workbench`)
       await opened(page, 'raft-leader-crash')
+      await drawSeldom(page)
       await page.getByTestId('go-live').click()
       await page.locator(leader).waitFor()
       const first = await crashLeader(page, texts)
