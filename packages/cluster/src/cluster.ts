@@ -216,6 +216,10 @@ export class Cluster {
       case 'throttle':
       case 'swap-disk':
       case 'intrude':
+      case 'hold':
+      case 'release':
+      case 'add':
+      case 'remove':
         throw refusal('cluster.only-simulated', faultText(fault))
       case 'heal':
         return this.#heal()

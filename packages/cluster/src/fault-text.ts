@@ -42,6 +42,10 @@ export function faultText(fault: Fault): string {
     case 'throttle':
     case 'swap-disk':
     case 'intrude':
+    case 'hold':
+    case 'release':
+    case 'add':
+    case 'remove':
       return onlySimulated
     case 'heal':
       return 'Healed.'

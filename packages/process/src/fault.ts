@@ -7,7 +7,8 @@ export const linkSilenceMs: Milliseconds = 8_000
  * A fault in a simulated or live runtime, as plain data.
  *
  * A node may be named by its role, as in `@leader`. The runtime looks for that node when the fault happens.
- * If no node has the role, nothing happens.
+ * If no node has the role, nothing happens. In a simulation, `site:west` names a whole site: all its servers
+ * for a fault of a node, and its clients too for a fault of links.
  */
 export type Fault =
   /**
@@ -52,6 +53,13 @@ export type Fault =
   | { readonly do: 'slow'; readonly from: NodeId; readonly to: NodeId; readonly by: Milliseconds }
   /** Drops this fraction of the messages on the link, from 0 to 1. */
   | { readonly do: 'lose'; readonly from: NodeId; readonly to: NodeId; readonly share: number }
+  /** Holds back the messages on a link. `release` delivers them at once, in their order. */
+  | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean }
+  | { readonly do: 'release'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean }
+  /** Starts a new node and makes it a member, as the operator of a live cluster does. A heal does not undo it. */
+  | { readonly do: 'add'; readonly node: NodeId }
+  /** Removes a member, and then stops its process. A heal does not undo it. */
+  | { readonly do: 'remove'; readonly node: NodeId }
   /** Makes every sync of the disk take `by` milliseconds longer. */
   | { readonly do: 'stall'; readonly node: NodeId; readonly by: Milliseconds }
   /**
@@ -87,7 +95,10 @@ export type Fault =
   | { readonly do: 'heal' }
 
 /** The faults that need a simulated runtime. A live cluster refuses them. */
-export type SimulatedFault = Extract<Fault, { readonly do: 'throttle' | 'swap-disk' | 'intrude' }>
+export type SimulatedFault = Extract<
+  Fault,
+  { readonly do: 'throttle' | 'swap-disk' | 'intrude' | 'hold' | 'release' | 'add' | 'remove' }
+>
 
 /**
  * A fault that happens at time `at` of a run and is undone after `for`. Both are in milliseconds.
@@ -99,4 +110,9 @@ export type TimedFault = Fault & {
   readonly at: Milliseconds
   readonly for?: Milliseconds
   readonly ifSpare?: boolean
+  /**
+   * Whether the fault outlasts the scenario's heal, and may begin after it. It then ends after `for`, with a
+   * fault that undoes it, or with a `heal` that has `lasts` too. The playground's user makes such faults.
+   */
+  readonly lasts?: boolean
 }

@@ -20,7 +20,7 @@ import type { NodeId } from './context.ts'
  * | hang-up | node, the peer whose connection closed | | |
  * | crash | node | `stopped` if it shut down gracefully | entries that the disk lost |
  * | pause, resume | node | | |
- * | cut, mend | from, to | | |
+ * | cut, mend, hold, release | from, to | | |
  * | slow, lose | from, to | | delay in microseconds; share |
  * | stall | node | | delay in microseconds |
  * | clock | node | | the wall clock's offset from true time |
@@ -65,6 +65,8 @@ export const traceKinds = [
   'throttle',
   'disk',
   'intrude',
+  'hold',
+  'release',
 ] as const
 
 /** The kind of a trace row. */

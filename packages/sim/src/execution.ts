@@ -1,34 +1,34 @@
-// Over 450 lines: one class takes a run from its first step to its verdict.
 import {
   type History,
   type HistoryEvent,
   type Milliseconds,
   type NodeId,
   type Process,
-  type Recorder,
   type TimedFault,
   type Verdict,
   worded,
   type WordedFact,
 } from '@lockstep/process'
-import { messageOf } from '@lockstep/process/async'
 import { CatchUp } from './catch-up.ts'
 import { microseconds } from './clock.ts'
-import { Faults } from './faults.ts'
-import { type ClientRecorder, HistoryLog } from './history.ts'
+import { Clients, type LoadRecord } from './clients.ts'
+import { Faults } from './faults/faults.ts'
+import type { InjectedFault } from './faults/log.ts'
+import { HistoryLog } from './history.ts'
 import type { Invariants, Lab } from './lab/lab.ts'
 import { noInvariants } from './lab/no-invariants.ts'
-import { finalReaderId, type PlannedOperation } from './lab/participant.ts'
+import type { Server } from './lab/participant.ts'
+import { Membership, membershipOf } from './membership.ts'
 import type { DetachedDisk, SimNode } from './node.ts'
 import type { GeneratedWork, ResolvedScenario, Scenario, ScriptedWork } from './scenario.ts'
 import { Schedule } from './schedule.ts'
-import type { SimClient } from './sim-client.ts'
+import { Sites } from './sites.ts'
 import { rows, type Keeping, type Trace } from './trace.ts'
 import { platformTurn, type Turn } from './turn.ts'
 import { hasFailedReads, judge, worstOf } from './verdicts.ts'
 import { SimWorld } from './world.ts'
 import { checkRunnable } from './runnable.ts'
-import { writeOut } from './write-out.ts'
+import { finalReadTimes, writeOut } from './write-out.ts'
 
 /** Options for what a run records and checks. */
 export interface ExecutionOptions {
@@ -89,14 +89,9 @@ export interface Run<Config = object, Op = unknown, Value = unknown> {
   readonly clients: readonly NodeId[]
   /** The names of the random draws that lost or duplicated a message. */
   readonly accidents: readonly string[]
-}
-
-interface RunningClient<Op> {
-  readonly simClient: SimClient
-  readonly recorder: ClientRecorder
-  /** Times count from the start of the run. */
-  readonly operations: readonly PlannedOperation<Op>[]
-  done: boolean
+  /** What became of each fault, in the order of time. */
+  readonly faults?: readonly InjectedFault[]
+  readonly load?: LoadRecord<Op>
 }
 
 /**
@@ -115,8 +110,8 @@ export class Execution<Config, Op, Value> {
   readonly #schedule: Schedule | undefined
   readonly #catchUp: CatchUp
   readonly #history: HistoryLog
-  readonly #clients: RunningClient<Op>[] = []
-  #nodes: readonly NodeId[] = []
+  readonly #clients: Clients<Config, Op, Value>
+  #membership: Membership<Config, Op> | undefined
   /** The disks of another cluster. */
   readonly #foreignDisks = new Map<NodeId, DetachedDisk>()
   readonly #turn: Turn
@@ -126,7 +121,8 @@ export class Execution<Config, Op, Value> {
   /** The limit that cut the run short. */
   #limit: WordedFact | undefined
   #escapedClient: NodeId | undefined
-  #unfinishedClients = 0
+  /** Whether a lasting fault was in force when the last final reads were due. */
+  #hasLastingFaults = false
   #started = false
   #ended = false
 
@@ -146,10 +142,12 @@ export class Execution<Config, Op, Value> {
     this.#schedule = resolved.schedule && new Schedule(resolved.schedule, lab.exploring)
     const invariants = this.#schedule?.combinedWith(this.#invariants) ?? this.#invariants
     this.#hasInvariants = options.invariants !== false && invariants !== noInvariants
+    const sites = resolved.sites && new Sites(resolved)
     this.#world = new SimWorld({
       seed: resolved.seed,
       forced: resolved.forced,
       net: resolved.net,
+      ...(sites && { sites }),
       disk: resolved.disk,
       encodes: resolved.encodes ?? false,
       effort: lab.effort,
@@ -163,15 +161,17 @@ export class Execution<Config, Op, Value> {
         : { onStep: (node, row) => node.process && onStep(node.id, node.process, row) }),
     })
     this.#history = new HistoryLog(this.#world)
-    this.#faults = this.#build()
-    this.#schedule?.plan(this.#world, this.#nodes)
-    const reads =
-      this.#clients.find(({ simClient }) => simClient.id === finalReaderId)?.operations ?? []
+    this.#clients = new Clients(lab, resolved, this.#world, this.#history)
+    this.#faults = this.#createFaults(sites)
+    this.#plan()
+    this.#schedule?.plan(this.#world, this.#clients.nodes)
+    const reads = this.#clients.finalReads
+    const finalMs = Math.max(...finalReadTimes(resolved))
     // A run without a quiet period and final reads ends at its heal, where no replica has had time.
-    const endsAtHeal = resolved.quietMs === 0 && reads.length === 0
+    const endsAtHeal = finalMs === resolved.healMs && reads === 0
     this.#catchUp = new CatchUp(this.#world, endsAtHeal ? noInvariants : this.#invariants)
-    this.#finalAt = microseconds(resolved.healMs + resolved.quietMs)
-    this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads.length + 2))
+    this.#finalAt = microseconds(finalMs)
+    this.#until = this.#finalAt + microseconds(resolved.work.timeoutMs * (reads + 2))
   }
 
   get steps(): number {
@@ -197,7 +197,12 @@ export class Execution<Config, Op, Value> {
   }
 
   get clients(): readonly NodeId[] {
-    return this.#clients.map(({ simClient }) => simClient.id)
+    return this.#clients.ids
+  }
+
+  /** What has become of the faults so far. */
+  get faults(): readonly InjectedFault[] {
+    return this.#faults.log.records
   }
 
   /**
@@ -218,13 +223,13 @@ export class Execution<Config, Op, Value> {
       this.#started = true
       if (this.scenario.faults.some(isForeignDisk)) await this.#runForeignCluster()
       for (const node of world.nodes.values()) world.start(node)
-      for (const client of this.#clients) if (!client.done) this.#begin(client)
+      this.#clients.start()
       await this.#settle()
     }
     let polledAt = world.steps
     while (!this.#ended && world.steps < steps) {
       const next = world.nextAt
-      const areClientsDone = world.now >= this.#finalAt && this.#unfinishedClients === 0
+      const areClientsDone = world.now >= this.#finalAt && this.#clients.areDone
       const isOver = areClientsDone ? !this.#awaitsReplicas() : (next ?? 0) > this.#until
       this.#limit = this.#reachedLimit()
       const isCutShort = this.#limit !== undefined || this.#escapedClient !== undefined
@@ -266,11 +271,13 @@ export class Execution<Config, Op, Value> {
     const { history } = this
     const hasLostQuorum = this.#hasLostQuorum
     const skipped = new Map(this.#faults.skipped)
-    if (hasLostQuorum) skipped.set('liveness', 1)
-    const verdicts = judge(this.#lab, history, {
+    const hasLastingFaults = this.#hasLastingFaults
+    if (hasLostQuorum || hasLastingFaults) skipped.set('liveness', 1)
+    const verdicts = judge(this.#lab, this.#judgedHistory, {
       hasLostQuorum,
+      hasLastingFaults,
       lagging: world.violations.length === 0 ? this.#catchUp.lagging : [],
-      scenario: this.scenario,
+      scenario: { ...this.scenario, healMs: this.#healedMs },
       messages: world.network.sent,
       violations: world.violations,
       steps: world.steps,
@@ -278,7 +285,7 @@ export class Execution<Config, Op, Value> {
       escaped: this.#escapedClient,
       limit: this.#limit,
       impossible: this.#schedule?.impossible,
-      unfinished: this.#clients.filter(({ done }) => !done).map(({ simClient }) => simClient.id),
+      unfinished: this.#clients.unfinished,
     })
     return {
       scenario: this.scenario,
@@ -295,7 +302,19 @@ export class Execution<Config, Op, Value> {
       end: world.now,
       clients: this.clients,
       accidents: world.network.accidents,
+      faults: this.faults,
+      ...(this.scenario.load && { load: this.#clients.load }),
     }
+  }
+
+  get #judgedHistory(): History<Op, Value> {
+    return this.#clients.judged(this.history)
+  }
+
+  /** From when on no fault was in force. */
+  get #healedMs(): Milliseconds {
+    const ends = this.faults.map(({ fault, end }) => (fault.lasts === true ? (end?.at ?? 0) : 0))
+    return ends.reduce((latest, at) => Math.max(latest, at / 1000), this.scenario.healMs)
   }
 
   /** Whether the faults that the lab drew leave no quorum, so that no progress is promised. */
@@ -305,43 +324,83 @@ export class Execution<Config, Op, Value> {
 
   /** A run that is not live already has no cluster in which a replica could catch up. */
   #awaitsReplicas(): boolean {
-    return this.#catchUp.isWaiting() && !this.#hasLostQuorum && !hasFailedReads(this.history)
+    if (this.#hasLastingFaults || !this.#catchUp.isWaiting()) return false
+    return !this.#hasLostQuorum && !hasFailedReads(this.#judgedHistory)
   }
 
-  #build(): Faults {
+  #createFaults(sites: Sites | undefined): Faults {
     const world = this.#world
     const { scenario } = this
-    const { faults, healMs, quietMs } = scenario
     const lab = this.#lab
-    const planned = new Faults(world, {
+    return new Faults(world, {
+      ...(sites && { sites }),
+      changeMembers: (change, id) => this.#members()?.change(change, id),
       roleOf: (role) => lab.role(role, viewsOf(world)),
       forged: (name, from, to) =>
         lab.strangers?.find((one) => one.name === name)?.message(from, to),
       foreign: this.#foreignDisks,
       areSpare: (disks, fault) => {
         if (this.#invariants.survives?.(fault) === false) return false
-        const down = this.#nodes.filter((id) => !world.processes.has(id))
+        const down = this.#clients.nodes.filter((id) => !world.processes.has(id))
         const losable = lab.losableDisks?.(scenario)
         if (losable !== undefined && [...disks].some((id) => !losable.includes(id))) return false
         return lab.areSpare?.(disks, viewsOf(world), down, scenario) ?? true
       },
     })
+  }
+
+  /** Plans the phases and the faults, and adds the participants. */
+  #plan(): void {
+    const world = this.#world
+    const { scenario } = this
     world.at(0, () => this.#phase('faults'))
-    planned.plan(faults)
-    world.at(microseconds(healMs), () => {
+    this.#faults.plan(scenario.faults)
+    world.at(microseconds(scenario.healMs), () => {
       this.#phase('heal')
-      planned.heal()
+      this.#faults.heal()
       world.network.isReliable = true
       this.#phase('quiet')
     })
-    world.at(microseconds(healMs + quietMs), () => this.#phase('final'))
-    const participants = lab.processes(scenario)
-    this.#nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+    for (const atMs of finalReadTimes(scenario)) world.at(microseconds(atMs), () => this.#read())
+    const participants = this.#lab.processes(scenario)
+    this.#clients.nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
     for (const one of participants) {
-      if (one.is === 'client') this.#addClient(one.id, one.operations)
-      else world.add(one.id, one.build, one.replacement)
+      if (one.is === 'client') this.#clients.add(one)
+      else if (one.joinsMs === undefined) world.add(one.id, one.build, one.replacement)
+      else world.at(microseconds(one.joinsMs), () => this.#join(one))
     }
-    return planned
+  }
+
+  #join({ id, build, replacement }: Server): void {
+    const node = this.#world.add(id, build, replacement)
+    this.#faults.extend()
+    this.#world.start(node)
+  }
+
+  /** Begins the final reads, which promise nothing while a fault lasts. */
+  #read(): void {
+    this.#hasLastingFaults = this.#faults.log.lasting.length > 0
+    if (this.#hasLastingFaults) return this.#clients.skipFinalReads()
+    this.#phase('final')
+    this.#clients.beginFinalReads({ isOutdated: this.#membership !== undefined })
+  }
+
+  #members(): Membership<Config, Op> | undefined {
+    const { scenario } = this
+    const support = membershipOf(this.#lab, scenario.config)
+    this.#membership ??=
+      support &&
+      new Membership({
+        world: this.#world,
+        scenario,
+        support,
+        nodes: this.#clients.nodes,
+        onJoin: () => this.#faults.extend(),
+        onChange: (nodes) => {
+          this.#clients.nodes = nodes
+        },
+      })
+    return this.#membership
   }
 
   /** Runs another cluster of this lab for as long as this one has faults, and takes its disks. */
@@ -358,52 +417,11 @@ export class Execution<Config, Op, Value> {
     }
   }
 
-  #addClient(id: NodeId, operations: readonly PlannedOperation<Op>[]): void {
-    const simClient = this.#world.client(id)
-    const recorder = this.#history.recorder(simClient, operations)
-    const client = { simClient, recorder, operations, done: operations.length === 0 }
-    this.#clients.push(client)
-    if (client.done) return
-    this.#unfinishedClients++
-    simClient.crashed = () => recorder.crashed()
-    simClient.begin = () => {
-      if (!client.done) this.#begin(client)
-    }
-  }
-
-  /** Runs the operations that a client has not started yet, initially or after a crash. */
-  #begin(client: RunningClient<Op>): void {
-    const { simClient: port, recorder } = client
-    const elapsedMs = this.#world.now / 1000
-    const operations = client.operations
-      .slice(recorder.begun)
-      .map(([at, op]) => [Math.max(0, at - elapsedMs), op] as const)
-    const record = recorder as Recorder<Op, Value>
-    const clientContext = { scenario: this.scenario, port, nodes: this.#nodes, operations, record }
-    void this.#lab.client(clientContext).then(
-      () => this.#finished(client),
-      (error: unknown) => {
-        this.#finished(client)
-        const text = messageOf(error)
-        const { steps, violations } = this.#world
-        violations.push({ invariant: 'no client throws', text, step: steps, node: port.id })
-      },
-    )
-  }
-
-  #finished(client: RunningClient<Op>): void {
-    client.done = true
-    this.#unfinishedClients--
-  }
-
   /** Drains the microtask queue, and detects a client that awaits something outside the simulation. */
   async #settle(): Promise<void> {
     await this.#turn()
     this.#world.afterTurn()
-    const idle = this.#clients.find(
-      ({ done, simClient }) => !done && simClient.state !== 'down' && simClient.waiting === 0,
-    )
-    this.#escapedClient = idle?.simClient.id
+    this.#escapedClient = this.#clients.escaped
   }
 
   #reachedLimit(): WordedFact | undefined {

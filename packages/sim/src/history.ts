@@ -8,6 +8,8 @@ import type { SimWorld } from './world.ts'
 export interface ClientRecorder extends Recorder {
   /** The number of planned operations that were started or skipped. */
   readonly begun: number
+  /** The number of operations that were invoked. */
+  readonly invoked: number
   /** Records the outcome of all in-flight operations as unknown. */
   crashed(): void
 }
@@ -35,6 +37,7 @@ export class HistoryLog {
   recorder(simClient: SimClient, planned: readonly PlannedOperation<unknown>[]): ClientRecorder {
     let names = 1
     let begun = 0
+    let invoked = 0
     const free: NodeId[] = [simClient.id]
     const clients = new Map<number, NodeId>()
     const end = (type: 'ok' | 'fail' | 'info', id: number, result: unknown): void => {
@@ -54,6 +57,9 @@ export class HistoryLog {
       get begun() {
         return begun
       },
+      get invoked() {
+        return invoked
+      },
       crashed: () => {
         for (const id of clients.keys()) end('info', id, 'the client crashed')
         free.length = 0
@@ -64,6 +70,7 @@ export class HistoryLog {
         while (at < planned.length && planned[at]?.[1] !== op) at++
         if (at < planned.length) begun = at + 1
         const id = this.#operations++
+        invoked++
         const client = free.pop() ?? `${simClient.id}.${++names}`
         clients.set(id, client)
         this.events.push({ type: 'invoke', at: this.#world.now, client, id, op })

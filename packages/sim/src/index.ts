@@ -9,6 +9,21 @@ export {
 export { explore, type ExploreOptions } from './explore/explore.ts'
 export { ExploreError } from './explore/explore-error.ts'
 export type { Counterexample, Exploration, ExploreProgress } from './explore/exploration.ts'
+export { blankScenario } from './experiment/blank.ts'
+export { type Section, type Setting, settingsOf, withSettings } from './experiment/settings.ts'
+export type { InjectedFault } from './faults/log.ts'
+export { checkNames } from './faults/names.ts'
+export {
+  type Cost,
+  type FaultSpan,
+  type Figures,
+  figuresOf,
+  type Interval,
+} from './figures/figures.ts'
+export type { Outage } from './figures/outage.ts'
+export type { OperationFigures } from './figures/samples.ts'
+export type { LoadRecord } from './clients.ts'
+export type { Form, LoadTurn, SettingDeclaration, SettingValue } from './lab/form.ts'
 export { unknownTargets } from './guide-targets.ts'
 export { Hash } from './hash.ts'
 export { brokenContext } from './kit/broken-context.ts'
@@ -138,17 +153,19 @@ export {
   faultKinds,
   type FaultProfile,
   type GeneratedWork,
+  type Load,
   type NetworkSettings,
   type ResolvedScenario,
   type Scenario,
   type ScheduledEvent,
   type ScriptedOperation,
   type ScriptedWork,
+  type SiteLink,
 } from './scenario.ts'
 export { ScenarioError } from './scenario-error.ts'
 export { parseScenario } from './scenario-parse.ts'
 export { type Shrunk, type ShrinkOptions, type Size, shrink, sizeOf } from './shrink.ts'
-export type { FaultCount, FaultCounts } from './fault-counts.ts'
+export type { FaultCount, FaultCounts } from './faults/counts.ts'
 export {
   emptySwarm,
   mergeSwarms,

@@ -1,4 +1,4 @@
-/** Exports for Lockstep's own labs. They may change in any release. */
+/** Exports for Lockstep's own labs and apps. They may change in any release. */
 export { type CompletedOperation, operationsIn } from './kit/checkers/operations.ts'
 export { defaultFaultWeights } from './kit/define-lab.ts'
 export { glyphOf, type Glyphs, quietGlyph } from './kit/glyphs.ts'
@@ -7,3 +7,24 @@ export { VerdictFactory } from './kit/verdict-factory.ts'
 export { ruleKnob } from './lab/knob.ts'
 export { gauge } from './lab/measures.ts'
 export { refuseTextbookFlaws } from './scenario-error.ts'
+export { inLab, loadFor } from './experiment/blank.ts'
+export { withFault, withListedFaults, withOperation } from './experiment/edits.ts'
+export { withPlaced } from './experiment/placement.ts'
+export { checkEdit } from './experiment/settings.ts'
+export {
+  defaultValues,
+  type MeasuredVariant,
+  parseValues,
+  type Spread,
+  spreadOf,
+  type Variant,
+  variantRow,
+  variantsOf,
+  variationLimits,
+} from './experiment/vary.ts'
+export { faultReport, skippedReport, targetLabel } from './faults/report.ts'
+export { type Cell, csvOf, metricsOf } from './figures/table.ts'
+export { drawKeyOperation, keyLoadMix, keyLoadSettings } from './kit/key-load.ts'
+export { membershipOf } from './membership.ts'
+export { sitesMax } from './scenario-parse.ts'
+export { connects, Sites, siteTarget } from './sites.ts'

@@ -66,7 +66,8 @@ export class Network {
       return
     }
     const net = this.#net
-    if (link.loss.chance(Math.max(this.isReliable ? 0 : net.loss, link.extraLoss))) {
+    const loss = this.isReliable ? 0 : (link.between?.loss ?? net.loss)
+    if (link.loss.chance(Math.max(loss, link.extraLoss))) {
       this.accidents.push(`${link.loss.name}#${link.loss.count - 1}`)
       this.lose(link, message, row)
       return
@@ -107,11 +108,12 @@ export class Network {
     this.#runtime.scheduleArrival(now + microseconds(this.#net.delayMinMs), link, message, sent)
   }
 
-  /** Delivers a message, unless its link is now cut or its receiver is down. */
+  /** Delivers a message, unless its link is now cut or held, or its receiver is down. */
   deliver(arrival: Arrival): void {
     const { link, message, row } = arrival
     if (link.cuts > 0 && !arrival.received)
       this.#drop(link.from.index, link.to.index, row, message, 'cut')
+    else if (link.held !== undefined && !arrival.received) link.held.push(arrival)
     else if (link.to.reachable) link.to.accept(arrival)
     else this.#drop(link.from.index, link.to.index, row, message, 'receiver-down')
   }
@@ -125,9 +127,11 @@ export class Network {
   arrival(link: Link): number {
     const net = this.#net
     const share = link.delay.next()
-    let delay =
-      this.#delayOf?.(link.from.id, link.to.id, share, this.#runtime.now / 1000) ??
-      net.delayMinMs + net.delaySpreadMs * share
+    const { from, to, between } = link
+    const own = between
+      ? undefined
+      : this.#delayOf?.(from.id, to.id, share, this.#runtime.now / 1000)
+    let delay = own ?? (between?.delayMs ?? net.delayMinMs) + net.delaySpreadMs * share
     if (net.tailShare > 0) {
       const drawn = link.tail.next()
       if (drawn < net.tailShare) delay += net.tailMs * (drawn / net.tailShare)

@@ -99,6 +99,8 @@ export class SimNode implements Endpoint {
   readonly syncs: Stream
   readonly #world: NodeRuntime
   state: 'up' | 'down' | 'paused' = 'down'
+  /** Whether it has left its cluster, so that nothing restarts it. */
+  isRemoved = false
   /** How many times it has started from this disk. */
   incarnation = 0
   /** The number of disk replacements. */

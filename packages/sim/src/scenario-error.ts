@@ -29,6 +29,14 @@ export function oneOf(names: readonly string[]): WordedFact {
   return worded('scenario.one-of', 'one of {names}', { names })
 }
 
+export function atLeast(n: string | number): WordedFact {
+  return worded('scenario.at-least', 'at least {n}', { n })
+}
+
+export function atMost(n: string | number): WordedFact {
+  return worded('scenario.at-most', 'at most {n}', { n })
+}
+
 /** Throws if a scenario has flaws although it runs a textbook's protocol. */
 export function refuseTextbookFlaws(flaws: readonly string[]): void {
   if (flaws.length === 0) return

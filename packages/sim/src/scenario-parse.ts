@@ -2,17 +2,20 @@ import * as v from 'valibot'
 import { worded, type WordedFact } from '@lockstep/process'
 import { guideSchema } from './guide-parse.ts'
 import type { Lab } from './lab/lab.ts'
+import { mixOf, operationsMax } from './load.ts'
 import { faultKinds, type Scenario } from './scenario.ts'
-import { ScenarioError } from './scenario-error.ts'
+import { atLeast, atMost, ScenarioError } from './scenario-error.ts'
 import { isProfile } from './write-out.ts'
 
 /** A run lasts an hour at most. */
-const hourMs = 3_600_000
+export const hourMs = 3_600_000
+export const nodesMax = 25
+export const clientsMax = 64
+export const sitesMax = 9
 /** Clocks may be wrong by a century. */
 const centuryMs = 3_155_760_000_000
 /** The maximum length of a scenario's lists. */
 const listLengthMax = 10_000
-const operationsMax = 100_000
 /** A script may give each operation a client of its own. */
 const scriptClientsMax = 512
 /** How deep the data of a scenario may be. */
@@ -23,9 +26,9 @@ const duration = v.pipe(v.number(), v.minValue(0), v.maxValue(hourMs))
 const clockOffset = v.pipe(v.number(), v.minValue(-centuryMs), v.maxValue(centuryMs))
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64))
-const nodes = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(25))
+const nodes = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(nodesMax))
 
-const timing = { at: duration, for: v.optional(duration) }
+const timing = { at: duration, for: v.optional(duration), lasts: v.optional(v.boolean()) }
 const diskFaultFields = { ...timing, ifSpare: v.optional(v.boolean()) }
 const fault = v.variant('do', [
   v.strictObject({
@@ -40,18 +43,17 @@ const fault = v.variant('do', [
   v.strictObject({ do: v.literal('pause'), node: id, ...timing }),
   v.strictObject({ do: v.literal('resume'), node: id, ...timing }),
   v.strictObject({
-    do: v.literal('cut'),
+    do: v.picklist(['cut', 'mend', 'hold', 'release']),
     from: id,
     to: id,
     both: v.optional(v.boolean()),
     ...timing,
   }),
   v.strictObject({
-    do: v.literal('mend'),
-    from: id,
-    to: id,
-    both: v.optional(v.boolean()),
-    ...timing,
+    do: v.picklist(['add', 'remove']),
+    node: id,
+    at: duration,
+    lasts: timing.lasts,
   }),
   v.strictObject({ do: v.literal('isolate'), node: id, ...timing }),
   v.strictObject({ do: v.literal('silence'), node: id, ...timing }),
@@ -128,21 +130,51 @@ const clocks = v.partial(
 )
 
 const generated = {
-  clients: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(64)),
+  clients: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(clientsMax)),
   operations: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(operationsMax)),
   thinkMs: duration,
   timeoutMs: v.pipe(duration, v.minValue(1)),
 }
 
+const siteName = v.pipe(v.string(), v.minLength(1), v.maxLength(32))
+const sites = v.pipe(
+  v.custom<object>(
+    // A record would drop these keys without a word.
+    (input) =>
+      isObject(input) &&
+      Object.keys(input).every((name) => !(name in Object.prototype) && name !== 'prototype'),
+    'an object with a list of participants for each site',
+  ),
+  v.record(siteName, v.pipe(v.array(id), v.maxLength(scriptClientsMax))),
+  v.maxEntries(sitesMax),
+)
+const link = v.strictObject({
+  between: v.strictTuple([siteName, siteName]),
+  delayMs: duration,
+  loss: v.optional(share),
+})
+
+/** The fields of a workload's own parameters. */
+function parameters(defaults: object): v.ObjectEntries {
+  const amount = v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(listLengthMax)))
+  return Object.fromEntries(Object.keys(defaults).map((name) => [name, amount]))
+}
+
+function loadSchema(lab: Lab): v.GenericSchema {
+  return v.strictObject({
+    clients: generated.clients,
+    fromMs: duration,
+    thinkMs: v.optional(v.pipe(duration, v.minValue(1))),
+    perSecond: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(operationsMax))),
+    mix: v.optional(v.strictObject(parameters(mixOf(lab)))),
+  })
+}
+
 function schema(lab: Lab): v.GenericSchema {
   const operation = lab.schemas.op
-  const knobs = Object.keys(lab.knobs).map((knob) => [
-    knob,
-    v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(listLengthMax))),
-  ])
   // An earlier release repeated the number of nodes here. It is read, and has no effect.
   const legacy = { nodes: v.optional(nodes) }
-  const drawn = v.strictObject({ ...generated, ...legacy, ...Object.fromEntries(knobs) })
+  const drawn = v.strictObject({ ...generated, ...legacy, ...parameters(lab.knobs) })
   const scripted = v.strictObject({
     script: v.pipe(
       v.array(
@@ -164,6 +196,9 @@ function schema(lab: Lab): v.GenericSchema {
     net: v.optional(net),
     disk: v.optional(disk),
     clocks: v.optional(clocks),
+    sites: v.optional(sites),
+    links: v.optional(v.pipe(v.array(link), v.maxLength(sitesMax ** 2))),
+    load: v.optional(loadSchema(lab)),
     work: v.lazy((input) => (isObject(input) && 'script' in input ? scripted : drawn)),
     encodes: v.optional(v.boolean()),
     hand: v.optional(
@@ -176,6 +211,7 @@ function schema(lab: Lab): v.GenericSchema {
     forced: v.optional(v.pipe(v.record(label, share), v.maxEntries(operationsMax))),
     healMs: v.pipe(v.number(), v.minValue(1), v.maxValue(hourMs)),
     quietMs: duration,
+    finalReadsMs: v.optional(v.pipe(v.array(duration), v.maxLength(listLengthMax))),
     guide: v.optional(guideSchema),
   })
 }
@@ -242,11 +278,6 @@ function expectation({ type, expected, message }: v.BaseIssue<unknown>): string 
   if (type === 'custom') return message
   if (type === 'integer') return worded('scenario.integer', 'a whole number')
   if (type === 'string') return worded('scenario.string', 'text')
-  if (expected?.startsWith('<='))
-    return worded('scenario.at-most', 'at most {n}', { n: expected.slice(2) })
+  if (expected?.startsWith('<=')) return atMost(expected.slice(2))
   return expected?.startsWith('>=') ? atLeast(expected.slice(2)) : (expected ?? message)
-}
-
-function atLeast(n: string | number): WordedFact {
-  return worded('scenario.at-least', 'at least {n}', { n })
 }

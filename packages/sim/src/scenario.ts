@@ -59,6 +59,33 @@ export interface ScriptedWork<Op> {
   readonly timeoutMs: Milliseconds
 }
 
+/**
+ * Clients that work from `fromMs` until the heal, beside those of the scenario's `work`, and with its timeout.
+ * A load has either `thinkMs` or `perSecond`.
+ */
+export interface Load {
+  readonly clients: number
+  readonly fromMs: Milliseconds
+  /** A closed loop: the mean pause of a client between a response and its next request. */
+  readonly thinkMs?: Milliseconds
+  /**
+   * An open loop: the mean rate of arrivals, which the clients take in turn. Latency counts from the arrival,
+   * so it includes the wait for a busy client. A request that has waited for the whole timeout is never sent.
+   */
+  readonly perSecond?: number
+  /** The lab's parameters for the operations, such as `writeShare`. */
+  readonly mix?: Readonly<Record<string, number>>
+}
+
+/** The network between two sites, in both directions. The same site twice means the network within it. */
+export interface SiteLink {
+  readonly between: readonly [string, string]
+  /** The one-way delay. It replaces `net.delayMinMs`; the spread and the tail come on top. */
+  readonly delayMs: Milliseconds
+  /** Replaces `net.loss`, and like it ends at the heal. */
+  readonly loss?: number
+}
+
 /** The kinds of fault that a profile draws. */
 export const faultKinds = [
   'crash',
@@ -143,7 +170,12 @@ export interface Scenario<Config = object, Op = unknown> {
   readonly net?: Partial<NetworkSettings>
   readonly disk?: Partial<DiskSettings>
   readonly clocks?: Partial<ClockSettings>
+  /** The participants of each site. Those that no site names are at the first one. */
+  readonly sites?: Readonly<Record<string, readonly NodeId[]>>
+  /** Between sites without a link, `net` applies. */
+  readonly links?: readonly SiteLink[]
   readonly work: GeneratedWork | ScriptedWork<Op>
+  readonly load?: Load
   /** Whether messages and writes are encoded as in a live host. By default they are passed by reference. */
   readonly encodes?: boolean
   /** The playground user's operations, with their earliest start times. Their client is `you`. */
@@ -161,6 +193,11 @@ export interface Scenario<Config = object, Op = unknown> {
   readonly healMs: Milliseconds
   /** The quiet period between the heal and the final reads. */
   readonly quietMs: Milliseconds
+  /**
+   * When the final reads begin, in place of the end of the quiet period. With several times they are repeated,
+   * and the last ones count. They are left out while a fault with `lasts` is in force.
+   */
+  readonly finalReadsMs?: readonly Milliseconds[]
   /** A custom guide. It does not affect the run. */
   readonly guide?: OwnGuide
 }

@@ -147,6 +147,14 @@ export class SimClient implements Endpoint, Port {
     this.crashed()
   }
 
+  /** Abandons the running code without an event, so that other code can take over. */
+  reset(): void {
+    this.incarnation++
+    this.#backlog = []
+    this.#calls.clear()
+    this.#waiting = 0
+  }
+
   start(): void {
     if (this.state !== 'down') return
     this.state = 'up'

@@ -1,6 +1,6 @@
 import type { Verdict } from '@lockstep/process'
 import type { ExecutionOptions, Run } from './execution.ts'
-import { countFaults, type FaultCounts, mergeFaultCounts } from './fault-counts.ts'
+import { countFaults, type FaultCounts, mergeFaultCounts } from './faults/counts.ts'
 import { Guidance } from './guidance.ts'
 import type { Lab } from './lab/lab.ts'
 import { run } from './run.ts'

@@ -1,6 +1,8 @@
 import type { Message, NodeId } from '@lockstep/process'
 import type { Draws, Stream } from './draws.ts'
 import type { EventKey } from './heap.ts'
+import type { SiteLink } from './scenario.ts'
+import type { Sites } from './sites.ts'
 
 /** A message in flight. */
 export interface Arrival extends EventKey {
@@ -28,6 +30,10 @@ export interface Endpoint {
 export class Link {
   readonly from: Endpoint
   readonly to: Endpoint
+  /** The network between the sites of both ends, if the scenario gives one. */
+  readonly between: SiteLink | undefined
+  /** The messages that wait for a release; `undefined` unless the link is held. */
+  held: Arrival[] | undefined
   /** How many faults cut it at this time. */
   cuts = 0
   /** Incremented when the link is explicitly restored, so that older cuts are not undone twice. */
@@ -43,9 +49,10 @@ export class Link {
   readonly tail: Stream
   readonly duplicate: Stream
 
-  constructor(from: Endpoint, to: Endpoint, draws: Draws) {
+  constructor(from: Endpoint, to: Endpoint, draws: Draws, between?: SiteLink) {
     this.from = from
     this.to = to
+    this.between = between
     const name = `${from.id}>${to.id}`
     this.loss = draws.stream(`loss ${name}`)
     this.delay = draws.stream(`delay ${name}`)
@@ -57,18 +64,21 @@ export class Link {
 /** All endpoints, and the links between them. */
 export class Topology {
   readonly #draws: Draws
+  readonly #sites: Sites | undefined
   readonly #endpoints: Endpoint[] = []
 
-  constructor(draws: Draws) {
+  constructor(draws: Draws, sites: Sites | undefined) {
     this.#draws = draws
+    this.#sites = sites
   }
 
   /** Links an endpoint with those of the earlier ones that it talks to. */
   join(endpoint: Endpoint, talksTo: (other: Endpoint) => boolean): void {
     for (const other of this.#endpoints) {
       if (!talksTo(other)) continue
-      endpoint.links.set(other.id, new Link(endpoint, other, this.#draws))
-      other.links.set(endpoint.id, new Link(other, endpoint, this.#draws))
+      const between = this.#sites?.linkOf(endpoint.id, other.id)
+      endpoint.links.set(other.id, new Link(endpoint, other, this.#draws, between))
+      other.links.set(endpoint.id, new Link(other, endpoint, this.#draws, between))
     }
     endpoint.links.set(endpoint.id, new Link(endpoint, endpoint, this.#draws))
     this.#endpoints.push(endpoint)

@@ -1,6 +1,6 @@
 import { type History, type NodeId, type Verdict, worded, type WordedFact } from '@lockstep/process'
-import type { Lab } from './lab/lab.ts'
-import { finalReaderId } from './lab/participant.ts'
+import type { Judge, Lab } from './lab/lab.ts'
+import { belongsTo, finalReaderId } from './lab/participant.ts'
 import { Speaker } from './lab/speaker.ts'
 import type { ResolvedScenario } from './scenario.ts'
 import type { RecordedViolation } from './world.ts'
@@ -25,6 +25,8 @@ export interface Evidence {
   readonly unfinished: readonly NodeId[]
   /** Whether drawn faults left the cluster without a quorum, so that no progress is promised. */
   readonly hasLostQuorum?: boolean
+  /** Whether a lasting fault kept the final reads from beginning. */
+  readonly hasLastingFaults?: boolean
   /** The replicas that never caught up. */
   readonly lagging?: readonly NodeId[]
 }
@@ -37,10 +39,13 @@ export function judge<Config, Op, Value>(
 ): Verdict[] {
   const { scenario, messages } = evidence
   const judged = judgeHistory(lab, history)
-  const others = [
-    ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
-    ...[livenessVerdict(history, evidence) ?? []].flat(),
-  ]
+  const others =
+    evidence.hasLastingFaults === true
+      ? [cutShortVerdict(evidence) ?? lastingVerdict(lab.judges)]
+      : [
+          ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
+          ...[cutShortVerdict(evidence) ?? livenessVerdict(history, evidence) ?? []].flat(),
+        ]
   // The first verdict summarizes a passing run, so it must not hide that safety was not checked.
   return judged.length === 0 && !evidence.hasInvariants
     ? [invariantsVerdict(evidence, 'nothing-judged'), ...others]
@@ -85,12 +90,15 @@ function invariantsVerdict({ violations, steps }: Evidence, say: string): Verdic
   return { is: 'violated', by, text, ...(fact && { fact }), step }
 }
 
-/**
- * After the heal every client must finish, every final read must succeed, and every replica must catch up.
- * `undefined` if the cluster has lost its quorum, because no progress is promised then.
- */
-function livenessVerdict(history: History, evidence: Evidence): Verdict | undefined {
-  const { escaped, limit, impossible, unfinished, lagging = [], steps } = evidence
+/** Names what was not checked because a fault lasts. Progress is not promised then, but a checker's verdict is missing. */
+function lastingVerdict(judges: readonly Pick<Judge<never, never>, 'needsFinalReads'>[]): Verdict {
+  return judges.some(({ needsFinalReads }) => needsFinalReads === true)
+    ? { is: 'unknown', by: 'liveness', ...english.stated({ say: 'lasting-undecided' }) }
+    : { is: 'holds', ...english.stated({ say: 'lasting-safety-only' }) }
+}
+
+/** Why the run did not go as its scenario says; `undefined` if it did. */
+function cutShortVerdict({ escaped, limit, impossible }: Evidence): Verdict | undefined {
   const by = 'liveness'
   if (limit !== undefined) return { is: 'unknown', by, ...english.stated(limit) }
   if (impossible !== undefined) {
@@ -109,6 +117,16 @@ function livenessVerdict(history: History, evidence: Evidence): Verdict | undefi
     )
     return { is: 'unknown', by, ...english.stated(fact) }
   }
+  return undefined
+}
+
+/**
+ * After the heal every client must finish, every final read must succeed, and every replica must catch up.
+ * `undefined` if the cluster has lost its quorum, because no progress is promised then.
+ */
+function livenessVerdict(history: History, evidence: Evidence): Verdict | undefined {
+  const { unfinished, lagging = [], steps } = evidence
+  const by = 'liveness'
   if (evidence.hasLostQuorum === true) return undefined
   const ends = new Map(history.map(({ id, type }) => [id, type]))
   const invoked = history.filter(({ type }) => type === 'invoke')
@@ -145,9 +163,4 @@ export function hasFailedReads(history: History): boolean {
   return history.some(
     ({ type, client }) => (type === 'fail' || type === 'info') && belongsTo(client, finalReaderId),
   )
-}
-
-/** Whether a name in the history belongs to a client. Its operations can have names such as c1.2. */
-function belongsTo(name: NodeId, client: NodeId): boolean {
-  return name === client || name.startsWith(`${client}.`)
 }

@@ -2,12 +2,14 @@ import type { Message, Process } from '@lockstep/process'
 import type { Invariants, Lab } from './lab/lab.ts'
 import type { SimNode } from './node.ts'
 import type { ClockSettings, DiskSettings, NetworkSettings } from './scenario.ts'
+import type { Sites } from './sites.ts'
 import type { Keeping } from './trace.ts'
 
 export interface WorldOptions {
   readonly seed: number
   readonly forced?: Readonly<Record<string, number>>
   readonly net: NetworkSettings
+  readonly sites?: Sites
   readonly disk: DiskSettings
   readonly clocks: ClockSettings
   readonly keeping: Keeping

@@ -91,7 +91,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
     this.draws = new Draws(options.seed, options.forced)
     this.trace = new Trace(options.keeping)
     this.network = new Network(options.net, this, options.encodes ?? false, options.delayOf)
-    this.topology = new Topology(this.draws)
+    this.topology = new Topology(this.draws, options.sites)
   }
 
   /** The processes that are up, by id. */
@@ -123,7 +123,7 @@ export class SimWorld implements NodeRuntime, NetworkRuntime {
   }
 
   start(node: SimNode): void {
-    if (node.state !== 'down') return
+    if (node.state !== 'down' || node.isRemoved) return
     node.state = 'up'
     node.incarnation++
     const saved = node.disk.saved()

@@ -1,3 +1,4 @@
+import type { Milliseconds } from '@lockstep/process'
 import { Draws } from './draws.ts'
 import type { Draw, GeneratedSettings, Lab } from './lab/lab.ts'
 import { finalReaderId } from './lab/participant.ts'
@@ -57,7 +58,7 @@ function withDefaults<Config, Op, Value>(
   scenario: Scenario<Config, Op>,
   draw: Draw,
 ): ResolvedScenario<Config, Op> {
-  const { faults, work, guide, schedule } = scenario
+  const { faults, work, guide, schedule, sites, links, load, finalReadsMs } = scenario
   const isSwarmed = isProfile(faults) && faults.settings
   const drawn: GeneratedSettings<Config> = isSwarmed
     ? lab.settings((label) => draw(`settings/${label}`), scenario.config)
@@ -74,7 +75,10 @@ function withDefaults<Config, Op, Value>(
     net: { ...lab.net, ...drawn.net, ...scenario.net },
     disk: { ...lab.disk, ...drawn.disk, ...scenario.disk },
     clocks: { ...lab.clocks, ...drawn.clocks, ...scenario.clocks },
+    ...(sites && { sites }),
+    ...(links && { links }),
     work: isScripted(work) ? work : { script: [], timeoutMs: work.timeoutMs },
+    ...(load && { load }),
     ...(encodes ? { encodes } : {}),
     hand: scenario.hand ?? [],
     faults: isProfile(faults) ? [] : faults,
@@ -82,6 +86,7 @@ function withDefaults<Config, Op, Value>(
     forced: scenario.forced ?? {},
     healMs: scenario.healMs,
     quietMs: scenario.quietMs,
+    ...(finalReadsMs && { finalReadsMs }),
     ...(guide === undefined ? {} : { guide }),
   }
 }
@@ -94,6 +99,19 @@ export function isProfile(faults: Scenario['faults']): faults is FaultProfile {
 /** Whether a workload is an explicit script. */
 export function isScripted<Op>(work: GeneratedWork | ScriptedWork<Op>): work is ScriptedWork<Op> {
   return 'script' in work
+}
+
+/** The times at which the final reads begin, in order. There is at least one. */
+export function finalReadTimes({
+  finalReadsMs = [],
+  healMs,
+  quietMs,
+}: Pick<Scenario, 'finalReadsMs' | 'healMs' | 'quietMs'>): readonly [
+  Milliseconds,
+  ...Milliseconds[],
+] {
+  const [first = healMs + quietMs, ...later] = finalReadsMs
+  return [first, ...later]
 }
 
 export function seededDraw(seed: number): Draw {

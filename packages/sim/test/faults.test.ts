@@ -2,7 +2,7 @@ import { test } from '@fast-check/vitest'
 import fc from 'fast-check'
 import { linkSilenceMs, type Message, type TimedFault } from '@lockstep/process'
 import { describe, expect } from 'vitest'
-import { Faults } from '../src/faults.ts'
+import { Faults } from '../src/faults/faults.ts'
 import type { SimWorld } from '../src/world.ts'
 import { nobody, runTo, toyNet, toyWorld } from './toy-world.ts'
 

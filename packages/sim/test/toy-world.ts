@@ -1,5 +1,5 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
-import type { FaultHooks } from '../src/faults.ts'
+import type { FaultHooks } from '../src/faults/faults.ts'
 import type { NetworkSettings } from '../src/scenario.ts'
 import { SimWorld, type WorldOptions } from '../src/world.ts'
 

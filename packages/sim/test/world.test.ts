@@ -1,6 +1,6 @@
 import { Refusal } from '@lockstep/process'
 import { describe, expect, test } from 'vitest'
-import { Faults } from '../src/faults.ts'
+import { Faults } from '../src/faults/faults.ts'
 import type { SimNode } from '../src/node.ts'
 import type { SimWorld } from '../src/world.ts'
 import { nobody, Probe, runTo, toyWorld } from './toy-world.ts'

@@ -23,6 +23,8 @@ export const kinds: Readonly<Record<TraceKind, string>> = {
   resume: 'resumed',
   cut: 'link cut',
   mend: 'link healed',
+  hold: 'link held',
+  release: 'link released',
   slow: 'link slowed',
   lose: 'link made lossy',
   stall: 'disk slowed',

@@ -23,6 +23,8 @@ export const kindsZh: Readonly<Record<TraceKind, string>> = {
   resume: '继续运行',
   cut: '链路断开',
   mend: '链路恢复',
+  hold: '扣留消息',
+  release: '放行消息',
   slow: '链路变慢',
   lose: '链路开始丢失消息',
   stall: '磁盘变慢',

@@ -1,4 +1,4 @@
-import type { Build, Message } from '@lockstep/process'
+import type { Build, Message, Milliseconds } from '@lockstep/process'
 import {
   defineLab,
   type Lab,
@@ -11,6 +11,7 @@ import { type IdLabConfig, idLabConfig } from './config.ts'
 import { Database, type DatabaseEntry } from './database.ts'
 import { experiments as lessons } from './experiments.ts'
 import { labFlaws, type ReplacedRules, rulesWith } from './flaws.ts'
+import { form } from './form.ts'
 import { IssuedIds } from './issued-ids.ts'
 import { IdNode, type MarkEntry } from './id-node.ts'
 import { judges } from './judges.ts'
@@ -53,7 +54,7 @@ function servers(
   scenario: ResolvedScenario<IdLabConfig, IdOp>,
   replaced: ReplacedRules = {},
 ): readonly ServerDefinition[] {
-  const { nodes, config, flaws, work, hand } = scenario
+  const { nodes, config, flaws } = scenario
   const rules = rulesWith(flaws, replaced)
   const { evictShare = 0, evictsLeases = false } = config
   const workers = 2 ** config.workerBits
@@ -61,9 +62,6 @@ function servers(
     const issued = new IssuedIds()
     return (context) => new IdNode(context, index % workers, config, rules, issued)
   }
-  const operations = [...work.script.map(([, , op]) => op), ...hand.map(([, op]) => op)]
-  // A live cluster has no planned workload, so it needs all services.
-  const isLive = operations.length === 0
   const leaseStore: Build<Message, LeaseEntry> = (context) =>
     new LeaseStore(context, workers, evictsLeases ? evictShare : 0, rules.lender)
   const database: Build<Message, DatabaseEntry> = (context) =>
@@ -71,16 +69,34 @@ function servers(
   const redis: Build<Message, RedisEntry> = (context) =>
     new RedisServer(context, evictShare, rules.redis)
   const services = [
-    { id: leaseStoreId, build: leaseStore, isUsed: config.workerIds === 'leased' },
-    { id: databaseId, build: database, isUsed: isLive || operations.some(needsDatabase) },
-    { id: redisId, build: redis, isUsed: isLive || operations.some(needsRedis) },
+    { id: leaseStoreId, build: leaseStore, fromMs: config.workerIds === 'leased' ? 0 : undefined },
+    { id: databaseId, build: database, fromMs: neededFrom(scenario, needsDatabase) },
+    { id: redisId, build: redis, fromMs: neededFrom(scenario, needsRedis) },
   ]
   return [
     ...nodeIds(nodes).map((id, index) => ({ id, build: node(index) })),
-    ...services.flatMap(({ isUsed, id, build }) =>
-      isUsed ? [{ id, is: 'service', build } as const] : [],
+    ...services.flatMap(({ fromMs, id, build }): ServerDefinition[] =>
+      fromMs === undefined
+        ? []
+        : [{ id, is: 'service', build, ...(fromMs > 0 && { joinsMs: fromMs }) }],
     ),
   ]
+}
+
+/** From when on a run needs a service; `undefined` if it never does. */
+function neededFrom(
+  { work, hand, load, finalReadsMs }: ResolvedScenario<IdLabConfig, IdOp>,
+  needs: (op: IdOp) => boolean,
+): Milliseconds | undefined {
+  // An edit that keeps the past has `finalReadsMs`. A service that only it needs must not appear before it.
+  const keepsPast = finalReadsMs !== undefined
+  const planned = [
+    ...work.script.map(([, , op]) => op),
+    ...(keepsPast ? [] : hand.map(([, op]) => op)),
+  ]
+  // A live cluster has no planned workload, and a load can have any operation.
+  if (planned.length === 0 || load !== undefined || planned.some(needs)) return 0
+  return hand.find(([, op]) => needs(op))?.[0]
 }
 
 /** The ID lab: generator nodes, a lease store for worker ids, a database and Redis. */
@@ -131,6 +147,7 @@ export const idLab: Lab<IdLabConfig, IdOp, IdValue> = defineLab({
   client: runClient,
   // Ids stay unique if Redis loses its data. Marks, leases and the database must keep theirs.
   losableDisks: (scenario) => servers(scenario).flatMap(({ id }) => (id === redisId ? [id] : [])),
+  form,
   judges,
   experiments: lessons,
   words,

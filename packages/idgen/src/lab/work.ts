@@ -98,9 +98,10 @@ export async function runClient(context: ClientSeat<IdLabConfig, IdOp, IdValue>)
   // Its reads need the database, and the nodes must refuse one that never flushes.
   if (port.id === finalReaderId && scenario.config.commits === 'unflushed') return
   // A workload written for more nodes fails on the missing ones. The final reader must skip those.
-  const known = operations.filter(
-    ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
-  )
+  const known =
+    port.id === finalReaderId
+      ? operations.filter(([, { node }]) => nodes.includes(node))
+      : operations
   await pacedClient({ ...context, operations: known })
 }
 

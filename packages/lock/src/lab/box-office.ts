@@ -120,8 +120,8 @@ export class BoxOffice implements Process {
   }
 
   #queues({ watching }: LabRules): QueueLockStore {
-    const { store, ttlMs } = this.#config
-    if (store === 'raft') return new QueueLockStore(raftSessions(this.#port, ttlMs))
+    const { store } = this.#config
+    if (store === 'raft') return new QueueLockStore(raftSessions(this.#port, this.#config))
     const woken = (path: string): void => {
       this.wokenBy = path
       this.#context.mark('was woken')

@@ -10,8 +10,10 @@ export interface LockLabConfig {
   readonly workMs: Milliseconds
   /** The number of Redis servers. A single one is durable; several are Redlock's in-memory masters. */
   readonly masters: number
-  /** The lock store. ZooKeeper is three servers of `@lockstep/zab`, and Raft three of `@lockstep/raft`. */
+  /** The lock store. ZooKeeper is an ensemble of `@lockstep/zab`, and Raft one of `@lockstep/raft`. */
   readonly store: 'redis' | 'zookeeper' | 'raft'
+  /** The size of that ensemble, 3 by default. */
+  readonly members?: number
   /** Whether a single Redis copies its locks to a replica. */
   readonly hasReplica: boolean
   /** Whether a box office has a lock only after the replica has it. */
@@ -34,6 +36,7 @@ export const lockLabConfig: LockLabConfig = {
   workMs: 30,
   masters: 1,
   store: 'redis',
+  members: 3,
   hasReplica: false,
   waitsForReplica: false,
   sharesName: false,

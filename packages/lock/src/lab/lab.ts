@@ -14,6 +14,7 @@ import { type LockLabConfig, lockLabConfig } from './config.ts'
 import { raftMember, treeMember } from './ensemble/members.ts'
 import { experiments } from './experiments.ts'
 import { labFlaws, type LabRules, type ReplacedRules, rulesWith } from './flaws.ts'
+import { form } from './form.ts'
 import { LockInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { glyph } from './labels.ts'
@@ -50,8 +51,9 @@ const withoutSyncWait = (context: RedisContext): RedisContext =>
 
 function lockServers(config: LockLabConfig, rules: LabRules): readonly ServerDefinition[] {
   if (config.store !== 'redis') {
-    const build = (config.store === 'raft' ? raftMember : treeMember)(Math.floor(config.ttlMs))
-    return memberIds(config.store).map((id) => ({ id, is: 'service', build }))
+    const ids = memberIds(config.store, config.members)
+    const build = (config.store === 'raft' ? raftMember : treeMember)(ids, Math.floor(config.ttlMs))
+    return ids.map((id) => ({ id, is: 'service', build }))
   }
   const redis: Build<never, readonly KeyState[], readonly KeyState[]> = (context) =>
     new RedisServer(rules.answersEarly ? withoutSyncWait(context) : context, {
@@ -140,9 +142,11 @@ export const lockLab: Lab<LockLabConfig, LockOp, LockValue> = defineLab({
   servers,
   client: runClient,
   // Only an ensemble survives a lost disk. Redlock's masters lose their data in every crash.
-  losableDisks: ({ config: { store } }) => (store === 'redis' ? [] : memberIds(store)),
+  losableDisks: ({ config: { store, members = 3 } }) =>
+    store === 'redis' || members < 3 ? [] : memberIds(store, members),
   areSpare: (disks) => disks.size === 1,
   invariants: ({ config }) => new LockInvariants(config),
+  form,
   judges,
   experiments,
   words,

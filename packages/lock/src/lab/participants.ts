@@ -4,8 +4,8 @@ import type { NodeId } from '@lockstep/process'
 export const databaseId: NodeId = 'db'
 
 /** The servers of ZooKeeper or the Raft store. */
-export function memberIds(store: 'zookeeper' | 'raft'): readonly NodeId[] {
-  return store === 'zookeeper' ? ['z1', 'z2', 'z3'] : ['s1', 's2', 's3']
+export function memberIds(store: 'zookeeper' | 'raft', members = 3): readonly NodeId[] {
+  return Array.from({ length: members }, (_, i) => `${store === 'zookeeper' ? 'z' : 's'}${i + 1}`)
 }
 
 /** The replica of a single Redis. */

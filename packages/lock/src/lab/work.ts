@@ -66,9 +66,10 @@ export async function runClient(
 ): Promise<void> {
   const { nodes, operations, port } = context
   // A workload written for more nodes fails on the missing ones. The final reader must skip those.
-  const known = operations.filter(
-    ([, { node }]) => port.id !== finalReaderId || nodes.includes(node),
-  )
+  const known =
+    port.id === finalReaderId
+      ? operations.filter(([, { node }]) => nodes.includes(node))
+      : operations
   await pacedClient({ ...context, operations: known })
 }
 

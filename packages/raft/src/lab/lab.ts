@@ -16,6 +16,7 @@ import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring/exploring.ts'
 import { flaws } from './flaws.ts'
+import { form } from './form.ts'
 import { glyph } from './glyph.ts'
 import { RaftInvariants } from './invariants.ts'
 import { journal } from './journal.ts'
@@ -131,6 +132,7 @@ export const raftLab: Lab<RaftLabConfig, LabOp, LabValue> = defineLab({
   losableDisks: ({ nodes, config }) => nodeIds(nodes + (config.spares ?? 0)),
   invariants: (scenario) =>
     new RaftInvariants(new DiskFaults(initialMembersOf(scenario), scenario.config)),
+  form,
   exploring,
   strangers,
   effort: (_, message) =>

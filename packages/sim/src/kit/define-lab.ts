@@ -14,6 +14,7 @@ import {
 import { Speaker } from '../lab/speaker.ts'
 import type { Views } from '../lab/views.ts'
 import type { ExperimentWords, Words } from '../lab/words.ts'
+import { loadClients } from '../load.ts'
 import type {
   ClockSettings,
   DiskSettings,
@@ -22,6 +23,7 @@ import type {
   ResolvedScenario,
   Scenario,
 } from '../scenario.ts'
+import { finalReadTimes } from '../write-out.ts'
 import { fixedOperations, type Operations } from './fixed-operations.ts'
 import { commonReport, commonSentence } from './sentences.ts'
 import { commonStep, commonTelling } from './step-reports.ts'
@@ -87,6 +89,7 @@ interface OptionalFields<Config, Op, Value>
       | 'effort'
       | 'delayOf'
       | 'shapes'
+      | 'form'
       | 'exploring'
       | 'live'
     >
@@ -225,7 +228,7 @@ export function defineLab<Config extends object, Op, Value>(
   } = { ...(requests as Operations<Op, Value>), ...definition }
   const finalReads = definition.finalReads ?? ((): readonly Op[] => [])
   const defaults = { ...scenario, lab: definition.name, ...given.scenario } as Scenario<Config, Op>
-  return {
+  const lab: Lab<Config, Op, Value> = {
     flaws: [],
     experiments: [defaultExperiment(definition.name, defaults)],
     words: { en: { experiments: { [definition.name]: defaultWords(title) } } },
@@ -252,11 +255,14 @@ export function defineLab<Config extends object, Op, Value>(
       operation,
       console,
     },
-    processes: (resolved) => [
-      ...serversOf(definition, resolved).map((server): Server => ({ is: 'node', ...server })),
-      ...clientsOf(resolved, finalReads),
-    ],
+    processes: (resolved) => {
+      const servers = serversOf(definition, resolved).map(
+        (server): Server => ({ is: 'node', ...server }),
+      )
+      return [...servers, ...clientsOf(resolved, loadClients(lab, resolved, servers), finalReads)]
+    },
   }
+  return lab
 }
 
 function serversOf<Config, Op>(
@@ -295,17 +301,21 @@ function defaultWords(title: string): ExperimentWords {
 }
 
 /**
- * The clients of a scenario: those of its schedule and workload, the playground's user, and the final reader
+ * The clients of a scenario: those of its schedule, workload and load, the playground's user, and the final reader
  * if there is something to read.
  */
 function clientsOf<Config, Op>(
-  { work, hand, schedule = [], healMs, quietMs }: ResolvedScenario<Config, Op>,
+  resolved: ResolvedScenario<Config, Op>,
+  load: readonly Client<Op>[],
   finalReads: (work: readonly Op[]) => readonly Op[],
 ): readonly Client<Op>[] {
+  const { work, hand, schedule = [] } = resolved
   const numbers = [...new Set(work.script.map(([client]) => client))].sort((a, b) => a - b)
-  const reads = finalReads(work.script.map(([, , op]) => op)).map(
-    (op) => [healMs + quietMs, op] as const,
-  )
+  const [readsMs] = finalReadTimes(resolved)
+  const reads = finalReads([
+    ...work.script.map(([, , op]) => op),
+    ...load.flatMap(({ operations }) => operations.map(([, op]) => op)),
+  ]).map((op) => [readsMs, op] as const)
   const client = (id: NodeId, operations: Client<Op>['operations']): Client<Op> => ({
     id,
     is: 'client',
@@ -321,6 +331,7 @@ function clientsOf<Config, Op>(
         ),
       ),
     ),
+    ...load,
     client(personId, hand),
     ...(reads.length === 0 ? [] : [client(finalReaderId, reads)]),
   ]

@@ -91,6 +91,8 @@ const causes: Readonly<Partial<Record<TraceKind, (event: TraceEvent) => string>>
   info: () => 'timed-out',
   slow: ({ value }) => (value === 0 ? 'link-fast' : 'link-slow'),
   lose: ({ value }) => (value === 0 ? 'link-reliable' : 'link-lossy'),
+  hold: () => 'link-held',
+  release: () => 'link-released',
   stall: ({ value }) => (value === 0 ? 'disk-fast' : 'disk-slow'),
   throttle: ({ value }) => (value === 0 ? 'unthrottled' : 'throttled'),
   phase: ({ name }) => phases[name] ?? 'run-begins',

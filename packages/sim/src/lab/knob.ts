@@ -42,9 +42,15 @@ function fieldOf(whole: unknown, name: string): unknown {
   return typeof whole === 'object' && whole !== null ? Reflect.get(whole, name) : undefined
 }
 
-function withField(whole: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
+/** A copy of some data with another value at a path. `undefined` removes the field. */
+export function withField(
+  whole: unknown,
+  [name, ...rest]: readonly string[],
+  value: unknown,
+): unknown {
   if (name === undefined) return value
   const inner = withField(fieldOf(whole, name), rest, value)
   if (Array.isArray(whole)) return whole.with(Number(name), inner)
-  return { ...(whole as object | undefined), [name]: inner }
+  const fields = Object.entries({ ...(whole as object | undefined), [name]: inner })
+  return Object.fromEntries(fields.filter(([, field]) => field !== undefined))
 }

@@ -23,6 +23,7 @@ import type {
 } from '../scenario.ts'
 import type { Experiment } from './experiment.ts'
 import type { Exploring } from './exploring.ts'
+import type { Form } from './form.ts'
 import type { InvariantViolation } from './invariant-violation.ts'
 import type { LiveSupport } from './live.ts'
 import type { Participant, PlannedOperation } from './participant.ts'
@@ -79,6 +80,8 @@ export interface Invariants {
 /** A checker of client histories. */
 export interface Judge<Op, Value> {
   readonly name: string
+  /** Whether it decides nothing without the final reads. A run that leaves them out is then undecided. */
+  readonly needsFinalReads?: boolean
   /** `undefined` if the history has nothing to check. A violation names the operations that contradict each other. */
   judge(history: History<Op, Value>): Verdict | undefined
 }
@@ -110,7 +113,10 @@ export interface ClientSeat<Config, Op, Value> {
   readonly port: Port
   /** The current nodes. In a live cluster they may differ from the scenario's. */
   readonly nodes: readonly NodeId[]
-  /** In order, each not before its time from now. */
+  /**
+   * In order, each not before its time from now. Under a load, the next one is appended when the last one has
+   * ended. A client that returns without having seen it is started again.
+   */
   readonly operations: readonly PlannedOperation<Op>[]
   readonly record: Recorder<Op, Value>
 }
@@ -189,6 +195,8 @@ export interface Lab<Config = object, Op = unknown, Value = unknown> {
   /** Further checks of a simulated run, which see its scenario too. */
   readonly demands?: readonly Demand<Op, Value>[]
   readonly views: Views<Op, Value>
+  /** What a new experiment begins with, and offers first. Without it, the form is derived from the schemas. */
+  readonly form?: Form<Config, Op, Value>
   /** The hooks for a systematic search. Without them the lab cannot be explored. */
   readonly exploring?: Exploring<Config>
   /** How the lab runs as OS processes. Without it the lab is only simulated. */

@@ -14,6 +14,8 @@ export interface Server {
    * other options than the first start, for example without bootstrapping.
    */
   readonly replacement?: Build
+  /** When it joins the network and starts, if that is not the start of the run. */
+  readonly joinsMs?: Milliseconds
 }
 
 /** A participant that sends requests: asynchronous code without a disk. */
@@ -21,6 +23,11 @@ export interface Client<Op = unknown> {
   readonly id: NodeId
   readonly is: 'client'
   readonly operations: readonly PlannedOperation<Op>[]
+  /**
+   * For a client of a load. In a `closed` loop, the time between two planned operations is the pause after the
+   * first one's response. In an `open` loop, the times are arrivals.
+   */
+  readonly loop?: 'closed' | 'open'
 }
 
 /** A server or client in a run. Faults can affect both. */
@@ -31,6 +38,14 @@ export const personId: NodeId = 'you'
 
 /** The client that reads everything back after the quiet phase. Its results decide liveness. */
 export const finalReaderId: NodeId = 'final'
+
+/** The client that adds and removes members. */
+export const operatorId: NodeId = 'operator'
+
+/** Whether a name in the history belongs to a client. Its operations can have names such as c1.2. */
+export function belongsTo(name: NodeId, client: NodeId): boolean {
+  return name === client || name.startsWith(`${client}.`)
+}
 
 /** The client that sends the requests of a schedule. */
 export const scheduledClientId: NodeId = 'c0'

@@ -95,7 +95,7 @@ export interface AreaWords {
   readonly sentences?: Sentences
   /**
    * Texts whose English is in the code, by id: `lab.NAME` for the title, `flaw.NAME`, `role.NAME`, `timer.NAME`,
-   * `checker.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`, and the code of
+   * `checker.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`, `system.NAME`, `setting.NAME`, and the code of
    * any fact that has its own `text`.
    */
   readonly translations?: Sentences

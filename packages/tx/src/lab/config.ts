@@ -31,6 +31,8 @@ export interface TxLabConfig {
    * others stand by. Sagas, and runs of several modes, keep their logs on disk.
    */
   readonly log: 'disk' | 'raft'
+  /** The size of that cluster, 3 by default. */
+  readonly logNodes?: number
   /** With a layout, only its own service reaches a bank. Sagas, and runs of several modes, have no services. */
   readonly services: Layout | 'none'
   /** A transaction without a decision is rolled back after this time. */
@@ -54,6 +56,7 @@ export interface TxLabConfig {
 export const txLabConfig: TxLabConfig = {
   mode: 'xa',
   log: 'disk',
+  logNodes: 3,
   services: 'none',
   timeoutMs: 400,
   recoverEveryMs: 150,
@@ -67,6 +70,7 @@ const ms = v.pipe(v.number(), v.minValue(1), v.maxValue(60_000))
 export const configSchema: v.GenericSchema = v.strictObject({
   mode: v.optional(v.picklist([...modes, ...mixedModes, 'all'])),
   log: v.optional(v.picklist(['disk', 'raft'])),
+  logNodes: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(9))),
   services: v.optional(v.picklist([...layouts, 'none'])),
   timeoutMs: v.optional(ms),
   recoverEveryMs: v.optional(ms),

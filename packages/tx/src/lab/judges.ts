@@ -124,11 +124,11 @@ function checkDecisions(history: TxHistory): Verdict | undefined {
 
 /** The lab's checkers, most important first. */
 export const judges: readonly Judge<TxOp, TxValue>[] = [
-  { name: 'atomicity', judge: checkAtomicity },
-  { name: 'truth', judge: checkReportedOutcomes },
-  { name: 'money', judge: checkTotalMoney },
-  { name: 'reservations', judge: checkReservations },
-  { name: 'isolation', judge: checkDirtyWrites },
-  { name: 'decisions', judge: checkDecisions },
+  { name: 'atomicity', judge: checkAtomicity, needsFinalReads: true },
+  { name: 'truth', judge: checkReportedOutcomes, needsFinalReads: true },
+  { name: 'money', judge: checkTotalMoney, needsFinalReads: true },
+  { name: 'reservations', judge: checkReservations, needsFinalReads: true },
+  { name: 'isolation', judge: checkDirtyWrites, needsFinalReads: true },
+  { name: 'decisions', judge: checkDecisions, needsFinalReads: true },
   { name: 'anomalies', judge: checkAnomalies },
 ]

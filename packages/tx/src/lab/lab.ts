@@ -12,13 +12,14 @@ import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring.ts'
 import { flaws, type ReplacedRules } from './flaws.ts'
+import { form } from './form.ts'
 import { judges } from './judges.ts'
 import { glyph } from './portraits/glyph.ts'
 import { portrait } from './portraits.ts'
 import { legend, nameOf, summary } from './portraits/summary.ts'
 import { marks, report } from './reports.ts'
 import { servers } from './servers.ts'
-import { isLogShared, logNodes } from './shared-log.ts'
+import { isLogShared, logNodesOf } from './shared-log.ts'
 import { words } from './words.ts'
 import {
   client,
@@ -61,8 +62,10 @@ const lab: Lab<TxLabConfig, TxOp, TxValue> = defineLab({
   servers,
   client,
   // Only a log in Raft survives a lost disk. A bank or a file log does not.
-  losableDisks: ({ config }) => (isLogShared(config) ? logNodes : []),
+  losableDisks: ({ config }) =>
+    isLogShared(config) && logNodesOf(config).length >= 3 ? logNodesOf(config) : [],
   areSpare: (disks) => disks.size === 1,
+  form,
   exploring,
   judges,
   experiments,

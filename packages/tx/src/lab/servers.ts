@@ -17,7 +17,7 @@ import { textbookServers } from './textbook-servers.ts'
 import { ServiceNode, type ServiceNodeOptions } from './service-node.ts'
 import { bankOf, layoutOf } from './services.ts'
 import { noOtherModes } from './shared-accounts.ts'
-import { isLogShared, logNodes } from './shared-log.ts'
+import { isLogShared, logNodesOf } from './shared-log.ts'
 import { TxNode } from './tx-node.ts'
 import { banks, type TxOp } from './work.ts'
 
@@ -63,6 +63,7 @@ export function servers(
     modesIn(mode).length > 1
       ? new MultiModeBank(context, mode, ledgers)
       : ledgers[modeOf('n1', mode)](context, noOtherModes)
+  const logNodes = logNodesOf(config)
   const log = replicatedStore({ nodes: logNodes })
   return [
     ...nodeIds(nodes).map((id) => ({ id, build: modeOf(id, mode) === 'saga' ? sagaNode : node })),

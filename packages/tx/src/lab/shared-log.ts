@@ -1,11 +1,13 @@
-import type { Milliseconds, NodeId, ProcessPort } from '@lockstep/process'
+import type { NodeId, ProcessPort } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
 import { RaftLog, type RaftStore } from '../log/raft-log.ts'
 import { hasUniformCoordinators, type TxLabConfig } from './config.ts'
 import type { ApplicationRules } from './flaws.ts'
 
 /** The cluster of Raft that holds the shared decision log. */
-export const logNodes: readonly NodeId[] = ['r1', 'r2', 'r3']
+export function logNodesOf({ logNodes = 3 }: TxLabConfig): readonly NodeId[] {
+  return Array.from({ length: logNodes }, (_, i) => `r${i + 1}`)
+}
 
 /** Whether a run has that cluster. Sagas, and runs of several modes, keep their logs on disk. */
 export function isLogShared({ log, mode }: TxLabConfig): boolean {
@@ -18,15 +20,18 @@ export const sharedName = 'shop'
 /** One incarnation's handle on the shared log. */
 export function sharedLog(
   port: ProcessPort,
-  leaseMs: Milliseconds,
+  config: TxLabConfig,
   { isFenced }: ApplicationRules,
 ): RaftLog {
-  const store = new StoreClient(port, { nodes: logNodes, attemptTimeoutMs: 150, timeoutMs: 600 })
-    .try
+  const store = new StoreClient(port, {
+    nodes: logNodesOf(config),
+    attemptTimeoutMs: 150,
+    timeoutMs: 600,
+  }).try
   return new RaftLog({
     store: { try: isFenced ? store : unfenced(store) },
     name: sharedName,
-    leaseMs,
+    leaseMs: config.leaseMs,
     retryMs: Number.POSITIVE_INFINITY,
     clock: port,
   })

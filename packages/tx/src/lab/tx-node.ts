@@ -114,7 +114,7 @@ export class TxNode implements Process<Message, LogRecord, LogSnapshot> {
     // The first node begins first.
     await this.#port.sleep((Number(this.#context.id.slice(1)) - 1) * config.leaseMs)
     while (!this.#isStopping) {
-      const log = sharedLog(this.#port, config.leaseMs, application)
+      const log = sharedLog(this.#port, config, application)
       // While Raft has no leader, the log cannot be opened.
       await this.#open(sharedName, log).catch(() => undefined)
       const coordinator = this.#coordinator

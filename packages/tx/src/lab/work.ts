@@ -5,6 +5,7 @@ import {
   finalReaderId,
   type GeneratedWork,
   type Label,
+  type LoadTurn,
   type OperationOutcome,
   paced,
   type Perform,
@@ -109,6 +110,15 @@ export function generateWork(
     if (kind >= 0.85) return { type: 'read', account: money.account, banks }
     return { type: 'transfer', ...money, from, node: through }
   })
+}
+
+/** Moves one unit between east and west, in either direction, so that no account of a load runs dry. */
+export function drawTransfer({ nodes, mix, draw }: LoadTurn): TxOp {
+  const used = Math.min(accounts, mix['accounts'] ?? accounts)
+  const [from, to] =
+    draw('direction') < 0.5 ? (['east', 'west'] as const) : (['west', 'east'] as const)
+  const number = 1 + Math.floor(draw('account') * used)
+  return { type: 'transfer', amount: 1, account: number, from, to, node: pick(nodes, draw('node')) }
 }
 
 /** The banks are audited at the end. */

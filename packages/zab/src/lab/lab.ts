@@ -8,6 +8,7 @@ import { consoleExamples, consoleVerbs, parseOperation, reportOperation } from '
 import { experiments } from './experiments.ts'
 import { exploring } from './exploring.ts'
 import { flaws, serversWith } from './flaws.ts'
+import { form } from './form.ts'
 import { ZabInvariants } from './invariants.ts'
 import { judges } from './judges.ts'
 import { whyNoLeader } from './no-leader.ts'
@@ -89,6 +90,7 @@ export const zabLab: Lab<ZabLabConfig, LabOp, LabValue> = defineLab({
   areSpare,
   losableDisks,
   invariants: () => new ZabInvariants(),
+  form,
   exploring,
   strangers,
   judges,

@@ -1,12 +1,11 @@
 /** The unmodified servers of `@lockstep/zab` and `@lockstep/raft`, with a view that shows the lock queues. */
-import type { Build, Milliseconds } from '@lockstep/process'
+import type { Build, Milliseconds, NodeId } from '@lockstep/process'
 import { prefixOf, replicatedStore, type StoreNode } from '@lockstep/raft'
 import { treeServer, type ZabNode } from '@lockstep/zab'
 import { queueOfKeys } from '../../queue/leased-key-sessions.ts'
 import type { QueueEntry } from '../../queue/queue-session.ts'
 import { queueBelow } from '../../zookeeper/tree-queues.ts'
 import { type Show, shows } from '../messages.ts'
-import { memberIds } from '../participants.ts'
 import { clientOf } from '../../core/lock-store.ts'
 import type { LockView } from '../redis/lock-views.ts'
 
@@ -22,9 +21,9 @@ export interface MemberView {
 }
 
 /** Builds the servers of our ZooKeeper. Their elections are about as quick as those of Raft. */
-export function treeMember(sessionMinMs: Milliseconds): Build {
+export function treeMember(voters: readonly NodeId[], sessionMinMs: Milliseconds): Build {
   const build = treeServer({
-    voters: memberIds('zookeeper'),
+    voters,
     syncLimitMs: 400,
     tree: { sessionMinMs },
   })
@@ -46,8 +45,8 @@ export function treeMember(sessionMinMs: Milliseconds): Build {
 }
 
 /** Builds the nodes of the Raft store. */
-export function raftMember(leaseTtlMinMs: Milliseconds): Build {
-  const build = replicatedStore({ nodes: memberIds('raft'), leaseTtlMinMs })
+export function raftMember(nodes: readonly NodeId[], leaseTtlMinMs: Milliseconds): Build {
+  const build = replicatedStore({ nodes, leaseTtlMinMs })
   return (context) => {
     const node = build(context)
     const own = node.view.bind(node)

@@ -1,4 +1,4 @@
-import type { AbortSignal, Milliseconds, Port } from '@lockstep/process'
+import type { AbortSignal, Port } from '@lockstep/process'
 import { StoreClient } from '@lockstep/raft'
 import { TreeClient } from '@lockstep/zab'
 import { leasedKeySessions } from '../../queue/leased-key-sessions.ts'
@@ -36,11 +36,11 @@ export const watchHolder: WatchStrategy = async (tree, path, changed, signal) =>
 /** A box office's ZooKeeper sessions. `watched` gets each watched znode, and `woken` the one that ends a wait. */
 export function treeSessions(
   port: Port,
-  { ttlMs: sessionTimeoutMs, sharesServer }: LockLabConfig,
+  { ttlMs: sessionTimeoutMs, sharesServer, members }: LockLabConfig,
   strategy: WatchStrategy,
   { watched, woken }: Readonly<Record<'watched' | 'woken', (path: string) => void>>,
 ): OpenQueueSession {
-  const all = memberIds('zookeeper')
+  const all = memberIds('zookeeper', members)
   // n1 begins with z1, n2 with z2.
   const first = sharesServer === true ? 0 : (Number(port.id.slice(1)) - 1) % all.length
   const nodes = [...all.slice(first), ...all.slice(0, first)]
@@ -68,7 +68,10 @@ export function treeSessions(
 }
 
 /** A box office's leases in the Raft store. */
-export function raftSessions(port: Port, sessionMs: Milliseconds): OpenQueueSession {
-  const client = new StoreClient(port, { nodes: memberIds('raft'), ...timeouts })
+export function raftSessions(
+  port: Port,
+  { ttlMs: sessionMs, members }: LockLabConfig,
+): OpenQueueSession {
+  const client = new StoreClient(port, { nodes: memberIds('raft', members), ...timeouts })
   return leasedKeySessions(raftKeys(client.try), { prefix: queuesPath, sessionMs })
 }

@@ -57,6 +57,7 @@ export const deliveryIntegrity: Judge<BroadcastOperation, unknown> = {
 /** After the quiet phase every node has each value that was acknowledged, or that any node has delivered. */
 export const eventualDelivery: Judge<BroadcastOperation, unknown> = {
   name: 'delivery',
+  needsFinalReads: true,
   judge(history) {
     const { acknowledged, reads } = splitHistory(history)
     const finals = reads.filter(({ isFinal }) => isFinal)

@@ -60,6 +60,7 @@ export const counterBounds: Judge<CounterOperation, unknown> = {
 /** After the quiet phase all nodes return the same count, which includes every acknowledged addition. */
 export const counterConvergence: Judge<CounterOperation, unknown> = {
   name: 'convergence',
+  needsFinalReads: true,
   judge(history) {
     const { invoked, completed } = operationsIn(history)
     const reads = completed.filter(({ op, isFinal }) => isFinal && op.amount === undefined)

@@ -1,5 +1,5 @@
 import type { History, NodeId, Verdict } from '@lockstep/process'
-import { finalReaderId } from '../../lab/participant.ts'
+import { belongsTo, finalReaderId } from '../../lab/participant.ts'
 import { Speaker } from '../../lab/speaker.ts'
 import { VerdictFactory } from '../verdict-factory.ts'
 
@@ -31,7 +31,7 @@ export function operationsIn<Op, Value>(
   const completed: CompletedOperation<Op, Value>[] = []
   for (const [at, event] of history.entries()) {
     const { id, client } = event
-    const isFinal = client.split('.')[0] === finalReaderId
+    const isFinal = belongsTo(client, finalReaderId)
     if (event.type === 'invoke') invoked.set(id, { id, op: event.op, isFinal, invokeIndex: at })
     const request = invoked.get(id)
     if (event.type === 'ok' && request !== undefined) {

@@ -55,15 +55,41 @@ export const commonSentencesEn: Sentences = {
   'link-lossy': 'Messages from {@node} to {@peer} get lost from now on',
   'link-reliable': 'Messages from {@node} to {@peer} get through again',
   'run-begins': 'The run begins',
-  'run-heals': 'All faults end, and crashed participants restart',
-  'run-quiet': 'No fault is left, so every client must get answers',
+  'run-heals': 'The planned faults end, and the participants that they crashed restart',
+  'run-quiet': 'Once no fault is left, every client must get answers',
   'run-final': 'A last client reads everything back',
   'run-ends': 'The run is over',
+
+  // The faults of a scenario's list.
+  'fault-heal': 'All faults end',
+  'fault-partition': 'A partition splits the network: {groups| ∣ }',
+  'fault-group': '{@nodes|, }',
+  'fault-wipe': '{@node} restarts with an empty disk',
+  'fault-stall': 'Each disk sync of {@node} takes {ms} ms longer',
+  'fault-silence': 'The connections of {@node} go silent',
+  'fault-add': '{@node} is added to the cluster',
+  'fault-remove': '{@node} is removed from the cluster',
+  'fault-slow': 'Messages from {@node} to {@peer} take {ms} ms longer',
+  'fault-lose': '{percent} % of the messages from {@node} to {@peer} get lost',
+  'fault-cut': 'The link {link} is cut',
+  'fault-mend': 'The link {link} is restored',
+  'fault-hold': 'Messages on the link {link} are held back',
+  'fault-release': 'The held messages on the link {link} are released',
+  'fault-ended': 'A fault ends ({fault})',
+  'fault-done': 'The change of members is complete ({fault})',
+  'fault-skipped': 'Skipped, because it changes nothing or its target does not exist: {fault}',
+  'fault-refused': 'Refused ({fault}): {refusal}',
+  'link-both': '{@node} ↔ {@peer}',
+  'link-held': 'Messages from {@node} to {@peer} are held back from now on',
+  'link-released': 'The held messages from {@node} to {@peer} are released',
+  'site-name': 'Site {site}',
+  'role-name': '@{role}',
 
   // The clients of every lab.
   'client-name': 'Client {number}',
   'person-name': 'Your client',
   'final-name': 'Final reader',
+  'operator-name': 'Operator',
 
   // The verdicts on every run.
   'invariants-held': 'Invariants: held through {steps} steps',
@@ -74,6 +100,10 @@ export const commonSentencesEn: Sentences = {
   live: 'Live: {reads} of {all} final reads answered after the heal',
   'reads-failed': 'Not live: {reads} of {all} final reads failed after the heal',
   lagging: 'Not live: {@nodes} did not catch up after the heal',
+  'lasting-safety-only':
+    'Progress was not judged: a fault still lasts, so the final reads were left out',
+  'lasting-undecided':
+    'Undecided: the checkers need the final reads, which begin only when no fault lasts',
   unanswered: 'Not live: {@clients} got no answer in time after the heal',
 
   // The kit's protocols and checkers.

@@ -4,7 +4,7 @@ import { modeOf, modesIn, type TxLabConfig } from '../config.ts'
 import { english } from '../english.ts'
 import { textbookName, textbookSummary } from './textbook.ts'
 import { bankOf } from '../services.ts'
-import { logNodes } from '../shared-log.ts'
+import { logNodesOf } from '../shared-log.ts'
 import { banks } from '../work.ts'
 import { modeNames } from './four-modes.ts'
 import { portrait } from '../portraits.ts'
@@ -35,7 +35,7 @@ export function nameOf(id: NodeId, { nodes, config }: ResolvedScenario): Label |
   if (banks.some((bank) => bank === id)) return { say: `bank-${id}` }
   if (bankOf.has(id)) return { say: `service-${bankOf.get(id)}` }
   const number = Number(id.slice(1))
-  if (logNodes.includes(id)) return { say: 'log-node', number }
+  if (logNodesOf(config as TxLabConfig).includes(id)) return { say: 'log-node', number }
   if (!/^n\d+$/.test(id)) return undefined
   const { mode } = config as TxLabConfig
   if (modesIn(mode).length > 1 && nodes <= modesIn(mode).length) return modeNames[modeOf(id, mode)]

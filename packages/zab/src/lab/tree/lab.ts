@@ -10,6 +10,7 @@ import { consoleExamples, consoleVerbs, parseOperation, reportOperation } from '
 import { english } from './english.ts'
 import { experiments } from './experiments.ts'
 import { flaws, treeServersWith } from './flaws.ts'
+import { form } from './form.ts'
 import { judges } from './judges.ts'
 import { configSchema, operationSchema } from './schemas.ts'
 import { glyph } from './labels.ts'
@@ -59,6 +60,7 @@ export const treeLab: Lab<TreeLabConfig, TreeLabOp, TreeLabValue> = defineLab({
   areSpare,
   losableDisks,
   invariants: () => new ZabInvariants(),
+  form,
   judges,
   experiments,
   words,

@@ -3,6 +3,16 @@ import type { Sentences } from '@lockstep/sim'
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
   'lab.idgen': '全局唯一 ID',
+  'system.idgen': '分布式 ID',
+  'setting.nodes': '发号节点数',
+  'setting.workerIds': '机器号来源',
+  'setting.clockBack': '时钟回拨时',
+  'setting.sequenceBits': '序列号位数',
+  'setting.step': '号段长度',
+  'setting.leaseTtlMs': '租约 TTL',
+  'setting.load.segmentShare': '号段请求',
+  'setting.load.counterShare': 'Redis 计数器请求',
+  'setting.load.countMax': '单次请求最多取几个',
   'epoch.worker': '机器号',
   'shape.circle': '拥有机器号的发号器，颜色表示机器号',
   'shape.small-circle': '没有机器号的发号器',

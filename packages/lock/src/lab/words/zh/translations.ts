@@ -3,6 +3,16 @@ import type { Sentences } from '@lockstep/sim'
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
   'lab.lock': '分布式锁',
+  'system.lock': '分布式锁',
+  'setting.nodes': '应用数',
+  'setting.store': '锁的存储',
+  'setting.masters': 'Redis 主节点（2 个起为 RedLock）',
+  'setting.members': '集群的服务器数',
+  'setting.hasReplica': 'Redis 从节点',
+  'setting.ttlMs': '锁的 TTL',
+  'setting.workMs': '持锁期间的业务耗时',
+  'setting.waitMs': '等锁的最长时间',
+  'setting.load.firstShare': '争同一把锁的请求',
   'epoch.token': '令牌',
   'shape.circle': '自认为持有锁的应用',
   'shape.small-circle': '未持有锁的应用',

@@ -50,6 +50,11 @@ const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
   'lab.raft': 'etcd 与 Raft：多副本键值存储',
+  'system.raft': 'Raft',
+  'setting.electionTimeoutMs': '选举超时',
+  'setting.heartbeatMs': '心跳间隔',
+  'setting.reads': '读的方式',
+  'setting.preVote': '预投票（Pre-Vote）',
   'epoch.term': '任期',
   'shape.circle': 'Follower',
   'shape.dotted': '候选者，每个圆点是它需要的一票',

@@ -3,6 +3,14 @@ import type { Sentences } from '@lockstep/sim'
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
   'lab.tx': '分布式事务',
+  'system.tx': '分布式事务',
+  'setting.nodes': '应用数',
+  'setting.log': '决议日志',
+  'setting.logNodes': '日志的节点数',
+  'setting.services': '服务',
+  'setting.mode': '模式',
+  'setting.timeoutMs': '事务超时',
+  'setting.load.accounts': '账户数（1 即热点行）',
   'epoch.phase': '阶段',
   'shape.circle': '协调者或 Saga 编排器，带有自己的日志',
   'shape.square': '服务，或保存共享决议日志副本的 Raft 节点',

@@ -3,6 +3,10 @@ import type { Sentences } from '@lockstep/sim'
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
   'lab.zab': 'ZAB：原子广播',
+  'system.zab': 'ZAB',
+  'setting.observers': '其中的 Observer',
+  'setting.syncLimitMs': '同步时限（syncLimit）',
+  'setting.tickMs': '心跳周期（tickTime）',
   'epoch.epoch': 'epoch',
   'shape.circle': 'Follower',
   'shape.dotted': 'LOOKING 状态的节点，每个点代表它需要的一票',

@@ -5,6 +5,11 @@ import { translations as ofZab } from '../../../words/zh/translations.ts'
 export const translations: Sentences = {
   ...ofZab,
   'lab.zk': 'ZooKeeper',
+  'system.zk': 'ZooKeeper',
+  'setting.observers': '其中的 Observer',
+  'setting.syncLimitMs': '同步时限（syncLimit）',
+  'setting.tickMs': '心跳周期（tickTime）',
+  'setting.sessionTimeoutMs': '会话超时',
 
   'checker.one history': '同一历史',
   'checker.watch order': '监听顺序',

@@ -1,9 +1,20 @@
-/** Whether a fault would change anything. One that would not counts as skipped. */
+/** The kinds of faults, and whether one would change anything. One that would not counts as skipped. */
 import { type Fault, unreachable } from '@lockstep/process'
-import { microseconds } from './clock.ts'
-import type { SimNode } from './node.ts'
-import { SimClient } from './sim-client.ts'
-import type { Link } from './topology.ts'
+import { microseconds } from '../clock.ts'
+import type { SimNode } from '../node.ts'
+import { SimClient } from '../sim-client.ts'
+import type { Link } from '../topology.ts'
+import type { Effect } from './log.ts'
+
+export type Undo = () => void
+
+/** A fault that was injected. */
+export interface Injection {
+  readonly effects: readonly Effect[]
+  readonly undo?: Undo | undefined
+  /** Called when a heal has ended it in place of `undo`. */
+  readonly cancel?: () => void
+}
 
 /** A fault that targets a participant rather than a link. */
 export type ParticipantFault = Extract<
@@ -23,7 +34,16 @@ export type ParticipantFault = Extract<
   }
 >
 
-const linkFaults = ['cut', 'mend', 'isolate', 'partition', 'slow', 'lose'] as const
+const linkFaults = [
+  'cut',
+  'mend',
+  'isolate',
+  'partition',
+  'slow',
+  'lose',
+  'hold',
+  'release',
+] as const
 
 export type LinkFault = Extract<Fault, { do: (typeof linkFaults)[number] }>
 
@@ -47,7 +67,7 @@ export function changesParticipant(fault: ParticipantFault, target: SimNode | Si
       if (node === undefined) return target.state !== 'down'
       return node.state === 'up' && node.running?.isStopping === false
     case 'restart':
-      return target.state === 'down'
+      return target.state === 'down' && node?.isRemoved !== true
     case 'pause':
       return target.state === 'up'
     case 'resume':
@@ -69,5 +89,7 @@ export function changesParticipant(fault: ParticipantFault, target: SimNode | Si
 export function changesLink(fault: LinkFault, link: Link): boolean {
   if (fault.do === 'slow') return link.extraDelay !== microseconds(fault.by)
   if (fault.do === 'lose') return link.extraLoss !== fault.share
+  if (fault.do === 'hold') return link.held === undefined
+  if (fault.do === 'release') return link.held !== undefined
   return fault.do !== 'mend' || link.cuts > 0
 }

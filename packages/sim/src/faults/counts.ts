@@ -1,5 +1,5 @@
-import type { Run } from './execution.ts'
-import { kindOf } from './fault-effects.ts'
+import type { Run } from '../execution.ts'
+import { kindOf } from './effects.ts'
 
 /** Counts of the planned faults of one kind. */
 export interface FaultCount {

@@ -1,0 +1,21 @@
+import type { Form } from '@lockstep/sim'
+import type { IdLabConfig } from './config.ts'
+import { countMax, type IdOp, type IdValue } from './work.ts'
+
+/** The new experiment of ids: requests for one id each, of all three kinds, so that they can be compared. */
+export const form: Form<IdLabConfig, IdOp, IdValue> = {
+  name: 'IDs',
+  blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 50, mix: { insertShare: 0, countMax: 1 } } },
+  settings: [
+    { name: 'nodes', label: 'Generators', isServers: true },
+    { name: 'workerIds', label: 'Worker ids', isServers: true },
+    { name: 'clockBack', label: 'If the clock goes back' },
+    { name: 'sequenceBits', label: 'Sequence bits' },
+    { name: 'step', label: 'Segment size', values: [1, 10, 100, 1_000] },
+    { name: 'leaseTtlMs', label: 'Lease TTL', applies: ({ workerIds }) => workerIds === 'leased' },
+    { name: 'load.segmentShare', label: 'Segment requests' },
+    { name: 'load.counterShare', label: 'Redis counter requests' },
+    { name: 'load.countMax', label: 'Most ids in a request', limits: [1, countMax] },
+  ],
+  nameOf: (op) => (op.type === 'next' ? op.kind : op.type),
+}

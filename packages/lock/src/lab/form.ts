@@ -1,0 +1,40 @@
+import type { Form } from '@lockstep/sim'
+import type { LockLabConfig } from './config.ts'
+import type { LockOp, LockValue } from './work.ts'
+
+const isLibrary = ({ textbook }: LockLabConfig): boolean => textbook === undefined
+const hasRedis = (config: LockLabConfig): boolean => isLibrary(config) && config.store === 'redis'
+
+/** The new experiment of locks. A sale holds its lock for a while, so the clients ask less often than elsewhere. */
+export const form: Form<LockLabConfig, LockOp, LockValue> = {
+  name: 'Locks',
+  blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 150 } },
+  settings: [
+    { name: 'nodes', label: 'Applications', isServers: true },
+    { name: 'store', label: 'Lock store', isServers: true, applies: isLibrary },
+    {
+      name: 'masters',
+      label: 'Redis masters (RedLock from 2)',
+      isServers: true,
+      values: [1, 3, 5],
+      applies: hasRedis,
+    },
+    {
+      name: 'members',
+      label: 'Servers of the ensemble',
+      isServers: true,
+      values: [3, 5, 7],
+      applies: (config) => isLibrary(config) && config.store !== 'redis',
+    },
+    {
+      name: 'hasReplica',
+      label: 'Redis replica',
+      isServers: true,
+      applies: ({ store, masters }) => store === 'redis' && masters === 1,
+    },
+    { name: 'ttlMs', label: 'TTL of a lock' },
+    { name: 'workMs', label: 'Work under the lock' },
+    { name: 'waitMs', label: 'Longest wait for a lock' },
+    { name: 'load.firstShare', label: 'Requests for one lock' },
+  ],
+}

@@ -1,0 +1,245 @@
+import type { History, NodeId, Recorder } from '@lockstep/process'
+import { messageOf } from '@lockstep/process/async'
+import { microseconds } from './clock.ts'
+import type { ClientRecorder, HistoryLog } from './history.ts'
+import type { Lab } from './lab/lab.ts'
+import { belongsTo, type Client, finalReaderId, type PlannedOperation } from './lab/participant.ts'
+import { Loop } from './load.ts'
+import type { ResolvedScenario } from './scenario.ts'
+import type { SimClient } from './sim-client.ts'
+import type { SimWorld } from './world.ts'
+
+/** What a load adds to the history of a run. Times are in microseconds. */
+export interface LoadRecord<Op = unknown> {
+  /** When each operation of the load arrived, by its id. Its latency counts from then. */
+  readonly arrivals: ReadonlyMap<number, number>
+  /** The requests of an open loop that were never sent, because their client was busy or down. */
+  readonly unsent: readonly (readonly [at: number, op: Op])[]
+}
+
+interface RunningClient<Op> {
+  readonly port: SimClient
+  /** Times count from the start of the run. */
+  operations: readonly PlannedOperation<Op>[]
+  recorder: ClientRecorder
+  readonly loop: Loop<Op> | undefined
+  /** The operation that the loop has handed out, until it is invoked. */
+  due?: PlannedOperation<Op> | undefined
+  readonly isOpenLoop: boolean
+  done: boolean
+}
+
+/** Runs the code of a run's clients. */
+export class Clients<Config, Op, Value> {
+  /** The nodes that a client is told when it starts. */
+  nodes: readonly NodeId[] = []
+  readonly #lab: Lab<Config, Op, Value>
+  readonly #scenario: ResolvedScenario<Config, Op>
+  readonly #world: SimWorld
+  readonly #history: HistoryLog
+  readonly #all: RunningClient<Op>[] = []
+  readonly #arrivals = new Map<number, number>()
+  /** For each round of final reads, the id of the next operation at its start. */
+  readonly #rounds: number[] = []
+  #unfinished = 0
+
+  constructor(
+    lab: Lab<Config, Op, Value>,
+    scenario: ResolvedScenario<Config, Op>,
+    world: SimWorld,
+    history: HistoryLog,
+  ) {
+    this.#lab = lab
+    this.#scenario = scenario
+    this.#world = world
+    this.#history = history
+  }
+
+  get ids(): readonly NodeId[] {
+    return this.#all.map(({ port }) => port.id)
+  }
+
+  get areDone(): boolean {
+    return this.#unfinished === 0
+  }
+
+  get unfinished(): readonly NodeId[] {
+    return this.#all.flatMap(({ done, port }) => (done ? [] : [port.id]))
+  }
+
+  /** A client that awaits something outside the simulation. */
+  get escaped(): NodeId | undefined {
+    return this.#all.find(({ done, port }) => !done && port.state !== 'down' && port.waiting === 0)
+      ?.port.id
+  }
+
+  /** How many operations the final reader has. */
+  get finalReads(): number {
+    return this.#finalReader?.operations.length ?? 0
+  }
+
+  get load(): LoadRecord<Op> {
+    const unsent = this.#all.flatMap(({ loop, due, isOpenLoop }) =>
+      isOpenLoop && loop ? [...loop.unsent, ...(due ? [due] : []), ...loop.waiting] : [],
+    )
+    return { arrivals: this.#arrivals, unsent: unsent.map(([at, op]) => [microseconds(at), op]) }
+  }
+
+  add(client: Client<Op>): void {
+    const { id, operations } = client
+    const { healMs, work } = this.#scenario
+    const port = this.#world.client(id)
+    const running: RunningClient<Op> = {
+      port,
+      operations,
+      recorder: this.#history.recorder(port, operations),
+      loop: client.loop && new Loop(client, healMs, work.timeoutMs),
+      isOpenLoop: client.loop === 'open',
+      done: operations.length === 0,
+    }
+    this.#all.push(running)
+    if (running.done) return
+    this.#unfinished++
+    port.crashed = () => running.recorder.crashed()
+    port.begin = () => {
+      if (!running.done) this.#begin(running)
+    }
+  }
+
+  start(): void {
+    for (const client of this.#all) if (!client.done) this.#begin(client)
+  }
+
+  /**
+   * Begins a round of final reads. The reader of the first round has been waiting since the start of the run.
+   * It is replaced if it is `isOutdated`, as is the reader of every later round.
+   */
+  beginFinalReads({ isOutdated }: { readonly isOutdated: boolean }): void {
+    if (this.#rounds.length === 0 && !isOutdated) {
+      this.#rounds.push(0)
+      return
+    }
+    this.skipFinalReads()
+    const reader = this.#finalReader
+    if (reader === undefined) return
+    reader.operations = reader.operations.map(([, op]) => [0, op])
+    reader.recorder = this.#history.recorder(reader.port, reader.operations)
+    reader.done = false
+    this.#unfinished++
+    if (reader.port.state !== 'down') this.#begin(reader)
+    this.#world.settled = true
+  }
+
+  /** Leaves out a round of final reads, and abandons what remains of the one before. */
+  skipFinalReads(): void {
+    this.#rounds.push(this.#history.operations)
+    const reader = this.#finalReader
+    if (reader === undefined || reader.done) return
+    reader.port.reset()
+    reader.recorder.crashed()
+    this.#finished(reader)
+  }
+
+  /** The history for the checkers. Only the last round's reads are final, so the earlier ones get other names. */
+  judged(history: History<Op, Value>): History<Op, Value> {
+    const rounds = this.#rounds
+    if (rounds.length < 2) return history
+    return history.map((event) => {
+      const round = rounds.findLastIndex((first) => first <= event.id)
+      const isEarlier = round < rounds.length - 1 && belongsTo(event.client, finalReaderId)
+      return isEarlier ? { ...event, client: `round${round + 1}-${event.client}` } : event
+    })
+  }
+
+  get #finalReader(): RunningClient<Op> | undefined {
+    return this.#all.find(({ port }) => port.id === finalReaderId)
+  }
+
+  /** Runs the operations that a client has not started yet, initially or after a crash. */
+  #begin(client: RunningClient<Op>): void {
+    const { port, loop } = client
+    const invokedBefore = client.recorder.invoked
+    const seat = { scenario: this.#scenario, port, nodes: this.nodes }
+    const work = loop === undefined ? this.#planned(client) : this.#looped(client, loop)
+    void this.#lab.client({ ...seat, ...work }).then(
+      () => {
+        const hasMissedWork = client.due !== undefined && client.recorder.invoked > invokedBefore
+        if (!hasMissedWork) return this.#finished(client)
+        client.recorder.crashed()
+        this.#begin(client)
+      },
+      (error: unknown) => {
+        this.#finished(client)
+        const text = messageOf(error)
+        const { steps, violations } = this.#world
+        violations.push({ invariant: 'no client throws', text, step: steps, node: port.id })
+      },
+    )
+  }
+
+  #planned({ operations, recorder }: RunningClient<Op>): Work<Op, Value> {
+    const elapsedMs = this.#world.now / 1000
+    return {
+      operations: operations
+        .slice(recorder.begun)
+        .map(([at, op]) => [Math.max(0, at - elapsedMs), op] as const),
+      record: recorder as Recorder<Op, Value>,
+    }
+  }
+
+  /** A list that gets its next operation whenever the last one ends. */
+  #looped(client: RunningClient<Op>, loop: Loop<Op>): Work<Op, Value> {
+    const world = this.#world
+    const { recorder } = client
+    const nowMs = (): number => Math.floor(world.now / 1000)
+    const beganMs = nowMs()
+    const operations: PlannedOperation<Op>[] = []
+    const offer = (): void => {
+      if (client.due !== undefined) operations.push([client.due[0] - beganMs, client.due[1]])
+    }
+    let open: number | undefined
+    const ended = (id: number): void => {
+      if (id !== open) return
+      client.due = loop.next(nowMs())
+      offer()
+    }
+    client.due ??= loop.next(beganMs)
+    offer()
+    const record: Recorder<Op, Value> = {
+      invoke: (op) => {
+        const id = recorder.invoke(op)
+        if (client.due === undefined) return id
+        // A client's timer has whole milliseconds, so only a longer wait was one for a busy client.
+        const isLate = client.isOpenLoop && nowMs() > client.due[0]
+        this.#arrivals.set(id, isLate ? microseconds(client.due[0]) : world.now)
+        client.due = undefined
+        open = id
+        return id
+      },
+      ok: (id, value) => {
+        recorder.ok(id, value)
+        ended(id)
+      },
+      fail: (id, why) => {
+        recorder.fail(id, why)
+        ended(id)
+      },
+      info: (id, why) => {
+        recorder.info(id, why)
+        ended(id)
+      },
+    }
+    return { operations, record }
+  }
+
+  #finished(client: RunningClient<Op>): void {
+    client.done = true
+    this.#unfinished--
+  }
+}
+
+/** What a client is to do, and where it reports. */
+interface Work<Op, Value> {
+  readonly operations: readonly PlannedOperation<Op>[]
+  readonly record: Recorder<Op, Value>
+}

@@ -1,0 +1,70 @@
+import type { Lab } from '../lab/lab.ts'
+import { mixOf } from '../load.ts'
+import type { Load, Scenario } from '../scenario.ts'
+import { isProfile } from '../write-out.ts'
+import { withoutAbsentees } from './placement.ts'
+
+/** The load of a new experiment. It begins when the first election is over, also across sites. */
+export const commonLoad: Load = { clients: 4, fromMs: 2_000, thinkMs: 50 }
+
+/** A lab's new experiment: one data centre with fast disks, a light load, and no fault. */
+export function blankScenario<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+): Scenario<Config, Op> {
+  return {
+    v: 1,
+    lab: lab.name,
+    seed: 1,
+    nodes: lab.scenario.nodes,
+    ...(lab.scenario.config && { config: lab.scenario.config }),
+    net: { delayMinMs: 1, delaySpreadMs: 0.2, tailShare: 0, loss: 0, duplicate: 0, fifo: true },
+    disk: { syncMinMs: 1, syncSpreadMs: 0.2 },
+    work: { script: [], timeoutMs: Math.max(3_000, lab.scenario.work.timeoutMs) },
+    load: commonLoad,
+    faults: [],
+    healMs: 10_000,
+    quietMs: 2_000,
+    ...lab.form?.blank,
+  }
+}
+
+/**
+ * The same experiment in another lab: its seed, nodes, sites, network, disks, load and faults, and the settings
+ * that both labs offer first. Scripted operations and flaws belong to one lab, so they stay behind, and the
+ * common load takes the place of a script.
+ */
+export function inLab(from: Lab, scenario: Scenario, to: Lab): Scenario {
+  const blank = blankScenario(to)
+  const { seed, nodes, sites, links, faults, healMs, quietMs, finalReadsMs } = scenario
+  const { mix = {}, ...load } = scenario.load ?? loadFor(scenario)
+  const offered = (lab: Lab): string[] => lab.form?.settings?.map(({ name }) => name) ?? []
+  const config = { ...from.config, ...scenario.config }
+  const shared = Object.entries(config).filter(
+    ([name]) => offered(from).includes(name) && offered(to).includes(name),
+  )
+  return withoutAbsentees(to, {
+    ...blank,
+    seed,
+    nodes,
+    config: { ...blank.config, ...Object.fromEntries(shared) },
+    net: { ...from.net, ...scenario.net },
+    disk: { ...from.disk, ...scenario.disk },
+    clocks: { ...from.clocks, ...scenario.clocks },
+    ...(sites && { sites }),
+    ...(links && { links }),
+    work: { script: [], timeoutMs: scenario.work.timeoutMs },
+    load: {
+      ...load,
+      mix: Object.fromEntries(Object.entries(mix).filter(([name]) => name in mixOf(to))),
+    },
+    faults: isProfile(faults) ? { ...faults, settings: false } : faults,
+    healMs,
+    quietMs,
+    ...(finalReadsMs && { finalReadsMs }),
+  })
+}
+
+/** The common load for a scenario that has none. It begins earlier if the scenario is short. */
+export function loadFor({ healMs }: Pick<Scenario, 'healMs'>): Load {
+  return { ...commonLoad, fromMs: Math.min(commonLoad.fromMs, Math.floor(healMs / 5)) }
+}

@@ -1,0 +1,203 @@
+/** Every setting of a scenario, with the function that changes it. */
+import type { SettingDeclaration, SettingValue } from '../lab/form.ts'
+import { withField } from '../lab/knob.ts'
+import type { Lab } from '../lab/lab.ts'
+import { mixOf } from '../load.ts'
+import type { ResolvedScenario, Scenario } from '../scenario.ts'
+import { clientsMax, hourMs, nodesMax } from '../scenario-parse.ts'
+import { Sites } from '../sites.ts'
+import { isProfile, isScripted, writeOut } from '../write-out.ts'
+import { withFault, withOneFinalRead } from './edits.ts'
+import { withPlaced } from './placement.ts'
+import { configLimits, type Limits } from './schema-limits.ts'
+import type { Section, Setting } from './settings.ts'
+
+/** A setting that can be changed. */
+export interface Field extends Setting {
+  /** False if it has no effect under the other settings. */
+  readonly applies: boolean
+  set(scenario: Scenario, value: SettingValue): Scenario
+}
+
+const count = (min: number, max: number): Limits => ({ type: 'number', isInteger: true, min, max })
+const duration = (min: number): Limits => ({ type: 'number', min, max: hourMs })
+const share: Limits = { type: 'number', min: 0, max: 1 }
+
+/** The settings that every lab has, with their English labels. */
+const common: readonly (readonly [path: string, Section, label: string, Limits])[] = [
+  ['nodes', 'servers', 'Nodes', count(1, nodesMax)],
+  ['load.clients', 'load', 'Clients', count(1, clientsMax)],
+  ['load.thinkMs', 'load', 'Pause between requests', duration(1)],
+  ['load.perSecond', 'load', 'Arrivals per second', { type: 'number', min: 0.1, max: 100_000 }],
+  ['load.fromMs', 'more', 'Start of the load', duration(0)],
+  ['work.clients', 'load', 'Clients of the drawn work', count(1, clientsMax)],
+  ['work.operations', 'load', 'Drawn operations', count(0, 100_000)],
+  ['work.thinkMs', 'load', 'Mean time between them', duration(0)],
+  ['healMs', 'load', 'Duration', duration(1)],
+  ['work.timeoutMs', 'more', 'Timeout of an operation', duration(1)],
+  ['net.delayMinMs', 'network', 'Delay, one way', duration(0)],
+  ['net.delaySpreadMs', 'network', 'Jitter', duration(0)],
+  ['net.loss', 'network', 'Lost messages', share],
+  ['disk.syncMinMs', 'network', 'Disk sync', duration(0)],
+  ['disk.syncSpreadMs', 'more', 'Jitter of a disk sync', duration(0)],
+  ['net.duplicate', 'more', 'Duplicated messages', share],
+  ['net.tailShare', 'more', 'Slow messages', share],
+  ['net.tailMs', 'more', 'Extra delay of a slow message', duration(0)],
+  ['net.fifo', 'more', 'Links keep their order', { type: 'boolean' }],
+  ['net.hangUps', 'more', 'Peers see a closed connection', { type: 'boolean' }],
+  ['clocks.skewMs', 'more', 'Clock skew', duration(0)],
+  ['clocks.drift', 'more', 'Clock drift', { type: 'number', min: 0, max: 0.5 }],
+  ['seed', 'more', 'Seed', count(0, 0xffff_ffff)],
+]
+
+/** The fields of a scenario: those that its lab declares first, in their order, and then all others. */
+export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
+  const resolved = writeOut(lab, scenario)
+  const given = { ...resolved, work: scenario.work }
+  const plain = [
+    ...common.flatMap(([path, section, label, limits]) => {
+      const field = { ...pathField(path, given, limits), section, label }
+      return field.value === null ? [] : [path === 'healMs' ? durationField(field) : field]
+    }),
+    ...parameterFields(lab, scenario),
+    ...siteFields(lab, resolved),
+    ...faultFields(lab, scenario),
+  ]
+  const configured = Array.from(configLimits(lab.schemas.config, lab.config), ([key, limits]) => ({
+    ...pathField(`config.${key}`, resolved, limits),
+    name: plain.some(({ name }) => name === key) ? `config.${key}` : key,
+  }))
+  const all = [...plain, ...configured]
+  const declared = (lab.form?.settings ?? []).flatMap(
+    (declaration) => declaredField(declaration, all, resolved.config) ?? [],
+  )
+  const others = all.filter(({ name }) => !declared.some((one) => one.name === name))
+  // A lab that declares nothing has few settings, so all are shown.
+  const isShown = (field: Field): boolean =>
+    lab.form?.settings === undefined && configured.includes(field)
+  const rest = others.map((field) =>
+    isShown(field) ? { ...field, section: 'settings' as const } : field,
+  )
+  return [...rest.filter(({ label }) => label), ...declared, ...rest.filter(({ label }) => !label)]
+}
+
+function pathField(path: string, values: object, limits: Limits): Field {
+  const keys = path.split('.')
+  const value = keys.reduce<unknown>((whole, key) => Object(whole)[key], values) ?? null
+  return {
+    name: path,
+    section: 'more',
+    ...limits,
+    value: value as SettingValue,
+    applies: true,
+    set: (scenario, next) => withField(scenario, keys, next ?? undefined) as Scenario,
+  }
+}
+
+function durationField(field: Field): Field {
+  return { ...field, set: (scenario, value) => withOneFinalRead(field.set(scenario, value)) }
+}
+
+/** The lab's own parameters of a load, and of drawn work. */
+function parameterFields(lab: Lab, { load, work }: Scenario): readonly Field[] {
+  const fields = (prefix: string, path: string, values: object): Field[] =>
+    Object.entries(values).map(([name, value]: [string, number]) => ({
+      ...pathField(
+        `${path}.${name}`,
+        {},
+        name.endsWith('Share') ? share : { type: 'number', min: 0 },
+      ),
+      name: `${prefix}.${name}`,
+      value,
+    }))
+  const knobs = Object.entries(lab.knobs).map(([name, value]) => [
+    name,
+    Object(work)[name] ?? value,
+  ])
+  return [
+    ...(load === undefined ? [] : fields('load', 'load.mix', { ...mixOf(lab), ...load.mix })),
+    ...(isScripted(work) ? [] : fields('work', 'work', Object.fromEntries(knobs))),
+  ]
+}
+
+/** The links, and how many nodes each site has. The first site takes the nodes that are left over. */
+function siteFields(lab: Lab, resolved: ResolvedScenario): readonly Field[] {
+  const { sites = {}, links = [], net } = resolved
+  const [first, ...others] = Object.keys(sites)
+  if (first === undefined) return []
+  const nodesAt = (scenario: Scenario, site: string): string[] => {
+    const placed = new Sites(scenario)
+    const servers = lab.processes(writeOut(lab, scenario))
+    return servers.flatMap(({ is, id }) => (is === 'node' && placed.of(id) === site ? [id] : []))
+  }
+  const counts = others.map((site): Field => {
+    const value = nodesAt(resolved, site).length
+    return {
+      name: `sites.${site}`,
+      section: 'sites',
+      ...count(0, value + nodesAt(resolved, first).length),
+      value,
+      applies: true,
+      set: (scenario, wanted) => {
+        const there = nodesAt(scenario, site)
+        const more = Number(wanted) - there.length
+        return more > 0
+          ? withPlaced(scenario, nodesAt(scenario, first).slice(-more), site)
+          : withPlaced(scenario, there.slice(0, -more), first)
+      },
+    }
+  })
+  const ofLinks = links.flatMap(({ loss = net.loss }, index) => [
+    pathField(`links.${index}.delayMs`, resolved, duration(0)),
+    { ...pathField(`links.${index}.loss`, resolved, share), value: loss },
+  ])
+  return [...counts, ...ofLinks.map((field) => ({ ...field, section: 'sites' as const }))]
+}
+
+/** A long list is drawn, and nobody varies one of its faults. */
+const variedFaultsMax = 20
+
+function faultFields(lab: Lab, scenario: Scenario): readonly Field[] {
+  if (isProfile(scenario.faults) || scenario.faults.length > variedFaultsMax) return []
+  return scenario.faults.flatMap((listed, index) =>
+    (['at', 'for', 'by'] as const)
+      .filter((key) => key in listed)
+      .map((key) => ({
+        ...pathField(`faults.${index}.${key}`, scenario, duration(0)),
+        section: 'faults' as const,
+        set: (edited, value) => {
+          const old = isProfile(edited.faults) ? undefined : edited.faults[index]
+          return withFault(lab, edited, { index, fault: old && { ...old, [key]: value } })
+        },
+      })),
+  )
+}
+
+function declaredField(
+  declaration: SettingDeclaration,
+  all: readonly Field[],
+  config: object,
+): Field | undefined {
+  const { name, label, isServers, factors, values, limits } = declaration
+  const named = (wanted: string): Field | undefined => all.find((one) => one.name === wanted)
+  const scaled = Object.entries(factors ?? {})
+  const field = named(scaled[0]?.[0] ?? name)
+  if (field === undefined) return undefined
+  const section = name.startsWith('load.') ? 'load' : 'settings'
+  return {
+    ...field,
+    name,
+    label,
+    section: isServers === true ? 'servers' : section,
+    applies: declaration.applies?.(config) ?? true,
+    ...(values && { values }),
+    ...(limits && { min: limits[0], max: limits[1] }),
+    ...(factors && {
+      set: (scenario, value) =>
+        scaled.reduce(
+          (edited, [key, factor]) => named(key)?.set(edited, Number(value) * factor) ?? edited,
+          scenario,
+        ),
+    }),
+  }
+}

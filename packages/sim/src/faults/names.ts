@@ -1,0 +1,54 @@
+/** Checks the names in a scenario against its participants, before it runs. */
+import type { NodeId } from '@lockstep/process'
+import type { Lab } from '../lab/lab.ts'
+import type { Scenario } from '../scenario.ts'
+import { oneOf, ScenarioError } from '../scenario-error.ts'
+import { siteTarget } from '../sites.ts'
+import { isProfile, writeOut } from '../write-out.ts'
+import { namesIn } from './targets.ts'
+
+/**
+ * Throws a `ScenarioError` if a fault or a site names what the scenario does not have.
+ *
+ * A name that differs from a participant's only in its number, such as n4 among three nodes, is returned
+ * instead. Shrinking leaves such names behind, and so did the playground of earlier releases, whose links
+ * must still open.
+ */
+export function checkNames<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  scenario: Scenario<Config, Op>,
+): readonly ScenarioError[] {
+  const { sites = {} } = scenario
+  const faults = isProfile(scenario.faults) ? [] : scenario.faults
+  if (faults.length === 0 && scenario.sites === undefined) return []
+  const added = faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : []))
+  const participants = lab.processes(writeOut(lab, scenario))
+  const ids = [...new Set([...participants.map(({ id }) => id), ...added])]
+  const roles = lab.roles.map((role) => `@${role}`)
+  const targets = [...ids, ...roles, ...Object.keys(sites).map(siteTarget)]
+  const absent: ScenarioError[] = []
+  const check = (path: string, name: string, known: readonly string[]): void => {
+    if (known.includes(name)) return
+    const error = new ScenarioError(path, oneOf(known), name)
+    if (!ids.some((id) => differInNumber(id, name))) throw error
+    absent.push(error)
+  }
+  const nodes = participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+  for (const [index, fault] of faults.entries()) {
+    const path = `faults[${index}]`
+    const isNode = (name: string): boolean => nodes.some((id) => differInNumber(id, name))
+    if (fault.do === 'add' && !isNode(fault.node))
+      throw new ScenarioError(path, `n${nodes.length + 1}`, fault.node)
+    const known = fault.do === 'remove' ? [...ids.filter(isNode), ...roles] : targets
+    for (const name of namesIn(fault)) check(path, name, known)
+  }
+  for (const [site, placed] of Object.entries(sites)) {
+    for (const id of placed) check(`sites.${site}`, id, ids)
+  }
+  return absent
+}
+
+function differInNumber(one: NodeId, other: NodeId): boolean {
+  const stemOf = (id: NodeId): string | undefined => /^(\D+)[1-9]\d*$/.exec(id)?.[1]
+  return stemOf(one) !== undefined && stemOf(one) === stemOf(other)
+}

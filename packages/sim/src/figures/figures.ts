@@ -1,0 +1,165 @@
+/** The figures of a run, from its history and its trace. Simulated time has network and disks in it, but no CPU. */
+import type { Fact, Milliseconds } from '@lockstep/process'
+import type { Run } from '../execution.ts'
+import { faultReport } from '../faults/report.ts'
+import type { Lab } from '../lab/lab.ts'
+import { longestOutage, type Outage } from './outage.ts'
+import { type OperationFigures, operationFigures, type Sample, samplesOf } from './samples.ts'
+
+/** How often something happened in the measured period. */
+export interface Cost {
+  readonly count: number
+  /** For each operation that was answered in that period; `null` if none was. */
+  readonly perOperation: number | null
+}
+
+/** The operations that ended in one interval of a run. */
+export interface Interval extends OperationFigures {
+  readonly fromMs: Milliseconds
+  readonly answersPerSecond: number
+}
+
+/** A fault that took effect. `toMs` is `null` if it never ended. */
+export interface FaultSpan {
+  readonly fromMs: Milliseconds
+  readonly toMs: Milliseconds | null
+  readonly fact: Fact
+}
+
+/** What a run's clients saw, and what it cost. The final reads are no part of it. */
+export interface Figures {
+  /** The measured period: that of the load, or else from the first request to the last response. */
+  readonly fromMs: Milliseconds
+  readonly toMs: Milliseconds
+  readonly total: OperationFigures
+  /** By the name of the operation, such as `put`. */
+  readonly operations: Readonly<Record<string, OperationFigures>>
+  readonly answersPerSecond: number
+  readonly longestOutage: Outage | null
+  /** How often another election was won after the run's first; `null` in a lab without leaders. */
+  readonly leaderChanges: number | null
+  /** Heartbeats and the clients' own messages are included. */
+  readonly messages: Cost & { readonly types: Readonly<Record<string, Cost>> }
+  readonly syncs: Cost
+  readonly intervalMs: Milliseconds
+  readonly intervals: readonly Interval[]
+  readonly faults: readonly FaultSpan[]
+}
+
+const intervalsMax = 60
+
+/** Computes the figures of a run whose trace has kept its rows. */
+export function figuresOf<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  run: Run<Config, Op, Value>,
+): Figures {
+  const samples = samplesOf(lab, run)
+  const [from, to] = periodOf(run, samples)
+  const answered = samples.filter((one) => one.outcome === 'answered' && one.end <= to).length
+  const cost = (count: number): Cost => ({
+    count,
+    perOperation: answered === 0 ? null : rounded(count / answered),
+  })
+  const { types, syncs, elections } = countEvents(run, from, to, lab.form?.leaderMark)
+  const messages = [...types.values()].reduce((sum, count) => sum + count, 0)
+  const names = [...new Set(samples.map(({ name }) => name))].sort()
+  return {
+    fromMs: from / 1000,
+    toMs: to / 1000,
+    total: operationFigures(samples),
+    operations: Object.fromEntries(
+      names.map((name) => [name, operationFigures(samples.filter((one) => one.name === name))]),
+    ),
+    answersPerSecond: perSecond(answered, to - from),
+    longestOutage: longestOutage(samples, to),
+    leaderChanges: lab.form?.leaderMark === undefined ? null : Math.max(0, elections - 1),
+    messages: {
+      ...cost(messages),
+      types: Object.fromEntries(
+        [...types].sort(([, a], [, b]) => b - a).map(([type, count]) => [type, cost(count)]),
+      ),
+    },
+    syncs: cost(syncs),
+    ...intervalsOf(samples, from, to),
+    faults: (run.faults ?? [])
+      .filter(({ hasEffect, refusal }) => hasEffect && refusal === undefined)
+      .map(({ at, end, fault }) => ({
+        fromMs: at / 1000,
+        toMs: end === undefined ? null : end.at / 1000,
+        fact: faultReport(fault),
+      })),
+  }
+}
+
+function periodOf(
+  { scenario: { load, healMs } }: Run<unknown>,
+  samples: readonly Sample[],
+): readonly [from: number, to: number] {
+  let from = load === undefined ? (samples[0]?.start ?? 0) : load.fromMs * 1000
+  let to = load === undefined ? from : healMs * 1000
+  for (const { start, end, isOfLoad } of samples) {
+    if (isOfLoad) continue
+    from = Math.min(from, start)
+    to = Math.max(to, end)
+  }
+  return samples.length === 0 && load === undefined ? [0, healMs * 1000] : [from, to]
+}
+
+/** Messages by type and syncs within the period, and the elections that were won until its end. */
+function countEvents(
+  { trace }: Run<unknown>,
+  from: number,
+  to: number,
+  leaderMark: string | undefined,
+): { types: ReadonlyMap<string, number>; syncs: number; elections: number } {
+  const types = new Map<string, number>()
+  let syncs = 0
+  let elections = 0
+  for (const { at, kind, name, node, peer } of trace.events()) {
+    if (at > to) break
+    if (kind === 'mark' && name === leaderMark) elections++
+    if (at < from) continue
+    if (kind === 'sync') syncs++
+    else if (kind === 'send' && node !== peer) types.set(name, (types.get(name) ?? 0) + 1)
+  }
+  return { types, syncs, elections }
+}
+
+function intervalsOf(
+  samples: readonly Sample[],
+  from: number,
+  to: number,
+): Pick<Figures, 'intervalMs' | 'intervals'> {
+  const intervalMs = roundStep((to - from) / 1000 / intervalsMax)
+  const width = intervalMs * 1000
+  const groups = Array.from(
+    { length: Math.max(1, Math.ceil((to - from) / width)) },
+    (): Sample[] => [],
+  )
+  for (const sample of samples) {
+    const index = Math.min(groups.length - 1, Math.floor((sample.end - from) / width))
+    if (sample.end <= to) groups[index]?.push(sample)
+  }
+  const intervals = groups.map((group, index) => {
+    const figures = operationFigures(group)
+    const fromMs = (from + index * width) / 1000
+    return { fromMs, answersPerSecond: perSecond(figures.answered, width), ...figures }
+  })
+  return { intervalMs, intervals }
+}
+
+/** The smallest of 1, 2, 5, 10, 20 and so on that is not below a number. */
+function roundStep(least: number): number {
+  for (let power = 1; ; power *= 10) {
+    const step = [power, 2 * power, 5 * power].find((one) => one >= least)
+    if (step !== undefined) return step
+  }
+}
+
+function perSecond(count: number, microseconds: number): number {
+  return microseconds === 0 ? 0 : rounded((count * 1e6) / microseconds)
+}
+
+function rounded(value: number): number {
+  return Math.round(value * 1000) / 1000
+}

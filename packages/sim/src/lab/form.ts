@@ -1,0 +1,57 @@
+import type { NodeId } from '@lockstep/process'
+import type { Scenario } from '../scenario.ts'
+
+/** The value of a setting. `null` leaves an optional one out. */
+export type SettingValue = number | boolean | string | null
+
+/** A setting that the form offers first. Its limits and choices come from the lab's schema. */
+export interface SettingDeclaration<Config = object> {
+  /** A key of the lab's config, `nodes`, `load.NAME` for a parameter of the mix, or a new name with `factors`. */
+  readonly name: string
+  /** A few English words. `setting.NAME` in the lab's `translations` has other languages. */
+  readonly label: string
+  /** Whether it sizes or chooses a group of servers. */
+  readonly isServers?: boolean
+  /** For one number that stands for several keys of the config: each is set to it, times its factor. */
+  readonly factors?: Readonly<Record<string, number>>
+  /** The values over which it is varied by default. */
+  readonly values?: readonly number[]
+  /** Limits that are narrower than the schema's. */
+  readonly limits?: readonly [min: number, max: number]
+  /** Whether it has an effect under these settings. Otherwise it is hidden, and cannot be set. */
+  applies?(config: Config): boolean
+}
+
+/** The inputs for drawing one operation of a load. */
+export interface LoadTurn {
+  /** Its index among all operations, from 0. */
+  readonly index: number
+  readonly nodes: readonly NodeId[]
+  /** The load's mix, with all defaults. */
+  readonly mix: Readonly<Record<string, number>>
+  /** Numbers in [0, 1) by label, drawn from the seed. */
+  readonly draw: (label: string) => number
+}
+
+/** What a lab declares for experiments of the user's own. Everything has a default. */
+export interface Form<Config = object, Op = unknown, Value = unknown> {
+  /** A short name of the system, such as 'Raft', which `system.LAB` translates. The lab's title by default. */
+  readonly name?: string
+  /** How the new experiment differs from the common one. */
+  readonly blank?: Partial<Scenario<Config, Op>>
+  readonly settings?: readonly SettingDeclaration<Config>[]
+  /** A load that is plainer than the swarm's workload. By default the lab's `generate` and `knobs` serve. */
+  readonly load?: {
+    /** Its parameters, with their defaults. */
+    readonly mix: Readonly<Record<string, number>>
+    operation(turn: LoadTurn): Op
+  }
+  /** The name under which the figures count an operation. Its `type` by default. */
+  nameOf?(op: Op): string
+  /** Whether a response says that the operation was not done, such as a rollback. It then counts as failed. */
+  isRejection?(value: Value): boolean
+  /** The mark of a new leader, by which the figures count the changes of leader. */
+  readonly leaderMark?: string
+  /** The labs that can take the same nodes, load and faults, for a comparison. */
+  readonly peers?: readonly string[]
+}

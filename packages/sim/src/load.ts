@@ -1,0 +1,138 @@
+/** Plans the clients of a load, and decides when each begins its next operation. */
+import { type Milliseconds, type NodeId, worded } from '@lockstep/process'
+import type { Draw, Lab } from './lab/lab.ts'
+import type { Client, PlannedOperation, Server } from './lab/participant.ts'
+import type { Load, ResolvedScenario } from './scenario.ts'
+import { ScenarioError } from './scenario-error.ts'
+import { seededDraw } from './write-out.ts'
+
+/** The most operations of a workload or a load. */
+export const operationsMax = 100_000
+
+/** The parameters of a lab's loads, with their defaults. */
+export function mixOf<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+): Readonly<Record<string, number>> {
+  return lab.form?.load?.mix ?? lab.knobs
+}
+
+/** The clients of a scenario's load. Their numbers follow those of its script. Throws a `ScenarioError`. */
+export function loadClients<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  scenario: ResolvedScenario<Config, Op>,
+  servers: readonly Server[],
+): readonly Client<Op>[] {
+  const { load, healMs, work, seed } = scenario
+  if (load === undefined) return []
+  checkLoad(load, healMs)
+  const seeded = seededDraw(seed)
+  const draw: Draw = (label) => seeded(`load/${label}`)
+  const times = plannedTimes(load, healMs, draw)
+  const nodes = servers.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
+  const operations = operationsOf(lab, { ...scenario, load }, nodes, times.length, draw)
+  const planned = Array.from({ length: load.clients }, (): PlannedOperation<Op>[] => [])
+  for (const [index, op] of operations.slice(0, times.length).entries()) {
+    planned[index % load.clients]?.push([times[index] as number, op])
+  }
+  const first = work.script.reduce((next, [client]) => Math.max(next, client + 1), 0) + 1
+  const loop = load.perSecond === undefined ? 'closed' : 'open'
+  return planned.map((own, index) => ({
+    id: `c${first + index}`,
+    is: 'client',
+    operations: own,
+    loop,
+  }))
+}
+
+function checkLoad({ clients, fromMs, thinkMs, perSecond }: Load, healMs: Milliseconds): void {
+  if ((thinkMs === undefined) === (perSecond === undefined)) {
+    const expected = worded('scenario.loop', 'either thinkMs or perSecond')
+    throw new ScenarioError('load', expected, { thinkMs, perSecond })
+  }
+  if (fromMs >= healMs) {
+    const expected = worded('scenario.before-heal', 'a time before healMs ({ms})', { ms: healMs })
+    throw new ScenarioError('load.fromMs', expected, fromMs)
+  }
+  const perMs = perSecond === undefined ? clients / (thinkMs ?? 1) : perSecond / 1000
+  const operations = Math.round(perMs * (healMs - fromMs))
+  if (!(operations <= operationsMax)) {
+    const expected = worded('scenario.load-size', 'a load that plans at most {n} operations', {
+      n: operationsMax,
+    })
+    throw new ScenarioError('load', expected, operations)
+  }
+}
+
+/** The times of all operations. Operation `i` belongs to client `i % clients`. */
+function plannedTimes(load: Load, untilMs: Milliseconds, draw: Draw): readonly Milliseconds[] {
+  const { clients, fromMs, thinkMs = 1, perSecond } = load
+  const times: Milliseconds[] = []
+  if (perSecond !== undefined) {
+    // Arrivals are a Poisson process. Rounding hides that engines differ in the last bit of a logarithm.
+    const gapMs = (): number => Math.round((-Math.log(1 - draw('arrival')) * 1e6) / perSecond) / 1e3
+    for (let at = fromMs + gapMs(); at < untilMs; at += gapMs()) times.push(Math.floor(at))
+    return times
+  }
+  // The pauses vary, so that the clients do not fall into step with each other or with a timer.
+  let round = Array.from({ length: clients }, () => fromMs + Math.floor(thinkMs * draw('pause')))
+  while (round.some((at) => at < untilMs)) {
+    times.push(...round)
+    round = round.map((at) => at + Math.round(thinkMs * (0.5 + draw('pause'))))
+  }
+  return times
+}
+
+function operationsOf<Config, Op, Value>(
+  lab: Lab<Config, Op, Value>,
+  { load, work, config }: ResolvedScenario<Config, Op> & { readonly load: Load },
+  nodes: readonly NodeId[],
+  count: number,
+  draw: Draw,
+): readonly Op[] {
+  const mix = { ...mixOf(lab), ...load.mix }
+  const own = lab.form?.load
+  if (own !== undefined) {
+    return Array.from({ length: count }, (_, index) => own.operation({ index, nodes, mix, draw }))
+  }
+  const { clients } = load
+  const size = { clients, operations: count, thinkMs: 0, timeoutMs: work.timeoutMs }
+  return lab.generate({ ...mix, ...size }, nodes, draw, config).script.map(([, , op]) => op)
+}
+
+/** Hands out the operations of one client of a load, each when the one before it has ended. */
+export class Loop<Op> {
+  /** The requests of an open loop that were never sent. */
+  readonly unsent: PlannedOperation<Op>[] = []
+  readonly #client: Client<Op>
+  readonly #untilMs: Milliseconds
+  readonly #timeoutMs: Milliseconds
+  #taken = 0
+
+  constructor(client: Client<Op>, untilMs: Milliseconds, timeoutMs: Milliseconds) {
+    this.#client = client
+    this.#untilMs = untilMs
+    this.#timeoutMs = timeoutMs
+  }
+
+  /** The next operation and the time at which it is due; `undefined` when the load is over. */
+  next(nowMs: Milliseconds): PlannedOperation<Op> | undefined {
+    const { operations, loop } = this.#client
+    for (;;) {
+      const before = operations[this.#taken - 1]
+      const planned = operations[this.#taken++]
+      if (planned === undefined) return undefined
+      const [atMs, op] = planned
+      if (loop === 'closed') {
+        const dueMs = before === undefined ? Math.max(atMs, nowMs) : nowMs + atMs - before[0]
+        return dueMs < this.#untilMs ? [dueMs, op] : undefined
+      }
+      if (nowMs < atMs + this.#timeoutMs) return planned
+      this.unsent.push(planned)
+    }
+  }
+
+  /** The arrivals that an open loop has not handed out yet. */
+  get waiting(): readonly PlannedOperation<Op>[] {
+    return this.#client.loop === 'open' ? this.#client.operations.slice(this.#taken) : []
+  }
+}

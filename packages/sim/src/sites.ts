@@ -1,0 +1,79 @@
+import { type NodeId, worded } from '@lockstep/process'
+import type { Scenario, SiteLink } from './scenario.ts'
+import { oneOf, ScenarioError } from './scenario-error.ts'
+
+type Placement = Pick<Scenario, 'sites' | 'links'>
+
+const sitePrefix = 'site:'
+
+/** The name by which a fault hits a whole site. */
+export function siteTarget(site: string): string {
+  return sitePrefix + site
+}
+
+/** The site that a fault's target names, if it names one. */
+export function siteNamedBy(target: string): string | undefined {
+  return target.startsWith(sitePrefix) ? target.slice(sitePrefix.length) : undefined
+}
+
+/** Where the participants of a scenario are. */
+export class Sites {
+  readonly #first: string | undefined
+  readonly #placed: ReadonlyMap<NodeId, string>
+  readonly #links: readonly SiteLink[]
+
+  constructor({ sites = {}, links = [] }: Placement) {
+    this.#first = Object.keys(sites)[0]
+    this.#placed = new Map(
+      Object.entries(sites).flatMap(([site, ids]) => ids.map((id) => [id, site] as const)),
+    )
+    this.#links = links
+  }
+
+  /** A participant's site; `undefined` if the scenario has none. */
+  of(id: NodeId): string | undefined {
+    return this.#placed.get(id) ?? this.#first
+  }
+
+  /** The link between the sites of two participants, if the scenario gives one. */
+  linkOf(one: NodeId, other: NodeId): SiteLink | undefined {
+    const [a, b] = [this.of(one), this.of(other)]
+    return this.#links.find((link) => connects(link, a, b))
+  }
+}
+
+/** Whether a link is the one between two sites. */
+export function connects(
+  { between: [a, b] }: SiteLink,
+  one: string | undefined,
+  other: string | undefined,
+): boolean {
+  return (a === one && b === other) || (a === other && b === one)
+}
+
+/** Throws a `ScenarioError` for a participant at two sites, and for a link that is repeated or leads nowhere. */
+export function checkSites({ sites = {}, links = [] }: Placement): void {
+  const placed = new Set<NodeId>()
+  for (const [site, ids] of Object.entries(sites)) {
+    for (const [index, id] of ids.entries()) {
+      if (placed.has(id)) {
+        const expected = worded('scenario.placed-once', 'a participant that has no site yet')
+        throw new ScenarioError(`sites.${site}[${index}]`, expected, id)
+      }
+      placed.add(id)
+    }
+  }
+  const names = Object.keys(sites)
+  for (const [index, { between }] of links.entries()) {
+    const path = `links[${index}].between`
+    const unknown = between.find((site) => !names.includes(site))
+    if (unknown !== undefined) {
+      const none = worded('scenario.site', 'the name of a site in `sites`')
+      throw new ScenarioError(path, names.length === 0 ? none : oneOf(names), unknown)
+    }
+    if (links.findIndex((other) => connects(other, ...between)) < index) {
+      const expected = worded('scenario.linked-once', 'two sites that have no link yet')
+      throw new ScenarioError(path, expected, between)
+    }
+  }
+}

@@ -1,0 +1,21 @@
+import type { Form, SettingDeclaration } from '@lockstep/sim'
+import { drawKeyOperation, keyLoadMix, keyLoadSettings } from '@lockstep/sim/internal'
+import type { LabOp, LabValue, ZabLabConfig } from './work.ts'
+
+/** The settings that the form offers first for any ensemble. */
+export const ensembleSettings: readonly SettingDeclaration[] = [
+  { name: 'observers', label: 'Observers among them', isServers: true, values: [0, 1, 2] },
+  { name: 'syncLimitMs', label: 'Sync limit', values: [60, 80, 100, 150, 200, 300, 500] },
+  { name: 'tickMs', label: 'Tick' },
+  ...keyLoadSettings,
+]
+
+/** The new experiment of ZAB. Its clients are as patient as Raft's, so that the two can be compared. */
+export const form: Form<ZabLabConfig, LabOp, LabValue> = {
+  name: 'ZAB',
+  blank: { config: { attemptTimeoutMs: 400 } },
+  settings: ensembleSettings,
+  load: { mix: keyLoadMix, operation: drawKeyOperation },
+  leaderMark: 'became leader',
+  peers: ['raft', 'zk'],
+}
