@@ -57,7 +57,7 @@ export async function wordsOf(
   const isInBook = (name: string): boolean =>
     (book.translate(name) ?? book.translate(`${name} 1`)) !== undefined
   const translations = Object.entries({ ...overview.translations, ...own.translations }).filter(
-    ([id]) => id.startsWith('lab.') || !isInBook(nameIn(id)),
+    ([id]) => /^(lab|system|setting)\./.test(id) || !isInBook(nameIn(id)),
   )
   return {
     ...overview,
@@ -68,11 +68,12 @@ export async function wordsOf(
   }
 }
 
-function cardOf({ name, title, flaws, roles, views, live }: Lab): LabCard {
+function cardOf({ name, title, flaws, roles, views, live, form }: Lab): LabCard {
   const { legend, console } = views
   return {
     name,
     title,
+    system: form?.name ?? title,
     flaws,
     roles,
     legend,
@@ -98,7 +99,7 @@ function overviewOf({
   })
   // The home page, comparisons and challenges show these names for any lab.
   const shared = Object.entries(translations).filter(([id]) =>
-    /^(lab|checker|role|epoch|timer)\./.test(id),
+    /^(lab|system|mark|checker|role|epoch|timer)\./.test(id),
   )
   return {
     experiments: Object.fromEntries(brief),

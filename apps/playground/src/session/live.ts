@@ -177,6 +177,10 @@ class LiveRun implements Run {
       case 'undo':
       case 'redo':
         throw refusal(`not-live.${request.type}`, `A live cluster cannot ${request.type} anything.`)
+      case 'edit':
+      case 'form':
+      case 'figures':
+        throw refusal('not-live.edit', 'A live cluster has no scenario to edit. Simulate it first.')
       case 'look':
         return this.#sendViews(request)
       case 'tell':

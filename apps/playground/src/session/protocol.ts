@@ -25,6 +25,7 @@ import type {
   Summary,
 } from '@lockstep/sim'
 import type { Hit } from '../search/lesson-search.ts'
+import type { ExperimentRequest, ExperimentResponse } from './experiment-protocol.ts'
 
 /**
  * The messages between the page and its session.
@@ -34,16 +35,16 @@ import type { Hit } from '../search/lesson-search.ts'
  * executes the edited scenario, and sends the rows that changed. A live cluster does it for real.
  *
  * Every request gets one response with its number. That is the `opened` or `traced` of a new run, the
- * `words`, `hits`, `found`, `swept`, `views`, `told` or `message` that it asked for, or else `done` or
- * `refused`. Over a WebSocket each message is one MessagePack frame. Over a message port it is a structured
- * clone.
+ * data that it asked for, or else `done` or `refused`. Over a WebSocket each message is one MessagePack frame.
+ * Over a message port it is a structured clone.
  */
-export const protocolVersion = 6
+export const protocolVersion = 7
 
 /** A language of the page. */
 export type Language = 'en' | 'zh'
 
 export type ToSession =
+  | ExperimentRequest
   /** Requests all lesson titles and one area's full text in a language. */
   | {
       readonly type: 'words'
@@ -80,7 +81,7 @@ export type ToSession =
       readonly settings?: object
       readonly flaws?: readonly string[]
     }
-  /** Injects a fault at a time in microseconds. A live cluster applies it immediately. */
+  /** Injects a fault at a time in microseconds. It lasts until the user ends it. A live cluster applies it at once. */
   | { readonly type: 'fault'; readonly request: number; readonly at: number; readonly fault: Fault }
   /** Runs an operation of the user's client, as typed into the console. */
   | {
@@ -91,7 +92,7 @@ export type ToSession =
     }
   /** Adds or removes a node of a live cluster. */
   | { readonly type: 'members'; readonly request: number; readonly change: MemberChange }
-  /** Undoes the user's last fault or operation. For simulations only. */
+  /** Undoes the user's last edit. For simulations only. */
   | { readonly type: 'undo'; readonly request: number }
   /** Redoes what was undone last. For simulations only. */
   | { readonly type: 'redo'; readonly request: number }
@@ -103,6 +104,7 @@ export type ToSession =
   | { readonly type: 'message'; readonly request: number; readonly row: number }
 
 export type FromSession =
+  | ExperimentResponse
   /** The first message on every connection. */
   | {
       readonly type: 'welcome'
@@ -133,6 +135,8 @@ export type FromSession =
       /** The lab's name for an epoch, such as 'term'. */
       readonly epoch: string
       readonly speech: RunVocabulary
+      /** What the scenario names and does not have. The faults of those names are skipped. */
+      readonly warning?: LocalizedMessage
       /** Why this scenario cannot run live, although its lab can. */
       readonly notLive?: string
       readonly fromRow: number
@@ -201,7 +205,7 @@ export type FromSession =
       readonly message: unknown
     }
   /**
-   * The nodes of a live cluster from a row on, in their order. Before that row those of `opened`
+   * The nodes of a cluster from a row on, in their order. Before that row those of `opened`
    * hold.
    */
   | {
@@ -309,6 +313,8 @@ export const liveNodesMax = 9
 export interface LabCard {
   readonly name: string
   readonly title: string
+  /** The short name of its system. */
+  readonly system: string
   readonly flaws: readonly Flaw[]
   /** Roles that faults can target, as in `@leader`. */
   readonly roles: readonly string[]

@@ -18,9 +18,12 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
     inSnapshot: v.exactOptional(v.boolean()),
   }),
   v.strictObject({ do: v.literal('restart'), node: id, wipe: v.exactOptional(v.boolean()) }),
-  v.strictObject({ do: v.picklist(['stop', 'pause', 'resume', 'isolate', 'silence']), node: id }),
   v.strictObject({
-    do: v.picklist(['cut', 'mend']),
+    do: v.picklist(['stop', 'pause', 'resume', 'isolate', 'silence', 'add', 'remove']),
+    node: id,
+  }),
+  v.strictObject({
+    do: v.picklist(['cut', 'mend', 'hold', 'release']),
     from: id,
     to: id,
     both: v.exactOptional(v.boolean()),
@@ -49,6 +52,32 @@ const faultSchema: v.GenericSchema<unknown, Fault> = v.variant('do', [
   v.strictObject({ do: v.literal('heal') }),
 ])
 
+const name = v.pipe(v.string(), v.maxLength(200))
+const values = v.pipe(
+  v.record(
+    name,
+    v.nullable(v.union([v.number(), v.boolean(), v.pipe(v.string(), v.maxLength(4096))])),
+  ),
+  v.maxEntries(64),
+)
+const slot = v.picklist(['compare', 'vary'])
+
+/** The session checks an edited scenario as a whole, and so the fields of its faults. */
+const edit = v.variant('do', [
+  v.strictObject({ do: v.literal('set'), values }),
+  v.strictObject({
+    do: v.literal('fault'),
+    index: v.exactOptional(index),
+    fault: v.exactOptional(v.looseObject({ at: v.number(), for: v.exactOptional(v.number()) })),
+  }),
+  v.strictObject({ do: v.literal('flaw'), name: id }),
+  v.strictObject({ do: v.literal('load'), loop: v.picklist(['closed', 'open', 'none']) }),
+  v.strictObject({ do: v.literal('add-site') }),
+  v.strictObject({ do: v.literal('remove-site'), site: name }),
+  v.strictObject({ do: v.literal('rename-site'), site: name, name }),
+  v.strictObject({ do: v.literal('place'), id, site: name }),
+])
+
 /** All requests of a page. The session itself checks the scenario, field by field. */
 const schema = v.variant('type', [
   v.strictObject({
@@ -63,6 +92,22 @@ const schema = v.variant('type', [
     query: v.pipe(v.string(), v.maxLength(queryMax)),
   }),
   v.strictObject({ type: v.literal('open'), request, scenario: v.looseObject({}) }),
+  v.strictObject({
+    type: v.literal('new'),
+    request,
+    lab: id,
+    like: v.exactOptional(v.looseObject({})),
+  }),
+  v.strictObject({ type: v.literal('edit'), request, edit }),
+  v.strictObject({ type: v.picklist(['form', 'figures']), request }),
+  v.strictObject({
+    type: v.literal('measure'),
+    request,
+    slot,
+    scenario: v.looseObject({}),
+    values: v.exactOptional(values),
+  }),
+  v.strictObject({ type: v.literal('stop-measure'), request, slot }),
   v.strictObject({ type: v.literal('search'), request, lab: id, flaw: id }),
   v.strictObject({ type: v.literal('stop-search'), request }),
   v.strictObject({

@@ -21,7 +21,8 @@ export class RowsBuilder {
     return this.#rows.at.length
   }
 
-  add(event: TraceEvent): void {
+  /** `note` is the sentence of a row that has none of its own. */
+  add(event: TraceEvent, note?: { readonly text: string; readonly fact: Fact }): void {
     const rows = this.#rows
     rows.at.push(event.at)
     rows.step.push(event.step)
@@ -35,6 +36,7 @@ export class RowsBuilder {
       rows.glyphs.push([event.row, this.#views.glyph(event.data)])
     }
     const sentence = this.#views.sentence(event)
+    if (note !== undefined) rows.sentences.push([event.row, note.text, note.fact])
     if (sentence === undefined) return
     const fact = this.#views.report?.(event)
     rows.sentences.push(fact === undefined ? [event.row, sentence] : [event.row, sentence, fact])

@@ -1,7 +1,17 @@
 import { CommandQueue } from '@lockstep/patterns/behavioral/command-queue'
 import { unreachable, type Verdict } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { type Lab, parseScenario, platformTurn, type Scenario, type Turn } from '@lockstep/sim'
+import {
+  blankScenario,
+  type Lab,
+  parseScenario,
+  platformTurn,
+  type Scenario,
+  type Turn,
+  withSettings,
+} from '@lockstep/sim'
+import { inLab } from '@lockstep/sim/internal'
+import type { MeasureSlot } from './experiment-protocol.ts'
 import { FlawSearch } from './flaw-search.ts'
 import { type Library, wordsOf } from './library.ts'
 import { protocolVersion, type ToSession } from './protocol.ts'
@@ -15,6 +25,11 @@ const hitsMax = 8
 
 /** Starts a live run of a lab. */
 export type GoLive = (lab: Lab, start: LiveStartOptions) => Promise<Run>
+
+interface LabScenario {
+  readonly lab: Lab
+  readonly scenario: Scenario
+}
 
 export interface SessionOptions {
   readonly library: Library
@@ -35,7 +50,8 @@ export class Session {
   /** The lab of the latest run, whose words translate its errors. */
   #lab: Lab | undefined
   #search: FlawSearch | undefined
-  #sweep: Sweep | undefined
+  /** The runs beside the current one: a knob's, the compared one, and those of a variation. */
+  readonly #sweeps = new Map<MeasureSlot | 'knob', Sweep>()
   /** Serializes requests, because starting or stopping a live run takes time. */
   readonly #requests = new CommandQueue()
   readonly #shutdown = new AbortController()
@@ -51,12 +67,12 @@ export class Session {
     void this.#requests.run(() => this.#orRefuse(request, this.#dispatch(request)))
   }
 
-  /** Ends the current run, the search and the sweep. */
+  /** Ends the current run, the search and the sweeps. */
   async end(): Promise<void> {
     this.#shutdown.abort()
     this.#search?.stop()
-    this.#sweep?.stop()
     await this.#requests.idle()
+    for (const sweep of this.#sweeps.values()) sweep.stop()
     await this.#endRun()
   }
 
@@ -72,7 +88,9 @@ export class Session {
   async #dispatch(request: ToSession): Promise<void> {
     switch (request.type) {
       case 'open':
-        return this.#open(request)
+        return this.#open(request, await this.#read(request.scenario))
+      case 'new':
+        return this.#open(request, await this.#blank(request))
       case 'trace':
         return this.#trace(request)
       case 'go-live':
@@ -88,10 +106,18 @@ export class Session {
       case 'sweep':
         void this.#orRefuse(request, this.#sweepThrough(request))
         return
+      case 'measure':
+        void this.#orRefuse(request, this.#measure(request))
+        return
       case 'stop-search':
-        this.#search?.stop()
+      case 'stop-measure':
+        if (request.type === 'stop-search') this.#search?.stop()
+        else this.#sweeps.get(request.slot)?.stop()
         this.#options.send({ type: 'done', request: request.request, text: 'Stopped.' })
         return
+      case 'edit':
+      case 'form':
+      case 'figures':
       case 'fault':
       case 'operate':
       case 'members':
@@ -150,9 +176,7 @@ export class Session {
     request,
     scenarios,
   }: ToSession & { readonly type: 'sweep' }): Promise<void> {
-    this.#sweep?.stop()
-    const sweep = new Sweep(this.#turn)
-    this.#sweep = sweep
+    const sweep = this.#beginSweep('knob')
     const verdicts: Verdict['is'][] = []
     for (const given of scenarios) {
       const { lab, scenario } = await this.#read(given)
@@ -161,9 +185,30 @@ export class Session {
     this.#options.send({ type: 'swept', request, verdicts })
   }
 
-  async #open(opening: ToSession & { readonly type: 'open' }): Promise<void> {
+  async #measure(asked: ToSession & { readonly type: 'measure' }): Promise<void> {
+    const { request, slot, values } = asked
+    const sweep = this.#beginSweep(slot)
+    const { lab, scenario } = await this.#read(asked.scenario)
+    const varied = values === undefined ? scenario : withSettings(lab, scenario, values)
+    this.#options.send({ type: 'measured', request, ...(await sweep.measure(lab, varied)) })
+  }
+
+  #beginSweep(slot: MeasureSlot | 'knob'): Sweep {
+    const sweep = new Sweep(this.#turn)
+    this.#sweeps.get(slot)?.stop()
+    this.#sweeps.set(slot, sweep)
+    return sweep
+  }
+
+  async #blank({ lab: name, like }: ToSession & { readonly type: 'new' }): Promise<LabScenario> {
+    const lab = await this.#labNamed(name)
+    if (like === undefined) return { lab, scenario: blankScenario(lab) }
+    const other = await this.#read(like)
+    return this.#read(inLab(other.lab, other.scenario, lab))
+  }
+
+  async #open(opening: ToSession, { lab, scenario }: LabScenario): Promise<void> {
     const { send } = this.#options
-    const { lab, scenario } = await this.#read(opening.scenario)
     const { request } = opening
     const run = new SimulatedRun({ lab, scenario, request, send, turn: this.#turn })
     await this.#endRun()
@@ -212,7 +257,7 @@ export class Session {
   }
 
   /** Validates an untrusted scenario, and loads its lab. */
-  async #read(given: Scenario): Promise<{ readonly lab: Lab; readonly scenario: Scenario }> {
+  async #read(given: Scenario): Promise<LabScenario> {
     const scenario = parseScenario(given, (await this.#options.library.load(given.lab)).labs)
     return { lab: await this.#labNamed(scenario.lab), scenario }
   }

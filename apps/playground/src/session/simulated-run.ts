@@ -1,8 +1,10 @@
 import { CommandHistory, type CommandResult } from '@lockstep/patterns/behavioral/command'
-import { type Fault, type NodeId, unreachable } from '@lockstep/process'
+import { type Milliseconds, unreachable } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import { type Lab, type Participant, type Scenario, type Turn, writeOut } from '@lockstep/sim'
-import { withFault, withOperation } from './edits.ts'
+import { checkEdit, withOperation } from '@lockstep/sim/internal'
+import { edited } from './edits.ts'
+import { figuresCard, formCard } from './experiment-cards.ts'
 import { Inspector } from './inspector.ts'
 import { parseLine, type Run, type RunRequest, type Send } from './run.ts'
 import { Simulation } from './simulation.ts'
@@ -15,7 +17,7 @@ export interface SimulatedRunOptions {
   readonly turn: Turn
 }
 
-/** An editable simulation. The user's faults and operations are added to the scenario, which is then rerun. */
+/** An editable simulation. The user's changes are made to the scenario, which is then rerun. */
 export class SimulatedRun implements Run {
   readonly #lab: Lab
   readonly #send: Send
@@ -42,13 +44,24 @@ export class SimulatedRun implements Run {
 
   async handle(request: RunRequest): Promise<void> {
     switch (request.type) {
-      case 'fault':
-        this.#checkParticipants(request.fault)
-        return this.#edit(request, withFault(this.#lab, this.#scenario, request.at, request.fault))
+      case 'edit':
+        return this.#edit(request, edited(this.#lab, this.#scenario, request.edit))
+      case 'fault': {
+        const fault = { ...request.fault, at: justAfter(request.at), lasts: true }
+        return this.#edit(request, edited(this.#lab, this.#scenario, { do: 'fault', fault }))
+      }
+      case 'form':
+        return this.#send({
+          type: 'form',
+          request: request.request,
+          form: formCard(this.#lab, this.#scenario),
+        })
+      case 'figures':
+        return this.#sendFigures(request)
       case 'operate': {
         const nodes = this.#participants.flatMap(({ is, id }) => (is === 'node' ? [id] : []))
         const op = parseLine(this.#lab, request.line, nodes)
-        return this.#edit(request, withOperation(this.#scenario, request.at, op))
+        return this.#edit(request, withOperation(this.#scenario, justAfter(request.at), op))
       }
       case 'undo':
       case 'redo':
@@ -56,7 +69,7 @@ export class SimulatedRun implements Run {
       case 'members':
         throw refusal(
           'not-live.members',
-          'Nodes join and leave a live cluster only. Go live first, or open the scenario with another number of nodes.',
+          "In a simulation, a change of the members is a fault: use 'add' or 'remove'.",
         )
       case 'look':
         return this.#sendViews(request)
@@ -77,9 +90,9 @@ export class SimulatedRun implements Run {
     return this.#simulation.scenario
   }
 
-  #edit({ request }: RunRequest, edited: Scenario): Promise<void> {
-    const next = this.#simulate(edited, request)
-    this.#edits.execute(edited)
+  #edit({ request }: RunRequest, scenario: Scenario): Promise<void> {
+    const next = this.#simulate(checkEdit(this.#lab, this.#scenario, scenario), request)
+    this.#edits.execute(next.scenario)
     return this.#replaceBy(next)
   }
 
@@ -113,6 +126,12 @@ export class SimulatedRun implements Run {
     this.#send({ type: 'views', request, step, nodes })
   }
 
+  #sendFigures({ request }: RunRequest): void {
+    const { result } = this.#simulation
+    if (result === undefined) throw refusal('overtaken', 'A newer request replaced this one.')
+    this.#send({ type: 'figures', request, ...figuresCard(this.#lab, result) })
+  }
+
   #describeStep({ request, row }: RunRequest & { readonly type: 'tell' }): void {
     const description = this.#simulation.describeStepAt(row)
     if (description === undefined) throw refusal('no-step', 'The run has no row {row}.', { row })
@@ -130,24 +149,11 @@ export class SimulatedRun implements Run {
   get #participants(): readonly Participant[] {
     return this.#lab.processes(writeOut(this.#lab, this.#scenario))
   }
-
-  /** Refuses a fault of a participant that the scenario does not have. */
-  #checkParticipants(fault: Fault): void {
-    const ids = this.#participants.map(({ id }) => id)
-    const unknown = namedIn(fault).find((id) => !id.startsWith('@') && !ids.includes(id))
-    if (unknown === undefined) return
-    throw refusal('unknown-node.participant', 'There is no participant {id}; there are {ids}.', {
-      id: unknown,
-      ids,
-    })
-  }
 }
 
-/** The participants that a fault names. */
-function namedIn(fault: Fault): readonly NodeId[] {
-  if ('node' in fault) return [fault.node]
-  if ('from' in fault) return [fault.from, fault.to]
-  return fault.do === 'partition' ? fault.groups.flat() : []
+/** An edit at an instant (microseconds) comes right after it, so the event that the user sees stays. */
+function justAfter(at: number): Milliseconds {
+  return (Math.floor(at) + 1) / 1000
 }
 
 /** The inverse of a replacement is to put the former scenario back. */

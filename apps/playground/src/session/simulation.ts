@@ -1,30 +1,38 @@
-import type { TraceEvent } from '@lockstep/process'
+import { factOf, type NodeId, type TraceEvent, worded } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
 import {
+  checkNames,
   encodeLink,
   type Execution,
   execute,
   type Lab,
+  type ResolvedScenario,
+  type Run,
   type Scenario,
   type Trace,
   type Turn,
 } from '@lockstep/sim'
+import { membershipOf } from '@lockstep/sim/internal'
+import { FaultEvents } from './fault-events.ts'
 import { historyCards } from './history-cards.ts'
-import type { FromSession } from './protocol.ts'
+import type { FromSession, LocalizedMessage } from './protocol.ts'
 import { isSameRow, RowsBuilder } from './rows.ts'
-import { vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
+import { operatorsOf, vocabularyOf, type StepDescription, describeStep } from './vocabulary.ts'
 import { SummaryTracker } from './summary-tracker.ts'
-import { errorResponse } from './localized-message.ts'
+import { errorResponse, localizedMessage } from './localized-message.ts'
 
 const rowsPerChunk = 8_192
 const stepsPerTurn = 1_000
 /** The page slows down if it holds more rows than this. */
-const rowsMax = 1_000_000
+export const rowsMax = 1_000_000
 
 /** The part of a run that the page holds: the first `length` rows of a trace. */
 export interface SentRows {
   readonly trace: Trace
   readonly length: number
+  readonly faultEvents: FaultEvents
+  /** The scenario without the user's faults and operations. Only runs that agree in it can share rows. */
+  readonly setup: string
 }
 
 export interface SimulationOptions {
@@ -46,6 +54,13 @@ export class Simulation {
   readonly #options: SimulationOptions
   readonly #execution: Execution<Lab['config'], unknown, unknown>
   readonly #summaries: SummaryTracker
+  readonly #faultEvents: FaultEvents
+  /** The servers at the start of the run. */
+  readonly #nodes: readonly NodeId[]
+  readonly #setup: string
+  readonly #before: SentRows | undefined
+  readonly #warning: LocalizedMessage | undefined
+  #result: Run | undefined
   #rows: RowsBuilder | undefined
   /** The number of rows that were compared or sent. */
   #processedRows = 0
@@ -63,12 +78,28 @@ export class Simulation {
       turn: options.turn,
       onStep: (id, process, row) => this.#summaries.observe(id, process.view(), row),
     })
+    this.#warning = warningOf(lab, scenario)
+    this.#nodes = this.#execution.states().map(({ id }) => id)
+    this.#faultEvents = new FaultEvents(lab, this.#execution.scenario, this.#nodes)
+    this.#setup = setupOf(this.#execution.scenario)
+    this.#before = options.before?.setup === this.#setup ? options.before : undefined
+  }
+
+  /** The finished run; `undefined` until then. */
+  get result(): Run | undefined {
+    return this.#result
   }
 
   /** The rows that the page holds now. Until the first difference, these are rows of the previous run. */
   get sentRows(): SentRows | undefined {
     if (this.#rows === undefined) return this.#options.before
-    return { trace: this.#execution.trace, length: this.#processedRows }
+    const { trace } = this.#execution
+    return {
+      trace,
+      length: this.#processedRows,
+      faultEvents: this.#faultEvents,
+      setup: this.#setup,
+    }
   }
 
   /** Cancels the run, and responds with `done` unless `opened` was already sent. */
@@ -112,8 +143,8 @@ export class Simulation {
   /** Runs to the end, or until it is cancelled. */
   async run(): Promise<void> {
     const execution = this.#execution
-    const { turn, send, request, before } = this.#options
-    if (before === undefined) this.#open(0)
+    const { turn, send, request } = this.#options
+    if (this.#before === undefined) this.#open(0)
     for (;;) {
       const ended = await execution.advance({ steps: execution.steps + stepsPerTurn })
       await turn()
@@ -121,12 +152,7 @@ export class Simulation {
       this.#sendNewRows()
       if (ended) return this.#finish()
       if (this.#processedRows > rowsMax) {
-        const error = refusal(
-          'too-long',
-          'The run passed {n} events and was stopped. Make it shorter: fewer operations or an earlier healMs.',
-          { n: rowsMax },
-        )
-        send(errorResponse(error, request))
+        send(errorResponse(tooLong(), request))
         return
       }
     }
@@ -135,16 +161,20 @@ export class Simulation {
   /** Compares the new rows with the previous run, and sends those that differ. */
   #sendNewRows(): void {
     const { trace } = this.#execution
-    const { before } = this.#options
+    const before = this.#before
+    const events = this.#faultEvents
+    events.follow(trace, this.#execution.faults)
     if (this.#rows === undefined && before !== undefined) {
       const common = Math.min(before.length, trace.length)
-      while (this.#processedRows < common && isSame(before.trace, trace, this.#processedRows))
-        this.#processedRows++
+      const isSame = (row: number): boolean =>
+        isSameRow(before.trace.event(row), trace.event(row)) &&
+        before.faultEvents.notes.get(row)?.text === events.notes.get(row)?.text
+      while (this.#processedRows < common && isSame(this.#processedRows)) this.#processedRows++
       if (this.#processedRows === trace.length) return
       this.#open(this.#processedRows)
     }
     for (; this.#processedRows < trace.length; this.#processedRows++) {
-      this.#rows?.add(trace.event(this.#processedRows))
+      this.#rows?.add(trace.event(this.#processedRows), events.notes.get(this.#processedRows))
       if (this.#rows?.length === rowsPerChunk) this.#flush()
     }
     this.#flush()
@@ -155,9 +185,14 @@ export class Simulation {
     const { lab, request, scenario, send } = this.#options
     this.#fromRow = fromRow
     this.#rows = new RowsBuilder(lab.views, fromRow)
-    const { clients } = this.#execution
-    const nodes = this.#execution.states().map(({ id }) => id)
-    const notLive = lab.live?.refuses?.(this.#execution.scenario.config)
+    const clients = [
+      ...new Set([...this.#execution.clients, ...operatorsOf(this.#execution.scenario)]),
+    ]
+    const resolved = this.#execution.scenario
+    const nodes = this.#nodes
+    const notLive = lab.live?.refuses?.(resolved.config)
+    const added = resolved.faults.flatMap((fault) => (fault.do === 'add' ? [fault.node] : []))
+    const next = membershipOf(lab, resolved.config)?.next([...nodes, ...added])
     send({
       type: 'opened',
       request,
@@ -167,7 +202,9 @@ export class Simulation {
       nodes,
       clients,
       epoch: lab.views.legend.epoch,
-      speech: vocabularyOf(lab, this.#execution.scenario, [...nodes, ...clients]),
+      speech: vocabularyOf(lab, resolved),
+      ...(next !== undefined && { next }),
+      ...(this.#warning && { warning: this.#warning }),
       ...(notLive !== undefined && { notLive }),
       fromRow,
     })
@@ -180,12 +217,15 @@ export class Simulation {
     if (rows.length > 0) send({ type: 'rows', rows: rows.take() })
     const changes = this.#summaries.take(this.#fromRow)
     if (changes.length > 0) send({ type: 'summaries', fromRow: this.#fromRow, changes })
+    for (const change of this.#faultEvents.takeNodeChanges())
+      if (change.row >= this.#fromRow) send({ type: 'nodes', ...change })
   }
 
   #finish(): void {
     const { lab, send } = this.#options
     if (this.#rows === undefined) this.#open(this.#processedRows)
     const run = this.#execution.finish()
+    this.#result = run
     send({ type: 'history', operations: historyCards(run.history, lab.views) })
     send({
       type: 'judged',
@@ -199,6 +239,26 @@ export class Simulation {
   }
 }
 
-function isSame(one: Trace, two: Trace, row: number): boolean {
-  return isSameRow(one.event(row), two.event(row))
+export function tooLong(): Error {
+  return refusal(
+    'too-long',
+    'The run passed {n} events and was stopped. Make it shorter: fewer operations or an earlier healMs.',
+    { n: rowsMax },
+  )
+}
+
+function setupOf({ faults: _f, hand: _h, finalReadsMs: _r, ...setup }: ResolvedScenario): string {
+  return JSON.stringify(setup)
+}
+
+/** Throws a `ScenarioError` for a name that the scenario cannot have, and warns of one that it merely lacks. */
+function warningOf(lab: Lab, scenario: Scenario): LocalizedMessage | undefined {
+  const [absent] = checkNames(lab, scenario)
+  if (absent === undefined) return undefined
+  const fact = worded(
+    'absent-name',
+    'This scenario names a participant that does not exist, so its faults are skipped. {problem}',
+    { problem: factOf(absent) ?? absent.message },
+  )
+  return localizedMessage(fact.text, fact, lab.words.zh)
 }

@@ -1,12 +1,23 @@
 import type { Verdict } from '@lockstep/process'
 import { refusal } from '@lockstep/process/internal'
-import { execute, type Lab, type Scenario, type Turn } from '@lockstep/sim'
+import {
+  execute,
+  type ExecutionOptions,
+  figuresOf,
+  type Lab,
+  type Run,
+  type Scenario,
+  settingsOf,
+  type Turn,
+} from '@lockstep/sim'
+import type { Measurement } from './experiment-protocol.ts'
+import { rowsMax, tooLong } from './simulation.ts'
 
 const stepsPerTurn = 2_000
-/** Bounds each run, so that a sweep cannot tie up the session. Longer runs count as unknown. */
+/** Bounds each run of a knob, so that its strip cannot tie up the session. Longer runs count as unknown. */
 const stepsMax = 100_000
 
-/** Runs variants of a scenario for their verdicts alone: one for each cell of a knob's strip. */
+/** Runs scenarios that the page does not show: the cells of a knob's strip, or the points of a variation. */
 export class Sweep {
   readonly #turn: Turn
   #isStopped = false
@@ -22,17 +33,29 @@ export class Sweep {
 
   /** Rejects with a `Refusal` if it was stopped. */
   async verdictOf(lab: Lab, scenario: Scenario): Promise<Verdict['is']> {
+    const keeping = { rows: 'none', hash: 'none' } as const
+    return (await this.#run(lab, scenario, { keeping, stepsMax })).verdict.is
+  }
+
+  /** Rejects with a `Refusal` if it was stopped, or is too long for the page, which may be asked to open it. */
+  async measure(lab: Lab, scenario: Scenario): Promise<Measurement> {
+    const run = await this.#run(lab, scenario, { keeping: { hash: 'none' }, rowsMax })
+    if (run.trace.length >= rowsMax) throw tooLong()
+    return {
+      verdict: run.verdict,
+      figures: figuresOf(lab, run),
+      settings: settingsOf(lab, scenario),
+    }
+  }
+
+  async #run(lab: Lab, scenario: Scenario, options: ExecutionOptions): Promise<Run> {
     const turn = this.#turn
-    const execution = execute(lab, scenario, {
-      keeping: { rows: 'none', hash: 'none' },
-      stepsMax,
-      turn,
-    })
+    const execution = execute(lab, scenario, { ...options, turn })
     for (let hasEnded = false; !hasEnded; ) {
       await turn()
       if (this.#isStopped) throw refusal('overtaken', 'A newer request replaced this one.')
       hasEnded = await execution.advance({ steps: execution.steps + stepsPerTurn })
     }
-    return execution.finish().verdict.is
+    return execution.finish()
   }
 }

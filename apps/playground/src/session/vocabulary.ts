@@ -6,6 +6,7 @@ import {
   type Lab,
   type ResolvedScenario,
 } from '@lockstep/sim'
+import { operatorId } from '@lockstep/sim/internal'
 import type { FromSession, RunVocabulary } from './protocol.ts'
 
 /** A step's description, as English text and as facts. */
@@ -16,10 +17,11 @@ export type StepDescription = Pick<
 
 /** The display names and templates with which the page formats a run's facts. Missing Chinese falls back to English. */
 export function vocabularyOf(
-  { views, words }: Lab,
+  lab: Lab,
   scenario: ResolvedScenario,
-  participants: readonly NodeId[],
+  participants: readonly NodeId[] = participantsOf(lab, scenario),
 ): RunVocabulary {
+  const { views, words } = lab
   const en = words.en.sentences ?? {}
   // A lab with a phrasebook may translate the checkers' English in its own way.
   const common = !words.zh?.phrases?.length && commonTranslationsZh
@@ -30,6 +32,15 @@ export function vocabularyOf(
     }),
     sentences: { en, zh: { ...commonSentencesZh, ...common, ...en, ...words.zh?.sentences } },
   }
+}
+
+function participantsOf(lab: Lab, scenario: ResolvedScenario): readonly NodeId[] {
+  return [...lab.processes(scenario).map(({ id }) => id), ...operatorsOf(scenario)]
+}
+
+/** The client that changes the members, if the scenario does so. It joins the run with the first change. */
+export function operatorsOf({ faults }: ResolvedScenario): readonly NodeId[] {
+  return faults.some((fault) => fault.do === 'add' || fault.do === 'remove') ? [operatorId] : []
 }
 
 /** Describes a step in English, and as facts if the lab reports them. `events` are its rows, with their data. */

@@ -60,7 +60,11 @@ export function namesIn(fault: Fault): readonly string[] {
   return names
 }
 
-function withNames<Given extends Fault>(fault: Given, change: (name: string) => string): Given {
+/** The fault with other names for its targets. */
+export function withNames<Given extends Fault>(
+  fault: Given,
+  change: (name: string) => string,
+): Given {
   return {
     ...fault,
     ...('node' in fault && { node: change(fault.node) }),

@@ -121,6 +121,9 @@ export class Recording {
       case 'searching':
       case 'found':
       case 'swept':
+      case 'form':
+      case 'figures':
+      case 'measured':
       case 'hits':
       case 'told':
       case 'message':

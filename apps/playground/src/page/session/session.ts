@@ -58,6 +58,9 @@ const runMessages: ReadonlySet<FromSession['type']> = new Set([
 
 /** The requests that apply to the session's current run. */
 const runRequests: ReadonlySet<ToSession['type']> = new Set<RunRequest['type']>([
+  'edit',
+  'form',
+  'figures',
   'fault',
   'operate',
   'members',

@@ -1,0 +1,88 @@
+/** The part of the session protocol that serves experiments of the user's own. */
+import type { Fact, Milliseconds, NodeId, TimedFault, Verdict } from '@lockstep/process'
+import type { Figures, Label, Scenario, Setting, SettingValue } from '@lockstep/sim'
+
+/** A change of the current scenario. Every one can be undone. */
+export type Edit =
+  | { readonly do: 'set'; readonly values: Readonly<Record<string, SettingValue>> }
+  /** The fault at `index` goes, and `fault` comes. So it adds, changes or removes one. */
+  | { readonly do: 'fault'; readonly index?: number; readonly fault?: TimedFault }
+  /** Breaks a rule, or repairs it if it is broken. */
+  | { readonly do: 'flaw'; readonly name: string }
+  | { readonly do: 'load'; readonly loop: 'closed' | 'open' | 'none' }
+  | { readonly do: 'add-site' }
+  | { readonly do: 'remove-site'; readonly site: string }
+  | { readonly do: 'rename-site'; readonly site: string; readonly name: string }
+  | { readonly do: 'place'; readonly id: NodeId; readonly site: string }
+
+/** What a run beside the current one is for. A newer run for the same purpose ends it. */
+export type MeasureSlot = 'compare' | 'vary'
+
+export type ExperimentRequest =
+  /** Opens a lab's new experiment, or with `like` another lab's experiment in this one. */
+  | {
+      readonly type: 'new'
+      readonly request: number
+      readonly lab: string
+      readonly like?: Scenario
+    }
+  | { readonly type: 'edit'; readonly request: number; readonly edit: Edit }
+  /** Requests the form of the current scenario. */
+  | { readonly type: 'form'; readonly request: number }
+  /** Requests the figures of the current run, once it is judged. */
+  | { readonly type: 'figures'; readonly request: number }
+  /** Runs a scenario for its figures, with other values of some settings. The current run stays. */
+  | {
+      readonly type: 'measure'
+      readonly request: number
+      readonly slot: MeasureSlot
+      readonly scenario: Scenario
+      readonly values?: Readonly<Record<string, SettingValue>>
+    }
+  | { readonly type: 'stop-measure'; readonly request: number; readonly slot: MeasureSlot }
+
+export type ExperimentResponse =
+  | { readonly type: 'form'; readonly request: number; readonly form: FormCard }
+  | ({ readonly type: 'figures'; readonly request: number } & FiguresCard)
+  | ({ readonly type: 'measured'; readonly request: number } & Measurement)
+
+/** All that the user can change in a scenario. */
+export interface FormCard {
+  readonly settings: readonly Setting[]
+  /** Drawn faults are written out. */
+  readonly faults: readonly { readonly fault: TimedFault; readonly fact: Fact }[]
+  /** Those that a site can hold and a fault can hit. */
+  readonly participants: readonly {
+    readonly id: NodeId
+    readonly is: 'node' | 'service' | 'client'
+    readonly site?: string
+  }[]
+  /** How many operations the scenario lists or draws, beside its load. */
+  readonly scripted: number
+  /** The labs that can run the same experiment. */
+  readonly peers: readonly string[]
+}
+
+/** The figures of a run, and what became of its faults. */
+export interface FiguresCard {
+  readonly figures: Figures
+  readonly faults: readonly FaultOutcome[]
+}
+
+export interface FaultOutcome {
+  /** Its position in `FormCard.faults`. */
+  readonly index: number
+  /** What happened, with the participant that had the role. */
+  readonly fact: Fact
+  /** `undefined` if it was still in force when the run ended. */
+  readonly endMs?: Milliseconds
+  readonly hasEffect: boolean
+  readonly refusal?: Label
+}
+
+/** The result of a run beside the current one. */
+export interface Measurement {
+  readonly verdict: Verdict
+  readonly figures: Figures
+  readonly settings: readonly Setting[]
+}
