@@ -4,7 +4,7 @@
  */
 import { FieldTruth, Uniqueness } from '@lockstep/check'
 import type { Fact, History, Verdict } from '@lockstep/process'
-import type { Judge } from '@lockstep/sim'
+import { finalReaderId, type Judge } from '@lockstep/sim'
 import { SnowflakeLayout } from '../snowflake/layout.ts'
 import { checkPages } from './check-pages.ts'
 import type { IssuedBatch } from './messages.ts'
@@ -13,8 +13,8 @@ import type { IdOp, IdValue } from './work.ts'
 
 /** The lab's checkers, most important first. */
 export const judges: readonly Judge<IdOp, IdValue>[] = [
+  { name: 'uniqueness', judge: judgeUniqueness },
   { name: 'index pages', judge: checkPages },
-  { name: 'uniqueness', judge: (history) => checkUniqueness(responsesOf(history)) },
   { name: 'order', judge: checkOrder },
   { name: 'field truth', judge: (history) => checkFields(responsesOf(history)) },
 ]
@@ -31,6 +31,18 @@ function responsesOf(history: History<IdOp, IdValue>): readonly Response[] {
       ? [{ operation: event.id, batch: event.value }]
       : [],
   )
+}
+
+/**
+ * The first verdict is the run's headline. If the clients only insert, the run is about index pages, and that
+ * the few ids of the final reads differ is not worth saying.
+ */
+function judgeUniqueness(history: History<IdOp, IdValue>): Verdict | undefined {
+  const verdict = checkUniqueness(responsesOf(history))
+  if (verdict?.is !== 'holds') return verdict
+  const workload = history.filter(({ client }) => client.split('.')[0] !== finalReaderId)
+  const isAboutPages = responsesOf(workload).length === 0 && checkPages(history) !== undefined
+  return isAboutPages ? undefined : verdict
 }
 
 /** Ids of different kinds are compared separately, because they are for different tables. */

@@ -1,6 +1,8 @@
 import type { HistoryEvent } from '@lockstep/process'
+import { run } from '@lockstep/sim'
 import { describe, expect, it } from 'vitest'
 import { judges } from '../../src/lab/judges.ts'
+import { idLab } from '../../src/lab/lab.ts'
 import type { IssuedBatch } from '../../src/lab/messages.ts'
 import type { IdOp, IdValue } from '../../src/lab/work.ts'
 
@@ -56,6 +58,20 @@ describe('the judges of ids', () => {
     expect(judged(insert(4, 20), insert(7, 2))['index pages']).toMatchObject({ is: 'holds' })
     const scattered = judged(insert(4, 20), insert(7, 20))['index pages']
     expect(scattered).toMatchObject({ is: 'violated', operations: [1] })
+  })
+
+  it('put uniqueness first, also after an insert', () => {
+    const verdicts = Object.values(judged(insert(7, 2), next(['1', '2'])))
+    expect(verdicts.flatMap((one) => one?.fact?.say ?? [])).toEqual([
+      'unique',
+      'page-costs',
+      'ordered',
+    ])
+  })
+
+  it('put index pages first in the lesson whose clients only insert', async () => {
+    const [{ scenario }] = idLab.experiments.filter(({ id }) => id.endsWith('keys-in-an-index'))
+    expect((await run(idLab, scenario)).verdict.fact?.say).toBe('page-costs')
   })
 
   it('do not say that random UUIDs hold, of which nothing is promised', () => {
