@@ -1,4 +1,4 @@
-import type { History, Verdict } from '@lockstep/process'
+import type { Fact, History, Verdict } from '@lockstep/process'
 import { finalReaderId, type Judge } from '@lockstep/sim'
 import { anomaliesIn } from './anomalies.ts'
 import { accounts, openingBalance } from './bank.ts'
@@ -51,12 +51,19 @@ function checkAtomicity(history: TxHistory): Verdict | undefined {
   if (last === undefined) return undefined
   const sums = sumsOf(last.audit.bookings)
   const half = [...sums].find(([, sum]) => sum !== 0)
-  if (half === undefined) return verdicts.holds({ say: 'atomic', count: sums.size })
+  if (half === undefined) return verdicts.holds(atomicFact(history, sums.size))
   const [transaction, sum] = half
   const reported = reportedIn(history).find((one) => one.transaction === transaction)
   const fact = { say: sum < 0 ? 'only-debited' : 'only-credited', amount: Math.abs(sum) }
   const operations = [...(reported === undefined ? [] : [reported.operation]), last.operation]
   return verdicts.violated('atomicity', fact, operations)
+}
+
+/** A rollback is atomic too, so a run without a commit names its rollbacks. */
+function atomicFact(history: TxHistory, committed: number): Fact {
+  if (committed > 0) return { say: 'atomic', count: committed }
+  const count = reportedIn(history).filter(({ isCommitted }) => !isCommitted).length
+  return count > 0 ? { say: 'atomic-rollback', count } : { say: 'atomic-unchanged' }
 }
 
 /** A transfer reported as committed is in the banks, and one reported as rolled back is in none. */

@@ -120,6 +120,9 @@ export const sentences: Sentences = {
 
   // Verdicts.
   atomic: 'Atomic: {count} {count?transfer|transfers} committed in both banks',
+  'atomic-rollback':
+    'Atomic: {count} {count?transfer|transfers} rolled back, and left nothing in either bank',
+  'atomic-unchanged': 'Atomic: no transfer took effect in either bank',
   'only-debited': 'Not atomic: one bank was debited {amount}, and the other was never credited',
   'only-credited': 'Not atomic: one bank was credited {amount}, and the other was never debited',
   truthful: 'Truthful: clients were told the right outcome of {count} {count?transfer|transfers}',

@@ -118,6 +118,8 @@ export const sentences: Sentences = {
 
   // Verdicts.
   atomic: '满足原子性：{count} 笔转账在两家银行都已提交',
+  'atomic-rollback': '满足原子性：{count} 笔转账已回滚，在两家银行都没有生效',
+  'atomic-unchanged': '满足原子性：两家银行都没有转账生效',
   'only-debited': '违反原子性：一家银行扣款 {amount}，另一家没有入账',
   'only-credited': '违反原子性：一家银行入账 {amount}，另一家没有扣款',
   truthful: '结果真实：客户端得知了 {count} 笔转账的正确结果',
