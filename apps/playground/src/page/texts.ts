@@ -33,7 +33,10 @@ export function translate(text: string, id = ''): string {
 }
 
 /** Translates a name that is its own id, such as a role. */
-export function translateName(kind: 'role' | 'timer' | 'epoch' | 'checker', name: string): string {
+export function translateName(
+  kind: 'role' | 'timer' | 'epoch' | 'checker' | 'mark',
+  name: string,
+): string {
   return translate(name, `${kind}.${name}`)
 }
 

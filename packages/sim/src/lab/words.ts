@@ -95,8 +95,8 @@ export interface AreaWords {
   readonly sentences?: Sentences
   /**
    * Texts whose English is in the code, by id: `lab.NAME` for the title, `flaw.NAME`, `role.NAME`, `timer.NAME`,
-   * `checker.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`, and the code of
-   * any fact that has its own `text`.
+   * `checker.NAME`, `mark.NAME`, `epoch.WORD`, `shape.NAME`, `glyph.NAME`, `legend.around`, `reason.notLive`, and
+   * the code of any fact that has its own `text`.
    */
   readonly translations?: Sentences
   /** Patterns that translate finished English. New labs use `sentences` and `translations`. */

@@ -1,6 +1,6 @@
 import { createSignal, Index, type JSX, onCleanup, Show } from 'solid-js'
 import type { CampaignCard, FailureCard } from '../../session/campaign-card.ts'
-import { translate, translateMessage, translateName, texts } from '../texts.ts'
+import { translateMessage, translateName, texts } from '../texts.ts'
 
 const pollEveryMs = 2000
 
@@ -57,7 +57,9 @@ function Campaign(card: CampaignCard): JSX.Element {
           <summary>{texts.campaigns.marks(reached(), card.marks.length)}</summary>
           <ul>
             <Index each={card.marks}>
-              {(one) => <li>{texts.campaigns.mark(translate(one().mark), one().count)}</li>}
+              {(one) => (
+                <li>{texts.campaigns.mark(translateName('mark', one().mark), one().count)}</li>
+              )}
             </Index>
           </ul>
         </details>

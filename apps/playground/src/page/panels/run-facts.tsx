@@ -3,7 +3,7 @@ import { For, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
-import { texts } from '../texts.ts'
+import { texts, translateName } from '../texts.ts'
 
 /** Run statistics: size, coverage marks and trace hash. */
 export function RunFacts(): JSX.Element {
@@ -34,7 +34,7 @@ export function RunFacts(): JSX.Element {
             <For each={marks()}>
               {([name, times]) => (
                 <>
-                  <dt>{name}</dt>
+                  <dt>{translateName('mark', name)}</dt>
                   <dd>{texts.count(times)}</dd>
                 </>
               )}

@@ -73,11 +73,14 @@ export async function recordWords(
     [run.catalogue.labs, run.messages, run.told],
     (key, value: unknown) => (key === 'speech' ? undefined : value),
   )
-  const translations = Object.entries(all.translations ?? {}).filter(
-    ([id]) =>
-      english.includes(`"${nameIn(id)}"`) ||
-      (card.kind === 'traced' && english.includes(`"${id}"`)),
-  )
+  // Only the workbench names marks, and it has a session.
+  const translations = Object.entries(all.translations ?? {})
+    .filter(([id]) => !id.startsWith('mark.'))
+    .filter(
+      ([id]) =>
+        english.includes(`"${nameIn(id)}"`) ||
+        (card.kind === 'traced' && english.includes(`"${id}"`)),
+    )
   const phrases = (all.phrases ?? []).filter(([template]) =>
     template
       .split(/\{[^}]*\}/)

@@ -79,4 +79,14 @@ export const commonTranslationsZh: Sentences = {
   'ids.unique': '唯一：{sources}的 {ids}',
   'ids.repeated': '不唯一：{sources}的 {ids} 中有 {duplicates}，第一个是 {id}，由 {givers} 给出',
   'ids.times': '{name}（{times} 次）',
+
+  // A live node records these marks in every lab.
+  'mark.reached a peer': '连上对端',
+  'mark.lost a peer': '与对端失联',
+  'mark.parted from a peer': '与对端正常断开',
+  'mark.refused a link': '拒绝连接',
+  'mark.was refused a link': '连接被拒绝',
+  'mark.closed a silent link': '关闭无响应的连接',
+  'mark.had its links silenced': '连接被静默',
+  'mark.could not send a message': '无法发送消息',
 }

@@ -1,7 +1,9 @@
 import type { Sentences } from '@lockstep/sim'
+import { marks } from './marks.ts'
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.idgen': '全局唯一 ID',
   'epoch.worker': '机器号',
   'shape.circle': '拥有机器号的发号器，颜色表示机器号',

@@ -1,7 +1,9 @@
 import type { Sentences } from '@lockstep/sim'
+import { marks } from './marks.ts'
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.lock': '分布式锁',
   'epoch.token': '令牌',
   'shape.circle': '自认为持有锁的应用',

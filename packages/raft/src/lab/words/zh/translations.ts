@@ -1,6 +1,7 @@
 import type { Sentences } from '@lockstep/sim'
 import type { ChangeRefusalCode } from '../../../core/configuration.ts'
 import type { RefusalCode } from '../../../store/operation.ts'
+import { marks } from './marks.ts'
 
 /** Few runs reach a refusal, so the type demands a sentence for each code. */
 const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, string> = {
@@ -49,6 +50,7 @@ const failures: Sentences & Record<`failed.${RefusalCode | ChangeRefusalCode}`, 
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.raft': 'etcd 与 Raft：多副本键值存储',
   'epoch.term': '任期',
   'shape.circle': 'Follower',

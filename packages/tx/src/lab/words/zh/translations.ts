@@ -1,7 +1,9 @@
 import type { Sentences } from '@lockstep/sim'
+import { marks } from './marks.ts'
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.tx': '分布式事务',
   'epoch.phase': '阶段',
   'shape.circle': '协调者或 Saga 编排器，带有自己的日志',

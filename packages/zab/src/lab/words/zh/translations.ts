@@ -1,7 +1,9 @@
 import type { Sentences } from '@lockstep/sim'
+import { marks } from './marks.ts'
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.zab': 'ZAB：原子广播',
   'epoch.epoch': 'epoch',
   'shape.circle': 'Follower',
