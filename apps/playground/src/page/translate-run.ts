@@ -1,4 +1,4 @@
-import type { Fact } from '@lockstep/process'
+import type { Fact, NodeId } from '@lockstep/process'
 import { type Label, Speaker, type Summary } from '@lockstep/sim'
 import type { RunHeader, Run } from './run/run.ts'
 import { language, translate, translateName, translations } from './texts.ts'
@@ -13,6 +13,11 @@ export function speakerOf({ header }: Run): Speaker {
   }
   speakers.set(header, known)
   return known[language()]
+}
+
+/** A participant's name as the pictures show it. An operation's client, such as c1.2, is named as c1. */
+export function participantName(run: Run | undefined, id: NodeId): string {
+  return run === undefined ? id : speakerOf(run).name(run.clientOf(id))
 }
 
 /** A verdict or an event in the language of the page: from its fact, or else by a translation of its text. */

@@ -67,7 +67,7 @@ describe.skipIf(!findChromium()).each(speakers)('evidence in the language $langu
     const { page, errors } = await open('raft-stale-read')
     await opened(page)
     await page.getByTestId('show-evidence').click()
-    await pointAt(page, 'c2 get x → 1')
+    await pointAt(page, '2: get x → 1')
     const tip = await page.locator('.timeline .tooltip').textContent()
     expect(tip).toContain(says(text))
     await page.mouse.down()

@@ -5,6 +5,7 @@ import { labOf } from '../app/lab.ts'
 import type { Model } from '../app/model.ts'
 import { Dialog } from '../parts/dialog.tsx'
 import { texts } from '../texts.ts'
+import { participantName } from '../translate-run.ts'
 
 /** Chooses two sides of the network, and cuts between them. */
 export function Partition(): JSX.Element {
@@ -30,10 +31,10 @@ export function Partition(): JSX.Element {
                   <button
                     type="button"
                     class="button"
-                    aria-label={texts.partition.node(id, side)}
+                    aria-label={texts.partition.node(participantName(model.run(), id), side)}
                     onClick={() => toggle(id)}
                   >
-                    {id}
+                    {participantName(model.run(), id)}
                   </button>
                 )}
               </For>

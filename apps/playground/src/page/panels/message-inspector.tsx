@@ -1,12 +1,14 @@
 import { createMemo, createResource, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { texts } from '../texts.ts'
+import { participantName } from '../translate-run.ts'
 import { Causes } from './causes.tsx'
 import { TimeLink } from './operation-inspector.tsx'
 
 /** A message's route, fate, content and causes. */
 export function MessageInspector(props: { row: number }): JSX.Element {
   const { model } = useApp()
+  const nameOf = (id: string): string => participantName(model.run(), id)
   const flight = createMemo(() => {
     const known = model.run()?.flights.byRow.get(props.row)
     return known && { ...known }
@@ -24,7 +26,7 @@ export function MessageInspector(props: { row: number }): JSX.Element {
         <>
           <p class="lead">
             <code>{it().name}</code>
-            <span class="meta">{texts.tip.link(it().from, it().to)}</span>
+            <span class="meta">{texts.tip.link(nameOf(it().from), nameOf(it().to))}</span>
           </p>
           <dl class="facts">
             <dt>{texts.inspector.sent}</dt>

@@ -9,7 +9,7 @@ import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
 import { Causes } from './causes.tsx'
 import { outcomeOf } from './outcome.ts'
-import { translateFact } from '../translate-run.ts'
+import { participantName, translateFact } from '../translate-run.ts'
 
 /** One operation: its client, its time, how it ended, and the violations that involve it. */
 export function OperationInspector(props: { id: number }): JSX.Element {
@@ -24,7 +24,7 @@ export function OperationInspector(props: { id: number }): JSX.Element {
           </p>
           <dl class="facts">
             <dt>{texts.inspector.client}</dt>
-            <dd>{it().client}</dd>
+            <dd>{participantName(model.run(), it().client)}</dd>
             <dt>{texts.inspector.invoked}</dt>
             <dd>
               <TimeLink at={it().invokedAt} />
@@ -135,7 +135,7 @@ function OperationButton(props: { operation: OperationCard }): JSX.Element {
       }}
     >
       <code>
-        {props.operation.client} {props.operation.text}
+        {participantName(model.run(), props.operation.client)}: {props.operation.text}
       </code>
       <span>{outcomeOf(props.operation)}</span>
     </button>

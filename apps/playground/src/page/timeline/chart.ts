@@ -7,12 +7,13 @@ import { type CanvasTheme, readCanvasTheme } from '../stage/canvas-theme.ts'
 import { type Bar, barAt, barsIn } from './bars.ts'
 import { drawBars } from './draw-bars.ts'
 import { drawLines, type Line, lineAt, linesIn } from './draw-messages.ts'
-import { drawBackground } from './draw-background.ts'
-import { rowsOf, type TimelineContent, contentOf } from './lanes.ts'
+import { drawBackground, namesWidth } from './draw-background.ts'
+import { type RowLayout, rowsOf, type TimelineContent, contentOf } from './lanes.ts'
 import { drawCursor } from './draw-cursor.ts'
 import { TimeWindow } from './time-window.ts'
 
-const gutterPx = 58
+const gutterPxMin = 58
+const gutterShareMax = 0.3
 const marginPx = 16
 const liveWindow = 10_000_000
 
@@ -39,7 +40,7 @@ export class Chart {
   readonly #cache: HTMLCanvasElement = document.createElement('canvas')
   #theme: CanvasTheme = readCanvasTheme()
   #cacheKey = ''
-  #contentKey = ''
+  #contentRevision = 0
   #content: TimelineContent | undefined
   #lines: readonly Line[] = []
   #bars: readonly Bar[] = []
@@ -64,15 +65,28 @@ export class Chart {
     this.window.setEnd(input.end)
     if (input.run.header.world === 'live') this.window.showLast(liveWindow)
     this.window.follow(input.moment.at)
+    const content = this.#contentOf(input)
+    const rows = rowsOf(height, input.run.everyNode, input.messages ? content.clients : [], content)
+    const namesPx = Math.min(namesWidth(context, rows, this.#theme), width * gutterShareMax)
+    const gutterPx = Math.max(gutterPxMin, namesPx)
     const scale = this.window.place(gutterPx, width - gutterPx - marginPx)
-    this.#drawCached(input, width, height, canvas)
+    this.#drawCached(input, rows, canvas)
     context.setTransform(1, 0, 0, 1, 0, 0)
     context.drawImage(this.#cache, 0, 0)
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0)
     drawCursor(context, scale, input.moment.at, { width, height }, this.#theme)
   }
 
-  #drawCached(input: ChartInput, width: number, height: number, canvas: HTMLCanvasElement): void {
+  #contentOf({ run, revision, findings }: ChartInput): TimelineContent {
+    if (this.#content === undefined || this.#contentRevision !== revision) {
+      this.#contentRevision = revision
+      this.#content = contentOf(run, findings)
+    }
+    return this.#content
+  }
+
+  #drawCached(input: ChartInput, rows: RowLayout, canvas: HTMLCanvasElement): void {
+    const { clientWidth: width, clientHeight: height } = canvas
     const { run, revision, findings, messages, selectedRow, operation } = input
     const { scale } = this.window
     const { from, to } = scale
@@ -80,18 +94,12 @@ export class Chart {
     const key = [revision, from, to, ...size, messages, selectedRow, operation].join()
     if (key === this.#cacheKey) return
     this.#cacheKey = key
-    if (this.#contentKey !== String(revision)) {
-      this.#contentKey = String(revision)
-      this.#content = contentOf(run, findings)
-    }
-    if (this.#content === undefined) return
-    const rows = rowsOf(height, run.everyNode, messages ? this.#content.clients : [], this.#content)
     this.#cache.width = canvas.width
     this.#cache.height = canvas.height
     const context = this.#cache.getContext('2d')
     if (context === null) return
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0)
-    drawBackground(context, this.#content, scale, rows, this.#theme)
+    drawBackground(context, this.#contentOf(input), scale, rows, this.#theme)
     this.#lines = messages ? linesIn(run, scale, rows) : []
     this.#bars = messages ? barsIn(run, scale, rows, findings) : []
     context.save()

@@ -7,6 +7,7 @@ import { cutHeight, type RowLayout, type TimelineContent } from './lanes.ts'
 import { type Scale, ticks, toX } from './scale.ts'
 
 const tickSpacingPx = 110
+const namePaddingPx = 8
 
 /** Draws axis, phases, faults, lanes, marks and violations. */
 export function drawBackground(
@@ -116,7 +117,9 @@ function drawCuts(
     context.roundRect(left + 0.5, y - cutHeight / 2 + 1.5, width - 1, cutHeight - 3, 3)
     context.fill()
     context.stroke()
-    const label = texts.line.cuts(value.map(([a, b]) => `${a} → ${b}`))
+    const label = texts.line.cuts(
+      value.map(([a, b]) => `${content.nameOf(a)} → ${content.nameOf(b)}`),
+    )
     const begin = Math.max(left, scale.left)
     if (right - begin < context.measureText(label).width + 10) continue
     context.fillStyle = theme.text2
@@ -168,15 +171,27 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number, theme: C
   context.stroke()
 }
 
+/** The width that the names of the lanes need. */
+export function namesWidth(
+  context: CanvasRenderingContext2D,
+  rows: RowLayout,
+  theme: CanvasTheme,
+): number {
+  context.font = `11px ${theme.sans}`
+  const widths = rows.names.map(([name]) => context.measureText(name).width)
+  return Math.ceil(Math.max(...widths)) + 2 * namePaddingPx
+}
+
 function drawNames(
   context: CanvasRenderingContext2D,
   rows: RowLayout,
   scale: Scale,
   theme: CanvasTheme,
 ): void {
-  context.font = `11px ${theme.mono}`
+  context.font = `11px ${theme.sans}`
   context.textAlign = 'right'
   context.textBaseline = 'middle'
   context.fillStyle = theme.text2
-  for (const [name, y] of rows.names) context.fillText(name, scale.left - 10, y)
+  for (const [name, y] of rows.names)
+    context.fillText(name, scale.left - namePaddingPx, y, scale.left - 2 * namePaddingPx)
 }

@@ -4,6 +4,7 @@ import type { Finding } from '../run/findings.ts'
 import type { Run } from '../run/run.ts'
 import { roleSpans, type Role } from '../run/roles.ts'
 import { type CutSpan, cutSpans, type Span, spans } from '../run/spans.ts'
+import { participantName } from '../translate-run.ts'
 
 /** The timeline's content other than messages, computed once per change of the run. */
 export interface TimelineContent {
@@ -14,6 +15,8 @@ export interface TimelineContent {
   readonly violations: readonly number[]
   /** The clients that did something. */
   readonly clients: readonly NodeId[]
+  /** A participant's name in the page's current language. */
+  readonly nameOf: (id: NodeId) => string
 }
 
 /** Collects the timeline's content. Times are in microseconds. */
@@ -26,6 +29,7 @@ export function contentOf(run: Run, findings: readonly Finding[]): TimelineConte
     marks: run.marks.map(time),
     violations: [...run.violations, ...findings.map(({ row }) => row)].map(time),
     clients: clientsOf(run),
+    nameOf: (id) => participantName(run, id),
   }
 }
 
@@ -65,7 +69,10 @@ export function rowsOf(
   content: TimelineContent,
 ): RowLayout {
   const shared = clients.length > clientLanesMax
-  const names = [...nodes, ...(shared ? [texts.line.clients] : clients)]
+  const names = [
+    ...nodes.map(content.nameOf),
+    ...(shared ? [texts.line.clients] : clients.map(content.nameOf)),
+  ]
   const levels = Math.min(cutLevelsMax, 1 + Math.max(-1, ...content.cuts.map(({ level }) => level)))
   const cuts = axisHeight + phasesHeight
   const top = cuts + levels * cutHeight + 2

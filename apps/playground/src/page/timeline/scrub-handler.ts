@@ -4,7 +4,7 @@ import { pointerPosition, type PositionedTip } from '../stage/tooltip.tsx'
 import { outcomeOf } from '../panels/outcome.ts'
 import { texts } from '../texts.ts'
 import type { Run } from '../run/run.ts'
-import { translateFact } from '../translate-run.ts'
+import { participantName, translateFact } from '../translate-run.ts'
 import type { Bar } from './bars.ts'
 import { toTime } from './scale.ts'
 import type { TimeWindow } from './time-window.ts'
@@ -65,7 +65,10 @@ export class ScrubHandler {
     }
     const bar = this.#surface.barAt?.(x, y)
     const flight = this.#surface.lineAt?.(x, y)
-    const tip = bar === undefined ? flight && tipOf(flight) : tipOfBar(bar, this.#model.run())
+    const tip =
+      bar === undefined
+        ? flight && tipOf(flight, this.#model.run())
+        : tipOfBar(bar, this.#model.run())
     this.#showTip(tip && { tip, at: { x, y }, width, height })
   }
 
@@ -120,14 +123,17 @@ export class ScrubHandler {
 /** The tooltip for an operation: its outcome and violations. */
 function tipOfBar({ operation, findings }: Bar, run: Run | undefined): PositionedTip['tip'] {
   return {
-    heading: `${operation.client} ${operation.text}`,
+    heading: `${participantName(run, operation.client)}: ${operation.text}`,
     lines: [outcomeOf(operation), ...findings.map((finding) => translateFact(run, finding))],
   }
 }
 
-function tipOf(flight: Flight): PositionedTip['tip'] {
+function tipOf(flight: Flight, run: Run | undefined): PositionedTip['tip'] {
   return {
     heading: flight.name,
-    lines: [texts.tip.link(flight.from, flight.to), texts.fate[flight.fate]],
+    lines: [
+      texts.tip.link(participantName(run, flight.from), participantName(run, flight.to)),
+      texts.fate[flight.fate],
+    ],
   }
 }
