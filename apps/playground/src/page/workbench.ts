@@ -1,4 +1,5 @@
 /** The lazily loaded chunk for everything that lessons and the home page do not need. */
+import './styles/workbench.css'
 import './styles/outside.css'
 import './styles/compare.css'
 import './styles/dialogs.css'

@@ -41,6 +41,7 @@ export const en = {
     share: 'Share',
     help: 'Keys and help',
     palette: 'All commands',
+    more: 'More',
     toDark: 'Use the dark look',
     toLight: 'Use the light look',
     rail: 'Experiments',

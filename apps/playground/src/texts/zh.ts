@@ -51,6 +51,7 @@ export const zh: Texts = {
     share: '分享',
     help: '按键与帮助',
     palette: '所有命令',
+    more: '更多',
     toDark: '切换到深色外观',
     toLight: '切换到浅色外观',
     rail: '实验',

@@ -2,10 +2,11 @@ import { For, type JSX } from 'solid-js'
 import type { Language } from '../../session/protocol.ts'
 import { chooseLanguage } from '../app/language.ts'
 import { useApp } from '../app/context.ts'
+import type { Notices } from '../app/notices.ts'
 import { language, texts } from '../texts.ts'
 
 /** Each language by its own name. */
-const names: readonly (readonly [Language, tag: string, name: string])[] = [
+export const languageNames: readonly (readonly [Language, tag: string, name: string])[] = [
   ['en', 'en', 'English'],
   ['zh', 'zh-Hans', '中文'],
 ]
@@ -13,18 +14,15 @@ const names: readonly (readonly [Language, tag: string, name: string])[] = [
 /** Changes the language of the page. The run stays as it is. */
 export function LanguageSwitch(): JSX.Element {
   const { notices } = useApp().model
-  const choose = (next: Language): void => {
-    chooseLanguage(next).catch(() => notices.show(texts.languages.failed, 'error'))
-  }
   return (
     <div class="languages" role="group" aria-label={texts.languages.label}>
-      <For each={names}>
+      <For each={languageNames}>
         {([next, tag, name]) => (
           <button
             type="button"
             lang={tag}
             aria-pressed={language() === next}
-            onClick={() => choose(next)}
+            onClick={() => pickLanguage(next, notices)}
           >
             {name}
           </button>
@@ -32,4 +30,9 @@ export function LanguageSwitch(): JSX.Element {
       </For>
     </div>
   )
+}
+
+/** Switches to a language, or says that it could not be loaded. */
+export function pickLanguage(next: Language, notices: Notices): void {
+  chooseLanguage(next).catch(() => notices.show(texts.languages.failed, 'error'))
 }

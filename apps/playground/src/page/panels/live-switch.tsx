@@ -1,25 +1,15 @@
 import Radio from 'lucide-solid/icons/radio'
 import { type JSX, Show } from 'solid-js'
-import { useApp } from '../app/context.ts'
+import { type App, useApp } from '../app/context.ts'
 import { labOf } from '../app/lab.ts'
 import { openExperiment } from '../app/scenarios.ts'
 import { translate, texts } from '../texts.ts'
 
 /** Switches between the simulation and OS processes. */
 export function LiveSwitch(): JSX.Element {
-  const { model, view } = useApp()
-  const header = () => model.run()?.header
-  const isLive = (): boolean => header()?.world === 'live'
-  const change = (): void => {
-    const run = header()
-    if (isLive()) void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
-    else if (run?.notLive !== undefined)
-      model.notices.show(translate(run.notLive, 'reason.notLive'))
-    else if (run !== undefined) {
-      view.setScreen('workbench')
-      void model.goLive(run.scenario)
-    }
-  }
+  const app = useApp()
+  const { model } = app
+  const isLive = (): boolean => model.run()?.header.world === 'live'
   return (
     <Show when={labOf(model)?.live}>
       <button
@@ -27,11 +17,23 @@ export function LiveSwitch(): JSX.Element {
         class="button"
         title={isLive() ? texts.rail.goSimulatedHint : texts.rail.goLiveHint}
         data-testid="go-live"
-        onClick={change}
+        onClick={() => switchWorld(app)}
       >
         <Radio size={16} />
         {isLive() ? texts.rail.goSimulated : texts.rail.goLive}
       </button>
     </Show>
   )
+}
+
+/** Goes live, or returns from a live cluster to the simulation. */
+export function switchWorld({ model, view }: App): void {
+  const run = model.run()?.header
+  if (run?.world === 'live')
+    void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
+  else if (run?.notLive !== undefined) model.notices.show(translate(run.notLive, 'reason.notLive'))
+  else if (run !== undefined) {
+    view.setScreen('workbench')
+    void model.goLive(run.scenario)
+  }
 }

@@ -11,6 +11,7 @@ import { PageButtons } from '../parts/page-buttons.tsx'
 import { texts } from '../texts.ts'
 import { LiveSwitch } from './live-switch.tsx'
 import { LanguageSwitch } from './language-switch.tsx'
+import { MoreMenu } from './more-menu.tsx'
 import { ShareMenu } from './share-menu.tsx'
 import { VerdictChip } from './verdict-chip.tsx'
 
@@ -40,7 +41,9 @@ export function TopBar(): JSX.Element {
       </div>
       <Clock />
       <div class="top-right">
-        <LiveSwitch />
+        <div class="if-roomy">
+          <LiveSwitch />
+        </div>
         <Show when={model.traced() === undefined || differs()}>
           <VerdictChip />
         </Show>
@@ -55,12 +58,19 @@ export function TopBar(): JSX.Element {
             {texts.lesson.toLesson}
           </button>
         </Show>
-        <LanguageSwitch />
+        <div class="if-roomy">
+          <LanguageSwitch />
+        </div>
         <ShareMenu />
-        <IconButton label={texts.top.palette} onClick={() => view.setDialog('palette')}>
-          <Command size={16} />
-        </IconButton>
-        <PageButtons />
+        <div class="if-roomy">
+          <IconButton label={texts.top.palette} onClick={() => view.setDialog('palette')}>
+            <Command size={16} />
+          </IconButton>
+          <PageButtons />
+        </div>
+        <div class="if-cramped">
+          <MoreMenu />
+        </div>
         <IconButton
           label={view.sideOpen() ? texts.top.hideSide : texts.top.showSide}
           pressed={view.sideOpen()}

@@ -1,0 +1,78 @@
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findChromium, Playground } from './browser.ts'
+
+const bars = ':is(.top-bar, .lesson-bar, .player-bar, .timeline-head)'
+
+/** The controls of all bars that lie off the screen, outside their bar or on another one, or are squeezed. */
+function misplacedIn(page: Page): Promise<readonly (string | null)[]> {
+  return page
+    .locator(`${bars} :is(button, a, output, input):visible`)
+    .evaluateAll((all, selector) => {
+      const isMisplaced = (one: (typeof all)[number]): boolean => {
+        const box = one.getBoundingClientRect()
+        const bar = one.closest(selector)?.getBoundingClientRect() ?? box
+        const overlaps = (other: typeof one): boolean => {
+          const its = other.getBoundingClientRect()
+          const width = Math.min(box.right, its.right) - Math.max(box.left, its.left)
+          const height = Math.min(box.bottom, its.bottom) - Math.max(box.top, its.top)
+          return other !== one && Math.min(width, height) > 4
+        }
+        const right = Math.min(bar.right, one.ownerDocument.documentElement.clientWidth)
+        const isOutside =
+          box.left < 0 || box.right > right || box.top < bar.top || box.bottom > bar.bottom
+        const isSqueezed =
+          one.tagName === 'BUTTON' &&
+          Math.max(one.scrollWidth - box.width, one.scrollHeight - box.height) > 2
+        return isOutside || isSqueezed || all.some(overlaps)
+      }
+      return all.filter(isMisplaced).map((one) => one.ariaLabel ?? one.textContent)
+    }, bars)
+}
+
+const judged = '.verdict-chip:not([data-verdict=none]) span'
+const screens = [
+  ['experiment=raft-figure-8&view=workbench&at=1000', judged],
+  ['experiment=pattern-strategy&view=workbench', '[data-testid=sequence]'],
+  ['experiment=raft-figure-8', '[data-testid=to-compare]'],
+  ['experiment=pattern-proxy', '.player-bar'],
+  ['experiment=raft-figure-8&view=compare', '.column + .column .cost'],
+  ['challenge=raft-up-to-date', '.cm-content'],
+  ['view=run', '.button.large'],
+  ['tab=map', '[data-area]'],
+] as const
+
+describe.skipIf(!findChromium())('on a phone', () => {
+  let playground: Playground
+
+  beforeAll(async () => {
+    playground = await Playground.start()
+  })
+
+  afterAll(() => playground.end())
+
+  describe.each(['en', 'zh'])('in %s', (language) => {
+    test.each(screens)('the controls of %s fit their bars', async (query, ready) => {
+      const { page } = await playground.open(`?lang=${language}&${query}`, 390)
+      await page.locator(ready).first().waitFor()
+      for (const width of [390, 360, 640, 900]) {
+        await page.setViewportSize({ width, height: 844 })
+        expect.soft(await misplacedIn(page), `${width} px`).toEqual([])
+      }
+      await page.close()
+    })
+  })
+
+  test("a menu has the workbench's other controls", async () => {
+    const { page, errors } = await playground.open('?view=workbench', 390)
+    await page.locator(judged).waitFor()
+    await page.getByTestId('more').click()
+    await page.getByRole('menuitem', { name: '中文' }).click()
+    await page.getByRole('button', { name: '更多' }).click()
+    expect(await page.getByRole('menuitem').count()).toBe(5)
+    await page.getByRole('menuitem', { name: '所有命令' }).click()
+    await page.getByRole('dialog').waitFor()
+    expect(errors).toEqual([])
+    await page.close()
+  })
+})
