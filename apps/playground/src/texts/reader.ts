@@ -87,6 +87,7 @@ export const reader = {
     hint: 'Show this run beside another one',
     kept: (flaws: readonly string[]) => `The same run with the rule kept: ${flaws.join(', ')}`,
     nothing: 'There is no run to compare this one with. Break a rule first.',
+    unedited: 'Without your edit, which affects what the two runs differ in.',
     parts: (us: number) => `The runs first differ at ${aboutMs(us)}`,
     messages: 'Messages',
     answers: 'Responses',

@@ -85,6 +85,7 @@ export const readerZh: typeof reader = {
     hint: '把这次运行与另一次并排显示',
     kept: (flaws) => `遵守规则的同一次运行：${flaws.join('、')}`,
     nothing: '没有可以比较的运行。请先破坏一条规则。',
+    unedited: '这次运行不含你的修改，因为修改涉及两次运行原有的差别。',
     parts: (us) => `两次运行从 ${aboutMs(us)}起出现差异`,
     messages: '消息',
     answers: '响应',

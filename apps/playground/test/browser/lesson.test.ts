@@ -138,6 +138,27 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
     await page.close()
   })
 
+  test('edits a run, and sees whether the compared run has the edit too', async () => {
+    const { page, errors } = await open('experiment=raft-figure-8&view=workbench')
+    const compare = async (): Promise<void> => {
+      await page.getByTestId('to-lesson').click()
+      await page.getByTestId('to-compare').click()
+    }
+    const tags = page.locator('.column .tag')
+    await page.locator('[data-flaw]:checked').waitFor()
+    await page.getByTestId('seed').fill('77')
+    await page.keyboard.press('Enter')
+    await compare()
+    await expect.poll(() => tags.count(), { timeout: 30_000 }).toBe(2)
+    await page.getByTestId('to-workbench').click()
+    await page.locator('[data-flaw]:checked').click()
+    await compare()
+    await page.getByTestId('unedited').waitFor()
+    expect(await tags.count()).toBe(1)
+    expect(errors).toEqual([])
+    await page.close()
+  })
+
   test('breaks a rule that does no harm, and is led to a run in which it does', async () => {
     const { page, errors } = await open(`experiment=${election}&view=workbench`)
     // The box shows the rules of the run, and the run must be there first.

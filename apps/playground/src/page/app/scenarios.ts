@@ -4,6 +4,7 @@ import type { OwnGuide, Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { translate, texts } from '../texts.ts'
 import { type Address, playsRecordings } from './address.ts'
+import { canonical } from './canonical.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
@@ -166,21 +167,6 @@ function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {
   return model
     .welcome()
     ?.experiments.find((card) => card.kind === 'simulated' && canonical(card.scenario) === text)
-}
-
-/** Serializes a scenario canonically: keys sorted, empty lists omitted. */
-function canonical(scenario: Scenario): string {
-  const sorted = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(sorted)
-    if (typeof value !== 'object' || value === null) return value
-    return Object.fromEntries(
-      Object.entries(value)
-        .filter(([, inner]) => inner !== undefined && !(Array.isArray(inner) && inner.length === 0))
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, inner]) => [key, sorted(inner)]),
-    )
-  }
-  return JSON.stringify(sorted(scenario))
 }
 
 /** A minimal check. The session validates the rest and reports precise errors. */
