@@ -11,6 +11,7 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import type { CampaignCard } from '../session/campaign-card.ts'
 import { removeAbandoned } from '../session/live-directory.ts'
 import type { SessionSettings } from '../session/worker-thread.ts'
+import { decodeText } from '../texts/decode.ts'
 import { SessionWorkers } from './session-workers.ts'
 import { connect } from './connection.ts'
 import { setSecurityHeaders } from './headers.ts'
@@ -120,7 +121,8 @@ function documentsOf({
 }: ServerOptions): ReadonlyMap<string, () => Promise<string>> {
   const documents = new Map<string, () => Promise<string>>()
   if (campaigns) documents.set('/campaigns', async () => JSON.stringify(await campaigns()))
-  if (runFile !== undefined) documents.set('/run', () => readFile(runFile, 'utf8'))
+  if (runFile !== undefined)
+    documents.set('/run', async () => decodeText(await readFile(runFile)) ?? '')
   return documents
 }
 

@@ -82,6 +82,11 @@ export const reader = {
     breakRule: 'Break a rule',
   },
 
+  files: {
+    unreadable: (name: string) => `${name} could not be read. Choose it again.`,
+    notUtf8: (name: string) => `${name} is not valid UTF-8. Save it as UTF-8, and open it again.`,
+  },
+
   compare: {
     title: 'Compare',
     hint: 'Show this run beside another one',

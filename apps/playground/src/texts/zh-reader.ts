@@ -80,6 +80,11 @@ export const readerZh: typeof reader = {
     breakRule: '破坏一条规则',
   },
 
+  files: {
+    unreadable: (name) => `无法读取 ${name}。请重新选择。`,
+    notUtf8: (name) => `${name} 不是 UTF-8 编码（可能是 GBK）。请另存为 UTF-8 后重新打开。`,
+  },
+
   compare: {
     title: '比较',
     hint: '把这次运行与另一次并排显示',

@@ -33,7 +33,8 @@ test.skipIf(!findChromium())(
       join(directory.path, 'run.json'),
       savedRunText(savedTest(simulation!))!,
     ]
-    await writeFile(runFile, text)
+    // Windows PowerShell writes UTF-16.
+    await writeFile(runFile, `\uFEFF${text}`, 'utf16le')
     const server = await startServer({
       host: '127.0.0.1',
       port: 0,

@@ -8,6 +8,7 @@ import { canonical } from './canonical.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
+import { readFile } from './read-file.ts'
 import { saveFile } from './save-file.ts'
 
 /**
@@ -72,9 +73,11 @@ async function openLink(
 
 /** Opens a scenario file that the user chose. */
 export async function openFile(model: Model, file: File): Promise<void> {
+  const text = await readFile(file, model.notices)
+  if (text === undefined) return
   let scenario: unknown
   try {
-    scenario = JSON.parse(await file.text())
+    scenario = JSON.parse(text)
   } catch (error) {
     model.notices.show(texts.share.unreadable(file.name, messageOf(error)), 'error')
     return

@@ -2,6 +2,7 @@ import type { PictureKind } from '@lockstep/sim'
 import { createEffect, createSignal, ErrorBoundary, type JSX, onMount, Show } from 'solid-js'
 import { readSavedRun, type SavedRun, savedRunLengthMax } from '../../challenges/saved/saved-run.ts'
 import { useApp } from '../app/context.ts'
+import { readFile } from '../app/read-file.ts'
 import { Notices } from '../panels/notices.tsx'
 import { Prose } from '../parts/prose.tsx'
 import { texts } from '../texts.ts'
@@ -14,13 +15,18 @@ import '../styles/challenge.css'
 export function SavedRunScreen(): JSX.Element {
   const { model } = useApp()
   const [saved, setSaved] = createSignal<SavedRun>()
-  const open = async (name: string, reading: Promise<string>): Promise<void> => {
-    const run = readSavedRun(await reading.catch(() => ''))
+  const open = async (name: string, reading: Promise<string | undefined>): Promise<void> => {
+    const text = await reading.catch(() => '')
+    if (text === undefined) return
+    const run = readSavedRun(text)
     if (run === undefined) model.notices.show(texts.challenge.saved.unreadable(name), 'error')
     else setSaved(run)
   }
   const pick = (file: File): Promise<void> =>
-    open(file.name, file.size > savedRunLengthMax ? Promise.resolve('') : file.text())
+    open(
+      file.name,
+      file.size > savedRunLengthMax ? Promise.resolve('') : readFile(file, model.notices),
+    )
   onMount(() => {
     if (!('run' in document.documentElement.dataset)) return
     void open(

@@ -2,6 +2,7 @@ import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { coreLessons } from '../app/course.ts'
 import { progressBytesMax, progressText, readProgress } from '../app/progress-file.ts'
+import { readFile } from '../app/read-file.ts'
 import { saveFile } from '../app/save-file.ts'
 import { download } from '../parts/download.tsx'
 import { Link } from '../parts/link.tsx'
@@ -24,7 +25,8 @@ export function Progress(): JSX.Element {
     saveFile('lockstep-progress.json', progressText(progress), 'application/json')
   }
   const load = async (file: File): Promise<void> => {
-    const text = file.size > progressBytesMax ? '' : await file.text().catch(() => '')
+    const text = file.size > progressBytesMax ? '' : await readFile(file, model.notices)
+    if (text === undefined) return
     const progress = readProgress(text)
     if (progress === undefined)
       return model.notices.show(texts.course.notProgress(file.name), 'error')
