@@ -131,14 +131,14 @@ async function optionsFrom(
 
 /** `-D` overrides the file, which overrides the JVM's variables. */
 export function settingsFrom(file: string | undefined, defined: readonly string[]): Settings {
-  const properties = propertiesOf(file === undefined ? withoutFile : textOf(file))
+  const properties = file === undefined ? propertiesOf(withoutFile) : propertiesIn(file)
   const more = defined.map((text): [string, string] => {
     const cut = text.indexOf('=')
     if (cut < 1) throw new UsageError(`Write -D${text} as name=value.`)
     return [text.slice(0, cut), text.slice(cut + 1)]
   })
   const dynamic = new Map([...properties, ...more]).get('dynamicConfigFile') || undefined
-  const members = dynamic === undefined ? [] : propertiesOf(textOf(dynamic))
+  const members = dynamic === undefined ? [] : propertiesIn(dynamic)
   const all = [...systemPropertiesOf(process.env), ...properties, ...members, ...more]
   return new Settings(all.filter(([name]) => name !== 'dynamicConfigFile'))
 }
@@ -151,6 +151,14 @@ function refuseForeignData(dataDir: string): void {
   throw new UsageError(
     `${theirs} holds the data of Apache ZooKeeper, which this server cannot read. Choose another directory.`,
   )
+}
+
+/** Comments may be in any encoding, as in ZooKeeper. A garbled setting, such as a path, is refused. */
+function propertiesIn(file: string): Map<string, string> {
+  const properties = propertiesOf(textOf(file))
+  if ([...properties].flat().some((text) => text.includes('\uFFFD')))
+    throw new UsageError(`${file} is not valid UTF-8. Save it as UTF-8.`)
+  return properties
 }
 
 function textOf(file: string): string {

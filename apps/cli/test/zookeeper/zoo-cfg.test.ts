@@ -1,3 +1,6 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { temporaryDirectory } from '@lockstep/servers'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { heapBytesOf, propertiesOf, systemPropertiesOf } from '../../src/zookeeper/properties.ts'
 import { optionsOf, Settings } from '../../src/zookeeper/zoo-cfg.ts'
@@ -108,4 +111,15 @@ test('an address may have brackets and a number a sign, as in Java', () => {
     host: '::1',
     maxClientCnxns: 60,
   })
+})
+
+test('a file in GBK is refused, unless only its comments are not ASCII', async () => {
+  const directory = await temporaryDirectory('lockstep-zoo-cfg-')
+  onTestFinished(() => directory.remove())
+  const file = join(directory.path, 'zoo.cfg')
+  const gbk = '\xca\xfd\xbe\xdd'
+  await writeFile(file, `# ${gbk}\ndataDir=data`, 'latin1')
+  expect(settingsFrom(file, []).text('dataDir')).toBe('data')
+  await writeFile(file, `dataDir=${gbk}`, 'latin1')
+  expect(() => settingsFrom(file, [])).toThrow('is not valid UTF-8')
 })
