@@ -152,6 +152,7 @@ export const en = {
     stopOff: (text: string) => `Do not stop for: ${text}`,
     tooMany: (most: number) =>
       `There can be at most ${count.format(most)} watches. Remove one first.`,
+    notInLink: 'Link copied, without the watches that are too long for it.',
     stopped: (text: string) => `Stopped: ${text}`,
     noStops: 'There is no condition to stop for. Add a watch and switch its stop on.',
     noMore: 'There is no other stop in this direction.',

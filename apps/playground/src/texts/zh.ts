@@ -159,6 +159,7 @@ export const zh: Texts = {
     stopOn: (text) => `条件成立时停下：${text}`,
     stopOff: (text) => `不再为此停下：${text}`,
     tooMany: (most) => `最多只能监视 ${count.format(most)} 个表达式。请先删除一个。`,
+    notInLink: '链接已复制，但不包含过长的监视表达式。',
     stopped: (text) => `已停下：${text}`,
     noStops: '还没有停止条件。添加一个监视，并打开它的停止开关。',
     noMore: '这个方向没有其他停止点。',

@@ -53,4 +53,25 @@ describe.skipIf(!findChromium())('a watch on the page', () => {
     expect(errors).toEqual([])
     await page.close()
   })
+
+  test("travels in the link unless it is too long, and stays out of the reader's storage", async () => {
+    const query = '?experiment=raft-election&view=workbench'
+    const { page } = await playground.open(query)
+    const [long, term] = [`'${'长'.repeat(250)}'`, 'nodes.n1.term > 0']
+    for (const text of [long, term]) {
+      await page.getByTestId('watch-input').fill(text)
+      await page.getByTestId('watch-add').click()
+    }
+    await page.getByRole('button', { name: `Stop when this becomes true: ${term}` }).click()
+    await page.waitForURL((url) => url.searchParams.get('watches')?.includes('true') === true)
+
+    const { page: reader, errors } = await playground.open(new URL(page.url()).search)
+    await reader.getByRole('button', { name: `Do not stop for: ${term}` }).waitFor()
+    expect(await reader.getByTestId('watches').locator('code').allTextContents()).toEqual([term])
+    await reader.goto(`${playground.url}${query}`)
+    await reader.getByTestId('watch-input').waitFor()
+    expect(await reader.getByTestId('watches').count()).toBe(0)
+    expect(errors).toEqual([])
+    await Promise.all([page.close(), reader.close()])
+  })
 })

@@ -35,6 +35,8 @@ export interface Address {
   readonly step: number
   /** The moment in milliseconds, if it is not that of the step. */
   readonly atMs: number | undefined
+  /** The encoded watch expressions of the workbench. */
+  readonly watches: string | undefined
 }
 
 /** The home page. */
@@ -48,6 +50,7 @@ export const homeAddress: Address = {
   link: undefined,
   step: 0,
   atMs: undefined,
+  watches: undefined,
 }
 
 /** These parameters belong to the run. All others, such as the language, stay. */
@@ -60,6 +63,7 @@ const addressParameters = [
   'view',
   'step',
   'at',
+  'watches',
 ] as const
 
 /** Parses a URL. Invalid numbers count as missing. */
@@ -82,13 +86,14 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
     link,
     step: Number.isSafeInteger(step) && step > 0 ? step - 1 : 0,
     atMs: Number.isFinite(at) && at >= 0 ? at : undefined,
+    watches: given.get('watches') ?? undefined,
   }
 }
 
 /** Writes an address into a URL. */
 export function writeAddress(
   into: URL,
-  { screen, area, tab, chapter, experiment, challenge, link, step, atMs }: Address,
+  { screen, area, tab, chapter, experiment, challenge, link, step, atMs, watches }: Address,
 ): URL {
   const url = new URL(into)
   for (const name of addressParameters) url.searchParams.delete(name)
@@ -101,5 +106,6 @@ export function writeAddress(
   else if (explicitScreens.includes(screen)) url.searchParams.set('view', screen)
   if (step > 0) url.searchParams.set('step', String(step + 1))
   if (atMs !== undefined) url.searchParams.set('at', String(atMs))
+  if (watches !== undefined) url.searchParams.set('watches', watches)
   return url
 }

@@ -31,6 +31,7 @@ function currentAddress({ model, view, guide }: App): Address {
     link: isOwn ? run.header.link : undefined,
     step: screen === 'lesson' ? guide.index() : 0,
     atMs: row < 0 || isAtStep || !isSimulated ? undefined : Math.round(at) / 1000,
+    watches: screen === 'workbench' ? model.watches.linked().text : undefined,
   }
 }
 
@@ -99,7 +100,8 @@ export async function copyLink(app: App, address = currentAddress(app)): Promise
   const { notices } = app.model
   try {
     await navigator.clipboard.writeText(url.href)
-    notices.show(texts.share.copied)
+    const isCut = address.screen === 'workbench' && !app.model.watches.linked().isWhole
+    notices.show(isCut ? texts.watches.notInLink : texts.share.copied)
   } catch {
     notices.show(texts.share.copyFailed(url.href), 'error')
   }

@@ -25,6 +25,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
     model.player.pause()
     return
   }
+  const problem = model.watches.addLinked(address.watches)
+  if (problem !== undefined) model.notices.show(problem, 'error')
   const cards = await model.cardsWith(link === undefined ? experiment : undefined)
   if (cards === undefined) return
   const card = cards.find(({ id }) => id === experiment)

@@ -21,19 +21,23 @@ export type WatchValue = { readonly value: string } | { readonly problem: string
 
 const watchesMax = 12
 const valueLengthMax = 80
+/** Web servers refuse a request line of more than about 8 KB. */
+const linkedLengthMax = 2_000
 
 /** The user's watch expressions. They persist across reloads and runs. */
 export class Watches {
   readonly all: Accessor<readonly Watch[]>
+  readonly #show: (watches: readonly Watch[]) => void
   readonly #set: (watches: readonly Watch[]) => void
 
   constructor() {
     const [stored, setStored] = createSetting('watches', '[]')
     const [all, setAll] = createSignal<readonly Watch[]>(readWatches(stored()))
     this.all = all
+    this.#show = (watches) => setAll(() => watches)
     this.#set = (watches) => {
-      setAll(() => watches)
-      setStored(JSON.stringify(watches.map(({ expression, stops }) => [expression.text, stops])))
+      this.#show(watches)
+      setStored(writeWatches(watches))
     }
   }
 
@@ -53,6 +57,28 @@ export class Watches {
     } catch (error) {
       return reasonOf(error)
     }
+  }
+
+  /** The watches that fit into a link, encoded, and whether those are all. */
+  linked(): { readonly text: string | undefined; readonly isWhole: boolean } {
+    const fitting: Watch[] = []
+    for (const watch of this.all())
+      if (fitsLink(writeWatches([...fitting, watch]))) fitting.push(watch)
+    const text = fitting.length === 0 ? undefined : writeWatches(fitting)
+    return { text, isWhole: fitting.length === this.all().length }
+  }
+
+  /**
+   * Adds the watches of a link to the user's own. They are stored only once the user changes the list, so that merely
+   * opening a link leaves no stop behind. Returns an error message if some find no room.
+   */
+  addLinked(text: string | undefined): string | undefined {
+    if (text === undefined || !fitsLink(text)) return undefined
+    const byText = new Map(
+      [...this.all(), ...readWatches(text)].map((one) => [one.expression.text, one]),
+    )
+    this.#show([...byText.values()].slice(0, watchesMax))
+    return byText.size > watchesMax ? texts.watches.tooMany(watchesMax) : undefined
   }
 
   remove(watch: Watch): void {
@@ -84,7 +110,15 @@ function reasonOf(error: unknown): string {
   return error instanceof ExpressionError ? error.message : String(error)
 }
 
-/** The stored watches. Those that cannot be read are left out. */
+function fitsLink(text: string): boolean {
+  return new URLSearchParams({ text }).toString().length <= linkedLengthMax
+}
+
+function writeWatches(watches: readonly Watch[]): string {
+  return JSON.stringify(watches.map(({ expression, stops }) => [expression.text, stops]))
+}
+
+/** The watches of the storage or of a link. Those that cannot be read are left out. */
 function readWatches(stored: string): readonly Watch[] {
   let entries: unknown
   try {
