@@ -82,6 +82,13 @@ export const reader = {
     breakRule: 'Break a rule',
   },
 
+  rules: {
+    search: 'Search the rules',
+    none: (query: string) => `No rule mentions “${query}”.`,
+    showAll: (all: number) => `Show all rules (${all})`,
+    showBroken: 'Show only broken rules',
+  },
+
   files: {
     unreadable: (name: string) => `${name} could not be read. Choose it again.`,
     notUtf8: (name: string) => `${name} is not valid UTF-8. Save it as UTF-8, and open it again.`,

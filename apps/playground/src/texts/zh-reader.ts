@@ -80,6 +80,13 @@ export const readerZh: typeof reader = {
     breakRule: '破坏一条规则',
   },
 
+  rules: {
+    search: '搜索规则',
+    none: (query) => `没有规则提到“${query}”。`,
+    showAll: (all) => `显示全部 ${all} 条规则`,
+    showBroken: '只显示已破坏的规则',
+  },
+
   files: {
     unreadable: (name) => `无法读取 ${name}。请重新选择。`,
     notUtf8: (name) => `${name} 不是 UTF-8 编码（可能是 GBK）。请另存为 UTF-8 后重新打开。`,

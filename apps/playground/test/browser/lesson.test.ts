@@ -166,6 +166,7 @@ describe.skipIf(!findChromium()).each(speakers)('a reader in the language $langu
       .getByTestId('trace-hash')
       .filter({ hasText: /^[0-9a-f]{16}$/ })
       .waitFor()
+    await page.getByLabel(texts.rules.search).fill('older term')
     await page.locator('[data-flaw="commit-older-term"]').check()
     await page.getByTestId('show-harm').click()
     await page.locator('[data-testid="verdict-chip"][data-verdict="violated"]').waitFor()

@@ -31,7 +31,7 @@ export function openLessonSearch(): void {
   document.getElementById(focusIds.lessons)?.focus()
 }
 
-/** Opens the list of safety rules in the workbench, and moves the focus there. */
+/** Opens the search for safety rules in the workbench, and moves the focus there. */
 export function openRules(view: View): void {
   view.setScreen('workbench')
   view.setRailOpen(true)

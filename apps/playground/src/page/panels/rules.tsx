@@ -1,9 +1,9 @@
 import type { Flaw } from '@lockstep/sim'
-import { For, type JSX, Show } from 'solid-js'
+import { createSignal, For, type JSX, Show } from 'solid-js'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { focusIds } from '../app/focus.ts'
-import { labOf } from '../app/lab.ts'
+import { flawsOf, labOf } from '../app/lab.ts'
 import { change, openExperiment, toggleFlaw } from '../app/scenarios.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { translate, texts } from '../texts.ts'
@@ -18,16 +18,84 @@ export function Rules(): JSX.Element {
     <Show when={flaws().length > 0}>
       <Collapsible name="rules" title={texts.rail.rules}>
         <p class="hint">{texts.rail.rulesHint}</p>
-        <ul class="rules" id={focusIds.rules} tabindex="-1" aria-label={texts.rail.rules}>
-          <For each={flaws()}>{(flaw) => <Rule flaw={flaw} />}</For>
-        </ul>
+        <RuleList flaws={flaws()} />
         <NodeCounts />
       </Collapsible>
     </Show>
   )
 }
 
-function Rule(props: { flaw: Flaw }): JSX.Element {
+/** A search field, and the rules that are broken or match it. */
+function RuleList(props: { flaws: readonly Flaw[] }): JSX.Element {
+  const { model } = useApp()
+  const [query, setQuery] = createSignal('')
+  const [showsAll, setShowsAll] = createSignal(false)
+  /** A rule that the user has just restored stays until the next search, so that it keeps the focus. */
+  const [toggled, setToggled] = createSignal<Flaw>()
+  const isSearching = (): boolean => query().trim() !== ''
+  const found = (): readonly Flaw[] => {
+    if (isSearching()) return props.flaws.filter((flaw) => matches(flaw, query()))
+    return showsAll() ? props.flaws : []
+  }
+  const shown = (): readonly Flaw[] =>
+    props.flaws.filter((flaw) => [...flawsOf(model), ...found(), toggled()].includes(flaw))
+  const find = (text: string, all: boolean): void => {
+    setQuery(text)
+    setShowsAll(all)
+    setToggled(undefined)
+  }
+  return (
+    <>
+      <input
+        id={focusIds.rules}
+        class="rule-search"
+        type="text"
+        autocomplete="off"
+        spellcheck={false}
+        value={query()}
+        placeholder={texts.rules.search}
+        aria-label={texts.rules.search}
+        onInput={(event) => find(event.currentTarget.value, false)}
+        onKeyDown={(event) => {
+          if (event.key === 'Escape') find('', false)
+          if (event.key === 'Escape') event.currentTarget.blur()
+        }}
+      />
+      <ul class="rules" aria-label={texts.rail.rules}>
+        <For each={shown()}>{(flaw) => <Rule flaw={flaw} onToggle={() => setToggled(flaw)} />}</For>
+      </ul>
+      <Show when={isSearching() && found().length === 0}>
+        <p class="hint" role="status">
+          {texts.rules.none(query())}
+        </p>
+      </Show>
+      <button
+        type="button"
+        class="button wide"
+        data-testid="all-rules"
+        aria-expanded={showsAll()}
+        onClick={() => find('', !showsAll())}
+      >
+        {showsAll() ? texts.rules.showBroken : texts.rules.showAll(props.flaws.length)}
+      </button>
+    </>
+  )
+}
+
+/** Whether each word of the query is in the rule's name or text. */
+function matches(flaw: Flaw, query: string): boolean {
+  const text = `${flaw.name} ${textOf(flaw)}`.toLowerCase()
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word))
+}
+
+function textOf({ name, text }: Flaw): string {
+  return translate(text, `flaw.${name}`)
+}
+
+function Rule(props: { flaw: Flaw; onToggle: () => void }): JSX.Element {
   const { model } = useApp()
   const isBroken = (): boolean =>
     model.run()?.header.scenario.flaws?.includes(props.flaw.name) ?? false
@@ -38,11 +106,14 @@ function Rule(props: { flaw: Flaw }): JSX.Element {
           type="checkbox"
           data-flaw={props.flaw.name}
           checked={isBroken()}
-          onChange={() => toggleFlaw(model, props.flaw.name)}
+          onChange={() => {
+            props.onToggle()
+            toggleFlaw(model, props.flaw.name)
+          }}
         />
         <span>
           <code>{props.flaw.name}</code>
-          <span class="flaw-text">{translate(props.flaw.text, `flaw.${props.flaw.name}`)}</span>
+          <span class="flaw-text">{textOf(props.flaw)}</span>
         </span>
       </label>
       <Show when={isBroken() && model.recording.judged()?.verdict.is === 'holds'}>
