@@ -82,11 +82,24 @@ export const reader = {
     breakRule: 'Break a rule',
   },
 
+  rules: {
+    search: 'Search the rules',
+    none: (query: string) => `No rule mentions “${query}”.`,
+    showAll: (all: number) => `Show all rules (${all})`,
+    showBroken: 'Show only broken rules',
+  },
+
+  files: {
+    unreadable: (name: string) => `${name} could not be read. Choose it again.`,
+    notUtf8: (name: string) => `${name} is not valid UTF-8. Save it as UTF-8, and open it again.`,
+  },
+
   compare: {
     title: 'Compare',
     hint: 'Show this run beside another one',
     kept: (flaws: readonly string[]) => `The same run with the rule kept: ${flaws.join(', ')}`,
     nothing: 'There is no run to compare this one with. Break a rule first.',
+    unedited: 'Without your edit, which affects what the two runs differ in.',
     parts: (us: number) => `The runs first differ at ${aboutMs(us)}`,
     messages: 'Messages',
     answers: 'Responses',

@@ -80,11 +80,24 @@ export const readerZh: typeof reader = {
     breakRule: '破坏一条规则',
   },
 
+  rules: {
+    search: '搜索规则',
+    none: (query) => `没有规则提到“${query}”。`,
+    showAll: (all) => `显示全部 ${all} 条规则`,
+    showBroken: '只显示已破坏的规则',
+  },
+
+  files: {
+    unreadable: (name) => `无法读取 ${name}。请重新选择。`,
+    notUtf8: (name) => `${name} 不是 UTF-8 编码（可能是 GBK）。请另存为 UTF-8 后重新打开。`,
+  },
+
   compare: {
     title: '比较',
     hint: '把这次运行与另一次并排显示',
     kept: (flaws) => `遵守规则的同一次运行：${flaws.join('、')}`,
     nothing: '没有可以比较的运行。请先破坏一条规则。',
+    unedited: '这次运行不含你的修改，因为修改涉及两次运行原有的差别。',
     parts: (us) => `两次运行从 ${aboutMs(us)}起出现差异`,
     messages: '消息',
     answers: '响应',

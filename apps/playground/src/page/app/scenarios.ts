@@ -4,9 +4,11 @@ import type { OwnGuide, Scenario } from '@lockstep/sim'
 import type { ExperimentCard } from '../../session/protocol.ts'
 import { translate, texts } from '../texts.ts'
 import { type Address, playsRecordings } from './address.ts'
+import { canonical } from './canonical.ts'
 import { labOf } from './lab.ts'
 import type { App } from './context.ts'
 import type { Model } from './model.ts'
+import { readFile } from './read-file.ts'
 import { saveFile } from './save-file.ts'
 
 /**
@@ -23,6 +25,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
     model.player.pause()
     return
   }
+  const problem = model.watches.addLinked(address.watches)
+  if (problem !== undefined) model.notices.show(problem, 'error')
   const cards = await model.cardsWith(link === undefined ? experiment : undefined)
   if (cards === undefined) return
   const card = cards.find(({ id }) => id === experiment)
@@ -71,9 +75,11 @@ async function openLink(
 
 /** Opens a scenario file that the user chose. */
 export async function openFile(model: Model, file: File): Promise<void> {
+  const text = await readFile(file, model.notices)
+  if (text === undefined) return
   let scenario: unknown
   try {
-    scenario = JSON.parse(await file.text())
+    scenario = JSON.parse(text)
   } catch (error) {
     model.notices.show(texts.share.unreadable(file.name, messageOf(error)), 'error')
     return
@@ -166,21 +172,6 @@ function cardOf(model: Model, scenario: Scenario): ExperimentCard | undefined {
   return model
     .welcome()
     ?.experiments.find((card) => card.kind === 'simulated' && canonical(card.scenario) === text)
-}
-
-/** Serializes a scenario canonically: keys sorted, empty lists omitted. */
-function canonical(scenario: Scenario): string {
-  const sorted = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(sorted)
-    if (typeof value !== 'object' || value === null) return value
-    return Object.fromEntries(
-      Object.entries(value)
-        .filter(([, inner]) => inner !== undefined && !(Array.isArray(inner) && inner.length === 0))
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, inner]) => [key, sorted(inner)]),
-    )
-  }
-  return JSON.stringify(sorted(scenario))
 }
 
 /** A minimal check. The session validates the rest and reports precise errors. */

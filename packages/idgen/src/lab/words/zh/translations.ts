@@ -1,7 +1,9 @@
 import type { Sentences } from '@lockstep/sim'
+import { marks } from './marks.ts'
 
 /** The Chinese of the lab's title, legend, names, flaws and library errors. */
 export const translations: Sentences = {
+  ...marks,
   'lab.idgen': '全局唯一 ID',
   'system.idgen': '分布式 ID',
   'setting.nodes': '发号节点数',
