@@ -153,11 +153,11 @@ function refuseForeignData(dataDir: string): void {
   )
 }
 
-/** Comments may be in any encoding, as in ZooKeeper. A garbled setting, such as a path, is refused. */
+/** Comments may be in any encoding, as in ZooKeeper. A garbled path may hold data already, so it is still used. */
 function propertiesIn(file: string): Map<string, string> {
   const properties = propertiesOf(textOf(file))
   if ([...properties].flat().some((text) => text.includes('\uFFFD')))
-    throw new UsageError(`${file} is not valid UTF-8. Save it as UTF-8.`)
+    printDiagnostic(`${file} is not valid UTF-8, so a setting in it is garbled.`)
   return properties
 }
 

@@ -113,13 +113,17 @@ test('an address may have brackets and a number a sign, as in Java', () => {
   })
 })
 
-test('a file in GBK is refused, unless only its comments are not ASCII', async () => {
+test('a file in GBK causes a warning, unless only its comments are not ASCII', async () => {
   const directory = await temporaryDirectory('lockstep-zoo-cfg-')
   onTestFinished(() => directory.remove())
   const file = join(directory.path, 'zoo.cfg')
+  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  onTestFinished(() => written.mockRestore())
   const gbk = '\xca\xfd\xbe\xdd'
   await writeFile(file, `# ${gbk}\ndataDir=data`, 'latin1')
   expect(settingsFrom(file, []).text('dataDir')).toBe('data')
+  expect(written).not.toHaveBeenCalled()
   await writeFile(file, `dataDir=${gbk}`, 'latin1')
-  expect(() => settingsFrom(file, [])).toThrow('is not valid UTF-8')
+  settingsFrom(file, [])
+  expect(String(written.mock.calls[0]?.[0])).toContain('is not valid UTF-8')
 })
