@@ -30,6 +30,7 @@ import { language, loadPhrases, texts } from './texts.ts'
 
 const home = download(() => import('./home/home.tsx'))
 const workbench = download(() => import('./workbench.ts'))
+const experiment = download(() => import('./experiment/experiment.tsx'))
 const challenges = download(() => import('./challenge/challenges.tsx'))
 const savedRun = download(() => import('./challenge/saved-run.tsx'))
 
@@ -42,6 +43,7 @@ export interface RunSources {
 /** Preloads a screen, unless it is large enough to warrant a loading state. */
 export async function preloadScreen(screen: ScreenName): Promise<void> {
   if (screen === 'home') await home.load()
+  if (screen === 'experiment') await experiment.load()
   if (screen === 'workbench' || screen === 'compare') await workbench.load()
 }
 
@@ -121,6 +123,9 @@ function Screens(props: { view: View }): JSX.Element {
         </Match>
         <Match when={view.screen() === 'lesson'}>
           <Lesson />
+        </Match>
+        <Match when={view.screen() === 'experiment'}>
+          <experiment.Show>{({ Experiment }) => <Experiment />}</experiment.Show>
         </Match>
         <Match when={view.screen() === 'compare'}>
           <workbench.Show>{({ Compare }) => <Compare />}</workbench.Show>

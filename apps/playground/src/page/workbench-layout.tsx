@@ -20,7 +20,7 @@ import { texts } from './texts.ts'
 /** The workbench layout: resizable side panels, the pictures, and the timeline below. */
 export function Workbench(): JSX.Element {
   const { view, model } = useApp()
-  const [rail, setRail] = createSetting('size.rail', 264)
+  const [rail, setRail] = createSetting('size.rail', 300)
   const [side, setSide] = createSideSize(model)
   const [timelineSize, setTimelineSize] = createSetting('size.line', 200)
   const [spaceTimeSize, setSpaceTimeSize] = createSetting('size.space-time', 420)

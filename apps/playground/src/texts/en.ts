@@ -104,7 +104,6 @@ export const en = {
       principles: 'Principles',
       framework: 'Inside Spring and MyBatis',
     } as Record<string, string>,
-    about: 'About this run',
     story: 'Story',
     watch: 'Watch for',
     rules: 'Break a rule',
@@ -115,8 +114,6 @@ export const en = {
     shrinking: (runs: number) => `Found one. Making it smaller: ${counted(runs, 'run')}…`,
     stopSearch: 'Stop',
     run: 'This run',
-    nodes: 'Nodes',
-    nodeCount: (n: number) => count.format(n),
     steps: 'Steps',
     messages: 'Messages',
     length: 'Length',
@@ -455,6 +452,7 @@ export const en = {
     title: 'How to use this page',
     first: 'What to do first',
     firstOn: {
+      experiment: 'Change a setting or add a fault. The experiment runs again at once, with new figures.',
       challenge:
         'Change the code, and press Try. If a run fails, step through it to the call that went wrong.',
       run: 'Choose an operation of the evidence, and step back from it to see how it came about.',

@@ -36,6 +36,7 @@ export const reader = {
     see: { title: 'See an election', text: 'Five nodes choose a leader.' },
     break: { title: 'Break a rule', text: 'A write is acknowledged, and then it is lost.' },
     live: { title: 'Run a live cluster', text: 'Start processes, kill one, and keep writing.' },
+    newExperiment: 'New experiment',
     liveElsewhere:
       'This page cannot start processes. Run “npm start” in a copy of Lockstep on your own machine, and open its page.',
     api: 'Guides and API',
@@ -80,6 +81,7 @@ export const reader = {
     crashHow: 'right-click it',
     ask: 'Be a client: write and read',
     breakRule: 'Break a rule',
+    experiment: 'Continue as your own experiment',
   },
 
   rules: {

@@ -36,6 +36,7 @@ export const readerZh: typeof reader = {
     see: { title: '观看一次选举', text: '五个节点选出一个 Leader。' },
     break: { title: '破坏一条规则', text: '一次写入得到了确认，然后丢失了。' },
     live: { title: '运行真实集群', text: '启动进程，强制结束一个，继续写入。' },
+    newExperiment: '新建实验',
     liveElsewhere:
       '这个页面无法启动进程。请在自己机器上的 Lockstep 副本中运行“npm start”，然后打开它的页面。',
     api: '指南与 API',
@@ -78,6 +79,7 @@ export const readerZh: typeof reader = {
     crashHow: '右键点击它',
     ask: '你来当客户端：写入和读取',
     breakRule: '破坏一条规则',
+    experiment: '接着做你自己的实验',
   },
 
   rules: {

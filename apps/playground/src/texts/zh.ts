@@ -113,7 +113,6 @@ export const zh: Texts = {
       principles: '设计原则',
       framework: '框架：Spring 与 MyBatis 的原理',
     },
-    about: '关于这次运行',
     story: '说明',
     watch: '观察要点',
     rules: '破坏规则',
@@ -124,8 +123,6 @@ export const zh: Texts = {
     shrinking: (runs) => `找到了一个，正在缩小：已运行 ${count.format(runs)} 次…`,
     stopSearch: '停止',
     run: '这次运行',
-    nodes: '节点',
-    nodeCount: (n) => count.format(n),
     steps: '步数',
     messages: '消息',
     length: '时长',
@@ -458,6 +455,7 @@ export const zh: Texts = {
       home: '选择“观看一次选举”。它不需要预备知识，只要几分钟。',
       lesson:
         '阅读讲解的这一步，然后按“下一步”。页面会把运行播放到下一个重要的时刻。接着右键点击一个节点，让它崩溃，看看其他节点怎么做。',
+      experiment: '在左侧修改任意参数，或添加故障。实验会立即重新运行，指标随之更新。',
       compare: '按“播放”。两次运行显示同一时刻。请找出它们从哪里开始不同。',
       workbench:
         '按“播放”，或者用方向键单步前进。然后右键点击节点或链路，让它出故障。运行会带着这个故障从那里继续。',

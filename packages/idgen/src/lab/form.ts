@@ -7,7 +7,7 @@ export const form: Form<IdLabConfig, IdOp, IdValue> = {
   name: 'IDs',
   blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 50, mix: { insertShare: 0, countMax: 1 } } },
   settings: [
-    { name: 'nodes', label: 'Generators', isServers: true },
+    { name: 'nodes', label: 'Generators', isServers: true, values: [1, 2, 4] },
     { name: 'workerIds', label: 'Worker ids', isServers: true },
     { name: 'clockBack', label: 'If the clock goes back' },
     { name: 'sequenceBits', label: 'Sequence bits' },
@@ -15,7 +15,12 @@ export const form: Form<IdLabConfig, IdOp, IdValue> = {
     { name: 'leaseTtlMs', label: 'Lease TTL', applies: ({ workerIds }) => workerIds === 'leased' },
     { name: 'load.segmentShare', label: 'Segment requests' },
     { name: 'load.counterShare', label: 'Redis counter requests' },
-    { name: 'load.countMax', label: 'Most ids in a request', limits: [1, countMax] },
+    {
+      name: 'load.countMax',
+      label: 'Most ids in a request',
+      limits: [1, countMax],
+      isInteger: true,
+    },
   ],
   nameOf: (op) => (op.type === 'next' ? op.kind : op.type),
 }

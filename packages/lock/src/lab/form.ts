@@ -10,7 +10,7 @@ export const form: Form<LockLabConfig, LockOp, LockValue> = {
   name: 'Locks',
   blank: { load: { clients: 4, fromMs: 2_000, thinkMs: 150 } },
   settings: [
-    { name: 'nodes', label: 'Applications', isServers: true },
+    { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },
     { name: 'store', label: 'Lock store', isServers: true, applies: isLibrary },
     {
       name: 'masters',

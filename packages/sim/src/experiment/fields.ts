@@ -57,6 +57,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
   const plain = [
     ...common.flatMap(([path, section, label, limits]) => {
       const field = { ...pathField(path, given, limits), section, label }
+      if (path === 'nodes') return [{ ...field, values: [3, 5, 7] }]
       return field.value === null ? [] : [path === 'healMs' ? durationField(field) : field]
     }),
     ...parameterFields(lab, scenario),
@@ -65,6 +66,7 @@ export function fieldsOf(lab: Lab, scenario: Scenario): readonly Field[] {
   ]
   const configured = Array.from(configLimits(lab.schemas.config, lab.config), ([key, limits]) => ({
     ...pathField(`config.${key}`, resolved, limits),
+    ...(!(key in lab.config) && { isOptional: true }),
     name: plain.some(({ name }) => name === key) ? `config.${key}` : key,
   }))
   const all = [...plain, ...configured]
@@ -178,7 +180,7 @@ function declaredField(
   all: readonly Field[],
   config: object,
 ): Field | undefined {
-  const { name, label, isServers, factors, values, limits } = declaration
+  const { name, label, isServers, factors, values, limits, isInteger } = declaration
   const named = (wanted: string): Field | undefined => all.find((one) => one.name === wanted)
   const scaled = Object.entries(factors ?? {})
   const field = named(scaled[0]?.[0] ?? name)
@@ -192,6 +194,7 @@ function declaredField(
     applies: declaration.applies?.(config) ?? true,
     ...(values && { values }),
     ...(limits && { min: limits[0], max: limits[1] }),
+    ...(isInteger === true && { isInteger }),
     ...(factors && {
       set: (scenario, value) =>
         scaled.reduce(

@@ -23,6 +23,8 @@ export interface Setting {
   readonly label?: string
   readonly type: 'number' | 'boolean' | 'choice' | 'text'
   readonly value: SettingValue
+  /** Whether it has no default, so that it can be `null`. */
+  readonly isOptional?: boolean
   readonly min?: number
   readonly max?: number
   readonly isInteger?: boolean
@@ -82,7 +84,8 @@ function unknownSetting(name: string, fields: readonly Field[]): ScenarioError {
 
 function valueFor(setting: Setting, given: SettingValue): SettingValue {
   const { name, type, min, max, isInteger, choices = [] } = setting
-  if (given === null || type === 'text') return given
+  if (setting.isOptional === true && (given === null || given === '')) return null
+  if (type === 'text') return String(given ?? '')
   if (type === 'number') {
     const value = typeof given === 'string' && given.trim() !== '' ? Number(given) : given
     if (typeof value !== 'number' || !Number.isFinite(value))

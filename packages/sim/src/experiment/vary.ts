@@ -41,7 +41,7 @@ export function defaultValues(setting: Setting): readonly SettingValue[] {
   if (values !== undefined) return values
   if (type === 'boolean') return [false, true]
   if (type !== 'number') return type === 'choice' ? choices : [value]
-  if (setting.name === 'nodes') return [3, 5, 7]
+  if (setting.name === 'seed') return steps(1, 10, 1)
   if (setting.isInteger === true && max - min < 10) return steps(min, max, 1)
   if (value === 0 || value === null) return max <= 1 ? [0, 0.01, 0.02, 0.05, 0.1] : [0, 1, 2, 5, 10]
   const scaled = [0.25, 0.5, 1, 2, 4].map((factor) => {

@@ -5,7 +5,7 @@ export const keyLoadMix: Readonly<Record<string, number>> = { writeShare: 0.5, k
 
 export const keyLoadSettings: readonly SettingDeclaration[] = [
   { name: 'load.writeShare', label: 'Writes', values: [0, 0.25, 0.5, 0.75, 1] },
-  { name: 'load.keys', label: 'Keys', limits: [1, 1_000] },
+  { name: 'load.keys', label: 'Keys', limits: [1, 1_000], isInteger: true },
   { name: 'attemptTimeoutMs', label: 'Client waits for one node' },
 ]
 

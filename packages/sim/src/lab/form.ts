@@ -18,6 +18,7 @@ export interface SettingDeclaration<Config = object> {
   readonly values?: readonly number[]
   /** Limits that are narrower than the schema's. */
   readonly limits?: readonly [min: number, max: number]
+  readonly isInteger?: boolean
   /** Whether it has an effect under these settings. Otherwise it is hidden, and cannot be set. */
   applies?(config: Config): boolean
 }

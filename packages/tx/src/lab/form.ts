@@ -11,7 +11,7 @@ const isUniform = ({ mode, textbook }: TxLabConfig): boolean =>
 export const form: Form<TxLabConfig, TxOp, TxValue> = {
   name: 'Transactions',
   settings: [
-    { name: 'nodes', label: 'Applications', isServers: true },
+    { name: 'nodes', label: 'Applications', isServers: true, values: [1, 2, 4] },
     { name: 'log', label: 'Decision log', isServers: true, applies: isUniform },
     {
       name: 'logNodes',
@@ -21,9 +21,14 @@ export const form: Form<TxLabConfig, TxOp, TxValue> = {
       applies: isLogShared,
     },
     { name: 'services', label: 'Services', isServers: true, applies: isUniform },
-    { name: 'mode', label: 'Mode' },
+    { name: 'mode', label: 'Mode', isServers: true },
     { name: 'timeoutMs', label: 'Transaction timeout' },
-    { name: 'load.accounts', label: 'Accounts (1 is a hot row)', limits: [1, accounts] },
+    {
+      name: 'load.accounts',
+      label: 'Accounts (1 is a hot row)',
+      limits: [1, accounts],
+      isInteger: true,
+    },
   ],
   load: { mix: { accounts }, operation: drawTransfer },
   isRejection: (value) => value.type === 'Transferred' && !value.isCommitted,

@@ -1,10 +1,23 @@
 /**
- * The top-level screens: home, a guided lesson, the workbench, a side-by-side comparison, the challenges, and
- * a run loaded from a file.
+ * The top-level screens: home, a guided lesson, the user's own experiment, the workbench, a side-by-side
+ * comparison, the challenges, and a run loaded from a file.
  */
-export type ScreenName = 'home' | 'lesson' | 'workbench' | 'compare' | 'challenge' | 'run'
+export type ScreenName =
+  | 'home'
+  | 'lesson'
+  | 'experiment'
+  | 'workbench'
+  | 'compare'
+  | 'challenge'
+  | 'run'
 
-const explicitScreens: readonly ScreenName[] = ['workbench', 'compare', 'challenge', 'run']
+const explicitScreens: readonly ScreenName[] = [
+  'experiment',
+  'workbench',
+  'compare',
+  'challenge',
+  'run',
+]
 
 /** Whether a screen plays recordings in its own player instead of the session's run. */
 export function playsRecordings(screen: ScreenName): boolean {
@@ -31,6 +44,12 @@ export interface Address {
   readonly challenge: string | undefined
   /** The encoded scenario, if it differs from the experiment's. In a challenge, shared code. */
   readonly link: string | undefined
+  /** The lab of an experiment of the user's own. Without a link, its new experiment opens. */
+  readonly lab: string | undefined
+  /** The encoded scenario that the experiment is compared with. */
+  readonly versus: string | undefined
+  /** The encoded variation of the experiment. */
+  readonly vary: string | undefined
   /** The step of the guide, from 0. */
   readonly step: number
   /** The moment in milliseconds, if it is not that of the step. */
@@ -48,6 +67,9 @@ export const homeAddress: Address = {
   experiment: undefined,
   challenge: undefined,
   link: undefined,
+  lab: undefined,
+  versus: undefined,
+  vary: undefined,
   step: 0,
   atMs: undefined,
   watches: undefined,
@@ -60,6 +82,7 @@ const addressParameters = [
   'chapter',
   'experiment',
   'challenge',
+  'lab',
   'view',
   'step',
   'at',
@@ -72,7 +95,10 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
   const experiment = given.get('experiment') ?? undefined
   const challenge = given.get('challenge') ?? undefined
   const view = challenge === undefined ? given.get('view') : 'challenge'
-  const link = hash.length > 1 ? hash.slice(1) : undefined
+  // Scenarios can be long, so they stand in the fragment, which no server sees.
+  const [first = '', ...more] = hash.slice(1).split('&')
+  const link = first === '' ? undefined : first
+  const study = new URLSearchParams(more.join('&'))
   const isHome = experiment === undefined && link === undefined
   const step = Number(given.get('step') ?? 1)
   const at = Number(given.get('at') ?? Number.NaN)
@@ -84,6 +110,9 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
     experiment,
     challenge,
     link,
+    lab: given.get('lab') ?? undefined,
+    versus: study.get('versus') ?? undefined,
+    vary: study.get('vary') ?? undefined,
     step: Number.isSafeInteger(step) && step > 0 ? step - 1 : 0,
     atMs: Number.isFinite(at) && at >= 0 ? at : undefined,
     watches: given.get('watches') ?? undefined,
@@ -91,13 +120,14 @@ export function readAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): Add
 }
 
 /** Writes an address into a URL. */
-export function writeAddress(
-  into: URL,
-  { screen, area, tab, chapter, experiment, challenge, link, step, atMs, watches }: Address,
-): URL {
+export function writeAddress(into: URL, address: Address): URL {
+  const { screen, area, tab, chapter, experiment, challenge, link, step, atMs, watches } = address
+  const { lab, versus, vary } = address
   const url = new URL(into)
   for (const name of addressParameters) url.searchParams.delete(name)
-  url.hash = link ?? ''
+  const study = String(new URLSearchParams({ ...(versus && { versus }), ...(vary && { vary }) }))
+  url.hash = (link ?? '') + (study === '' ? '' : `&${study}`)
+  if (lab !== undefined) url.searchParams.set('lab', lab)
   if (area !== undefined) url.searchParams.set('area', area)
   if (tab !== undefined) url.searchParams.set('tab', tab)
   if (chapter !== undefined) url.searchParams.set('chapter', chapter)

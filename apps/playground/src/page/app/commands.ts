@@ -7,7 +7,7 @@ import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts
 import { bookmarkRun } from './branches.ts'
 import { joiningNode, memberActions } from './members.ts'
 import { copyLink } from './history.ts'
-import { newSeed, openExperiment, titleOf } from './scenarios.ts'
+import { openExperiment, setSeed, titleOf } from './scenarios.ts'
 import { goToMark, goToNodeEvent, goToSentence, goToStop, goToViolation } from './navigation.ts'
 
 /** An action bound to a shortcut or listed in the command palette. */
@@ -125,7 +125,7 @@ export function allCommands(app: App): readonly Command[] {
       ? []
       : [
           [labels.heal, [], () => void model.fault({ do: 'heal' })],
-          [labels.newSeed, [], () => newSeed(model)],
+          [labels.newSeed, [], () => setSeed(model)],
           ...run
             .nodesAt(model.player.moment.row)
             .flatMap((id) =>

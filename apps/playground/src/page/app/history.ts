@@ -29,6 +29,7 @@ function currentAddress({ model, view, guide }: App): Address {
     screen,
     experiment: experiment?.id,
     link: isOwn ? run.header.link : undefined,
+    ...(screen === 'experiment' && { lab: run?.header.scenario.lab, ...view.study() }),
     step: screen === 'lesson' ? guide.index() : 0,
     atMs: row < 0 || isAtStep || !isSimulated ? undefined : Math.round(at) / 1000,
     watches: screen === 'workbench' ? model.watches.linked().text : undefined,
@@ -90,8 +91,8 @@ export function syncAddress(app: App, isOpening: Accessor<boolean>): (target: Ad
   }
 }
 
-function historyKeyOf({ screen, area, tab, chapter, experiment, challenge }: Address): string {
-  return [screen, experiment ?? challenge ?? area, tab, chapter].join(' ')
+function historyKeyOf({ screen, area, tab, chapter, experiment, challenge, lab }: Address): string {
+  return [screen, experiment ?? challenge ?? area ?? lab, tab, chapter].join(' ')
 }
 
 /** Copies the address of the run, with its moment and its step, or another address. */

@@ -8,6 +8,7 @@ import {
   protocolVersion,
   type TracedCard,
 } from '../../session/protocol.ts'
+import type { Edit } from '../../session/experiment-protocol.ts'
 import { nextStop } from '../conditions/stops.ts'
 import type { Run } from '../run/run.ts'
 import {
@@ -30,7 +31,18 @@ import { Recording } from './recording.ts'
 import type { Selection } from './selection.ts'
 import type { TracedRun } from '../run/traced-run.ts'
 
-const edits: ReadonlySet<Request['type']> = new Set(['open', 'fault', 'operate', 'undo', 'redo'])
+const edits: ReadonlySet<Request['type']> = new Set([
+  'open',
+  'new',
+  'edit',
+  'fault',
+  'operate',
+  'undo',
+  'redo',
+])
+
+/** A new experiment opens in the middle of its load, where the picture has something to show. Microseconds. */
+const newExperimentAt = 6_000_000
 
 /** The page's shared state: the session, the run, the cursor and the selection. */
 export class Model {
@@ -162,6 +174,26 @@ export class Model {
     return changed
   }
 
+  /** Opens a lab's new experiment, or with `like` the same experiment as that one. */
+  openNew(lab: string, like?: Scenario): Promise<boolean> {
+    this.player.pause()
+    this.select(undefined)
+    const at = like === undefined ? newExperimentAt : this.player.moment.at
+    return this.#openAs(undefined, { type: 'new', lab, ...(like && { like }) }, at)
+  }
+
+  /** Changes the scenario in a way that can be undone, and moves the cursor to `at`. Rejects with `RefusedError`. */
+  async edit(edit: Edit, at: number): Promise<void> {
+    this.recording.seekTarget = at
+    await this.request({ type: 'edit', edit })
+  }
+
+  /** Changes the scenario and runs it from its start, or shows why that is not possible. */
+  tryEdit(edit: Edit): Promise<boolean> {
+    this.player.pause()
+    return this.#attempt({ type: 'edit', edit }, undefined)
+  }
+
   /** Runs a traced experiment. */
   trace(card: TracedCard): Promise<boolean> {
     this.player.pause()
@@ -233,7 +265,7 @@ export class Model {
     }
   }
 
-  /** Undoes the user's last fault or operation. */
+  /** Undoes the user's last edit. */
   async undo(): Promise<void> {
     await this.#attempt({ type: 'undo' }, this.player.moment.at)
   }
@@ -310,6 +342,7 @@ export class Model {
     else if (message.type === 'refused') this.notices.show(message, 'error')
     else if (message.type === 'searching') this.#setSearching(message)
     else this.recording.receive(message)
+    if (message.type === 'opened' && message.warning) this.notices.show(message.warning, 'error')
   }
 
   /** After a lost connection the same scenario runs again, and the cursor keeps its position. */

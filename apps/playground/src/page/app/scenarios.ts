@@ -20,6 +20,7 @@ export async function openAddress(app: App, address: Address): Promise<void> {
   const { screen, experiment, link, step, atMs } = address
   view.setHome(address)
   view.setChallenge(address)
+  view.setStudy({ versus: address.versus, vary: address.vary })
   view.setScreen(screen)
   if (screen === 'home' || playsRecordings(screen)) {
     model.player.pause()
@@ -34,6 +35,8 @@ export async function openAddress(app: App, address: Address): Promise<void> {
     model.notices.show(texts.share.unknownExperiment(experiment), 'error')
   const at = atMs === undefined ? undefined : Math.round(atMs * 1000)
   if (link !== undefined) await openLink(model, link, card, at)
+  else if (screen === 'experiment' && card?.kind !== 'simulated')
+    await model.openNew(address.lab ?? model.catalogue()?.labs[0]?.name ?? '')
   else await openExperiment(model, card ?? cards[0], at)
   guide.arrive(step, at === undefined)
   // A stored run is complete at once, so the guide has gone to its step already.
@@ -114,23 +117,17 @@ function writtenGuide(model: Model): OwnGuide | undefined {
   }
 }
 
-/** Runs the same scenario from its start, with a change. */
-export function change(model: Model, by: Partial<Scenario>): void {
-  void model.change((scenario) => ({ ...scenario, ...by }))
-}
-
-/** Runs the same scenario with another seed. */
-export function newSeed(model: Model): void {
-  const [seed = 0] = crypto.getRandomValues(new Uint32Array(1))
-  change(model, { seed })
+/** Runs the same scenario from its start, with another seed. By default it is a random one. */
+export function setSeed(
+  model: Model,
+  seed = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
+): void {
+  void model.tryEdit({ do: 'set', values: { seed } })
 }
 
 /** Enables or disables a deliberate bug. */
 export function toggleFlaw(model: Model, flaw: string): void {
-  void model.change(({ flaws = [], ...scenario }) => ({
-    ...scenario,
-    flaws: flaws.includes(flaw) ? flaws.filter((name) => name !== flaw) : [...flaws, flaw],
-  }))
+  void model.tryEdit({ do: 'flaw', name: flaw })
 }
 
 /** The title of the run: that of its experiment, or of its lab. */

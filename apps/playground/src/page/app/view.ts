@@ -8,6 +8,7 @@ import { createTheme, type Theme } from './theme.ts'
 type Dialog = 'help' | 'palette' | 'partition'
 
 type HomeSelection = Pick<Address, 'area' | 'tab' | 'chapter'>
+type Study = Pick<Address, 'versus' | 'vary'>
 type OpenChallenge = Pick<Address, 'challenge' | 'link'>
 
 /** The arrangement of the page: open panels, and their filters. */
@@ -17,6 +18,9 @@ export interface View {
   /** The home page's selected area, tab and chapter. */
   readonly home: Accessor<HomeSelection>
   readonly setHome: (selection: HomeSelection) => void
+  /** What the user's own experiment is compared with, and how it is varied. */
+  readonly study: Accessor<Study>
+  readonly setStudy: (change: Partial<Study>) => void
   /** The challenge that is open, and the code that came with its link. */
   readonly challenge: Accessor<OpenChallenge>
   readonly setChallenge: (challenge: OpenChallenge) => void
@@ -79,7 +83,10 @@ export function createView(): View {
   })
   const [challenge, setChallenge] = createSignal<OpenChallenge>(readAddress(location))
   const [challengeArea, setChallengeArea] = createSignal<string>()
+  const [study, setStudy] = createSignal<Study>({ versus: undefined, vary: undefined })
   return {
+    study,
+    setStudy: (change) => setStudy((before) => ({ ...before, ...change })),
     challenge,
     setChallenge: (next) => setChallenge(next),
     challengeArea,

@@ -86,6 +86,9 @@ function Overview(): JSX.Element {
       <div class="quick-starts">
         <Search />
         <Continue />
+        <Link to={{ screen: 'experiment' }} class="button large" data-testid="new-experiment">
+          {texts.home.newExperiment}
+        </Link>
         <QuickStarts />
       </div>
       <Campaigns />

@@ -37,6 +37,15 @@ export function RunActions(): JSX.Element {
           </button>
           <kbd>B</kbd>
         </li>
+        <li>
+          <button
+            type="button"
+            data-testid="to-experiment"
+            onClick={() => view.setScreen('experiment')}
+          >
+            {texts.lesson.experiment}
+          </button>
+        </li>
       </ul>
     </Show>
   )

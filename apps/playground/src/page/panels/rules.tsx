@@ -4,13 +4,11 @@ import type { ExperimentCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import { focusIds } from '../app/focus.ts'
 import { flawsOf, labOf } from '../app/lab.ts'
-import { change, openExperiment, toggleFlaw } from '../app/scenarios.ts'
+import { openExperiment, toggleFlaw } from '../app/scenarios.ts'
 import { Collapsible } from '../parts/collapsible.tsx'
 import { translate, texts } from '../texts.ts'
 
-const nodeCounts = [3, 5, 7]
-
-/** The safety rules that the user can break, and the number of nodes. */
+/** The safety rules that the user can break. */
 export function Rules(): JSX.Element {
   const { model } = useApp()
   const flaws = () => (model.run()?.header.world === 'live' ? [] : (labOf(model)?.flaws ?? []))
@@ -19,7 +17,6 @@ export function Rules(): JSX.Element {
       <Collapsible name="rules" title={texts.rail.rules}>
         <p class="hint">{texts.rail.rulesHint}</p>
         <RuleList flaws={flaws()} />
-        <NodeCounts />
       </Collapsible>
     </Show>
   )
@@ -170,30 +167,6 @@ function Harmless(props: { flaw: string }): JSX.Element {
           </div>
         )}
       </Show>
-    </div>
-  )
-}
-
-function NodeCounts(): JSX.Element {
-  const { model } = useApp()
-  const scenario = () => model.run()?.header.scenario
-  const counts = (): readonly number[] =>
-    [...new Set([...nodeCounts, scenario()?.nodes ?? 5])].sort((a, b) => a - b)
-  return (
-    <div class="node-counts" role="radiogroup" aria-label={texts.rail.nodes}>
-      <span>{texts.rail.nodes}</span>
-      <For each={counts()}>
-        {(n) => (
-          <button
-            type="button"
-            role="radio"
-            aria-checked={scenario()?.nodes === n}
-            onClick={() => change(model, { nodes: n })}
-          >
-            {texts.rail.nodeCount(n)}
-          </button>
-        )}
-      </For>
     </div>
   )
 }

@@ -4,11 +4,11 @@ import type { ExperimentCard } from '../../session/protocol.ts'
 import { useApp } from '../app/context.ts'
 import type { Model } from '../app/model.ts'
 import { openExperiment, titleOf } from '../app/scenarios.ts'
-import { createSetting } from '../app/settings.ts'
 import { type Group, groupOf, groupsOf } from '../app/catalogue.ts'
+import { createEditor } from '../experiment/editor.ts'
+import { Form } from '../experiment/form.tsx'
 import { StepQuestion } from '../guide-text/step-question.tsx'
 import { Collapsible } from '../parts/collapsible.tsx'
-import { Splitter } from '../parts/splitter.tsx'
 import { texts } from '../texts.ts'
 import { Branches } from './branches.tsx'
 import { OutsideClients } from './outside-clients.tsx'
@@ -16,46 +16,32 @@ import { Rules } from './rules.tsx'
 import { RunFacts } from './run-facts.tsx'
 import { Watches } from './watches.tsx'
 
-/** The workbench's left sidebar: experiments, their summaries, flaws and run statistics. */
+/** The workbench's left sidebar: the experiment's form, its rules and its statistics. A traced lesson has no form, and lists the others. */
 export function Sidebar(): JSX.Element {
   const { model, guide } = useApp()
-  const [about, setAbout] = createSetting('size.about', 300)
-  let lower!: HTMLDivElement
-  // Scroll to the top when the experiment changes.
-  createEffect(on(model.experiment, () => lower.scrollTo(0, 0), { defer: true }))
+  const editor = createEditor(model)
+  let rail!: HTMLElement
+  createEffect(on(model.experiment, () => model.traced() ?? rail.scrollTo(0, 0), { defer: true }))
   return (
     <nav
       class="rail panel"
       aria-label={texts.rail.experiments}
-      style={{ '--about': `${about()}px` }}
+      ref={(element) => {
+        rail = element
+      }}
     >
       <OutsideClients />
-      <div class="rail-list">
-        <Groups />
-      </div>
-      <Splitter
-        label={texts.rail.about}
-        edge="top"
-        size={about()}
-        min={90}
-        max={620}
-        resize={setAbout}
-      />
-      <div
-        class="rail-about"
-        ref={(element) => {
-          lower = element
-        }}
-      >
-        <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
-          <StepQuestion />
-        </Show>
-        <LessonSummary />
-        <Watches />
-        <Rules />
-        <Branches />
-        <RunFacts />
-      </div>
+      <Show when={'task' in (guide.steps()[guide.index()]?.ask ?? {})}>
+        <StepQuestion />
+      </Show>
+      <LessonSummary />
+      <Show when={model.run()} fallback={<Groups />}>
+        <Form editor={editor} isFolded />
+      </Show>
+      <Rules />
+      <Watches />
+      <Branches />
+      <RunFacts />
     </nav>
   )
 }

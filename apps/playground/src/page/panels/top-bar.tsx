@@ -4,7 +4,7 @@ import PanelLeft from 'lucide-solid/icons/panel-left'
 import PanelRight from 'lucide-solid/icons/panel-right'
 import { type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
-import { change, isEdited, newSeed, runTitle } from '../app/scenarios.ts'
+import { isEdited, runTitle, setSeed } from '../app/scenarios.ts'
 import { Brand } from '../parts/brand.tsx'
 import { IconButton } from '../parts/icon-button.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
@@ -110,7 +110,7 @@ function Seed(): JSX.Element {
     const valid =
       Number.isInteger(next) && next >= 0 && next <= seedMax && input.value.trim() !== ''
     if (!valid) model.notices.show(texts.top.seedNeeded(input.value, seedMax), 'error')
-    if (valid && input.value !== seed()) change(model, { seed: next })
+    if (valid && input.value !== seed()) setSeed(model, next)
     else input.value = seed()
   }
   return (
@@ -133,7 +133,7 @@ function Seed(): JSX.Element {
       <IconButton
         label={texts.top.newSeed}
         disabled={model.run() === undefined}
-        onClick={() => newSeed(model)}
+        onClick={() => setSeed(model)}
       >
         <Dices size={16} />
       </IconButton>

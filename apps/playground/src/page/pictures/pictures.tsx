@@ -32,8 +32,12 @@ export function Pictures(props: { run: Run }): JSX.Element {
   // `model.run` signals new rows, although the run stays the same object.
   const run = (): Run => model.run() ?? props.run
   const kinds = createMemo(() => kindsOf(run()))
-  const main = (): readonly PictureKind[] =>
-    (view.screen() === 'workbench' ? undefined : staging().pictures) ?? defaultPictures(kinds())
+  const main = (): readonly PictureKind[] => {
+    if (view.screen() === 'experiment') return ['ring']
+    return (
+      (view.screen() === 'workbench' ? undefined : staging().pictures) ?? defaultPictures(kinds())
+    )
+  }
   const tabs = createMemo(() => [
     ...new Set([...main().slice(0, 1), ...pictureKinds.filter((kind) => kinds().has(kind))]),
   ])

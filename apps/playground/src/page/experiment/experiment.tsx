@@ -1,0 +1,113 @@
+import '../styles/experiment.css'
+import Redo2 from 'lucide-solid/icons/redo-2'
+import Undo2 from 'lucide-solid/icons/undo-2'
+import { createSignal, For, type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { runTitle } from '../app/scenarios.ts'
+import { PlayerBar } from '../lesson/player-bar.tsx'
+import { LanguageSwitch } from '../panels/language-switch.tsx'
+import { Notices } from '../panels/notices.tsx'
+import { ShareMenu } from '../panels/share-menu.tsx'
+import { Brand } from '../parts/brand.tsx'
+import { IconButton } from '../parts/icon-button.tsx'
+import { Link } from '../parts/link.tsx'
+import { PageButtons } from '../parts/page-buttons.tsx'
+import { StepCaption } from '../pictures/step-caption.tsx'
+import { texts } from '../texts.ts'
+import { createEditor } from './editor.ts'
+import { Form } from './form.tsx'
+import { Results } from './results.tsx'
+import { systemName, words } from './words.ts'
+
+const halves = ['setup', 'results'] as const
+
+/** The user's own experiment: its form beside its picture and figures. A narrow window shows one half at a time. */
+export function Experiment(): JSX.Element {
+  const { model } = useApp()
+  const editor = createEditor(model)
+  const [half, setHalf] = createSignal<(typeof halves)[number]>('setup')
+  return (
+    <div class="experiment" data-half={half()}>
+      <Bar />
+      <div class="halves tabs" role="group" aria-label={words.title}>
+        <For each={halves}>
+          {(own) => (
+            <button type="button" aria-pressed={half() === own} onClick={() => setHalf(own)}>
+              {words[own]}
+            </button>
+          )}
+        </For>
+      </div>
+      <section class="setup" aria-label={words.setup}>
+        <Systems />
+        <Form editor={editor} />
+      </section>
+      <main>
+        <Show when={editor.scenario()?.lab}>
+          <Results editor={editor} />
+        </Show>
+        <StepCaption />
+        <PlayerBar />
+      </main>
+      <Notices />
+    </div>
+  )
+}
+
+function Bar(): JSX.Element {
+  const { model, view } = useApp()
+  return (
+    <header class="lesson-bar">
+      <Brand />
+      <h1 class="crumbs">
+        <strong>{model.experiment() === undefined ? words.title : runTitle(model)}</strong>
+      </h1>
+      <span class="spring" />
+      <div class="row">
+        <IconButton label={words.undo} onClick={() => void model.undo()}>
+          <Undo2 size={16} />
+        </IconButton>
+        <IconButton label={words.redo} onClick={() => void model.redo()}>
+          <Redo2 size={16} />
+        </IconButton>
+      </div>
+      <button
+        type="button"
+        class="button"
+        data-testid="to-workbench"
+        title={texts.lesson.workbenchHint}
+        onClick={() => view.setScreen('workbench')}
+      >
+        {texts.lesson.workbench}
+      </button>
+      <LanguageSwitch />
+      <div class="row tight">
+        <ShareMenu />
+        <PageButtons />
+      </div>
+    </header>
+  )
+}
+
+/** Each lab's new experiment. They are links, so Back returns to the experiment before. */
+function Systems(): JSX.Element {
+  const { model, view } = useApp()
+  return (
+    <div class="systems">
+      <nav class="row wrap" aria-label={words.system}>
+        <For each={model.catalogue()?.labs}>
+          {(lab) => (
+            <Link
+              to={{ screen: 'experiment', lab: lab.name, versus: view.study().versus }}
+              class="button"
+              aria-current={model.run()?.header.scenario.lab === lab.name ? 'true' : undefined}
+            >
+              {systemName(lab)}
+            </Link>
+          )}
+        </For>
+      </nav>
+      <p class="meta">{words.noCpu}</p>
+    </div>
+  )
+}

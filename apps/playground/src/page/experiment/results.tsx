@@ -1,0 +1,187 @@
+import { type Cell, csvOf, metricsOf, variantRow } from '@lockstep/sim/internal'
+import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import type { Model } from '../app/model.ts'
+import { saveFile } from '../app/save-file.ts'
+import { CentreState } from '../panels/centre-state.tsx'
+import { Pictures } from '../pictures/pictures.tsx'
+import { type Comparison, createComparison, differencesOf } from './comparison.ts'
+import type { Editor } from './editor.ts'
+import { OverTime } from './over-time.tsx'
+import { type Column, Costs, Summary } from './summary.tsx'
+import { createVariation, type Study } from './variation.ts'
+import { Vary } from './vary.tsx'
+import { systemName, words } from './words.ts'
+
+const tabs = ['time', 'vary', 'costs'] as const
+type Tab = (typeof tabs)[number]
+
+/** The picture of the run and its figures, alone or beside those of another run. */
+export function Results(props: { editor: Editor }): JSX.Element {
+  const app = useApp()
+  const { model, view } = app
+  const { editor } = props
+  const comparison = createComparison(app)
+  const variation = createVariation(model)
+  const [tab, setTab] = createSignal<Tab>(view.study().vary === undefined ? 'time' : 'vary')
+  const sides = createMemo(() => sidesOf(model, editor, comparison))
+  const columns = createMemo((): readonly Column[] => {
+    const [kept, figures] = [comparison.measured(), editor.figures()?.figures]
+    const [a = 'A', b = 'B'] = sides()?.map(({ title }) => title) ?? []
+    const verdict = editor.isCurrent() ? model.recording.judged()?.verdict : undefined
+    if (figures === undefined) return []
+    return [...(kept ? [{ ...kept, title: a }] : []), { title: kept ? b : a, figures, verdict }]
+  })
+  const save = (): void => {
+    const csv = csvOf(recordsOf(tab(), columns(), variation.study()))
+    // Without a byte order mark, Excel reads Chinese text in the machine's own encoding.
+    saveFile(`${editor.scenario()?.lab}-${tab()}.csv`, `\ufeff${csv}`, 'text/csv')
+  }
+  return (
+    <div class="results">
+      <div class="results-top">
+        <div class="lesson-stage">
+          <Show when={model.run()}>{(run) => <Pictures run={run()} />}</Show>
+          <CentreState />
+        </div>
+        <Show
+          when={columns().length > 0}
+          fallback={<p class="summary empty">{words.figures.running}</p>}
+        >
+          <Summary editor={editor} columns={columns()} />
+        </Show>
+      </div>
+      <div class="results-bar">
+        <div class="tabs" role="group" aria-label={words.results}>
+          <For each={tabs}>
+            {(own) => (
+              <button type="button" aria-pressed={tab() === own} onClick={() => setTab(own)}>
+                {words.figures.tabs[own]}
+              </button>
+            )}
+          </For>
+        </div>
+        <CompareButtons editor={editor} comparison={comparison} />
+        <button type="button" class="button" disabled={!editor.isCurrent()} onClick={save}>
+          {words.figures.save}
+        </button>
+      </div>
+      <Differences sides={sides()} />
+      <div class="results-body" aria-busy={tab() !== 'vary' && !editor.isCurrent()}>
+        <Show when={tab() === 'time'} children={<OverTime columns={columns()} />} />
+        <Show when={tab() === 'costs'} children={<Costs columns={columns()} />} />
+        <div hidden={tab() !== 'vary'}>
+          <Vary editor={editor} variation={variation} sides={sides()} />
+        </div>
+      </div>
+    </div>
+  )
+}
+
+type Sides = Parameters<typeof Vary>[0]['sides']
+
+/** The current experiment, after the kept one if there is one. */
+function sidesOf(model: Model, editor: Editor, comparison: Comparison): Sides {
+  const [scenario, form] = [editor.scenario(), editor.form()]
+  const [kept, measured] = [comparison.scenario(), comparison.measured()]
+  if (scenario === undefined || form === undefined) return undefined
+  const current = { title: labName(model, scenario.lab), scenario, settings: form.settings }
+  if (kept === undefined) return [current]
+  if (measured === undefined) return undefined
+  const titled = (letter: string, lab: string): string =>
+    kept.lab === scenario.lab ? letter : `${letter}: ${labName(model, lab)}`
+  return [
+    { title: titled('A', kept.lab), scenario: kept, settings: measured.settings },
+    { ...current, title: titled('B', scenario.lab) },
+  ]
+}
+
+function labName(model: Model, name: string): string {
+  const lab = model.catalogue()?.labs.find((one) => one.name === name)
+  return lab === undefined ? name : systemName(lab)
+}
+
+function Differences(props: { sides: Sides }): JSX.Element {
+  const text = (): string | undefined => {
+    const [a, b] = props.sides ?? []
+    if (a === undefined || b === undefined) return undefined
+    const labs =
+      a.scenario.lab === b.scenario.lab ? [] : [`${a.title.slice(3)} → ${b.title.slice(3)}`]
+    const all = [...labs, ...differencesOf(a, b)]
+    return all.length === 0 ? words.compare.same : `${words.compare.differences} ${all.join('; ')}`
+  }
+  return (
+    <Show when={text()}>
+      <p class="differences" data-testid="differences">
+        {text()}
+      </p>
+    </Show>
+  )
+}
+
+function CompareButtons(props: { editor: Editor; comparison: Comparison }): JSX.Element {
+  const { model } = useApp()
+  const { comparison } = props
+  const peers = (): readonly string[] =>
+    (props.editor.form()?.peers ?? []).filter((peer) =>
+      model.catalogue()?.labs.some(({ name }) => name === peer),
+    )
+  return (
+    <Show
+      when={comparison.scenario()}
+      fallback={
+        <>
+          <button
+            type="button"
+            class="button"
+            title={words.compare.keepHint}
+            onClick={() => void comparison.keep()}
+          >
+            {words.compare.keep}
+          </button>
+          <For each={peers()}>
+            {(peer) => (
+              <button type="button" class="button" onClick={() => void comparison.keep(peer)}>
+                {words.compare.withLab(labName(model, peer))}
+              </button>
+            )}
+          </For>
+        </>
+      }
+    >
+      <button type="button" class="button" onClick={() => void comparison.swap()}>
+        {words.compare.swap}
+      </button>
+      <button type="button" class="button" onClick={() => comparison.end()}>
+        {words.compare.end}
+      </button>
+    </Show>
+  )
+}
+
+/** What the open tab shows: the runs of the variation, or each run's figures followed by its intervals. */
+function recordsOf(
+  tab: Tab,
+  columns: readonly Column[],
+  study: Study | undefined,
+): readonly Readonly<Record<string, Cell>>[] {
+  if (tab === 'vary' && study !== undefined) {
+    return study.series.flatMap(({ title, runs }) =>
+      runs.map((run) => ({ run: title, ...variantRow(study.plan.setting, run) })),
+    )
+  }
+  const totals = columns.map(({ title: run, figures, verdict }) => {
+    const { fromMs, toMs } = figures
+    return { run, fromMs, toMs, verdict: verdict?.is ?? null, ...metricsOf(figures) }
+  })
+  const intervals = columns.flatMap(({ title: run, figures }) =>
+    figures.intervals.map(({ fromMs, answersPerSecond, ...total }) => ({
+      run,
+      fromMs,
+      toMs: fromMs + figures.intervalMs,
+      answersPerSecond,
+      ...Object.fromEntries(Object.entries(total).map(([name, value]) => [`total.${name}`, value])),
+    })),
+  )
+  return tab === 'time' ? [...totals, ...intervals] : totals
+}

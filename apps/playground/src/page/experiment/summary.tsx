@@ -1,0 +1,197 @@
+import type { Verdict } from '@lockstep/process'
+import type { Figures, OperationFigures } from '@lockstep/sim'
+import { For, Index, type JSX, Show } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { openInspector } from '../app/focus.ts'
+import { texts } from '../texts.ts'
+import { translateFact } from '../translate-run.ts'
+import type { Editor } from './editor.ts'
+import { EndFaults } from './fault-list.tsx'
+import { amount, milliseconds, words } from './words.ts'
+
+/** A run whose figures are shown: the current one, or A or B of a comparison. */
+export interface Column {
+  readonly title: string
+  readonly figures: Figures
+  readonly verdict: Verdict | undefined
+}
+
+/** The main figures of one or two runs, and the verdict. */
+export function Summary(props: { editor: Editor; columns: readonly Column[] }): JSX.Element {
+  const names = (): string[] => [
+    ...new Set(props.columns.flatMap(({ figures }) => Object.keys(figures.operations))),
+  ]
+  const Row = (row: {
+    id: string
+    label: string
+    cell: (figures: Figures) => JSX.Element
+  }): JSX.Element => (
+    <tr data-figure={row.id}>
+      <th scope="row">{row.label}</th>
+      <Index each={props.columns}>{(column) => <td>{row.cell(column().figures)}</td>}</Index>
+    </tr>
+  )
+  const labels = () => words.figures
+  return (
+    <section class="summary" aria-busy={!props.editor.isCurrent()} data-testid="figures">
+      <table>
+        <Head columns={props.columns} />
+        <tbody>
+          <Row
+            id="answered"
+            label={labels().answered}
+            cell={({ total }) => labels().outOf(total.answered, total.count)}
+          />
+          <Show when={props.columns.some(({ figures: { total } }) => total.answered < total.count)}>
+            <Row
+              id="failed"
+              label={`${labels().failed} · ${labels().unanswered}`}
+              cell={({ total }) => `${amount(total.failed)} · ${amount(total.unanswered)}`}
+            />
+          </Show>
+          <For each={names()}>
+            {(name) => (
+              <Row
+                id={name}
+                label={labels().latency(name)}
+                cell={({ operations }) => <Latency of={operations[name]} />}
+              />
+            )}
+          </For>
+          <Row
+            id="throughput"
+            label={labels().answersPerSecond}
+            cell={(one) => amount(one.answersPerSecond)}
+          />
+          <Row id="outage" label={labels().longestOutage} cell={outageText} />
+          <Show when={props.columns.some(({ figures }) => figures.leaderChanges !== null)}>
+            <Row
+              id="leaders"
+              label={labels().leaderChanges}
+              cell={(one) => amount(one.leaderChanges)}
+            />
+          </Show>
+          <Row
+            id="messages"
+            label={labels().messages}
+            cell={(one) => amount(one.messages.perOperation)}
+          />
+          <Row id="syncs" label={labels().syncs} cell={(one) => amount(one.syncs.perOperation)} />
+        </tbody>
+      </table>
+      <Reasons editor={props.editor} />
+    </section>
+  )
+}
+
+function Head(props: { columns: readonly Column[] }): JSX.Element {
+  return (
+    <thead>
+      <tr>
+        <th scope="col">{props.columns.length > 1 ? '' : words.figures.title}</th>
+        <Index each={props.columns}>
+          {(column) => (
+            <th scope="col">
+              <span>{props.columns.length > 1 ? column().title : ''}</span>{' '}
+              <span data-verdict={column().verdict?.is ?? 'none'} title={column().verdict?.text}>
+                {texts.verdict[column().verdict?.is ?? 'running']}
+              </span>
+            </th>
+          )}
+        </Index>
+      </tr>
+    </thead>
+  )
+}
+
+/** A percentile names the operations that it leaves out. */
+function Latency(props: { of: OperationFigures | undefined }): JSX.Element {
+  return (
+    <Show when={props.of} fallback="–">
+      {(of) => (
+        <>
+          {amount(of().p50Ms)} · {milliseconds(of().p99Ms)}
+          <Show when={of().count - of().answered}>
+            {(n) => <span class="meta">{words.figures.leftOut(n())}</span>}
+          </Show>
+        </>
+      )}
+    </Show>
+  )
+}
+
+function outageText({ longestOutage: outage }: Figures): string {
+  const time = milliseconds(outage?.ms)
+  return outage?.hasEnded === false ? words.figures.atLeast(time) : time
+}
+
+/** The verdict of the current run in a sentence, and what it leaves out. */
+function Reasons(props: { editor: Editor }): JSX.Element {
+  const { model, view } = useApp()
+  const verdicts = (): readonly Verdict[] => {
+    const { verdict, verdicts: all = [] } = model.recording.judged() ?? {}
+    const partial = all.filter(({ fact }) => fact?.say === 'lasting-safety-only')
+    return verdict === undefined
+      ? []
+      : [verdict, ...partial.filter(({ text }) => text !== verdict.text)]
+  }
+  return (
+    <div class="reasons" data-testid="reasons">
+      <For each={verdicts()}>
+        {(verdict) => <p class="meta">{translateFact(model.run(), verdict)}</p>}
+      </For>
+      <div class="row wrap">
+        <Show when={verdicts()[0]?.is === 'violated'}>
+          <button type="button" class="button" onClick={() => openInspector(view)}>
+            {words.figures.why}
+          </button>
+        </Show>
+        <Show when={verdicts()[0]?.is === 'unknown'}>
+          <EndFaults editor={props.editor} />
+        </Show>
+      </div>
+    </div>
+  )
+}
+
+/** The messages of one or two runs, by type. */
+export function Costs(props: { columns: readonly Column[] }): JSX.Element {
+  const types = (): string[] => [
+    ...new Set(props.columns.flatMap(({ figures }) => Object.keys(figures.messages.types))),
+  ]
+  const prefix = ({ title }: Column): string => (props.columns.length > 1 ? `${title}: ` : '')
+  return (
+    <table class="figure-table costs">
+      <thead>
+        <tr>
+          <th scope="col">{words.figures.type}</th>
+          <For each={props.columns}>
+            {(column) => (
+              <>
+                <th scope="col">{prefix(column) + words.figures.sent}</th>
+                <th scope="col">{prefix(column) + words.figures.perAnswer}</th>
+              </>
+            )}
+          </For>
+        </tr>
+      </thead>
+      <tbody>
+        <For each={types()}>
+          {(type) => (
+            <tr>
+              <th scope="row">{type}</th>
+              <For each={props.columns}>
+                {({ figures: { messages } }) => (
+                  <>
+                    <td>{amount(messages.types[type]?.count)}</td>
+                    <td>{amount(messages.types[type]?.perOperation)}</td>
+                  </>
+                )}
+              </For>
+            </tr>
+          )}
+        </For>
+      </tbody>
+    </table>
+  )
+}

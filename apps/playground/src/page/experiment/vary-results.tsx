@@ -1,0 +1,278 @@
+import { encodeLink, type SettingValue } from '@lockstep/sim'
+import { type MeasuredVariant, type Spread, spreadOf } from '@lockstep/sim/internal'
+import { createMemo, createSignal, For, Index, type JSX, Show } from 'solid-js'
+import { canonical } from '../app/canonical.ts'
+import { useApp } from '../app/context.ts'
+import { createSize } from '../pictures/size.ts'
+import { texts, translateMessage } from '../texts.ts'
+import { axisWidth, type Band, heightOf, scaleOf, ValueAxis } from './axis.tsx'
+import type { Editor } from './editor.ts'
+import type { Series, Study } from './variation.ts'
+import { amount, labelOf, metricLabel, valueText, words } from './words.ts'
+
+/** The runs of one value in one series. */
+interface Point {
+  readonly series: Series
+  readonly value: SettingValue
+  readonly runs: readonly MeasuredVariant[]
+  readonly spread: Spread | undefined
+}
+
+interface ResultsProps {
+  study: Study
+  metric: string
+  points: readonly Point[]
+  open: (point: Point) => void
+}
+
+const chartHeight = 196
+
+/** The runs of a variation, as a chart of one figure and a table of the main ones. */
+export function VaryResults(props: { editor: Editor; study: Study; metric: string }): JSX.Element {
+  const { model, view } = useApp()
+  const { editor } = props
+  const [opened, setOpened] = createSignal<string>()
+  const points = createMemo(() =>
+    props.study.plan.values.flatMap((value) =>
+      props.study.series.map((series): Point => {
+        const runs = series.runs.filter((run) => run.value === value)
+        return { series, value, runs, spread: spreadOf(runs, props.metric) }
+      }),
+    ),
+  )
+  const isOutdated = (): boolean =>
+    ![canonical(props.study.series.at(-1)?.scenario), opened()].includes(
+      canonical(editor.scenario()),
+    )
+  /** A run that went wrong matters more than the median one. */
+  const open = async ({ series, value, runs, spread }: Point): Promise<void> => {
+    const seed =
+      runs.find(({ verdict }) => verdict !== 'holds')?.seed ?? spread?.seed ?? runs[0]?.seed
+    const isCurrent =
+      series === props.study.series.at(-1) &&
+      canonical(series.scenario) === canonical(editor.scenario())
+    const { at } = model.player.moment
+    if (seed === undefined || !(isCurrent || (await model.open(series.scenario, undefined, at))))
+      return
+    const other = props.study.series.find((one) => one !== series)
+    if (other !== undefined) view.setStudy({ versus: encodeLink(other.scenario) })
+    if (await editor.edit({ do: 'set', values: { seed, [props.study.plan.setting]: value } }, at))
+      setOpened(canonical(editor.scenario()))
+  }
+  return (
+    <div class="vary-results" data-testid="variation" data-state={props.study.state}>
+      <Chart {...props} points={points()} open={(point) => void open(point)} />
+      <div class="vary-table">
+        <Table {...props} points={points()} open={(point) => void open(point)} />
+        <p class="meta">
+          {words.vary.caption} {props.study.state === 'cancelled' ? words.vary.cancelled : ''}{' '}
+          {isOutdated() ? words.vary.outdated : ''}
+        </p>
+      </div>
+    </div>
+  )
+}
+
+function Chart(props: ResultsProps): JSX.Element {
+  const [size, watch] = createSize()
+  const values = (): readonly SettingValue[] => props.study.plan.values
+  const band = createMemo((): Band => {
+    const ends = props.points.flatMap(({ spread }) => (spread ? [spread.min, spread.max] : []))
+    return { top: 24, height: chartHeight - 64, scale: scaleOf(ends, true) }
+  })
+  const step = (): number => (size().width - axisWidth) / values().length
+  const x = (value: SettingValue): number => axisWidth + step() * (values().indexOf(value) + 0.5)
+  const shift = ({ series }: Point): number =>
+    12 * (props.study.series.indexOf(series) - (props.study.series.length - 1) / 2)
+  const scenario = () => props.study.series.at(-1)?.scenario
+  return (
+    <div ref={watch} class="vary-chart">
+      <svg
+        class="figure-chart"
+        width={size().width}
+        height={chartHeight}
+        role="group"
+        aria-label={metricLabel(props.metric)}
+      >
+        <ValueAxis band={band()} width={size().width} title={metricLabel(props.metric)} />
+        <g class="axis">
+          <For each={values().filter((_, index) => index % Math.ceil(48 / step()) === 0)}>
+            {(value) => (
+              <text x={x(value)} y={chartHeight - 22} text-anchor="middle">
+                {valueText(props.study.setting, value)}
+              </text>
+            )}
+          </For>
+          <Show when={scenario()}>
+            {(varied) => (
+              <text class="title" x={size().width} y={chartHeight - 5} text-anchor="end">
+                {labelOf(props.study.setting, varied())}
+              </text>
+            )}
+          </Show>
+        </g>
+        <Index each={props.points}>
+          {(point) => (
+            <Show when={point().spread}>
+              {(spread) => (
+                <Marker
+                  {...props}
+                  point={point()}
+                  spread={spread()}
+                  band={band()}
+                  x={x(point().value) + shift(point())}
+                />
+              )}
+            </Show>
+          )}
+        </Index>
+      </svg>
+    </div>
+  )
+}
+
+/** The median on its range. A of a comparison is hollow, and a cross marks a value with a run that does not hold. */
+function Marker(
+  props: ResultsProps & { point: Point; spread: Spread; band: Band; x: number },
+): JSX.Element {
+  const y = (value: number): number => heightOf(props.band, value)
+  const label = (): string =>
+    words.vary.open(pointName(props.study, props.point), amount(props.spread.median))
+  return (
+    <g
+      class="marker"
+      classList={{ hollow: props.point.series !== props.study.series.at(-1) }}
+      data-verdict={worstOf(props.point.runs)}
+      role="button"
+      tabindex={0}
+      aria-label={label()}
+      transform={`translate(${props.x} 0)`}
+      onClick={() => props.open(props.point)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== ' ') return
+        event.preventDefault()
+        event.stopPropagation()
+        props.open(props.point)
+      }}
+    >
+      <title>{label()}</title>
+      <line y1={y(props.spread.min)} y2={y(props.spread.max)} />
+      <circle class="reach" cy={y(props.spread.median)} r={12} />
+      <circle cy={y(props.spread.median)} r={4.5} />
+      <Show when={worstOf(props.point.runs) !== 'holds'}>
+        <text y={y(props.spread.median) - 9} text-anchor="middle">
+          ×
+        </text>
+      </Show>
+    </g>
+  )
+}
+
+function Table(props: ResultsProps): JSX.Element {
+  const columns = (): string[] => {
+    const hasLeaders = props.points.some(({ runs }) =>
+      runs.some(({ metrics }) => 'leaderChanges' in metrics),
+    )
+    const usual = [
+      'answersPerSecond',
+      'longestOutage.ms',
+      ...(hasLeaders ? ['leaderChanges'] : []),
+      'messages.perOperation',
+    ]
+    return usual.filter((path) => path !== props.metric)
+  }
+  return (
+    <table class="figure-table">
+      <thead>
+        <tr>
+          <td />
+          <For each={[props.metric, ...columns()]}>
+            {(path) => <th scope="col">{metricLabel(path)}</th>}
+          </For>
+          <th scope="col">{words.figures.notAnswered}</th>
+          <th scope="col">{words.figures.verdict}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <Index each={props.points}>
+          {(point) => <Row {...props} point={point()} columns={columns()} />}
+        </Index>
+      </tbody>
+    </table>
+  )
+}
+
+function Row(props: ResultsProps & { point: Point; columns: readonly string[] }): JSX.Element {
+  const runs = (): readonly MeasuredVariant[] => props.point.runs
+  const sum = (path: string): number =>
+    runs().reduce((total, { metrics }) => total + (metrics[path] ?? 0), 0)
+  const worst = () => worstOf(runs())
+  const refusal = () => props.point.series.refusals.get(props.point.value)
+  return (
+    <tr>
+      <th scope="row">
+        <button
+          type="button"
+          class="link"
+          disabled={runs().length === 0}
+          onClick={() => props.open(props.point)}
+        >
+          {pointName(props.study, props.point)}
+        </button>
+      </th>
+      <Show
+        when={refusal()}
+        fallback={
+          <>
+            <td>
+              {amount(props.point.spread?.median)}
+              <span class="meta">{rangeText(props.point)}</span>
+            </td>
+            <For each={props.columns}>
+              {(path) => <td>{amount(spreadOf(runs(), path)?.median)}</td>}
+            </For>
+            <td>
+              {words.figures.outOf(sum('total.count') - sum('total.answered'), sum('total.count'))}
+            </td>
+            <td data-verdict={runs().length === 0 ? 'none' : worst()}>
+              {runs().length === 0
+                ? '–'
+                : words.vary.verdicts(
+                    texts.verdict[worst()],
+                    runs().filter(({ verdict }) => verdict === worst()).length,
+                    runs().length,
+                  )}
+            </td>
+          </>
+        }
+      >
+        {(why) => (
+          <td class="refused" colSpan={props.columns.length + 3}>
+            {translateMessage(why())}
+          </td>
+        )}
+      </Show>
+    </tr>
+  )
+}
+
+function rangeText({ spread, runs }: Point): string {
+  const missing = spread?.missing ?? runs.length
+  const range =
+    spread !== undefined && spread.min < spread.max
+      ? `${amount(spread.min)} – ${amount(spread.max)}`
+      : ''
+  return [range, missing > 0 ? words.vary.missing(missing) : ''].filter(Boolean).join(', ')
+}
+
+function pointName({ setting, series }: Study, point: Point): string {
+  const value = valueText(setting, point.value)
+  return series.length > 1 ? `${point.series.title}, ${value}` : value
+}
+
+function worstOf(runs: readonly MeasuredVariant[]): MeasuredVariant['verdict'] {
+  return (
+    (['violated', 'unknown'] as const).find((is) => runs.some(({ verdict }) => verdict === is)) ??
+    'holds'
+  )
+}

@@ -1,0 +1,209 @@
+import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
+import { defaultValues, metricsOf, parseValues, variationLimits } from '@lockstep/sim/internal'
+import { createEffect, createMemo, createSignal, type JSX, on, Show, untrack } from 'solid-js'
+import { useApp } from '../app/context.ts'
+import { texts } from '../texts.ts'
+import type { Editor } from './editor.ts'
+import { ChoiceField } from './fields.tsx'
+import { type Plan, readPlan, type Variation } from './variation.ts'
+import { VaryResults } from './vary-results.tsx'
+import { labelOf, metricLabel, scaled, unitOf, words } from './words.ts'
+
+interface VaryProps {
+  editor: Editor
+  variation: Variation
+  /** The experiments to vary, with their settings. `undefined` while one of them is not known yet. */
+  sides: readonly { title: string; scenario: Scenario; settings: readonly Setting[] }[] | undefined
+}
+
+/** What the user has entered. */
+interface Draft {
+  readonly setting: string
+  /** `undefined` stands for the setting's default values. */
+  readonly values: string | undefined
+  readonly seeds: string
+  readonly metric: string | undefined
+}
+
+/** Varies one setting over values and seeds, and shows a figure of the runs. */
+export function Vary(props: VaryProps): JSX.Element {
+  const { model, view } = useApp()
+  const { editor, variation } = props
+  const [draft, setDraft] = createSignal<Draft>({
+    setting: 'nodes',
+    values: undefined,
+    seeds: '3',
+    metric: undefined,
+  })
+  const [problem, setProblem] = createSignal<string>()
+  const change = (by: Partial<Draft>): void => void setDraft({ ...draft(), ...by })
+  const setting = (): Setting | undefined =>
+    editor.setting(draft().setting) ?? editor.setting('nodes')
+  const metrics = createMemo(() => {
+    const { figures } = editor.figures() ?? {}
+    return figures === undefined ? [] : Object.keys(metricsOf(figures))
+  })
+  const metric = (): string => metrics().find((one) => one === draft().metric) ?? 'total.p50Ms'
+  const start = (plan: Plan, varied: Setting): void => {
+    const sides = props.sides?.filter(({ settings }) =>
+      settings.some(({ name }) => name === varied.name),
+    )
+    view.setStudy({ vary: JSON.stringify(plan) })
+    void variation.run(plan, varied, sides ?? [])
+  }
+  const submit = (event: Event): void => {
+    event.preventDefault()
+    const varied = setting()
+    const plan = varied && planOf(varied, draft(), editor.scenario()?.seed ?? 1, metric())
+    setProblem(typeof plan === 'string' ? plan : undefined)
+    if (varied !== undefined && typeof plan === 'object') start(plan, varied)
+  }
+  // The plan of a link runs as soon as its experiment is there.
+  const isReady = (): boolean =>
+    props.sides !== undefined && editor.isCurrent() && !model.isSwitching()
+  createEffect(
+    on([() => view.study().vary, isReady], ([text, ready]) => {
+      if (text === undefined || !ready || untrack(variation.study) !== undefined) return
+      const plan = readPlan(text)
+      const varied = plan && editor.setting(plan.setting)
+      if (plan === undefined || varied === undefined) return void setProblem(texts.share.badLink)
+      setDraft({ ...plan, values: valuesText(varied, plan.values), seeds: String(plan.seeds) })
+      start(plan, varied)
+    }),
+  )
+  const chooseMetric = (path: string): void => {
+    const plan = variation.study()?.plan
+    change({ metric: path })
+    if (plan !== undefined) view.setStudy({ vary: JSON.stringify({ ...plan, metric: path }) })
+  }
+  return (
+    <div class="vary">
+      <form class="vary-form" onSubmit={submit}>
+        <PlanFields editor={editor} setting={setting()} draft={draft()} change={change} />
+        <ChoiceField
+          label={words.vary.figure}
+          value={metric()}
+          choices={metrics().map((path) => [path, metricLabel(path)])}
+          commit={async (path) => (chooseMetric(path), true)}
+        />
+        <RunButton variation={variation} isReady={props.sides !== undefined} />
+      </form>
+      <Show when={problem()}>{(text) => <p role="alert">{text()}</p>}</Show>
+      <Show when={variation.study()} fallback={<p class="empty">{words.vary.invite}</p>}>
+        {(study) => <VaryResults editor={editor} study={study()} metric={metric()} />}
+      </Show>
+    </div>
+  )
+}
+
+function PlanFields(props: {
+  editor: Editor
+  setting: Setting | undefined
+  draft: Draft
+  change: (by: Partial<Draft>) => void
+}): JSX.Element {
+  const choices = (): [string, string][] => {
+    const scenario = props.editor.scenario()
+    const settings = props.editor.form()?.settings ?? []
+    const ordered = [
+      ...settings.filter(({ section }) => section !== 'more'),
+      ...settings.filter(({ section }) => section === 'more'),
+    ]
+    return scenario === undefined ? [] : ordered.map((one) => [one.name, labelOf(one, scenario)])
+  }
+  return (
+    <>
+      <ChoiceField
+        label={words.vary.setting}
+        value={props.setting?.name ?? ''}
+        choices={choices()}
+        commit={async (setting) => (props.change({ setting, values: undefined }), true)}
+      />
+      <label class="field">
+        <span>{words.vary.values}</span>
+        <input
+          class="values"
+          title={words.vary.valuesHint}
+          autocomplete="off"
+          value={
+            props.draft.values ??
+            (props.setting ? valuesText(props.setting, defaultValues(props.setting)) : '')
+          }
+          onInput={(event) => props.change({ values: event.currentTarget.value })}
+        />
+        <span class="unit">
+          {props.setting?.type === 'number' ? unitOf(props.setting).symbol : ''}
+        </span>
+      </label>
+      <Show when={props.setting?.name !== 'seed'}>
+        <label class="field">
+          <span>{words.vary.seeds}</span>
+          <input
+            class="brief"
+            inputmode="numeric"
+            value={props.draft.seeds}
+            onInput={(event) => props.change({ seeds: event.currentTarget.value })}
+          />
+        </label>
+      </Show>
+    </>
+  )
+}
+
+function RunButton(props: { variation: Variation; isReady: boolean }): JSX.Element {
+  const running = () => {
+    const study = props.variation.study()
+    return study?.state === 'running' ? study : undefined
+  }
+  return (
+    <div class="row">
+      <button type="submit" class="button primary" disabled={!props.isReady}>
+        {words.vary.run}
+      </button>
+      <Show when={running()}>
+        {(study) => (
+          <>
+            <button type="button" class="button" onClick={() => props.variation.cancel()}>
+              {words.vary.cancel}
+            </button>
+            <progress
+              max={study().all}
+              value={study().done}
+              aria-label={words.vary.progress(study().done, study().all)}
+            />
+            <span class="meta">{words.vary.progress(study().done, study().all)}</span>
+          </>
+        )}
+      </Show>
+    </div>
+  )
+}
+
+function valuesText(setting: Setting, values: readonly SettingValue[]): string {
+  const { factor } = unitOf(setting)
+  return values
+    .map((value) => (typeof value === 'number' ? scaled(value, factor) : value))
+    .join(', ')
+}
+
+/** The plan for what the user has entered, or a sentence that says what is wrong with it. */
+function planOf(setting: Setting, draft: Draft, firstSeed: number, metric: string): Plan | string {
+  const seeds = setting.name === 'seed' ? 1 : Number(draft.seeds.normalize('NFKC'))
+  if (!Number.isInteger(seeds) || seeds < 1 || seeds > variationLimits.seeds)
+    return words.range(words.vary.seeds, 1, variationLimits.seeds, true)
+  const typed = draft.values?.normalize('NFKC')
+  const values = typed === undefined ? defaultValues(setting) : valuesIn(setting, typed)
+  if (values === undefined) return words.vary.badValues(variationLimits.values)
+  return { setting: setting.name, values, firstSeed, seeds, metric }
+}
+
+function valuesIn(setting: Setting, text: string): readonly SettingValue[] | undefined {
+  try {
+    const given = parseValues(text)
+    if (setting.type !== 'number') return given
+    const numbers = given.map((word) => scaled(Number(word), 1 / unitOf(setting).factor))
+    return numbers.every(Number.isFinite) ? [...new Set(numbers)] : undefined
+  } catch {
+    return undefined
+  }
+}

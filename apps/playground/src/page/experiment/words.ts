@@ -1,0 +1,87 @@
+/** The texts and number formats of experiments. */
+import type { Scenario, Setting, SettingValue } from '@lockstep/sim'
+import type { LabCard } from '../../session/protocol.ts'
+import { experiment as en, type ExperimentTexts } from '../../texts/experiment.ts'
+import { experiment as zh } from '../../texts/zh-experiment.ts'
+import { language, texts, translate } from '../texts.ts'
+
+/** Reactive, like `texts`. */
+export const words: ExperimentTexts = new Proxy(en, {
+  get: (_, key) => Reflect.get(language() === 'zh' ? zh : en, key) as unknown,
+})
+
+/** A figure with three or four digits that matter; a dash if the run does not have it. */
+export function amount(value: number | null | undefined): string {
+  if (value === null || value === undefined) return '–'
+  const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 1 ? 1 : 3
+  return texts.count(Number(value.toFixed(digits)))
+}
+
+export function milliseconds(value: number | null | undefined): string {
+  return typeof value === 'number' ? `${amount(value)} ${texts.ms}` : '–'
+}
+
+/** A moment of a run. */
+export function moment(ms: number): string {
+  return words.seconds(Number((ms / 1000).toFixed(3)))
+}
+
+export function systemName({ name, system, title }: LabCard): string {
+  return translate(system, `${system === title ? 'lab' : 'system'}.${name}`)
+}
+
+/** How the form shows a number: times in milliseconds, and shares in percent. */
+export function unitOf(setting: Pick<Setting, 'name' | 'max' | 'isInteger'>): {
+  readonly symbol: string
+  readonly factor: number
+} {
+  if (/Ms$|^faults\./.test(setting.name)) return { symbol: texts.ms, factor: 1 }
+  const isShare = setting.isInteger !== true && (setting.max ?? 2) <= 1
+  return isShare ? { symbol: '%', factor: 100 } : { symbol: '', factor: 1 }
+}
+
+/** A number times a factor, without the noise of binary fractions. */
+export function scaled(value: number, factor: number): number {
+  return Number((value * factor).toPrecision(12))
+}
+
+export function valueText(setting: Setting, value: SettingValue): string {
+  if (typeof value !== 'number') return value === null ? words.unset : String(value)
+  const { symbol, factor } = unitOf(setting)
+  return `${scaled(value, factor)} ${symbol}`.trim()
+}
+
+/** A setting's label. Those of sites and faults say which one they belong to. */
+export function labelOf({ name, label }: Setting, { links = [] }: Scenario): string {
+  if (label !== undefined) return translate(label, `setting.${name}`)
+  const [group, index = '', key = ''] = name.split('.')
+  const [a, b] = links[Number(index)]?.between ?? ['', '']
+  if (group === 'sites') return words.sites.nodesAt(name.slice('sites.'.length))
+  if (group === 'links') return key === 'loss' ? words.sites.loss(a, b) : words.sites.delay(a, b)
+  if (group !== 'faults') return name
+  return words.faults.field(Number(index) + 1, words.faults[key as 'at' | 'for' | 'by'])
+}
+
+/** The label of a figure, by its path among `metricsOf`. */
+export function metricLabel(path: string): string {
+  const { figures } = words
+  const own: Readonly<Record<string, string>> = {
+    answersPerSecond: figures.answersPerSecond,
+    'longestOutage.ms': `${figures.longestOutage}, ${texts.ms}`,
+    leaderChanges: figures.leaderChanges,
+    'messages.perOperation': figures.messages,
+    'syncs.perOperation': figures.syncs,
+  }
+  const parts = path.split('.')
+  const last = parts.at(-1) ?? ''
+  if (parts[0] === 'messages' && parts.length > 2)
+    return `${parts.slice(2, -1).join('.')}: ${figures.messages}`
+  const kinds: Readonly<Record<string, string>> = {
+    count: figures.operations,
+    answered: figures.answered,
+    failed: figures.failed,
+    unanswered: figures.unanswered,
+  }
+  const subject = parts[0] === 'total' ? figures.all : parts.slice(1, -1).join('.')
+  return own[path] ?? `${subject}: ${kinds[last] ?? `${last.slice(0, -2)}, ${texts.ms}`}`
+}

@@ -1,0 +1,207 @@
+import { readFile } from 'node:fs/promises'
+import type { Locator, Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { findChromium, Playground } from './browser.ts'
+
+const actionsMax = 12
+
+/** A user who begins on the first page, and whose actions are counted. */
+class User {
+  actions = 0
+  readonly page: Page
+
+  constructor(page: Page) {
+    this.page = page
+  }
+
+  press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button') {
+    return this.#act(() => this.page.getByRole(role, { name, exact: true }).first().click())
+  }
+
+  type(label: string, text: string) {
+    return this.#act(async () => {
+      const field = this.page.getByRole('textbox', { name: label, exact: true })
+      await field.fill(text)
+      await field.press('Enter')
+    })
+  }
+
+  choose(label: string, option: string) {
+    return this.#act(() => this.page.getByRole('combobox', { name: label, exact: true }).selectOption({ label: option }))
+  }
+
+  /** The numbers in a row of the figures, by column. */
+  async figure(name: string): Promise<number[][]> {
+    const cells = await this.page.locator(`[data-testid=figures][aria-busy=false] [data-figure="${name}"] td`).allInnerTexts()
+    return cells.map(numbersIn)
+  }
+
+  /** One column of the variation's table, once all runs are there. */
+  async varied(column: string): Promise<number[]> {
+    const table = this.page.locator('[data-testid=variation][data-state=complete] table')
+    await table.waitFor()
+    const index = (await table.locator('thead :is(td, th)').allInnerTexts()).indexOf(column)
+    const cells = await table.locator(`tbody tr > :nth-child(${index + 1})`).allInnerTexts()
+    return cells.map((text) => numbersIn(text)[0] ?? Number.NaN)
+  }
+
+  get reasons(): Locator {
+    return this.page.locator('[data-testid=figures][aria-busy=false] [data-testid=reasons]')
+  }
+
+  async #act(action: () => Promise<unknown>): Promise<void> {
+    this.actions++
+    await action()
+  }
+}
+
+function numbersIn(text: string): number[] {
+  return Array.from(text.replaceAll(',', '').matchAll(/\d+(\.\d+)?/g), ([digits]) => Number(digits))
+}
+
+const patiently = { timeout: 30_000 }
+
+describe.skipIf(!findChromium())('an experiment of your own', () => {
+  let playground: Playground
+  beforeAll(async () => {
+    playground = await Playground.start(false)
+  })
+  afterAll(() => playground.end())
+
+  /** Asks a question from the first page. */
+  function question(title: string, ask: (user: User, page: Page) => Promise<void>): void {
+    test(title, async () => {
+      const { page, errors } = await playground.open('?lang=en')
+      const user = new User(page)
+      await user.press('New experiment', 'link')
+      await ask(user, page)
+      expect(user.actions).toBeLessThanOrEqual(actionsMax)
+      expect(errors).toEqual([])
+      await page.close()
+    })
+  }
+
+  question('what does a write cost with two of five nodes 80 ms away, and when that site goes dark?', async (user, page) => {
+    await user.press('5', 'radio')
+    await user.press('Add a site')
+    await expect.poll(() => page.getByLabel('Nodes in west').inputValue(), patiently).toBe('2')
+    // The leader of this seed is in the west: one round trip from the client, and one to a majority.
+    await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeGreaterThan(320)
+    await user.press('Add a fault')
+    await user.choose('Target', 'Site west')
+    await page.getByTestId('fault').getByText('Site west crashes').waitFor()
+    await expect.poll(async () => (await user.figure('put'))[0]?.[0], patiently).toBeLessThan(10)
+    expect(await user.figure('leaders')).toEqual([[1]])
+    expect(await user.reasons.innerText()).toMatch(/Linearizable[^]*Progress was not judged/)
+  })
+
+  question('how do latency and messages change from three to seven nodes?', async (user, page) => {
+    await user.press('Vary one setting')
+    await user.type('Seeds', '1')
+    const [three = 0, five = 0, seven = 0] = await user.varied('Messages per answer')
+    expect([three < five, five < seven]).toEqual([true, true])
+    const latencies = await user.varied('all operations: p50, ms')
+    expect(Math.max(...latencies) - Math.min(...latencies)).toBeLessThan(2)
+
+    const download = page.waitForEvent('download')
+    await user.press('Save as CSV')
+    const lines = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n')
+    expect(lines.map((line) => line.split(',').slice(0, 4).join())).toEqual([
+      'run,nodes,seed,verdict',
+      ...[3, 5, 7].map((nodes) => `Raft,${nodes},1,holds`),
+    ])
+
+    await user.press(/^Open the run with 7/)
+    await expect.poll(() => user.figure('messages'), patiently).toEqual([[seven]])
+  })
+
+  question('which is down longer after its leader crashes, Raft or ZAB?', async (user, page) => {
+    await user.press('Add a fault')
+    await page.getByTestId('fault').getByText('still lasts').waitFor()
+    await user.press('The same with ZAB')
+    await expect.poll(() => user.figure('leaders'), patiently).toEqual([[1], [1]])
+    expect(await page.getByTestId('differences').innerText()).toBe('A → B: Raft → ZAB')
+    const outages = await user.figure('outage')
+    expect(outages.flat().every((ms) => ms > 300)).toBe(true)
+
+    // The link holds both runs.
+    await expect.poll(() => page.url(), patiently).toContain('versus=')
+    await page.reload()
+    await expect.poll(() => user.figure('outage'), patiently).toEqual(outages)
+  })
+
+  question('does RedLock with five masters survive two restarts?', async (user, page) => {
+    await user.press('Locks', 'link')
+    await page.getByRole('radiogroup', { name: /^Redis masters/ }).waitFor()
+    await user.press('5', 'radio')
+    await page.locator('[data-node=r5]').waitFor()
+    for (const count of [1, 2]) {
+      await user.press('Add a fault')
+      await page.getByTestId('fault').nth(count - 1).getByLabel('Lasts').waitFor()
+      await user.type('Lasts', '10')
+      await page.getByTestId('fault').nth(count - 1).getByText('6 s – 6.01 s').waitFor()
+    }
+    expect(await page.getByTestId('fault').allInnerTexts()).toEqual([
+      expect.stringMatching(/1 crashes/),
+      expect.stringMatching(/2 crashes/),
+    ])
+    await page.locator('[data-testid=figures][aria-busy=false] [data-verdict=holds]').waitFor()
+    expect(await user.reasons.innerText()).not.toContain('not judged')
+  })
+
+  question('from which election timeout is a cluster stable, with 5 % loss?', async (user) => {
+    await user.type('Lost messages', '5')
+    await user.press('Vary one setting')
+    await user.choose('Setting', 'Election timeout')
+    await user.type('Values', '55, 300')
+    const [short = 0, long] = await user.varied('Changes of leader')
+    expect([short > 0, long]).toEqual([true, 0])
+  })
+
+  question('how does TCC compare with XA on one hot row?', async (user, page) => {
+    await user.press('Transactions', 'link')
+    await user.type('Accounts (1 is a hot row)', '1')
+    await user.press('Compare with a copy')
+    await user.choose('Mode', 'tcc')
+    await page.getByTestId('differences').getByText('A → B: Mode xa → tcc').waitFor()
+    await expect.poll(async () => (await user.figure('failed'))[1], patiently).toEqual([0, 0])
+    const [[rolledBack = 0] = []] = await user.figure('failed')
+    expect(rolledBack).toBeGreaterThan(100)
+    expect(await page.locator('[data-figure=transfer]').innerText()).toContain(`without ${rolledBack} not answered`)
+  })
+
+  question('a refused change keeps the form, and says why', async (user, page) => {
+    await user.type('Nodes', '26')
+    expect(await page.getByRole('alert').innerText()).toBe('Nodes: give a whole number from 1 to 25.')
+    await user.press('Add a fault')
+    await user.choose('Target', 'n3')
+    await page.getByTestId('fault').getByText('n3 crashes').waitFor()
+    await user.type('Nodes', '2')
+    await page.getByRole('alert').getByText(/faults\[0\]: expected one of n1, n2.*found "n3"/).waitFor()
+    expect(await page.getByRole('textbox', { name: 'Nodes' }).inputValue()).toBe('3')
+    await user.press('Remove: n3 crashes')
+    await user.press('Undo')
+    await page.getByTestId('fault').getByText('n3 crashes').waitFor()
+  })
+
+  question('a chart is read by keyboard, and a long variation can be cancelled', async (user, page) => {
+    await page.getByRole('slider', { name: /^Over time/ }).press('ArrowRight')
+    expect(await page.getByTestId('readout').innerText()).toMatch(/^2 s: \d+ answers per second, p50 /)
+    await page.keyboard.press('Enter')
+    await expect.poll(() => page.getByTestId('clock').innerText(), patiently).toBe('2,000 ms')
+    await user.press('Vary one setting')
+    await user.type('Seeds', '50')
+    await user.press('Cancel')
+    await page.locator('[data-testid=variation][data-state=cancelled]').getByText(/some runs are missing/).waitFor()
+  })
+
+  test('a lesson continues as an experiment', async () => {
+    const { page } = await playground.open('?lang=en&experiment=raft-leader-crash')
+    const user = new User(page)
+    await user.press('Continue as your own experiment')
+    await user.choose('Kind of load', 'A rate of arrivals')
+    await expect.poll(async () => (await user.figure('answered'))[0]?.[1], patiently).toBeGreaterThan(100)
+    expect(await page.getByTestId('fault').count()).toBeGreaterThan(0)
+    await page.close()
+  })
+})
