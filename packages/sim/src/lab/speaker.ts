@@ -25,11 +25,39 @@ const chinese = String.raw`[\p{Script=Han}，。：；、（）“”]`
 const border = '\u{e000}'
 const spareSpace = new RegExp(`(?<=${chinese})(?:${border} | ${border})(?=${chinese})`, 'gu')
 
+const hasChinese = new RegExp(chinese, 'u')
+
+/** A match of `sentencePlaceholder`. */
+interface Placeholder {
+  readonly source: string
+  readonly isName: boolean
+  readonly field: string
+  readonly one: string | undefined
+  readonly many: string | undefined
+  readonly separator: string | undefined
+}
+
+type Template = readonly (string | Placeholder)[]
+
+function parseTemplate(text: string): Template {
+  const parts: (string | Placeholder)[] = []
+  let end = 0
+  for (const match of text.matchAll(sentencePlaceholder)) {
+    const [source, at, field = '', one, many, separator] = match
+    parts.push(text.slice(end, match.index))
+    parts.push({ source, isName: at === '@', field, one, many, separator })
+    end = match.index + source.length
+  }
+  return [...parts, text.slice(end)]
+}
+
 /** Formats facts as sentences in one language. */
 export class Speaker {
   readonly #grammar: (typeof grammars)['en' | 'zh']
   readonly #sentences: ReadonlyMap<string, string>
   readonly #names: ReadonlyMap<NodeId, Label>
+  /** A long run says the same few sentences for each of its steps. */
+  readonly #templates = new Map<string, Template>()
 
   constructor({ language = 'en', sentences = {}, names = new Map() }: SpeakerOptions = {}) {
     this.#grammar = grammars[language]
@@ -42,25 +70,18 @@ export class Speaker {
   /** A label without a full stop. A missing field stays visible in braces, as does an unknown code without `text`. */
   say(label: Label | number): string {
     if (typeof label !== 'object') return String(label)
-    const template =
-      this.#sentences.get(label.say) ?? ('text' in label ? '{text}' : `{${label.say}}`)
-    const filled = template.replace(
-      sentencePlaceholder,
-      (placeholder, at: string, field: string, one?: string, many?: string, separator?: string) => {
-        const value = Object.hasOwn(label, field) ? label[field] : undefined
-        if (value === undefined) return placeholder
-        const items: readonly FactValue[] = [value].flat()
-        const count = Array.isArray(value) ? items.length : value
-        if (one !== undefined) return count === 1 ? one : (many ?? '')
-        const words = items.map((item) =>
-          at === '@' && typeof item === 'string' ? this.name(item) : this.say(item),
-        )
-        return (
-          border + (separator === undefined ? this.#listed(words) : words.join(separator)) + border
-        )
-      },
-    )
-    return filled.replace(spareSpace, '').replaceAll(border, '')
+    const text = this.#sentences.get(label.say) ?? ('text' in label ? '{text}' : `{${label.say}}`)
+    let template = this.#templates.get(text)
+    if (template === undefined) this.#templates.set(text, (template = parseTemplate(text)))
+    let plain = ''
+    let bordered = ''
+    for (const part of template) {
+      const words = typeof part === 'string' ? part : this.#fill(part, label)
+      const isValue = typeof part !== 'string' && part.one === undefined && words !== part.source
+      plain += words
+      bordered += isValue ? border + words + border : words
+    }
+    return hasChinese.test(plain) ? bordered.replace(spareSpace, '').replaceAll(border, '') : plain
   }
 
   /** One sentence for each fact. */
@@ -98,6 +119,18 @@ export class Speaker {
     fact: Fact,
   ): { readonly type: 'fail' | 'info'; readonly why: string; readonly fact: Fact } {
     return { type, why: this.say(fact), fact }
+  }
+
+  #fill({ source, isName, field, one, many, separator }: Placeholder, fact: Fact): string {
+    const value = Object.hasOwn(fact, field) ? fact[field] : undefined
+    if (value === undefined) return source
+    const items = (Array.isArray(value) ? value : [value]) as readonly FactValue[]
+    const count = Array.isArray(value) ? items.length : value
+    if (one !== undefined) return count === 1 ? one : (many ?? '')
+    const words = items.map((item) =>
+      isName && typeof item === 'string' ? this.name(item) : this.say(item),
+    )
+    return separator === undefined ? this.#listed(words) : words.join(separator)
   }
 
   #listed(words: readonly string[]): string {
