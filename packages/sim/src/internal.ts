@@ -2,6 +2,7 @@
 export { type CompletedOperation, operationsIn } from './kit/checkers/operations.ts'
 export { defaultFaultWeights } from './kit/define-lab.ts'
 export { glyphOf, type Glyphs, quietGlyph } from './kit/glyphs.ts'
+export { partitionPoint } from './kit/partition-point.ts'
 export { drawValues } from './kit/values.ts'
 export { VerdictFactory } from './kit/verdict-factory.ts'
 export { ruleKnob } from './lab/knob.ts'

@@ -8,6 +8,7 @@ import {
 } from '@lockstep/check'
 import type { Fact, History, HistoryEvent, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
+import { partitionPoint } from '@lockstep/sim/internal'
 import type { ChangeOp, MembersValue } from './changes.ts'
 import type { Revision } from '../store/key-value.ts'
 import type { KvOp, KvValue, StoreOp, StoreValue, TxnOp } from '../store/operation.ts'
@@ -188,13 +189,13 @@ function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
       }
     }
   }
+  const [seenIn, writtenIn] = [bySpan(seen), bySpan(written)]
   for (const { id, watched, by } of spans) {
-    for (const [revision, fact] of seen) {
-      if (revision < watched.from || revision >= watched.next || by.has(revision)) continue
+    for (const [revision, fact] of seenIn(watched)) {
+      if (by.has(revision)) continue
       return violated({ say: 'watch-skipped', revision, change: listOf(fact) }, [fact.id, id])
     }
-    for (const [revision, facts] of written) {
-      if (revision < watched.from || revision >= watched.next) continue
+    for (const [revision, facts] of writtenIn(watched)) {
       const missed = facts.find(({ text }) => !`;${by.get(revision) ?? ''}`.includes(`;${text}`))
       if (missed === undefined) continue
       return violated({ say: 'watch-missed', revision, change: listOf(missed) }, [missed.id, id])
@@ -202,6 +203,22 @@ function checkWatches(history: History<LabOp, LabValue>): Verdict | undefined {
   }
   if (spans.length === 0) return undefined
   return verdicts.holds({ say: 'watches-complete', answers: spans.length, revisions: seen.size })
+}
+
+/** Indexes a map, to find the entries within a watcher's span. They keep the map's order. */
+function bySpan<Value>(
+  map: ReadonlyMap<Revision, Value>,
+): (span: WatchResponse) => readonly (readonly [Revision, Value])[] {
+  const sorted = Array.from(map, (entry, position) => ({ entry, position })).sort(
+    (a, b) => a.entry[0] - b.entry[0],
+  )
+  const countBelow = (revision: Revision): number =>
+    partitionPoint(sorted, ({ entry }) => entry[0] < revision)
+  return ({ from, next }) =>
+    sorted
+      .slice(countBelow(from), countBelow(next))
+      .sort((a, b) => a.position - b.position)
+      .map(({ entry }) => entry)
 }
 
 /**

@@ -113,3 +113,22 @@ describe('the judge of the store', () => {
     expect(answers['linearizability']).toBeUndefined()
   })
 })
+
+it('checks each response of a watcher against the revisions of its span only', () => {
+  const responses = 300
+  let comparisons = 0
+  const history = Array.from({ length: responses }, (_, id): HistoryEvent<LabOp, LabValue>[] => {
+    const value = Object.defineProperty(watched(0, id + 2, put('x', `${id}`, id + 1)), 'from', {
+      get: () => {
+        comparisons++
+        return id + 1
+      },
+    })
+    return [
+      { type: 'invoke', at: id, client: 'c1', id, op: watch },
+      { type: 'ok', at: id, client: 'c1', id, value },
+    ]
+  }).flat()
+  expect(judges.find(({ name }) => name === 'watches')?.judge(history)?.is).toBe('holds')
+  expect(comparisons).toBeLessThan(10 * responses)
+})

@@ -1,0 +1,14 @@
+/** The length of the prefix whose items satisfy `isBefore`, by binary search. No later item may satisfy it. */
+export function partitionPoint<Item>(
+  items: readonly Item[],
+  isBefore: (item: Item) => boolean,
+): number {
+  let low = 0
+  let high = items.length
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (isBefore(items[middle] as Item)) low = middle + 1
+    else high = middle
+  }
+  return low
+}
