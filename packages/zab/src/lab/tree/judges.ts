@@ -1,7 +1,7 @@
 import { judgeLinearizable } from '@lockstep/check'
 import type { History, HistoryEvent, NodeId, Verdict } from '@lockstep/process'
 import type { Judge } from '@lockstep/sim'
-import { operationsIn } from '@lockstep/sim/internal'
+import { operationsIn, partitionPoint } from '@lockstep/sim/internal'
 import { compareZxids, noZxid, type Zxid, zxidText } from '../../core/zxid.ts'
 import type { TreeEvent } from '../../tree/event.ts'
 import { type Access, withStaleReads } from '../stale-reads.ts'
@@ -86,7 +86,11 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
   const texts = history.flatMap((one) =>
     one.type === 'invoke' && 'data' in one.op ? [one.op.data] : [],
   )
-  for (const [i, text] of texts.entries()) if (texts.indexOf(text) !== i) effects.delete(text)
+  const distinct = new Set<string>()
+  for (const text of texts) {
+    if (distinct.has(text)) effects.delete(text)
+    distinct.add(text)
+  }
   const written = new Map<NodeId, { readonly id: number; readonly zxid: Zxid }>()
   for (const event of history) {
     if (event.type !== 'invoke' || !('data' in event.op)) continue
@@ -106,6 +110,7 @@ function checkClientOrder(history: LabHistory): Verdict | undefined {
 
 interface KnownWrite extends SeenNode {
   readonly id: number
+  readonly responseIndex: number
 }
 
 /** Every response reflects the ensemble's state at its zxid, however old. */
@@ -113,22 +118,19 @@ function checkReads(history: LabHistory): Verdict | undefined {
   const by = 'one history'
   const { completed } = operationsIn(history)
   const writes = new Map<string, KnownWrite[]>()
-  for (const { id, op, value } of completed) {
+  for (const { id, op, value, responseIndex } of completed) {
     if (!('data' in op) || value.refused !== null || value.zxid === null) continue
     const known = writes.get(op.path) ?? []
     writes.set(op.path, known)
-    known.push({ id, data: op.data, mzxid: value.zxid })
+    known.push({ id, responseIndex, data: op.data, mzxid: value.zxid })
   }
+  for (const known of writes.values()) known.sort((a, b) => compareZxids(a.mzxid, b.mzxid))
   let reads = 0
   for (const { id, op, value } of completed) {
     const { node, zxid } = value
     if (node === null || zxid === null || !('path' in op)) continue
     reads++
-    const missing = writes.get(op.path)?.find((write) => {
-      if (compareZxids(write.mzxid, zxid) > 0) return false
-      const order = compareZxids(write.mzxid, node.mzxid)
-      return order > 0 || (order === 0 && write.data !== node.data)
-    })
+    const missing = missingWrite(writes.get(op.path) ?? [], node, zxid)
     if (missing === undefined) continue
     const fact = {
       say: 'lacks-write',
@@ -139,6 +141,20 @@ function checkReads(history: LabHistory): Verdict | undefined {
     return verdicts.violated(by, fact, [missing.id, id])
   }
   return reads === 0 ? undefined : verdicts.holds({ say: 'one-history', reads })
+}
+
+/** The first acknowledged write up to `zxid` that a znode does not reflect. `writes` are sorted by zxid. */
+function missingWrite(
+  writes: readonly KnownWrite[],
+  node: SeenNode,
+  zxid: Zxid,
+): KnownWrite | undefined {
+  const from = partitionPoint(writes, ({ mzxid }) => compareZxids(mzxid, node.mzxid) < 0)
+  const to = partitionPoint(writes, ({ mzxid }) => compareZxids(mzxid, zxid) <= 0)
+  return writes
+    .slice(from, to)
+    .filter(({ mzxid, data }) => compareZxids(mzxid, node.mzxid) > 0 || data !== node.data)
+    .sort((a, b) => a.responseIndex - b.responseIndex)[0]
 }
 
 /** A client gets the watch event before it sees the new state. */

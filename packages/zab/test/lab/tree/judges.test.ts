@@ -105,3 +105,21 @@ test('a read that overlaps a write is not stale', () => {
   )
   expect(factOf(overlapping)).toEqual({ say: 'no-stale-read' })
 })
+
+test('a read is compared with few of the writes to its znode', () => {
+  const writes = 300
+  let comparisons = 0
+  const lines = Array.from({ length: writes }, (_, i): Line[] => [
+    ['c1', set(`${i}`), i + 1],
+    ['c2', get, i + 1, node(`${i}`, i + 1)],
+  ]).flat()
+  const history = historyOf(lines)
+  const countedEpoch = (): number => {
+    comparisons++
+    return 1
+  }
+  for (const event of history)
+    if (event.type === 'ok') Object.defineProperty(event.value.zxid, 'epoch', { get: countedEpoch })
+  expect(judges.find(({ name }) => name === 'one history')?.judge(history)?.is).toBe('holds')
+  expect(comparisons).toBeLessThan(100 * writes)
+})
