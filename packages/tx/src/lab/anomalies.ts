@@ -7,6 +7,7 @@ import {
 } from '@lockstep/check/isolation'
 import type { Fact, History } from '@lockstep/process'
 import type { LabMode } from './config.ts'
+import { NumberedLists } from './numbered-lists.ts'
 import type { TxOp, TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
@@ -76,7 +77,7 @@ export function anomaliesIn(history: TxHistory): AnomalyReport | undefined {
 }
 
 /**
- * Each account is a list, a transfer appends its name to two of them, and a read sees two. A transfer whose
+ * Each account is a list, a transfer appends its number to two of them, and a read sees two. A transfer whose
  * client never learned its name gets a negative id, with the appends that somebody saw.
  */
 function asLists(history: TxHistory): TransactionHistory {
@@ -84,16 +85,17 @@ function asLists(history: TxHistory): TransactionHistory {
     history.flatMap((event) => (event.type === 'invoke' ? [[event.id, event]] : [])),
   )
   const lists: TransactionHistory[number][] = []
-  const unclaimed = new Map<string, Set<string>>()
-  const reported = new Set<string>()
+  const numbered = new NumberedLists()
+  const reported = new Set<number>()
   for (const event of history) {
     const invoke = invokes.get(event.id)
     if (event.type !== 'ok' || invoke === undefined) continue
     const [{ op }, { value }] = [invoke, event]
     if (op.type === 'transfer' && value.type === 'Transferred' && value.transaction !== '') {
-      reported.add(value.transaction)
+      const number = numbered.numberOf(value.transaction)
+      reported.add(number)
       const steps = [...new Set([op.from, op.to])].map(
-        (bank): Step => ['append', `${bank} ${op.account}`, value.transaction],
+        (bank): Step => ['append', `${bank} ${op.account}`, number],
       )
       lists.push(
         { ...invoke, op: steps },
@@ -102,16 +104,15 @@ function asLists(history: TxHistory): TransactionHistory {
     } else if (op.type === 'read' && value.type === 'read') {
       const steps = value.statements.map(({ transactions }, i): Step => {
         const key = `${op.banks[i]} ${op.account}`
-        for (const name of transactions)
-          unclaimed.set(name, (unclaimed.get(name) ?? new Set<string>()).add(key))
-        return ['r', key, transactions]
+        return ['r', key, numbered.read(key, transactions)]
       })
       lists.push({ ...invoke, op: steps }, { ...event, value: steps })
     }
   }
-  for (const [name, keys] of unclaimed) {
-    if (reported.has(name)) continue
-    const op = Array.from(keys, (key): Step => ['append', key, name])
+  for (const [name, keys] of numbered.seen) {
+    const number = numbered.numberOf(name)
+    if (reported.has(number)) continue
+    const op = Array.from(keys, (key): Step => ['append', key, number])
     lists.push({ type: 'invoke', at: 0, client: name, id: -lists.length, op })
   }
   return lists

@@ -59,8 +59,7 @@ export class FencedBank implements Process<Message, LedgerEntry> {
 
   view(): FencedBankView {
     const { accounts } = this.#ledger
-    const fences = [...this.#ledger.fences]
-    const trying = fences.filter(([, { state }]) => state === 'trying')
+    const trying = [...this.#ledger.open]
     return {
       is: 'fenced bank',
       mode: this.#mode,
@@ -73,7 +72,7 @@ export class FencedBank implements Process<Message, LedgerEntry> {
           )?.[0] ?? null,
       })),
       tried: trying.map(([branch]) => branch),
-      fences: fences.slice(-fencesShown).map(([branch, { state, calls }]) => ({
+      fences: this.#ledger.newest(fencesShown).map(([branch, { state, calls }]) => ({
         branch,
         state,
         amount: calls.length === 0 ? null : amountOf(calls),

@@ -87,6 +87,10 @@ export class FencedLedger implements Fences<Accounts> {
   )
   readonly #others: OtherModes
   readonly #fences = new Map<string, Fence>()
+  /** The keys of `#fences`. */
+  readonly #branches: string[] = []
+  /** The fences in the state `trying`, in the order of `#fences`. */
+  #open = new Map<string, Fence>()
   #last: Promise<unknown> = Promise.resolve()
 
   constructor(
@@ -107,6 +111,15 @@ export class FencedLedger implements Fences<Accounts> {
 
   get fences(): ReadonlyMap<string, Fence> {
     return this.#fences
+  }
+
+  /** The fences that wait for a confirm or a cancel. */
+  get open(): ReadonlyMap<string, Fence> {
+    return this.#open
+  }
+
+  newest(count: number): readonly (readonly [branch: string, fence: Fence])[] {
+    return this.#branches.slice(-count).map((branch) => [branch, this.#fences.get(branch) as Fence])
   }
 
   /** Does not wait for the disk: responses go through `sendOnceSynced`, so they reveal only durable changes. */
@@ -140,11 +153,7 @@ export class FencedLedger implements Fences<Accounts> {
   }
 
   trying(prefix: string): Promise<readonly string[]> {
-    return Promise.resolve(
-      [...this.#fences].flatMap(([branch, { state }]) =>
-        state === 'trying' && branch.startsWith(prefix) ? [branch] : [],
-      ),
-    )
+    return Promise.resolve([...this.#open.keys()].filter((branch) => branch.startsWith(prefix)))
   }
 
   /** Adds the changes of other modes to the balances, or takes them away. */
@@ -156,7 +165,7 @@ export class FencedLedger implements Fences<Accounts> {
   }
 
   #apply({ branch, fence, accounts: changed }: LedgerEntry): void {
-    this.#fences.set(branch, fence)
+    this.#setFence(branch, fence)
     if (fence.state !== 'confirmed') this.statements.remove(branch)
     else
       this.statements.add(
@@ -164,6 +173,16 @@ export class FencedLedger implements Fences<Accounts> {
         fence.calls.map((call) => moveOf(call).account),
       )
     for (const [number, account] of changed) this.#accounts.set(number, account)
+  }
+
+  #setFence(branch: string, fence: Fence): void {
+    const isNew = !this.#fences.has(branch)
+    if (isNew) this.#branches.push(branch)
+    this.#fences.set(branch, fence)
+    if (fence.state !== 'trying') this.#open.delete(branch)
+    else if (isNew || this.#open.has(branch)) this.#open.set(branch, fence)
+    // Only a flaw reopens a fence that has ended.
+    else this.#open = new Map([...this.#fences].filter(([, { state }]) => state === 'trying'))
   }
 }
 
