@@ -1,6 +1,6 @@
 import type { Context, Message, NodeId, Process, RecoveredState } from '@lockstep/process'
 import type { IdLabConfig } from './config.ts'
-import { type IndexCost, type IndexPage, IndexPages } from './index-pages.ts'
+import { type IndexCost, IndexPages, type IndexSize } from './index-pages.ts'
 import type {
   DatabaseWrite,
   FloorReply,
@@ -127,7 +127,7 @@ export class Database implements Process<Message, DatabaseEntry> {
       is: 'database',
       taken: this.#taken,
       floors: [...this.#floors].map(([name, { bound }]) => ({ name, bound })),
-      indexes: [...this.#indexes].map(([version, { pages }]) => ({ version, pages })),
+      indexes: [...this.#indexes].map(([version, { size }]) => ({ version, ...size })),
     }
   }
 
@@ -182,5 +182,5 @@ export interface DatabaseView {
   /** The highest id that each counter in Redis may have given. */
   readonly floors: readonly { readonly name: string; readonly bound: string }[]
   /** The indexes of the UUIDs. */
-  readonly indexes: readonly { readonly version: 4 | 7; readonly pages: readonly IndexPage[] }[]
+  readonly indexes: readonly (IndexSize & { readonly version: 4 | 7 })[]
 }

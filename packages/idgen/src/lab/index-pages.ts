@@ -10,12 +10,11 @@ export interface IndexCost {
   readonly fill: number
 }
 
-/** One leaf page, for display. */
-export interface IndexPage {
-  /** The number of keys in it. */
-  readonly keys: number
-  /** Whether the last insert wrote it. */
-  readonly isWritten: boolean
+/** The size of an index, for display. */
+export interface IndexSize {
+  readonly pages: number
+  /** How many of them the last insert wrote. */
+  readonly written: number
 }
 
 /**
@@ -25,24 +24,20 @@ export interface IndexPage {
  */
 export class IndexPages {
   readonly #leaves: string[][] = [[]]
-  /** The leaves that the last insert wrote. */
-  #touched: ReadonlySet<readonly string[]> = new Set()
+  #keys = 0
+  #written = 0
 
-  /** All leaves, in the order of their keys. */
-  get pages(): readonly IndexPage[] {
-    return this.#leaves.map((leaf) => ({
-      keys: leaf.length,
-      isWritten: this.#touched.has(leaf),
-    }))
+  get size(): IndexSize {
+    return { pages: this.#leaves.length, written: this.#written }
   }
 
   insert(keys: readonly string[]): IndexCost {
     const touched = new Set<string[]>()
     for (const key of keys) this.#insert(key, touched)
-    this.#touched = touched
-    const all = this.#leaves.reduce((sum, leaf) => sum + leaf.length, 0)
+    this.#written = touched.size
+    this.#keys += keys.length
     const leaves = this.#leaves.length
-    return { touched: touched.size, leaves, fill: all / (leaves * leafMax) }
+    return { touched: touched.size, leaves, fill: this.#keys / (leaves * leafMax) }
   }
 
   #insert(key: string, touched: Set<string[]>): void {

@@ -93,6 +93,7 @@ function checkOrder(history: History<IdOp, IdValue>): Verdict | undefined {
     const source = `${node}, life ${life}, worker ${workerId}: ${kind}`
     const operation = event.id
     let last = before.get(operation)?.get(source)
+    before.delete(operation)
     // A single id has nothing to be compared with.
     if (last !== undefined || ids.length > 1) count += ids.length
     for (const id of ids.map(BigInt)) {

@@ -50,10 +50,9 @@ function tablesOf({ taken, floors, indexes }: DatabaseView): readonly Box[] {
     name: counter,
     value: `${numberOfDay(bound)}`,
   }))
-  const writes = indexes.map(({ version, pages }) => {
-    const written = pages.filter(({ isWritten }) => isWritten).length
-    const value = { say: 'pages', written, pages: pages.length }
-    return { name: `UUIDv${version}`, value, share: written / pages.length, colour: 1 }
+  const writes = indexes.map(({ version, pages, written }) => {
+    const value = { say: 'pages', written, pages }
+    return { name: `UUIDv${version}`, value, share: written / pages, colour: 1 }
   })
   const tables = [
     { title: { say: 'granted' }, rows: grants },

@@ -66,7 +66,7 @@ export function summary(view: unknown): Summary {
 
 /** A note on the database's contents, short enough to fit into its icon. */
 function databaseNote({ taken, floors, indexes }: DatabaseView): Fact {
-  const pages = indexes.reduce((sum, index) => sum + index.pages.length, 0)
+  const pages = indexes.reduce((sum, index) => sum + index.pages, 0)
   if (pages > 0) return { say: 'note-pages', n: pages }
   const [floor] = floors
   if (floor !== undefined) return { say: 'note-bound', n: String(numberOfDay(floor.bound)) }

@@ -25,3 +25,10 @@ it('holds every key once, in leaves that are at most full', () => {
   })
   fc.assert(property)
 })
+
+it('shows two numbers, however many leaves it has', () => {
+  const pages = new IndexPages()
+  pages.insert(Array.from({ length: 3200 }, (_, index) => key(index)))
+  pages.insert([key(3200)])
+  expect(pages.size).toEqual({ pages: 101, written: 2 })
+})

@@ -11,6 +11,9 @@ interface IssuedId {
 }
 
 const shownMax = 3
+/** A node shows the same few batches after each of its steps, and decoding them is costly. */
+const decoded = new WeakMap<IssuedBatch, readonly IssuedId[]>()
+const drawn = new WeakMap<IssuedId, BitRow>()
 const colours = { time: 2, turn: 7, worker: 1, sequence: 3 } as const
 
 /**
@@ -25,7 +28,9 @@ export function snowflakeRows(batches: readonly IssuedBatch[]): readonly BitRow[
   const sameTick = earlier.findLast(({ tick }) => tick === newest[0]?.tick)
   const before = sameTick ?? (newest.length === 1 ? earlier.at(-1) : undefined)
   const shown = (ends.length > 1 ? ends : newest).slice(-shownMax)
-  return [...(before === undefined ? [] : [before]), ...shown].map(snowflakeRow)
+  return [...(before === undefined ? [] : [before]), ...shown].map((one) =>
+    remembered(drawn, one, snowflakeRow),
+  )
 }
 
 /** The timestamp of each batch. */
@@ -42,7 +47,21 @@ export function snowflakeDots(batches: readonly IssuedBatch[]): readonly ChartDo
   )
 }
 
+function remembered<Key extends object, Value>(
+  known: WeakMap<Key, Value>,
+  key: Key,
+  compute: (key: Key) => Value,
+): Value {
+  const value = known.get(key) ?? compute(key)
+  known.set(key, value)
+  return value
+}
+
 function issuedBy(batch: IssuedBatch): readonly IssuedId[] {
+  return remembered(decoded, batch, decode)
+}
+
+function decode(batch: IssuedBatch): readonly IssuedId[] {
   if (batch.kind !== 'snowflake') return []
   const layout = new SnowflakeLayout(batch.layout)
   return batch.ids.map((id) => ({ id, batch, tick: layout.fieldsOf(BigInt(id)).tick }))
@@ -88,12 +107,13 @@ type FieldSpec = readonly [say: string, bits: number, value: Label, colour: numb
 /** Splits a number into bit fields, from the highest one down. */
 function fieldsOf(number: bigint, specs: readonly FieldSpec[]): readonly BitField[] {
   const length = specs.reduce((sum, [, bits]) => sum + bits, 0)
-  const digits = Array.from(number.toString(2).padStart(length, '0'))
+  const digits = number.toString(2).padStart(length, '0')
+  let end = 0
   return specs
     .filter(([, bits]) => bits > 0)
     .map(([say, bits, value, colour]) => ({
       name: { say },
-      bits: digits.splice(0, bits).join(''),
+      bits: digits.slice(end, (end += bits)),
       value,
       colour,
     }))
