@@ -1,16 +1,17 @@
 import type { NodeId } from '@lockstep/process'
-import type { LogRow, Views } from '@lockstep/sim'
-import type { SummaryChange } from './protocol.ts'
+import type { BoardRow, LogRow, Portrait, Views } from '@lockstep/sim'
+import type { ShownSummary, SummaryChange } from './protocol.ts'
+import { sharedCopy } from './shared-copy.ts'
 
-/** A participant's last reported state. All but the log are JSON strings, for comparison. */
+/** A participant's last reported state. */
 interface ReportedState {
-  readonly summary: string
+  readonly summary: ShownSummary | undefined
   readonly log: readonly LogRow[]
-  readonly board: string
-  readonly portrait: string
+  readonly board: readonly BoardRow[]
+  readonly portrait: Portrait
 }
 
-const unknown: ReportedState = { summary: '', log: [], board: '[]', portrait: '{}' }
+const unknown: ReportedState = { summary: undefined, log: [], board: [], portrait: {} }
 /** The page shows the end of a log, so only its newest rows are compared and sent. */
 const logRowsMax = 60
 
@@ -28,31 +29,23 @@ export class SummaryTracker {
   observe(node: NodeId, view: unknown, row: number): void {
     const views = this.#views
     const reported = views.summary(view)
-    const summary = {
-      ...reported,
-      note: reported.note ?? `${views.legend.epoch} ${reported.epoch}`,
-    }
-    const board = views.board?.(view) ?? []
-    const portrait = views.portrait?.(view, node) ?? {}
     const before = this.#known.get(node) ?? unknown
-    const now = {
-      summary: JSON.stringify(summary),
-      board: JSON.stringify(board),
-      portrait: JSON.stringify(portrait),
-    }
-    const isNew = (part: keyof typeof now): boolean => before[part] !== now[part]
-    if (!isNew('summary') && !isNew('board') && !isNew('portrait')) return
-    const hasNewLog = isNew('summary') && reported.log !== undefined
-    const log = hasNewLog ? (views.log?.(view).slice(-logRowsMax) ?? []) : before.log
-    this.#known.set(node, { ...now, log })
-    const change = logChange(before.log, log)
+    const note = reported.note ?? `${views.legend.epoch} ${reported.epoch}`
+    const summary = sharedCopy(before.summary, { ...reported, note })
+    const board = sharedCopy(before.board, views.board?.(view) ?? [])
+    const portrait = sharedCopy(before.portrait, views.portrait?.(view, node) ?? {})
+    if (summary === before.summary && board === before.board && portrait === before.portrait) return
+    const hasNewLog = summary !== before.summary && reported.log !== undefined
+    const log = hasNewLog ? this.#logOf(view, before.log) : before.log
+    this.#known.set(node, { summary, log, board, portrait })
+    const change = log === before.log ? undefined : logChange(before.log, log)
     this.#changes.push({
       row,
       node,
       summary,
       ...(change === undefined ? {} : { log: change }),
-      ...(isNew('board') ? { board } : {}),
-      ...(isNew('portrait') ? { portrait } : {}),
+      ...(board === before.board ? {} : { board }),
+      ...(portrait === before.portrait ? {} : { portrait }),
     })
   }
 
@@ -62,6 +55,16 @@ export class SummaryTracker {
     this.#changes = []
     return taken.filter(({ row }) => row >= fromRow)
   }
+
+  /** The newest rows of a log. Describing a row is costly, so a log that has only grown describes only its new ones. */
+  #logOf(view: unknown, before: readonly LogRow[]): readonly LogRow[] {
+    const last = before.at(-1)
+    const tail = this.#views.log?.(view, last?.index) ?? []
+    if (last === undefined) return tail.slice(-logRowsMax)
+    const at = tail.findLastIndex((row) => isSameEntry(row, last))
+    if (at < 0) return this.#logOf(view, [])
+    return at === tail.length - 1 ? before : [...before, ...tail.slice(at + 1)].slice(-logRowsMax)
+  }
 }
 
 /**
@@ -69,10 +72,13 @@ export class SummaryTracker {
  * begins at the end.
  */
 function logChange(before: readonly LogRow[], after: readonly LogRow[]): SummaryChange['log'] {
-  const epochs = new Map(before.map(({ index, epoch }) => [index, epoch]))
-  const equal = after.findLastIndex(({ index, epoch }) => epochs.get(index) === epoch)
+  const equal = after.findLastIndex((row) => before.findLast((one) => isSameEntry(one, row)))
   const rows = after.slice(equal + 1)
   const from = (after[equal]?.index ?? 0) + 1
   const isShorter = (before.at(-1)?.index ?? 0) >= from
   return rows.length === 0 && !isShorter ? undefined : { from, rows }
+}
+
+function isSameEntry(one: LogRow, other: LogRow): boolean {
+  return one.index === other.index && one.epoch === other.epoch
 }

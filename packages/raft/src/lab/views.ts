@@ -46,8 +46,8 @@ function shapeOf(role: StoreView['role'], isObserver: boolean): Summary['shape']
   return isObserver ? 'small-circle' : 'circle'
 }
 
-export function logRows(view: unknown): readonly LogRow[] {
-  const { log } = view as StoreView
+export function logRows(view: unknown, fromIndex = 0): readonly LogRow[] {
+  const log = (view as StoreView).log.filter(({ index }) => index >= fromIndex)
   return log.map(({ index, term, command }) => ({
     index,
     epoch: term,

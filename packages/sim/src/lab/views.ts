@@ -135,7 +135,8 @@ export interface Views<Op, Value> {
   glyph(message: Message): Glyph
   /** Reads what `process.view()` returned. */
   summary(view: unknown): Summary
-  log?(view: unknown): readonly LogRow[]
+  /** The rows of the log. Those before `fromIndex` may be left out, because the caller has them. */
+  log?(view: unknown, fromIndex?: number): readonly LogRow[]
   /** A leader's replication progress for each follower. */
   followers?(view: unknown): readonly FollowerLog[]
   /** A participant's data for the pictures, derived from `process.view()`. */

@@ -61,8 +61,9 @@ export function summary(view: unknown): Summary {
 }
 
 /** The rows of a server's history. */
-export function logRows(view: unknown): readonly LogRow[] {
-  return (view as ZabView).txns.map(({ index, zxid, op }) => ({
+export function logRows(view: unknown, fromIndex = 0): readonly LogRow[] {
+  const txns = (view as ZabView).txns.filter(({ index }) => index >= fromIndex)
+  return txns.map(({ index, zxid, op }) => ({
     index,
     epoch: zxid.epoch,
     label: zxidText(zxid),

@@ -1,0 +1,63 @@
+import { run, type Views } from '@lockstep/sim'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { labNamed } from '../../src/areas.ts'
+import { sharedCopy } from '../../src/session/shared-copy.ts'
+import { SummaryTracker } from '../../src/session/summary-tracker.ts'
+
+/** Few values and names, so that two draws often have equal parts. */
+const { data } = fc.letrec((tie) => ({
+  data: fc.oneof(
+    { maxDepth: 3 },
+    fc.constantFrom(0, 'a', null),
+    fc.array(tie('data'), { maxLength: 2 }),
+    fc.dictionary(fc.constantFrom('x', 'y'), tie('data'), { noNullPrototype: true }),
+  ),
+}))
+
+test('a shared copy equals its original, and is the known one if that does too', () => {
+  fc.assert(
+    fc.property(data, data, (first, second) => {
+      const known = sharedCopy(undefined, first)
+      expect(sharedCopy(known, second)).toEqual(second)
+      expect(known).toEqual(first)
+      expect(sharedCopy(known, structuredClone(first))).toBe(known)
+    }),
+    { numRuns: 1_000 },
+  )
+})
+
+test('a shared copy reuses the equal parts, and notices a change in place', () => {
+  const original = { same: [{ x: 1 }], other: [1] }
+  const known = sharedCopy(undefined, original)
+  original.other.push(2)
+  const next = sharedCopy(known, original)
+  expect([known.other, next.other]).toEqual([[1], [1, 2]])
+  expect(next.same).toBe(known.same)
+})
+
+test.for(['raft', 'zab', 'zk'])(
+  'a step of %s describes only the new rows of a log',
+  async (name) => {
+    const lab = labNamed(name)
+    let described = 0
+    const views: Views<unknown, unknown> = {
+      ...lab.views,
+      log: (view, fromIndex) => {
+        const rows = lab.views.log?.(view, fromIndex) ?? []
+        described += rows.length
+        return rows
+      },
+    }
+    const tracker = new SummaryTracker(views)
+    const work = { clients: 4, operations: 100, thinkMs: 20, timeoutMs: 2_000 }
+    await run(
+      lab,
+      { ...lab.scenario, work, faults: [] },
+      { onStep: (id, process, row) => tracker.observe(id, process.view(), row) },
+    )
+    const changes = tracker.take(0)
+    expect(changes.filter(({ log }) => log !== undefined).length).toBeGreaterThan(50)
+    expect(described).toBeLessThan(2 * changes.length)
+  },
+)
