@@ -10,6 +10,8 @@ import { automatic, Player } from './player.ts'
 import { createSetting } from './settings.ts'
 
 const notifyEveryMs = 100
+/** A notification redraws the whole run, so the pause between two grows with a simulation's length. */
+const rowsPerNotifyMs = 500
 
 /** A live cluster's startup progress. */
 export interface StartupProgress {
@@ -218,6 +220,8 @@ export class Recording {
   }
 
   #notifySoon(): void {
-    this.#notifyTimer ??= setTimeout(() => this.#notify(), notifyEveryMs)
+    const rows = this.#run?.header.world === 'simulated' ? this.#run.length : 0
+    const pauseMs = Math.max(notifyEveryMs, rows / rowsPerNotifyMs)
+    this.#notifyTimer ??= setTimeout(() => this.#notify(), pauseMs)
   }
 }

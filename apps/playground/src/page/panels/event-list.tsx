@@ -2,6 +2,7 @@ import { createMemo, type JSX, Show } from 'solid-js'
 import { useApp } from '../app/context.ts'
 import { sentencesMatching } from '../app/sentences.ts'
 import { VirtualList } from '../parts/virtual-list.tsx'
+import { countUpTo } from '../run/changes.ts'
 import type { Sentence } from '../run/trace.ts'
 import { texts } from '../texts.ts'
 import { EventSearch } from './event-search.tsx'
@@ -16,10 +17,8 @@ export function EventList(): JSX.Element {
     const run = model.run()
     return run === undefined ? [] : [...sentencesMatching(run, view.query())]
   })
-  const active = createMemo(() => {
-    const { row } = model.player.shown()
-    return found().findLastIndex((sentence) => sentence.row <= row)
-  })
+  const rows = createMemo(() => found().map(({ row }) => row))
+  const active = createMemo(() => countUpTo(rows(), model.player.shown().row) - 1)
   const empty = (): string =>
     view.query() === '' ? texts.events.empty : texts.events.none(view.query())
   return (

@@ -55,24 +55,22 @@ export interface ShownOperation {
   readonly isWrong: boolean
 }
 
-/** The operations that a client has begun up to the moment. */
-export function operationsOf(
+/** Operations that have begun, as of the moment. */
+export function shownOperations(
   { run, moment, findings }: PictureInput,
-  id: NodeId,
+  begun: readonly OperationCard[],
 ): readonly ShownOperation[] {
   const wrong = findings.flatMap(({ row, operations }) => (row <= moment.row ? operations : []))
-  return run.operations
-    .filter(({ client, invokedAt }) => invokedAt <= moment.at && run.clientOf(client) === id)
-    .map((one) => {
-      const hasEnded = one.endedAt !== undefined && one.endedAt <= moment.at
-      return {
-        id: one.id,
-        text: hasEnded ? outcomeText(run, one) : translateLabel(run, one.asked, one.askedLabel),
-        from: one.invokedAt,
-        to: hasEnded ? one.endedAt : Number.POSITIVE_INFINITY,
-        isWrong: wrong.some((other) => other.id === one.id),
-      }
-    })
+  return begun.map((one) => {
+    const hasEnded = one.endedAt !== undefined && one.endedAt <= moment.at
+    return {
+      id: one.id,
+      text: hasEnded ? outcomeText(run, one) : translateLabel(run, one.asked, one.askedLabel),
+      from: one.invokedAt,
+      to: hasEnded ? one.endedAt : Number.POSITIVE_INFINITY,
+      isWrong: wrong.some((other) => other.id === one.id),
+    }
+  })
 }
 
 function outcomeText(run: Run, { text, label, outcome }: OperationCard): string {

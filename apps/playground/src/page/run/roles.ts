@@ -15,9 +15,11 @@ export interface Role {
 export function roleSpans(run: Run, node: NodeId): readonly Span<Role>[] {
   const statuses = run.states.statuses.all.get(node)
   const summaries = run.summaries.all.get(node)
-  const rows = [...new Set([...(statuses?.rows ?? []), ...(summaries?.rows ?? [])])].sort(
-    (a, b) => a - b,
-  )
+  const roleRows = summaries?.rows.filter((_, i) => {
+    const [before, now] = [summaries.values[i - 1], summaries.values[i]]
+    return before?.shape !== now?.shape || before?.epoch !== now?.epoch
+  })
+  const rows = [...new Set([...(statuses?.rows ?? []), ...(roleRows ?? [])])].sort((a, b) => a - b)
   const found: { from: number; to: number; value: Role }[] = []
   for (const row of rows) {
     const summary = summaries?.after(row)

@@ -8,6 +8,7 @@ import type {
   SummaryChange,
 } from '../../session/protocol.ts'
 import { Changes, ChangesByKey } from './changes.ts'
+import { ClientOperations } from './client-operations.ts'
 import { Flights } from './flights.ts'
 import { Pace } from './pace.ts'
 import { type NodeStatus, States } from './states.ts'
@@ -53,7 +54,6 @@ export class Run implements Track {
   readonly pictureKinds: Set<PictureKind> = new Set()
   /** The rows of cells of each participant, for labs that have them. */
   readonly boards: ChangesByKey<NodeId, readonly BoardRow[]> = new ChangesByKey()
-  operations: readonly OperationCard[] = []
   /** Rows of marks, and rows of violations, in order. */
   marks: number[] = []
   violations: number[] = []
@@ -63,11 +63,36 @@ export class Run implements Track {
   next: NodeId | undefined
   readonly #nodes: Changes<readonly NodeId[]> = new Changes()
   #indexed = 0
+  #operations: readonly OperationCard[] = []
+  #byClient: Map<NodeId, ClientOperations> | undefined
 
   constructor(header: RunHeader) {
     this.header = header
     this.next = header.next
     this.#nodes.record(-1, header.nodes)
+  }
+
+  get operations(): readonly OperationCard[] {
+    return this.#operations
+  }
+
+  set operations(operations: readonly OperationCard[]) {
+    this.#operations = operations
+    this.#byClient = undefined
+  }
+
+  /** The operations of one client, also those under names such as c1.2. */
+  operationsBy(client: NodeId): ClientOperations {
+    if (this.#byClient === undefined) {
+      this.#byClient = new Map()
+      for (const operation of this.#operations.toSorted((a, b) => a.invokedAt - b.invokedAt)) {
+        const id = this.clientOf(operation.client)
+        const own = this.#byClient.get(id) ?? new ClientOperations()
+        this.#byClient.set(id, own)
+        own.add(operation)
+      }
+    }
+    return this.#byClient.get(client) ?? new ClientOperations()
   }
 
   /** The nodes of the cluster after a row. */

@@ -4,7 +4,7 @@ import type { Role } from '../run/roles.ts'
 import { epochColour, type CanvasTheme } from '../stage/canvas-theme.ts'
 import { texts } from '../texts.ts'
 import { cutHeight, type RowLayout, type TimelineContent } from './lanes.ts'
-import { type Scale, ticks, toX } from './scale.ts'
+import { type Scale, tickPositions, ticks, toX } from './scale.ts'
 
 const tickSpacingPx = 110
 
@@ -25,9 +25,11 @@ export function drawBackground(
   drawCuts(context, content, scale, rows, theme)
   for (const { id, roles } of content.lanes) {
     const y = rows.lanes.get(id)
-    if (y !== undefined) for (const span of roles) drawRole(context, span, scale, y, theme)
+    if (y !== undefined)
+      for (const span of distinctRoles(roles, scale)) drawRole(context, span, scale, y, theme)
   }
-  for (const at of content.marks) tick(context, toX(scale, at), rows.marks, 4, theme.text2, 1.5)
+  for (const x of tickPositions(scale, content.marks))
+    tick(context, x, rows.marks, 4, theme.text2, 1.5)
   for (const at of content.violations) {
     tick(context, toX(scale, at), rows.bottom / 2, rows.bottom / 2, theme.violation, 1.5)
   }
@@ -122,6 +124,21 @@ function drawCuts(
     context.fillStyle = theme.text2
     context.fillText(label, begin + 5, y + 0.5)
   }
+}
+
+/**
+ * Merges each span that begins and ends in one pixel into the next one, because a lab may change the epoch with every
+ * operation. Outages stay as they are.
+ */
+export function distinctRoles(roles: readonly Span<Role>[], scale: Scale): readonly Span<Role>[] {
+  const distinct: Span<Role>[] = []
+  for (const [i, span] of roles.entries()) {
+    const from = distinct.at(-1)?.to ?? roles[0]?.from ?? 0
+    const isUp = span.value.status === 'up' && roles[i + 1]?.value.status === 'up'
+    if (!isUp || Math.floor(toX(scale, from)) !== Math.floor(toX(scale, span.to)))
+      distinct.push({ ...span, from })
+  }
+  return distinct
 }
 
 const thickness: Readonly<Record<Shape, number>> = {

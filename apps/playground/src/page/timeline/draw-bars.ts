@@ -71,6 +71,7 @@ function drawLabels(
   const right = scale.left + scale.width
   const lastEnd = Math.max(...bars.flatMap((bar) => (bar.findings.length > 0 ? [bar.x2] : [])))
   for (const { operation, x1, x2, y, height, findings } of bars) {
+    if (findings.length === 0 && x2 - x1 <= 2 * padding) continue
     const { width } = context.measureText(operation.text)
     const left = Math.max(x1, scale.left) + padding
     const isInside = height >= textHeight && width <= Math.min(x2, right) - padding - left

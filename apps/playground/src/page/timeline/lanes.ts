@@ -31,8 +31,7 @@ export function contentOf(run: Run, findings: readonly Finding[]): TimelineConte
 
 function clientsOf(run: Run): readonly NodeId[] {
   const { clients } = run.header
-  const busy = new Set(run.operations.map(({ client }) => run.clientOf(client)))
-  return clients.filter((id) => run.active.has(id) || busy.has(id))
+  return clients.filter((id) => run.active.has(id) || run.operationsBy(id).all.length > 0)
 }
 
 /** The vertical positions of the timeline's rows, in pixels. */

@@ -1,4 +1,5 @@
 import { ticksBetween } from '../pictures/ticks.ts'
+import { countUpTo } from '../run/changes.ts'
 
 /** A window on a run, with times in microseconds and positions in pixels. */
 export interface Scale {
@@ -44,4 +45,16 @@ export function within(
 /** Round times for an axis, about one for each `gapPx`. */
 export function ticks(scale: Scale, gapPx: number): readonly number[] {
   return ticksBetween(scale.from, scale.to, Math.min(scale.width / gapPx, scale.to - scale.from))
+}
+
+/** The positions of the sorted `times` within the window, at most two for each pixel. */
+export function tickPositions(scale: Scale, times: readonly number[]): readonly number[] {
+  const positions: number[] = []
+  let next = countUpTo(times, toTime(scale, scale.left - 1))
+  for (let at = times[next]; at !== undefined && at <= scale.to; at = times[next]) {
+    const x = toX(scale, at)
+    positions.push(x)
+    next = Math.max(next + 1, countUpTo(times, toTime(scale, x + 0.5)))
+  }
+  return positions
 }

@@ -6,7 +6,7 @@ import { texts } from '../../texts.ts'
 import { repeated } from '../history.ts'
 import { isDrawn, type PictureInput } from '../picture-input.ts'
 import {
-  operationsOf,
+  shownOperations,
   type ShownOperation,
   type ParticipantInfo,
   participantInfoOf,
@@ -44,7 +44,7 @@ export function cardsOf(input: PictureInput): readonly Card[] {
       ...participantInfoOf(input, id),
       isClient,
       boxes: marked.map((box, index) => boxOf(input, id, box, index)),
-      operations: operationsOf(input, id).slice(-operationsMax),
+      operations: shownOperations(input, run.operationsBy(id).newest(operationsMax, moment.at)),
       incoming: incomingOf(input, id),
     }
     return [card]

@@ -3,7 +3,7 @@ import type { Span } from '@lockstep/sim'
 import { speakerOf } from '../../translate-run.ts'
 import { changesSince } from '../history.ts'
 import type { PictureInput } from '../picture-input.ts'
-import { operationsOf } from '../participant-info.ts'
+import { shownOperations } from '../participant-info.ts'
 
 /** A span of a lane with its times, as far as they are known at the moment. Times are in microseconds. */
 export interface Interval extends Pick<Span, 'colour' | 'isWrong' | 'exclusive'> {
@@ -25,7 +25,9 @@ const tracksMax = 5
 /** A participant's intervals from a time up to the cursor, ordered by start. */
 export function intervalsOf(input: PictureInput, id: NodeId, from: number): readonly Interval[] {
   const all = input.run.isClient(id)
-    ? operationsOf(input, id).map((one) => ({ ...one, expires: false }))
+    ? shownOperations(input, input.run.operationsBy(id).between(from, input.moment.at)).map(
+        (one) => ({ ...one, expires: false }),
+      )
     : spanIntervalsOf(input, id, from)
   const ends: number[] = []
   return all
