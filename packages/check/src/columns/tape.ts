@@ -12,6 +12,7 @@
  * A value is identified by its offset on the tape. Offset 0 holds nil.
  */
 import { enlarged } from './int-list.ts'
+import { ListPrefix } from './list-prefix.ts'
 import { ednOf, type Value } from './value.ts'
 
 export const integerTag = 0
@@ -37,6 +38,8 @@ export class Tape {
   items: Int32Array = new Int32Array(64)
   /** The words in use. Lowering it drops the last values. */
   length = 0
+  /** The prefixes that were pushed, by their offsets. The tape itself has nil there. */
+  readonly prefixes: Map<number, ListPrefix> = new Map()
   readonly #atoms: Value[] = []
   readonly #words = new Map<Value, number>()
   /** The words of collections that serve as keys, by their text. */
@@ -126,7 +129,10 @@ export class Tape {
     else if (typeof value === 'string' || typeof value === 'bigint' || typeof value === 'boolean')
       this.push(this.wordOf(value))
     else if (Array.isArray(value)) this.#pushAll(value, listTag)
-    else if (Object.prototype.toString.call(value) === '[object Object]')
+    else if (value instanceof ListPrefix) {
+      this.prefixes.set(at, value)
+      this.push(nil)
+    } else if (Object.prototype.toString.call(value) === '[object Object]')
       this.#pushAll(Object.entries(value).flat(), mapTag)
     else this.pushNumber(Number.NaN)
     return at

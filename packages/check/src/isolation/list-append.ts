@@ -73,7 +73,8 @@ class Lists {
 
   /** Nil, which is atom 0, has the length of the empty list. */
   lengthOf(read: number): number {
-    return this.txns.tape.items[this.txns.value[read]!]! >> tagBits
+    const { prefixLengths, tape, value } = this.txns
+    return prefixLengths.get(read) ?? tape.items[value[read]!]! >> tagBits
   }
 
   elementOf(read: number, position: number): number {
@@ -88,6 +89,7 @@ class Lists {
   isPrefix(read: number, longest: number): boolean {
     const { items } = this.txns.tape
     const [one, other] = [this.txns.value[read]!, this.txns.value[longest]!]
+    if (one === other) return true
     for (let i = this.lengthOf(read); i > 0; i--)
       if (items[one + i] !== items[other + i]) return false
     return true

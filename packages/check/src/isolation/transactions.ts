@@ -34,6 +34,8 @@ export class Transactions {
   readonly isWrite: Int32Array
   /** A word of the tape; for the read of a list, the offset of a list of such words. */
   readonly value: Int32Array
+  /** For the reads that saw only a prefix of the list at their `value`: its length. */
+  readonly prefixLengths: ReadonlyMap<number, number>
   readonly byKey: Groups
   readonly keyCount: number
   /** The first transaction whose response has different steps from its request. */
@@ -55,6 +57,7 @@ export class Transactions {
     this.key = reader.key.view()
     this.isWrite = reader.isWrite.view()
     this.value = reader.value.view()
+    this.prefixLengths = reader.prefixLengths
     this.#keyWords = [...reader.keys.keys()]
     this.keyCount = reader.keys.size
     this.#rejectMixedKeyTypes(reader.keys)
@@ -159,6 +162,9 @@ class StepReader {
   readonly value = new IntList()
   /** The number of each key, by its word. */
   readonly keys = new Map<number, number>()
+  readonly prefixLengths = new Map<number, number>()
+  /** The offsets of the lists that prefixes share. */
+  readonly #shared = new Map<readonly number[], number>()
   readonly #calls: CallTable
   readonly #tape: Tape
   readonly #workload: Workload
@@ -197,12 +203,22 @@ class StepReader {
       this.owner.push(row)
       this.isWrite.push(isWrite)
       this.key.push(key)
-      this.value.push(items[i + 2]!)
+      this.value.push(isWrite === 0 ? this.#resolved(items[i + 2]!) : items[i + 2]!)
     }
     if (!matchesRequest) this.#refuseOtherForms(row)
     if (this.owner.length < stepsMax) return matchesRequest
     const text = `the history has more than ${stepsMax.toLocaleString('en-US')} steps`
     throw new MalformedHistory('bad-operation', this.#index, text)
+  }
+
+  /** Replaces a prefix that the next step read by its list, and notes its length. */
+  #resolved(seen: number): number {
+    const prefix = this.#tape.prefixes.get(seen)
+    if (prefix === undefined) return seen
+    const { list, length } = prefix
+    this.prefixLengths.set(this.value.length, length)
+    if (!this.#shared.has(list)) this.#shared.set(list, this.#seenAt(this.#tape.pushValue(list)))
+    return this.#shared.get(list)!
   }
 
   /** Rejects recording errors that mimic a changed response: no steps in the request, or stringified numbers. */

@@ -1,16 +1,13 @@
 /** Checks reads against the anomalies that each mode allows. */
-import {
-  type Anomaly,
-  checkIsolation,
-  type Step,
-  type TransactionHistory,
-} from '@lockstep/check/isolation'
+import { checkSharedLists, type SharedStep } from '@lockstep/check/internal'
+import type { Anomaly, Step } from '@lockstep/check/isolation'
 import type { Fact, History } from '@lockstep/process'
 import type { LabMode } from './config.ts'
 import { NumberedLists } from './numbered-lists.ts'
 import type { TxOp, TxValue } from './work.ts'
 
 type TxHistory = History<TxOp, TxValue>
+type ListHistory = History<readonly SharedStep[], readonly SharedStep[]>
 
 /** The anomalies that this lab can show, the gravest first. */
 export const anomalyNames = ['write-cycle', 'dirty-read', 'read-skew'] as const
@@ -58,7 +55,7 @@ export function anomaliesIn(history: TxHistory): AnomalyReport | undefined {
     (event) => event.type === 'invoke' && event.op.type === 'read' && event.op.level !== undefined,
   )
   const allowed = wantsSerial ? [] : allowedAnomalies[mode]
-  const anomalies = checkIsolation(asLists(history)).anomalies.filter(
+  const anomalies = checkSharedLists(asLists(history)).anomalies.filter(
     ({ order }) => order === 'data',
   )
   const wrong = anomalies.find(({ kind }) => !allowed.some((name) => name === names[kind]))
@@ -80,11 +77,11 @@ export function anomaliesIn(history: TxHistory): AnomalyReport | undefined {
  * Each account is a list, a transfer appends its number to two of them, and a read sees two. A transfer whose
  * client never learned its name gets a negative id, with the appends that somebody saw.
  */
-function asLists(history: TxHistory): TransactionHistory {
+function asLists(history: TxHistory): ListHistory {
   const invokes = new Map(
     history.flatMap((event) => (event.type === 'invoke' ? [[event.id, event]] : [])),
   )
-  const lists: TransactionHistory[number][] = []
+  const lists: ListHistory[number][] = []
   const numbered = new NumberedLists()
   const reported = new Set<number>()
   for (const event of history) {
@@ -102,7 +99,7 @@ function asLists(history: TxHistory): TransactionHistory {
         value.isCommitted ? { ...event, value: steps } : { ...event, type: 'fail', why: '' },
       )
     } else if (op.type === 'read' && value.type === 'read') {
-      const steps = value.statements.map(({ transactions }, i): Step => {
+      const steps = value.statements.map(({ transactions }, i): SharedStep => {
         const key = `${op.banks[i]} ${op.account}`
         return ['r', key, numbered.read(key, transactions)]
       })

@@ -37,7 +37,8 @@ test('every list is numbered by its names, also one that disagrees with the read
   fc.assert(
     fc.property(fc.array(fc.array(fc.constantFrom('a', 'b', 'c'))), (reads) => {
       const lists = new NumberedLists()
-      expect(reads.map((names) => lists.read('key', names))).toEqual(
+      const prefixes = reads.map((names) => lists.read('key', names))
+      expect(prefixes.map(({ list, length }) => list.slice(0, length))).toEqual(
         reads.map((names) => names.map((name) => lists.numberOf(name))),
       )
       expect([...lists.seen.keys()]).toEqual([...new Set(reads.flat())])
@@ -45,11 +46,12 @@ test('every list is numbered by its names, also one that disagrees with the read
   )
 })
 
-test('a growing list has each of its names looked up once', () => {
+test('a growing list is shared by its reads, and each name is looked up once', () => {
   const lists = new NumberedLists()
   const lookups = vi.spyOn(lists, 'numberOf')
   const names = Array.from({ length: 200 }, (_, i) => `t${i}`)
-  for (let length = 1; length <= names.length; length++) lists.read('key', names.slice(0, length))
+  const shared = names.map((_, last) => lists.read('key', names.slice(0, last + 1)).list)
+  expect(new Set(shared).size).toBe(1)
   expect(lookups).toHaveBeenCalledTimes(names.length)
 })
 

@@ -1,0 +1,3 @@
+/** Exports for Lockstep's own labs. They may change in any release. */
+export { ListPrefix } from './columns/list-prefix.ts'
+export { checkSharedLists, type SharedStep } from './isolation/shared-lists.ts'
