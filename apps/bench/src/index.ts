@@ -11,6 +11,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     const steps = await benchSimulator(labNamed('raft'))
     return [...steps, ...(await benchSwarms(labs, { runs: 200, rounds: 3 }))]
   },
+  scaling: async () => {
+    const { benchScaling, workloads } = await import('./scaling.ts')
+    return benchScaling(workloads, { simulator: 2_000, session: 500 })
+  },
   check: async () => (await import('./checkers/checkers.ts')).benchCheckers([100_000, 1_000_000]),
   campaign: async () => {
     const { benchWorkerSpeed } = await import('./campaigns/worker-speed.ts')
