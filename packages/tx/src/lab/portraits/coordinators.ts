@@ -88,14 +88,23 @@ export function servicePortrait({ working }: ServiceNodeView): Portrait {
   return { spans: working.slice(0, shownMax).map((key) => ({ key, label, colour: colours.work })) }
 }
 
+type LogEntry = LogNodeView['log'][number]
+
+/** A node shows the same entries after each of its steps, and parsing their keys is costly. */
+const parsed = new WeakMap<LogEntry['command'], readonly string[]>()
+
+function decisionsIn({ command }: LogEntry): readonly string[] {
+  if (!('op' in command) || command.op.type !== 'txn') return []
+  const decisions =
+    parsed.get(command) ??
+    command.op.success.flatMap((op) => ('key' in op ? op.key.split('/decision/').slice(1) : []))
+  parsed.set(command, decisions)
+  return decisions
+}
+
 /** The newest decisions in a Raft node's log. */
 export function logNodePortrait({ role, log, durable }: LogNodeView): Portrait {
-  const decided = log.flatMap(({ index, command }) => {
-    if (index > durable || !('op' in command) || command.op.type !== 'txn') return []
-    return command.op.success.flatMap((op) =>
-      'key' in op ? op.key.split('/decision/').slice(1) : [],
-    )
-  })
+  const decided = log.flatMap((entry) => (entry.index > durable ? [] : decisionsIn(entry)))
   return {
     spans: role === 'leader' ? [{ key: 'leader', label: { say: 'log-leader' } }] : [],
     boxes: [decisionLog([...new Set(decided)].slice(-shownMax), [])],
