@@ -3,7 +3,13 @@ import { messageOf } from '@lockstep/process/async'
 import { microseconds } from './clock.ts'
 import type { ClientRecorder, HistoryLog } from './history.ts'
 import type { Lab } from './lab/lab.ts'
-import { belongsTo, type Client, finalReaderId, type PlannedOperation } from './lab/participant.ts'
+import {
+  belongsTo,
+  type Client,
+  finalReaderId,
+  personId,
+  type PlannedOperation,
+} from './lab/participant.ts'
 import { Loop } from './load.ts'
 import type { ResolvedScenario } from './scenario.ts'
 import type { SimClient } from './sim-client.ts'
@@ -17,6 +23,9 @@ export interface LoadRecord<Op = unknown> {
   readonly unsent: readonly (readonly [at: number, op: Op])[]
 }
 
+/** Far beyond the end of the longest run. */
+const neverMs = 1e9
+
 interface RunningClient<Op> {
   readonly port: SimClient
   /** Times count from the start of the run. */
@@ -26,6 +35,8 @@ interface RunningClient<Op> {
   /** The operation that the loop has handed out, until it is invoked. */
   due?: PlannedOperation<Op> | undefined
   readonly isOpenLoop: boolean
+  /** Set until a client that starts late has started: the time of its start, in microseconds. */
+  startsAt?: number | undefined
   done: boolean
 }
 
@@ -69,8 +80,8 @@ export class Clients<Config, Op, Value> {
 
   /** A client that awaits something outside the simulation. */
   get escaped(): NodeId | undefined {
-    return this.#all.find(({ done, port }) => !done && port.state !== 'down' && port.waiting === 0)
-      ?.port.id
+    const running = this.#all.filter(({ done, startsAt }) => !done && startsAt === undefined)
+    return running.find(({ port }) => port.state !== 'down' && port.waiting === 0)?.port.id
   }
 
   /** How many operations the final reader has. */
@@ -101,13 +112,44 @@ export class Clients<Config, Op, Value> {
     if (running.done) return
     this.#unfinished++
     port.crashed = () => running.recorder.crashed()
-    port.begin = () => {
-      if (!running.done) this.#begin(running)
-    }
+    port.begin = () => this.#beginIfDue(running)
+    if (this.#keepsPast(id)) this.#startLate(running)
   }
 
   start(): void {
-    for (const client of this.#all) if (!client.done) this.#begin(client)
+    for (const client of this.#all) this.#beginIfDue(client)
+  }
+
+  /**
+   * A client may open a session when it starts, and close it when it has no operation left. An operation that the
+   * user adds would then change what came before it. So their client starts with its first operation, and after
+   * its last one it waits for another that never comes.
+   */
+  #startLate(client: RunningClient<Op>): void {
+    const { operations, port } = client
+    const [firstMs, op] = operations[0] as PlannedOperation<Op>
+    client.operations = [...operations, [neverMs, op]]
+    client.recorder = this.#history.recorder(port, client.operations, () => {
+      const { begun, open } = client.recorder
+      if (begun >= operations.length && open === 0) this.#finished(client)
+    })
+    client.startsAt = microseconds(firstMs)
+    this.#world.at(client.startsAt, () =>
+      port.whenRunning(() => {
+        if (client.startsAt !== undefined) this.#beginIfDue(client)
+      }),
+    )
+  }
+
+  /** Scenarios of earlier releases have no `finalReadsMs`, and must keep their runs. */
+  #keepsPast(id: NodeId): boolean {
+    return id === personId && this.#scenario.finalReadsMs !== undefined
+  }
+
+  #beginIfDue(client: RunningClient<Op>): void {
+    if (client.done || (client.startsAt ?? 0) > this.#world.now) return
+    client.startsAt = undefined
+    this.#begin(client)
   }
 
   /**
@@ -177,12 +219,14 @@ export class Clients<Config, Op, Value> {
     )
   }
 
-  #planned({ operations, recorder }: RunningClient<Op>): Work<Op, Value> {
+  #planned({ port, operations, recorder }: RunningClient<Op>): Work<Op, Value> {
     const elapsedMs = this.#world.now / 1000
+    // A client reads its start from a clock of whole milliseconds, and an edit must not come early.
+    const startMs = this.#keepsPast(port.id) ? Math.floor(elapsedMs) : elapsedMs
     return {
       operations: operations
         .slice(recorder.begun)
-        .map(([at, op]) => [Math.max(0, at - elapsedMs), op] as const),
+        .map(([at, op]) => [at <= elapsedMs ? 0 : at - startMs, op] as const),
       record: recorder as Recorder<Op, Value>,
     }
   }
@@ -233,8 +277,8 @@ export class Clients<Config, Op, Value> {
   }
 
   #finished(client: RunningClient<Op>): void {
+    if (!client.done) this.#unfinished--
     client.done = true
-    this.#unfinished--
   }
 }
 

@@ -10,6 +10,8 @@ export interface ClientRecorder extends Recorder {
   readonly begun: number
   /** The number of operations that were invoked. */
   readonly invoked: number
+  /** The number of those that have not ended. */
+  readonly open: number
   /** Records the outcome of all in-flight operations as unknown. */
   crashed(): void
 }
@@ -33,8 +35,13 @@ export class HistoryLog {
    * The recorder of one client. An operation that begins while another one is open, after one
    * whose outcome is unknown, or after a crash, goes under a name of its own: `c1`, `c1.2`, … So a
    * guarantee for one session is not demanded of a client that has forgotten its session.
+   * `onEnd` is called after each operation.
    */
-  recorder(simClient: SimClient, planned: readonly PlannedOperation<unknown>[]): ClientRecorder {
+  recorder(
+    simClient: SimClient,
+    planned: readonly PlannedOperation<unknown>[],
+    onEnd?: () => void,
+  ): ClientRecorder {
     let names = 1
     let begun = 0
     let invoked = 0
@@ -52,6 +59,7 @@ export class HistoryLog {
           : { type, at, client, id, why: String(result) },
       )
       this.#world.record(rows[type], simClient.index, '', id, result)
+      onEnd?.()
     }
     return {
       get begun() {
@@ -59,6 +67,9 @@ export class HistoryLog {
       },
       get invoked() {
         return invoked
+      },
+      get open() {
+        return clients.size
       },
       crashed: () => {
         for (const id of clients.keys()) end('info', id, 'the client crashed')

@@ -147,6 +147,14 @@ export class SimClient implements Endpoint, Port {
     this.crashed()
   }
 
+  /** Runs code in a step of this client: at once, or after its pause. A client that is down never runs it. */
+  whenRunning(code: () => void): void {
+    this.#wakeAfter(0, () => {
+      code()
+      this.#world.settled = true
+    })
+  }
+
   /** Abandons the running code without an event, so that other code can take over. */
   reset(): void {
     this.incarnation++

@@ -39,21 +39,19 @@ export function judge<Config, Op, Value>(
 ): Verdict[] {
   const { scenario, messages } = evidence
   const judged = judgeHistory(lab, history)
-  const others =
-    evidence.hasLastingFaults === true
-      ? [cutShortVerdict(evidence) ?? lastingVerdict(lab.judges)]
-      : [
-          ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
-          ...[cutShortVerdict(evidence) ?? livenessVerdict(history, evidence) ?? []].flat(),
-        ]
+  const isUnchecked = judged.length === 0 && !evidence.hasInvariants
+  const invariants = invariantsVerdict(
+    evidence,
+    isUnchecked ? 'nothing-judged' : evidence.hasInvariants ? 'invariants-held' : 'nothing-threw',
+  )
+  if (evidence.hasLastingFaults === true)
+    return [...judged, invariants, cutShortVerdict(evidence) ?? lastingVerdict(lab.judges)]
+  const others = [
+    ...(lab.demands ?? []).map((demand) => demand.judge(history, scenario, messages)),
+    ...[cutShortVerdict(evidence) ?? livenessVerdict(history, evidence) ?? []].flat(),
+  ]
   // The first verdict summarizes a passing run, so it must not hide that safety was not checked.
-  return judged.length === 0 && !evidence.hasInvariants
-    ? [invariantsVerdict(evidence, 'nothing-judged'), ...others]
-    : [
-        ...judged,
-        ...others,
-        invariantsVerdict(evidence, evidence.hasInvariants ? 'invariants-held' : 'nothing-threw'),
-      ]
+  return isUnchecked ? [invariants, ...others] : [...judged, ...others, invariants]
 }
 
 /** The verdicts of the lab's checkers that had something to examine. */

@@ -133,6 +133,7 @@ export const en = {
     undo: 'Undo',
     redo: 'Redo',
     goLive: 'Go live',
+    liveWithout: 'A live cluster runs without the sites and the load.',
     goLiveHint: 'Start the same code as OS processes on this machine.',
     goSimulated: 'Simulation',
     goSimulatedHint: 'End the processes, and return to the simulation',
@@ -328,7 +329,7 @@ export const en = {
     phase: {
       faults: 'faults',
       heal: 'heal',
-      quiet: 'all faults healed',
+      quiet: 'planned faults over',
       final: 'final reads',
       end: 'end',
     } as Record<string, string>,
@@ -452,7 +453,8 @@ export const en = {
     title: 'How to use this page',
     first: 'What to do first',
     firstOn: {
-      experiment: 'Change a setting or add a fault. The experiment runs again at once, with new figures.',
+      experiment:
+        'Change a setting or add a fault. The experiment runs again at once, with new figures.',
       challenge:
         'Change the code, and press Try. If a run fails, step through it to the call that went wrong.',
       run: 'Choose an operation of the evidence, and step back from it to see how it came about.',

@@ -5,7 +5,7 @@ const count = new Intl.NumberFormat('en')
 /** The UI strings of the user's own experiments. They are downloaded with the form. */
 export const experiment = {
   title: 'New experiment',
-  noCpu: 'Simulated time holds the network and the disks, but no CPU.',
+  noCpu: 'Simulated time includes the network and the disks, but no CPU.',
   system: 'System',
   setup: 'Setup',
   results: 'Results',
@@ -20,7 +20,7 @@ export const experiment = {
     settings: 'Settings',
     faults: 'Faults',
     more: 'All other settings',
-  } satisfies Record<Section, string>,
+  } satisfies Record<Exclude<Section, 'run'>, string>,
   unset: 'not set',
   seconds: (s: number) => `${s} s`,
   range: (label: string, min: number, max: number | undefined, isInteger: boolean) =>

@@ -141,6 +141,7 @@ export const zh: Texts = {
     undo: '撤销',
     redo: '重做',
     goLive: '真实运行',
+    liveWithout: '真实集群不会使用机房和负载的配置。',
     goLiveHint: '在这台机器上用操作系统进程运行同样的代码。',
     goSimulated: '模拟',
     goSimulatedHint: '结束这些进程，回到模拟',
@@ -327,7 +328,7 @@ export const zh: Texts = {
     phase: {
       faults: '故障',
       heal: '恢复',
-      quiet: '故障已全部恢复',
+      quiet: '预设故障已结束',
       final: '最终读取',
       end: '结束',
     },

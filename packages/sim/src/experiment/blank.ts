@@ -19,6 +19,7 @@ export function blankScenario<Config, Op, Value>(
     ...(lab.scenario.config && { config: lab.scenario.config }),
     net: { delayMinMs: 1, delaySpreadMs: 0.2, tailShare: 0, loss: 0, duplicate: 0, fifo: true },
     disk: { syncMinMs: 1, syncSpreadMs: 0.2 },
+    clocks: { skewMs: 0, drift: 0 },
     work: { script: [], timeoutMs: Math.max(3_000, lab.scenario.work.timeoutMs) },
     load: commonLoad,
     faults: [],

@@ -47,7 +47,7 @@ const common: readonly (readonly [path: string, Section, label: string, Limits])
   ['net.hangUps', 'more', 'Peers see a closed connection', { type: 'boolean' }],
   ['clocks.skewMs', 'more', 'Clock skew', duration(0)],
   ['clocks.drift', 'more', 'Clock drift', { type: 'number', min: 0, max: 0.5 }],
-  ['seed', 'more', 'Seed', count(0, 0xffff_ffff)],
+  ['seed', 'run', 'Seed', count(0, 0xffff_ffff)],
 ]
 
 /** The fields of a scenario: those that its lab declares first, in their order, and then all others. */

@@ -12,7 +12,15 @@ import { type Field, fieldsOf } from './fields.ts'
 import { withoutAbsentees } from './placement.ts'
 
 /** The part of the form in which a setting stands. `more` is folded away. */
-export type Section = 'servers' | 'sites' | 'network' | 'load' | 'settings' | 'faults' | 'more'
+export type Section =
+  | 'run'
+  | 'servers'
+  | 'sites'
+  | 'network'
+  | 'load'
+  | 'settings'
+  | 'faults'
+  | 'more'
 
 /** One value of a scenario that the user can change. A name that ends in `Ms` is a time. */
 export interface Setting {
@@ -70,7 +78,10 @@ export function withSettings(
  */
 export function checkEdit(lab: Lab, before: Scenario, after: Scenario): Scenario {
   const parsed = parseScenario(after, [lab])
-  checkRunnable(lab, writeOut(lab, parsed))
+  const resolved = writeOut(lab, parsed)
+  checkRunnable(lab, resolved)
+  // A load and some settings are only checked when the participants are made.
+  lab.processes(resolved)
   const edited = withoutAbsentees(lab, parsed)
   const absent = checkNames(lab, edited)
   if (absent.length > checkNames(lab, before).length) throw absent.at(-1)

@@ -86,9 +86,9 @@ export function differencesOf(a: Side, b: Side): readonly string[] {
   const [ofA, ofB] = [byName(a), byName(b)]
   const settings = [...new Map([...ofA, ...ofB]).values()].flatMap((setting) => {
     const [one, other] = [ofA.get(setting.name), ofB.get(setting.name)]
-    // Two labs have different settings by nature, but not different loads or sites.
-    const isOwn =
-      !isSameLab && (one === undefined || other === undefined) && !setting.name.includes('.')
+    // The protocols of two labs have different settings by nature.
+    const isShared = one !== undefined && other !== undefined && setting.section !== 'more'
+    const isOwn = !isSameLab && !isShared && !setting.name.includes('.')
     if (isOwn || one?.value === other?.value) return []
     const label = labelOf(setting, other === undefined ? a.scenario : b.scenario)
     const [from, to] = [one, other].map((side) => (side ? valueText(side, side.value) : '–'))

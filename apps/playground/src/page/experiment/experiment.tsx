@@ -1,4 +1,5 @@
 import '../styles/experiment.css'
+import Dices from 'lucide-solid/icons/dices'
 import Redo2 from 'lucide-solid/icons/redo-2'
 import Undo2 from 'lucide-solid/icons/undo-2'
 import { createSignal, For, type JSX, Show } from 'solid-js'
@@ -14,7 +15,8 @@ import { Link } from '../parts/link.tsx'
 import { PageButtons } from '../parts/page-buttons.tsx'
 import { StepCaption } from '../pictures/step-caption.tsx'
 import { texts } from '../texts.ts'
-import { createEditor } from './editor.ts'
+import { createEditor, type Editor } from './editor.ts'
+import { SettingField } from './fields.tsx'
 import { Form } from './form.tsx'
 import { Results } from './results.tsx'
 import { systemName, words } from './words.ts'
@@ -39,7 +41,7 @@ export function Experiment(): JSX.Element {
         </For>
       </div>
       <section class="setup" aria-label={words.setup}>
-        <Systems />
+        <Systems editor={editor} />
         <Form editor={editor} />
       </section>
       <main>
@@ -89,9 +91,13 @@ function Bar(): JSX.Element {
   )
 }
 
-/** Each lab's new experiment. They are links, so Back returns to the experiment before. */
-function Systems(): JSX.Element {
+/** Each lab's new experiment. They are links, so Back returns to the experiment before. Then the seed. */
+function Systems(props: { editor: Editor }): JSX.Element {
   const { model, view } = useApp()
+  const nextSeed = (): void => {
+    const seed = ((props.editor.scenario()?.seed ?? 0) + 1) >>> 0
+    void props.editor.edit({ do: 'set', values: { seed } })
+  }
   return (
     <div class="systems">
       <nav class="row wrap" aria-label={words.system}>
@@ -107,6 +113,12 @@ function Systems(): JSX.Element {
           )}
         </For>
       </nav>
+      <div class="seed-row">
+        <SettingField editor={props.editor} name="seed" />
+        <IconButton label={texts.top.newSeed} onClick={nextSeed}>
+          <Dices size={16} />
+        </IconButton>
+      </div>
       <p class="meta">{words.noCpu}</p>
     </div>
   )

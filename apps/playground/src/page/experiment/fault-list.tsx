@@ -118,9 +118,9 @@ function Heading(props: {
     const { at } = props.fault
     const { endMs, hasEffect = false, refusal } = outcome() ?? {}
     if (outcome() === undefined) return moment(at)
-    if (refusal !== undefined) return `${moment(at)}, ${say(model, refusal)}`
-    if (!hasEffect) return `${moment(at)}, ${words.faults.skipped}`
-    if (endMs === undefined) return `${moment(at)}, ${words.faults.stillLasts}`
+    if (refusal !== undefined) return `${moment(at)} · ${say(model, refusal)}`
+    if (!hasEffect) return `${moment(at)} · ${words.faults.skipped}`
+    if (endMs === undefined) return `${moment(at)} · ${words.faults.stillLasts}`
     return endMs > at + 0.001 ? `${moment(at)} – ${moment(endMs)}` : moment(at)
   }
   const remove = (): void => {

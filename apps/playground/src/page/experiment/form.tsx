@@ -17,7 +17,7 @@ export function Form(props: { editor: Editor; isFolded?: boolean }): JSX.Element
   const { view } = useApp()
   const { editor } = props
   const Part = (part: {
-    section: Section
+    section: keyof typeof words.sections
     children?: JSX.Element
     before?: JSX.Element
   }): JSX.Element => {

@@ -258,7 +258,7 @@ function Legend(props: { figures: Figures; chosen: Interval | undefined }): JSX.
     return run && fault ? `${index + 1}: ${speakerOf(run).say(fault.fact)}` : ''
   }
   return (
-    <div class="meta legend">
+    <div class="meta">
       <p>
         <span class="key unanswered">{words.time.failed}</span>
         <span class="key p50">p50</span>

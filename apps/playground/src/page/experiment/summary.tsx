@@ -92,7 +92,7 @@ function Head(props: { columns: readonly Column[] }): JSX.Element {
         <Index each={props.columns}>
           {(column) => (
             <th scope="col">
-              <span>{props.columns.length > 1 ? column().title : ''}</span>{' '}
+              <span class="run-title">{props.columns.length > 1 ? column().title : ''}</span>
               <span data-verdict={column().verdict?.is ?? 'none'} title={column().verdict?.text}>
                 {texts.verdict[column().verdict?.is ?? 'running']}
               </span>

@@ -33,6 +33,7 @@ export function switchWorld({ model, view }: App): void {
     void openExperiment(model, model.simulated ?? model.welcome()?.experiments[0])
   else if (run?.notLive !== undefined) model.notices.show(translate(run.notLive, 'reason.notLive'))
   else if (run !== undefined) {
+    if (run.scenario.sites ?? run.scenario.load) model.notices.show(texts.rail.liveWithout)
     view.setScreen('workbench')
     void model.goLive(run.scenario)
   }
