@@ -1,13 +1,9 @@
-import { homeAddress, playsRecordings } from './address.ts'
+import { playsRecordings } from './address.ts'
 import { texts } from '../texts.ts'
 import type { App } from './context.ts'
-import type { Model } from './model.ts'
-import { crashOrRestart, nodeActions } from './actions.ts'
+import { crashOrRestart } from './actions.ts'
 import { openConsole, openLessonSearch, openRules, openSearch } from './focus.ts'
 import { bookmarkRun } from './branches.ts'
-import { joiningNode, memberActions } from './members.ts'
-import { copyLink } from './history.ts'
-import { newSeed, openExperiment, titleOf } from './scenarios.ts'
 import { goToMark, goToNodeEvent, goToSentence, goToStop, goToViolation } from './navigation.ts'
 
 /** An action bound to a shortcut or listed in the command palette. */
@@ -19,9 +15,9 @@ export interface Command {
   readonly run: () => void
 }
 
-type Row = readonly [title: string, keys: readonly string[], run: () => void]
+export type Row = readonly [title: string, keys: readonly string[], run: () => void]
 
-function group(name: Command['group'], rows: readonly Row[]): readonly Command[] {
+export function group(name: Command['group'], rows: readonly Row[]): readonly Command[] {
   return rows.map(([title, keys, run]) => ({ group: name, title, keys, run }))
 }
 
@@ -113,64 +109,6 @@ function pageRows({ view }: App): readonly Row[] {
     [texts.commands.help, ['?'], () => view.setDialog('help')],
     [texts.commands.palette, ['Mod+k'], () => view.setDialog('palette')],
   ]
-}
-
-/** All commands for the palette, with and without a key. */
-export function allCommands(app: App): readonly Command[] {
-  const { model, view } = app
-  const labels = texts.commands
-  const run = playsRecordings(view.screen()) ? undefined : model.run()
-  const rows: Row[] =
-    run === undefined
-      ? []
-      : [
-          [labels.heal, [], () => void model.fault({ do: 'heal' })],
-          [labels.newSeed, [], () => newSeed(model)],
-          ...run
-            .nodesAt(model.player.moment.row)
-            .flatMap((id) =>
-              nodeActions(run, id, model.player.moment.row).map(
-                ({ title, faults }): Row => [title, [], () => void model.fault(...faults)],
-              ),
-            ),
-          ...memberRows(model),
-        ]
-  return [
-    ...keyCommands(app),
-    ...group('do', rows),
-    ...group('page', [
-      [labels.spaceTime, [], () => view.setSpaceTime(!view.spaceTime())],
-      [labels.theme, [], view.toggleTheme],
-      [labels.share, [], () => void copyLink(app)],
-    ]),
-    ...group(
-      'go',
-      (model.welcome()?.experiments ?? []).map(
-        (card): Row => [
-          labels.experiment(titleOf(model, card)),
-          [],
-          () => {
-            if (view.screen() === 'home' || playsRecordings(view.screen()))
-              app.open({ ...homeAddress, screen: 'lesson', experiment: card.id })
-            else void openExperiment(model, card)
-          },
-        ],
-      ),
-    ),
-  ]
-}
-
-/** The commands that add and remove nodes of a live cluster. */
-function memberRows(model: Model): readonly Row[] {
-  const run = model.run()
-  if (run === undefined) return []
-  const node = joiningNode(model)
-  const added: readonly Row[] =
-    node === undefined
-      ? []
-      : [[texts.members.add(node), [], () => void model.changeMembers({ do: 'add', node })]]
-  const actions = run.nodesAt(run.length).flatMap((id) => memberActions(model, id))
-  return [...added, ...actions.map((action): Row => [action.title, [], action.run])]
 }
 
 function crashSelected({ model }: App): void {

@@ -1,6 +1,7 @@
 import { createMemo, createSignal, For, type JSX, Show } from 'solid-js'
-import { allCommands, type Command } from '../app/commands.ts'
+import type { Command } from '../app/commands.ts'
 import { useApp } from '../app/context.ts'
+import { allCommands } from '../app/palette-commands.ts'
 import { Dialog } from '../parts/dialog.tsx'
 import { Keys } from '../parts/keys.tsx'
 import { texts } from '../texts.ts'

@@ -1,0 +1,67 @@
+import { texts } from '../texts.ts'
+import { nodeActions } from './actions.ts'
+import { homeAddress, playsRecordings } from './address.ts'
+import { type Command, group, keyCommands, type Row } from './commands.ts'
+import type { App } from './context.ts'
+import { copyLink } from './history.ts'
+import { joiningNode, memberActions } from './members.ts'
+import type { Model } from './model.ts'
+import { newSeed, openExperiment, titleOf } from './scenarios.ts'
+
+/** All commands for the palette, with and without a key. */
+export function allCommands(app: App): readonly Command[] {
+  const { model, view } = app
+  const labels = texts.commands
+  const run = playsRecordings(view.screen()) ? undefined : model.run()
+  const rows: Row[] =
+    run === undefined
+      ? []
+      : [
+          [labels.heal, [], () => void model.fault({ do: 'heal' })],
+          [labels.newSeed, [], () => newSeed(model)],
+          ...run
+            .nodesAt(model.player.moment.row)
+            .flatMap((id) =>
+              nodeActions(run, id, model.player.moment.row).map(
+                ({ title, faults }): Row => [title, [], () => void model.fault(...faults)],
+              ),
+            ),
+          ...memberRows(model),
+        ]
+  return [
+    ...keyCommands(app),
+    ...group('do', rows),
+    ...group('page', [
+      [labels.spaceTime, [], () => view.setSpaceTime(!view.spaceTime())],
+      [labels.theme, [], view.toggleTheme],
+      [labels.share, [], () => void copyLink(app)],
+    ]),
+    ...group(
+      'go',
+      (model.welcome()?.experiments ?? []).map(
+        (card): Row => [
+          labels.experiment(titleOf(model, card)),
+          [],
+          () => {
+            if (view.screen() === 'home' || playsRecordings(view.screen()))
+              app.open({ ...homeAddress, screen: 'lesson', experiment: card.id })
+            else void openExperiment(model, card)
+          },
+        ],
+      ),
+    ),
+  ]
+}
+
+/** The commands that add and remove nodes of a live cluster. */
+function memberRows(model: Model): readonly Row[] {
+  const run = model.run()
+  if (run === undefined) return []
+  const node = joiningNode(model)
+  const added: readonly Row[] =
+    node === undefined
+      ? []
+      : [[texts.members.add(node), [], () => void model.changeMembers({ do: 'add', node })]]
+  const actions = run.nodesAt(run.length).flatMap((id) => memberActions(model, id))
+  return [...added, ...actions.map((action): Row => [action.title, [], action.run])]
+}
